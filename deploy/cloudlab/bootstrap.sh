@@ -181,7 +181,8 @@ User=$(id -un)
 ExecStart=$home/agora start-server-group %i
 StandardOutput=append:$home/%i.log
 StandardError=inherit
-Restart=always
+# Not after ./agora down, which may be deleting the data.
+Restart=on-failure
 RestartSec=2
 # The command stops its processes in order.
 KillMode=mixed
