@@ -8,42 +8,67 @@
 #
 # You need to log in to each machine with ssh, without a password, as a user who may use sudo
 # without one. The machines get the commit that is checked out here, and the settings of
-# bootstrap.sh that are set here: AGORA_HOME, AGORA_NODE, AGORA_NODE_MIRROR, AGORA_SYSTEMD. New
-# machines get the secret of the cluster from HOSTS.secret, which is made if there is none.
+# bootstrap.sh that are set here: AGORA_HOME, AGORA_NODE, AGORA_NODE_MIRROR, AGORA_SYSTEMD.
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/machines.sh"
 
-bootstrap="env"
+with_settings="env"
 for name in AGORA_HOME AGORA_NODE AGORA_NODE_MIRROR AGORA_SYSTEMD; do
-  if [ -n "${!name:-}" ]; then bootstrap+=$(printf ' %s=%q' "$name" "${!name}"); fi
+  if [ -n "${!name:-}" ]; then with_settings+=$(printf ' %s=%q' "$name" "${!name}"); fi
 done
-bootstrap+=" $home/project/deploy/cloudlab/bootstrap.sh"
+bootstrap="$with_settings $home/project/deploy/cloudlab/bootstrap.sh"
 
 # The members of the customers group, from a hosts file.
 customers() { read_machines | cut -d ' ' -f 2- | grep -ow 'customers-[0-9]*' | sort -V | xargs -r; }
 
 # The following get the login of a machine.
-known_customers() {
-  on "$1" "sudo -n sh -c 'cd $home && ls -d data/customers-* >/dev/null && cat hosts' 2>/dev/null" | customers
-}
-stop() { on "$1" "$bootstrap stop"; }
+as_owner() { on "$1" "sudo -n -u \$(stat -c %U $home) sh -c 'cd $home && $2'"; }
+log_in() { on "$1" "sudo -n true"; }
+known_customers() { as_owner "$1" "ls -d data/customers-* >/dev/null && cat hosts" 2>/dev/null | customers; }
+known_secret() { on "$1" "sudo -n cat $home/data/cluster-secret 2>/dev/null || true" | awk NF; }
+stop() { on "$1" "[ ! -e $home/project ] || $bootstrap stop"; }
 restart() { on "$1" "$bootstrap services"; }
 start() { on "$1" "$bootstrap services ready"; }
+
+# Builds the new version beside the one that runs. If that fails, the machine keeps the old one.
 install() {
   on "$1" "sudo -n mkdir -p $home &&
     { [ \$(stat -c %U $home) != root ] || sudo -n chown \$(id -u):\$(id -g) $home; }"
-  # Running processes know the old secret, and their data remembers it.
-  as_owner "$1" "mkdir -p data && { [ -s data/cluster-secret ] ||
-    (umask 077 && cat >data/cluster-secret); }" <"$hosts.secret"
-  as_owner "$1" "cat >hosts" <"$hosts"
-  git -C "$project" archive --format=tar.gz --prefix="versions/$commit/" HEAD |
-    as_owner "$1" "tar -xz && ln -sfn versions/$commit project"
-  on "$1" "$bootstrap node project environment"
+  as_owner "$1" "mkdir -p data && umask 077 &&
+    { [ -s data/cluster-secret ] || cat >data/cluster-secret; }" <<<"$secret"
+  # Its settings may contain passwords.
+  as_owner "$1" "umask 077 && cat >hosts.new && mv hosts.new hosts" <"$hosts"
+  if ! on "$1" "[ -d $home/versions/$commit ]"; then
+    git -C "$project" archive --format=tar.gz --prefix=versions/new/ "$commit" |
+      as_owner "$1" "rm -rf versions/new && tar -xz && mv versions/new versions/$commit"
+  fi
+  on "$1" "$with_settings $home/versions/$commit/deploy/cloudlab/bootstrap.sh node project environment"
 }
-as_owner() { on "$1" "sudo -n -u \$(stat -c %U $home) sh -c 'cd $home && $2'"; }
+
+remove_old_versions() {
+  as_owner "$1" "for old in versions/* node-v*; do
+    [ \$old -ef project ] || [ \$old -ef node ] || rm -rf \$old; done"
+}
+
+step() { echo "== $*"; }
 
 # Puts the names of the processes before each line: label FUNCTION LOGIN PROCESSES
 label() { "$1" "$2" 2>&1 | sed -u "s/^/$3: /"; }
+
+# Whether both database groups take writes, so that people may be buying. It asks three times,
+# because a group that elects a leader takes none for a moment.
+is_in_use() {
+  local pause code
+  for pause in 0 2 2; do
+    sleep "$pause"
+    code=0
+    on "$client" "$home/agora status" >/dev/null 2>&1 || code=$?
+    [ "$code" -lt 32 ] || fail "$client does not say what works. Run deploy.sh again."
+    # The exit code is odd if a group takes no writes.
+    if [ $((code % 2)) = 0 ]; then return 0; fi
+  done
+  return 1
+}
 
 # Restarts one machine after the other. Those where nothing works come first: they disturb nobody.
 # Then come replicas, because new servers may need new ones.
@@ -68,26 +93,38 @@ To restart it all the same: ssh $login $bootstrap"
   done <<<"$turns"
 }
 
-if [ "${1:-}" = stop ]; then
-  on_all label stop
-  exit
-fi
-
-known=$(on_all known_customers | sort -u) || true
-[ -z "$known" ] || [ "$known" = "$(customers <"$hosts")" ] ||
-  fail "This marketplace has $known. They can move to other machines, but you cannot add or remove any."
+case "$*" in
+  '') ;;
+  stop) on_all label stop; exit ;;
+  *) fail "deploy.sh does not know \"$*\". See deploy.sh --help." ;;
+esac
 
 project=$(git -C "$(dirname "$0")" rev-parse --show-toplevel)
 commit=$(git -C "$project" rev-parse --short=12 HEAD)
-[ -s "$hosts.secret" ] || (umask 077 && head -c 32 /dev/urandom | base64 >"$hosts.secret")
 
+step "Checking the machines"
+on_all label log_in
+known=$(on_all known_customers 2>/dev/null | sort -u) || true
+[ -z "$known" ] || [ "$known" = "$(customers <"$hosts")" ] ||
+  fail "This marketplace has $known. They can move to other machines, but you cannot add or remove any."
+# New machines get the secret of the others, whoever has set those up.
+secret=$(on_all known_secret | sort -u)
+[[ $secret != *$'\n'* ]] ||
+  fail "These machines belong to different marketplaces: $home/data/cluster-secret is not the same on all."
+secret=${secret:-$(head -c 32 /dev/urandom | base64)}
+
+step "Installing commit $commit"
+git -C "$project" diff --quiet HEAD || echo "Your changes that are not committed are left out."
 on_all label install
-# An even exit code: both database groups take writes, so people may be using the marketplace. Only
-# now does every machine have the command, also one that is new.
-code=0
-on "$client" "$home/agora status" >/dev/null 2>&1 || code=$?
-[ "$code" -lt 32 ] || fail "$client does not say what works. Run deploy.sh again."
-if [ $((code % 2)) = 0 ]; then restart_in_turn; fi
+
+# Only now does every machine have the command that tells, also one that is new.
+if is_in_use; then
+  step "Restarting what has changed, one machine after the other"
+  restart_in_turn
+fi
+
 # What runs already is left alone. The replicas of a new group need each other.
+step "Waiting until all processes are ready"
 on_all label start
+on_all label remove_old_versions
 echo "The marketplace is ready. To use it: ssh -t $client $home/agora buyer"

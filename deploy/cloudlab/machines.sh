@@ -9,9 +9,9 @@ set -euo pipefail
 fail() { echo "$*" >&2 && exit 1; }
 
 # The comment at the top of a script is its help.
-if [ $# = 0 ] || [ "$1" = --help ]; then
+if [ $# = 0 ] || [[ " $* " = *" --help "* ]]; then
   sed -n '2,/^[^#]/{/^#/!d;/^# shellcheck/d;s/^# \?//;p}' "$0"
-  exit 2
+  exit $(($# == 0 ? 2 : 0))
 fi
 hosts=$1
 shift
@@ -21,7 +21,7 @@ export home=${AGORA_HOME:-/var/lib/agora}
 # From a hosts file, one line for each machine: its login, and its processes.
 read_machines() {
   awk '
-    { sub(/(^|[ \t])#.*/, "") }
+    { sub(/\r$/, ""); sub(/(^|[ \t])#.*/, "") }
     /^[ \t]*[A-Z][A-Z0-9_]*=/ || NF < 2 { next }
     !($1 in login) { order[++count] = $1; login[$1] = $1; gsub(/[][]/, "", login[$1]) }
     NF > 2 { login[$1] = $3 }
@@ -36,19 +36,21 @@ machines=$(read_machines <"$hosts")
 client=$(grep -E ' client( |$)' <<<"$machines" || tail -n 1 <<<"$machines")
 client=${client%% *}
 
-# Runs a command on a machine: on LOGIN COMMAND
+# Runs a command on a machine: on LOGIN COMMAND. Fails within a minute if the machine dies.
 on() {
-  ssh -o BatchMode=yes -o ConnectTimeout=10 -o StrictHostKeyChecking=accept-new "$1" "$2"
+  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=15 \
+    -o StrictHostKeyChecking=accept-new "$1" "$2"
 }
 
 # Runs a command of these scripts for all machines at the same time. It gets the login and the
-# processes of the machine as further arguments. Fails if it fails for any of them.
+# processes of the machine as further arguments. Fails if it fails for any, and names those.
 on_all() {
-  local login processes pids=() pid failed=0
+  local login processes pids=() names=() n failed=
   while read -r login processes; do
     "$@" "$login" "$processes" </dev/null &
     pids+=($!)
+    names+=("$processes ($login)")
   done <<<"$machines"
-  for pid in "${pids[@]}"; do wait "$pid" || failed=1; done
-  return "$failed"
+  for n in "${!pids[@]}"; do wait "${pids[n]}" || failed+=", ${names[n]}"; done
+  [ -z "$failed" ] || { echo "It failed on ${failed#, }. The lines above say why." >&2 && return 1; }
 }

@@ -16,6 +16,6 @@ show() {
 }
 
 ready=0
-on_all show | sort -V || ready=1
+on_all show 2>/dev/null | sort -V || ready=1
 on "$client" "$home/agora status" || ready=1
 exit "$ready"

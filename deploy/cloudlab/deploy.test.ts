@@ -1,0 +1,118 @@
+/**
+ * What deploy.sh does on which machine, and in which order. Here the machines are folders, and
+ * bootstrap.sh only notes its steps. test/drill runs the real one.
+ */
+import { execFileSync, spawnSync } from 'node:child_process'
+import * as fs from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+
+/** `status-codes` has the exit codes of the next calls of `./agora status`. After those, it is 0. */
+const programs = {
+  'bin/sleep': '',
+  'bin/sudo': 'shift; [ "$1" != -u ] || shift 2; exec "$@"',
+  'bin/ssh': `
+    while [ "$1" = -o ]; do shift 2; done
+    [ "$1" != dead ] || { echo No route to host >&2; exit 255; }
+    MACHINE=$1 exec sh -c "$(echo "$2" | sed "s|/HOME|$FOLDER/$1|g")"`,
+  'bin/agora': `
+    awk '{ print $2, $1, "-", "ready" }' "$FOLDER/hosts"
+    code=$(head -n 1 "$FOLDER/status-codes") && sed -i 1d "$FOLDER/status-codes"
+    exit $((code))`,
+  'project/deploy/cloudlab/bootstrap.sh': `
+    echo "$MACHINE $*" >>"$FOLDER/steps"
+    [ "$1" = node ] || exit 0
+    [ ! -e "$AGORA_HOME/offline" ] || exit 1
+    ln -sfn "$(readlink -f "$(dirname "$0")/../..")" "$AGORA_HOME/project"
+    cp "$FOLDER/bin/agora" "$AGORA_HOME"`,
+}
+const hosts = 'a buyer-0\nb customers-0\nc products-0\n'
+
+let folder = ''
+const at = (name: string): string => join(folder, name)
+const read = (name: string): string => fs.readFileSync(at(name), 'utf8')
+
+function write(name: string, text: string): void {
+  fs.mkdirSync(dirname(at(name)), { recursive: true })
+  fs.writeFileSync(at(name), text, { mode: 0o755 })
+}
+
+function commit(): void {
+  const git = 'git -c user.name=A -c user.email=a@example -c commit.gpgsign=false'
+  const script = `git init -q && git add . && ${git} commit -q --allow-empty -m next`
+  execFileSync('sh', ['-c', script], { cwd: at('project') })
+}
+
+function deploy(...words: string[]) {
+  write('steps', '')
+  const PATH = `${at('bin')}:${process.env.PATH}`
+  const { status, stderr } = spawnSync(
+    at('project/deploy/cloudlab/deploy.sh'),
+    [at('hosts'), ...words],
+    { env: { ...process.env, PATH, FOLDER: folder, AGORA_HOME: '/HOME' }, encoding: 'utf8' },
+  )
+  const steps = read('steps')
+  return { status, stderr, steps, inTurn: steps.match(/^\w+(?= services$)/gm) ?? [] }
+}
+
+const refused = (why: string) => ({ status: 1, stderr: expect.stringContaining(why), steps: '' })
+
+describe.runIf(process.platform === 'linux')('deploy.sh, on a marketplace that it has set up', () => {
+  beforeEach(() => {
+    folder = fs.mkdtempSync(join(tmpdir(), 'agora-deploy-'))
+    for (const [name, text] of Object.entries(programs)) write(name, `#!/bin/bash\n${text}\n`)
+    for (const name of ['deploy.sh', 'machines.sh']) {
+      fs.copyFileSync(new URL(name, import.meta.url), at(`project/deploy/cloudlab/${name}`))
+    }
+    commit()
+    write('hosts', hosts)
+    write('status-codes', '15\n15\n15\n')
+    expect(deploy()).toMatchObject({ status: 0, inTurn: [] })
+  })
+  afterEach(() => fs.rmSync(folder, { recursive: true }))
+
+  it('upgrades replicas first, also during an election, and removes the old version', () => {
+    commit()
+    write('status-codes', '1\n')
+    expect(deploy()).toMatchObject({ status: 0, inTurn: ['b', 'c', 'a'] })
+    expect(fs.readdirSync(at('a/versions'))).toHaveLength(1)
+    expect(fs.existsSync(at('a/project/deploy'))).toBe(true)
+  })
+
+  it('restarts no further machine while something does not work', () => {
+    write('status-codes', '0\n0\n0\n16\n')
+    expect(deploy()).toMatchObject({ status: 1, inTurn: ['b'] })
+  })
+
+  it('keeps the old version where the new one cannot be built', () => {
+    const before = fs.realpathSync(at('b/project'))
+    commit()
+    write('b/offline', '')
+    const stderr = expect.stringContaining('It failed on customers-0 (b).')
+    expect(deploy()).toMatchObject({ status: 1, stderr, inTurn: [] })
+    expect(fs.realpathSync(at('b/project'))).toBe(before)
+  })
+
+  it('gives a new machine the secret of the others, and lets no other user read it', () => {
+    for (const machine of 'abc') write(`${machine}/data/cluster-secret`, 'made by CloudLab')
+    write('hosts', `${hosts}10.0.0.4 buyer-1 d\r\n`)
+    expect(deploy().status).toBe(0)
+    expect(read('d/data/cluster-secret')).toBe('made by CloudLab\n')
+    for (const name of ['d/data/cluster-secret', 'd/hosts']) {
+      expect(fs.statSync(at(name)).mode & 0o077).toBe(0)
+    }
+  })
+
+  it('changes nothing after a mistake', () => {
+    expect(deploy('stpo')).toMatchObject(refused('does not know "stpo"'))
+    write('hosts', `${hosts}dead buyer-1\n`)
+    expect(deploy()).toMatchObject(refused('It failed on buyer-1 (dead).'))
+    fs.mkdirSync(at('b/data/customers-0'))
+    write('hosts', `${hosts}d customers-1\n`)
+    expect(deploy()).toMatchObject(refused('cannot add or remove'))
+    write('d/data/cluster-secret', 'of another marketplace')
+    write('hosts', `${hosts}d buyer-1\n`)
+    expect(deploy()).toMatchObject(refused('different marketplaces'))
+  })
+})
