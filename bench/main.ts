@@ -2,20 +2,21 @@
  * `./agora bench`: measures a running cluster, or a new one, with different numbers of clients, and
  * prints Markdown. The subcommands measure one replicated group alone.
  */
-import { Command } from 'commander'
-import { currencyConfig, loadConfigOrExit } from '../platform/config.ts'
+import { Command, Option } from 'commander'
+import { processEnvironment } from '../platform/config.ts'
 import { broadcastBench } from './broadcast.ts'
-import { positive, positives, say, writeReport } from './command-line.ts'
+import { positive, positives, say, untilInterrupted, writeReport } from './command-line.ts'
 import { withCluster } from './marketplace/cluster.ts'
-import { measureClients } from './marketplace/run.ts'
+import { measureClients, type Target } from './marketplace/run.ts'
 import { raftBench } from './raft.ts'
-import { describeMachine, formatRuns, type Run } from './report.ts'
+import { describeMachine, formatComparisons, formatRuns, type Run } from './report.ts'
 
 type MarketplaceFlags = {
   readonly clients: readonly number[]
   readonly seconds: number
   readonly warmUp: number
   readonly repeat: number
+  readonly beside?: 'postgres'
   readonly dataDir?: string
   readonly basePort: number
   readonly out?: string
@@ -39,12 +40,20 @@ export async function runBench(words: readonly string[]): Promise<number> {
       20,
     )
     .option('--repeat <n>', 'runs of each number of clients', positive, 1)
+    .addOption(
+      new Option(
+        '--beside <engine>',
+        'compare with a marketplace on the PostgreSQL of DATABASE_URL',
+      )
+        .choices(['postgres'])
+        .conflicts('dataDir'),
+    )
     .option('--data-dir <folder>', 'measure the running cluster of this folder, not a new one')
     .option('--base-port <port>', 'first port of a new cluster', positive, 15_000)
     .option('--out <file>', 'write the report to this file as well')
     .enablePositionalOptions()
     .action(async (flags: MarketplaceFlags) => {
-      process.exitCode = await measureMarketplace(flags)
+      process.exitCode = await untilInterrupted((signal) => measureMarketplace(flags, signal))
     })
     .addCommand(raftBench())
     .addCommand(broadcastBench())
@@ -52,24 +61,66 @@ export async function runBench(words: readonly string[]): Promise<number> {
   return Number(process.exitCode ?? 0)
 }
 
-async function measureMarketplace(options: MarketplaceFlags): Promise<number> {
-  const { currency } = loadConfigOrExit(currencyConfig)
+async function measureMarketplace(flags: MarketplaceFlags, signal: AbortSignal): Promise<number> {
+  const { runs, text } = await (flags.beside ? compareEngines : measureAlone)(flags, signal)
+  writeReport(`Machine: ${describeMachine()}.\n\n${text}\n`, flags.out)
+  return runs.some(({ summary, elections }) => summary.errorCount > 0 || elections > 0) ? 1 : 0
+}
+
+type Report = { readonly runs: readonly Run[]; readonly text: string }
+
+async function measureAlone(flags: MarketplaceFlags, signal: AbortSignal): Promise<Report> {
   const runs: Run[] = []
-  await withCluster(options, async (target) => {
-    for (const clients of options.clients) {
-      for (let repetition = 1; repetition <= options.repeat; repetition += 1) {
-        say(`${clients}+${clients} clients, ${options.seconds} s ...`)
-        const again = options.repeat > 1 ? `, run ${repetition}` : ''
-        const measured = await measureClients(target, {
-          clients,
-          warmUpMs: options.warmUp * 1_000,
-          measuredMs: options.seconds * 1_000,
-          currency,
-        })
-        runs.push({ title: `${clients}+${clients}${again}`, ...measured })
+  await withCluster({ ...flags, settings: {}, signal }, async (target) => {
+    for (const clients of flags.clients) {
+      for (let round = 1; round <= flags.repeat; round += 1) {
+        const suffix = flags.repeat > 1 ? `, run ${round}` : ''
+        runs.push(await measureOnce(target, flags, { clients, suffix, signal }))
       }
     }
   })
-  writeReport(`Machine: ${describeMachine()}.\n\n${formatRuns(runs)}\n`, options.out)
-  return runs.some(({ summary, elections }) => summary.errorCount > 0 || elections > 0) ? 1 : 0
+  return { runs, text: formatRuns(runs) }
+}
+
+/** An empty variable has its default, whatever .env says. */
+const engineSettings = {
+  replicas: { CUSTOMERS_ENGINE: '', PRODUCTS_ENGINE: '', DATABASE_URL: '' },
+  postgres: { CUSTOMERS_ENGINE: 'postgres', PRODUCTS_ENGINE: 'postgres' },
+}
+
+/** The engines take turns, each time with a new cluster. An idle one would slow the other down. */
+async function compareEngines(flags: MarketplaceFlags, signal: AbortSignal): Promise<Report> {
+  if (!processEnvironment().DATABASE_URL) {
+    throw new Error('--beside postgres needs DATABASE_URL. See docs/own-postgresql.md.')
+  }
+  const runs: Run[] = []
+  const comparisons = flags.clients.map((clients) => ({
+    clients,
+    replicas: Array<number>(),
+    postgres: Array<number>(),
+  }))
+  for (let round = 1; round <= flags.repeat; round += 1) {
+    for (const engine of ['postgres', 'replicas'] as const) {
+      const suffix = `, ${engine}, run ${round}`
+      await withCluster({ ...flags, settings: engineSettings[engine], signal }, async (target) => {
+        for (const { clients, [engine]: speeds } of comparisons) {
+          const run = await measureOnce(target, flags, { clients, suffix, signal })
+          runs.push(run)
+          speeds.push(run.summary.callsPerSecond)
+        }
+      })
+    }
+  }
+  return { runs, text: `${formatComparisons(comparisons)}\n\n${formatRuns(runs)}` }
+}
+
+async function measureOnce(
+  target: Target,
+  { seconds, warmUp }: MarketplaceFlags,
+  { clients, suffix, signal }: { clients: number; suffix: string; signal: AbortSignal },
+): Promise<Run> {
+  say(`${clients}+${clients} clients${suffix}, ${seconds} s ...`)
+  const times = { warmUpMs: warmUp * 1_000, measuredMs: seconds * 1_000 }
+  const measured = await measureClients(target, { clients, ...times, signal })
+  return { title: `${clients}+${clients}${suffix}`, ...measured }
 }

@@ -1,7 +1,7 @@
 /** Formats measured figures as Markdown, for docs/evaluation.md. */
 import { cpus, totalmem } from 'node:os'
 import type { Measured } from './marketplace/run.ts'
-import { type ProcessorUse, processorTimeIsKnown, totalMs } from './processor-time.ts'
+import { type ProcessorUse, totalMs } from './processor-time.ts'
 
 export type Run = Measured & { readonly title: string }
 
@@ -16,6 +16,27 @@ export function formatRuns(runs: readonly Run[]): string {
   return [formatOverview(runs), ...runs.map(formatRun)].join('\n\n')
 }
 
+/** Calls per second of both engines with the same clients, one pair for each round. */
+export type Comparison = {
+  readonly clients: number
+  readonly replicas: readonly number[]
+  readonly postgres: readonly number[]
+}
+
+/** Only runs of the same round are compared, because the speed of a machine changes. */
+export function formatComparisons(comparisons: readonly Comparison[]): string {
+  const rows = comparisons.map(({ clients, replicas, postgres }) => {
+    const ratios = replicas.map((own, round) => own / (postgres[round] ?? Number.NaN))
+    return [
+      `${clients}+${clients}`,
+      ...[replicas, postgres].map((speeds) => median(speeds).toFixed(0)),
+      ...[median(ratios), Math.min(...ratios), Math.max(...ratios)].map((one) => one.toFixed(2)),
+    ]
+  })
+  const speeds = ['replicas, calls/s', 'postgres, calls/s']
+  return table(['clients', ...speeds, 'replicas : postgres', 'lowest', 'highest'], rows)
+}
+
 function formatOverview(runs: readonly Run[]): string {
   const rows = runs.map(({ title, summary, elections, processorUse }) => [
     title,
@@ -24,7 +45,7 @@ function formatOverview(runs: readonly Run[]): string {
     String(summary.errorCount),
     ...[summary.all.meanMs, summary.all.p50Ms, summary.all.p99Ms, summary.longestGapMs].map(ms),
     String(elections),
-    processorTimeIsKnown ? (totalMs(processorUse) / summary.calls).toFixed(2) : '',
+    processorUse.size > 0 ? (totalMs(processorUse) / summary.calls).toFixed(2) : '',
   ])
   const latencies = ['mean ms', 'p50 ms', 'p99 ms', 'longest gap ms']
   const header = ['clients', 'calls/s', 'calls', 'errors', ...latencies, 'elections']
@@ -42,7 +63,7 @@ function formatRun({ title, summary, processorUse }: Run): string {
     `### ${title}`,
     '',
     table(['operation', 'calls', 'mean ms', 'p50 ms', 'p95 ms', 'p99 ms'], rows),
-    ...(processorTimeIsKnown ? ['', formatProcessorUse(processorUse, summary.calls)] : []),
+    ...(processorUse.size > 0 ? ['', formatProcessorUse(processorUse, summary.calls)] : []),
     ...(errors.length === 0 ? [] : ['', `Errors: ${errors.join(', ')}.`]),
   ].join('\n')
 }

@@ -14,9 +14,10 @@ import {
 } from './clients.ts'
 
 export type Target = Addresses & {
+  readonly currency: string
   /** Elections of the products group so far. */
   readonly elections: () => Promise<number>
-  /** Processor time used so far. */
+  /** Processor time used so far. Empty if it is not known. */
   readonly processorUse: () => Promise<ProcessorUse>
 }
 
@@ -32,12 +33,12 @@ export type RunOptions = {
   readonly clients: number
   readonly warmUpMs: number
   readonly measuredMs: number
-  readonly currency: string
+  readonly signal: AbortSignal
 }
 
 export async function measureClients(
   target: Target,
-  { clients, warmUpMs, measuredMs, currency }: RunOptions,
+  { clients, warmUpMs, measuredMs, signal }: RunOptions,
 ): Promise<Measured> {
   const prefix = `bench-${randomBytes(4).toString('hex')}`
   const numbered = Array.from({ length: clients }, (_, index) => index)
@@ -49,7 +50,7 @@ export async function measureClients(
   const task = (seed: number): ClientTask => ({
     recorder,
     random: seededRandom(seed),
-    currency,
+    currency: target.currency,
     finished: () => isFinished,
   })
   const electionsBefore = await target.elections()
@@ -57,16 +58,18 @@ export async function measureClients(
     ...sellers.map((client, index) => runSeller(client, task(index + 1))),
     ...buyers.map((client, index) => runBuyer(client, task(index + 10_001))),
   ]
-  await sleep(warmUpMs)
+  const wait = (ms: number) => sleep(ms, undefined, { signal }).catch(() => undefined)
+  await wait(warmUpMs)
   const usedBefore = await target.processorUse()
   recorder.restart()
-  await sleep(measuredMs)
+  await wait(measuredMs)
   const summary = recorder.summary()
   const processorUse = usedBetween(usedBefore, await target.processorUse())
   isFinished = true
   await Promise.all(running)
   const elections = (await target.elections()) - electionsBefore
   for (const client of [...sellers, ...buyers]) client.close()
+  signal.throwIfAborted()
   return { summary, elections, processorUse }
 }
 

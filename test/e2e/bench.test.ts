@@ -1,4 +1,4 @@
-/** `./agora bench raft` as a command: what it measures, and that it leaves nothing behind. */
+/** `./agora bench` as a command: what it measures, and that it leaves nothing behind. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -25,7 +25,12 @@ afterEach(async () => {
 })
 
 function bench(words: readonly string[], environment: Record<string, string> = {}) {
-  const where = ['--base-port', String(firstPort), '--parent-dir', parentDir]
+  const isOfGroup = !words[0]?.startsWith('--')
+  const where = [
+    '--base-port',
+    String(firstPort),
+    ...(isOfGroup ? ['--parent-dir', parentDir] : []),
+  ]
   const argv = [launcher, 'bench', ...words, ...where]
   const child = spawn(process.execPath, argv, { env: { ...process.env, ...environment } })
   const said = { out: '', err: '' }
@@ -60,6 +65,19 @@ function expectNothingLeft(): void {
   expect(readdirSync(parentDir)).toEqual([])
   if (existsSync('/proc/self/environ')) expect(leftBehind()).toEqual([])
 }
+
+it('./agora bench measures only its own marketplace, and stops it when interrupted', async () => {
+  const words = ['--clients', '1', '--seconds', '1', '--warm-up', '1', '--repeat', '100']
+  // Nothing answers there.
+  const realMarketplace = { SELLER_SERVERS: `127.0.0.1:${firstPort + 1_900}` }
+  const { child, said, ended } = bench(words, { ...realMarketplace, TMPDIR: parentDir })
+  const isOneRunOver = () => said.err.includes('run 2') || child.exitCode !== null
+  await expect.poll(isOneRunOver, { timeout: 900_000 }).toBe(true)
+  child.kill('SIGINT')
+  expect(await ended, said.err).toBe(130)
+  expect(readdirSync(parentDir).filter((name) => name.startsWith('agora-bench'))).toEqual([])
+  if (existsSync('/proc/self/environ')) expect(leftBehind()).toEqual([])
+})
 
 describe('./agora bench raft', () => {
   it('measures writes and reads, and leaves nothing behind', async () => {
