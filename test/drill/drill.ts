@@ -24,6 +24,8 @@ export type DrillOptions = {
   readonly seed: number
   /** How long there are faults, at least. The audit follows. */
   readonly minutes: number
+  /** How long each fault lasts at most. */
+  readonly faultMaxMs: number
   /** Rule P12: how soon after the last fault all purchases must be settled. */
   readonly settleWithinMs: number
   /** The longest pause that clients may see, without the time of outages. */
@@ -44,7 +46,7 @@ const purchasesMin = 10
 /** The seed decides what happens; the timing of the machine decides in which order. */
 export async function drillPurchases(
   cluster: DrillCluster,
-  { seed, minutes, settleWithinMs, pauseMaxMs, onFault }: DrillOptions,
+  { seed, minutes, faultMaxMs, settleWithinMs, pauseMaxMs, onFault }: DrillOptions,
 ): Promise<DrillReport> {
   const history = new History(outcomeWithinMs)
   const market = await openMarket({
@@ -59,6 +61,7 @@ export async function drillPurchases(
   const causing = causeFaults(cluster, seededRandom(seed + 1), {
     isEnough: () => performance.now() >= enoughAtMs,
     onEnd: onFault,
+    lastsMaxMs: faultMaxMs,
   })
   const faults = await Promise.race([causing, market.failed])
   const calmSinceUnixMs = Date.now()

@@ -76,6 +76,7 @@ async function causeSome(seed: number, count: number): Promise<FaultRecord[]> {
   const faults = await causeFaults(cluster, seededRandom(seed), {
     isEnough: () => asked++ >= count,
     onEnd: (fault) => over.push(fault),
+    lastsMaxMs: 6_000,
     sleep: shortSleep,
   })
   expect([...present]).toEqual([])
@@ -101,7 +102,12 @@ it('has every kind of fault in every round, and at least one round', async () =>
 it('names the fault if something does not recover from it', async () => {
   const { cluster } = quietCluster()
   const untilReady = () => Promise.reject(new Error('products-1 is not ready'))
-  const options = { isEnough: () => false, onEnd: () => undefined, sleep: shortSleep }
+  const options = {
+    isEnough: () => false,
+    onEnd: () => undefined,
+    lastsMaxMs: 6_000,
+    sleep: shortSleep,
+  }
   const causing = causeFaults({ ...cluster, untilReady }, seededRandom(1), options)
   await expect(causing).rejects.toThrow(/^No recovery from .+\n.*products-1 is not ready/)
 })

@@ -25,13 +25,15 @@ export type FaultRecord = {
 /** Faults at the same time. With more, the cluster would do nothing at all. */
 const atOnceMax = 3
 const gapMs = { min: 500, max: 2_500 }
-const lastsMs = { min: 500, max: 6_000 }
+const lastsMinMs = 500
 
 export type FaultOptions = {
   /** Asked before each fault. Every kind happens at least once, whatever the answer. */
   readonly isEnough: () => boolean
   /** Called for each fault when everything has recovered from it. */
   readonly onEnd: (fault: FaultRecord) => void
+  /** How long a fault lasts at most. */
+  readonly lastsMaxMs: number
   readonly sleep?: typeof sleepForReal
 }
 
@@ -39,7 +41,7 @@ export type FaultOptions = {
 export async function causeFaults(
   cluster: DrillCluster,
   random: Random,
-  { isEnough, onEnd, sleep = sleepForReal }: FaultOptions,
+  { isEnough, onEnd, lastsMaxMs, sleep = sleepForReal }: FaultOptions,
 ): Promise<FaultRecord[]> {
   const timeline: FaultRecord[] = []
   /** Those that are not over, by kind. One that went wrong stays, so that the next wait rejects. */
@@ -71,7 +73,7 @@ export async function causeFaults(
     // Never two of a kind: with the disks of two members, a small group loses its data.
     else await current.get(kind.name)
     while (current.size >= atOnceMax) await Promise.race(current.values())
-    const forMs = random.integer(lastsMs.min, lastsMs.max)
+    const forMs = random.integer(lastsMinMs, lastsMaxMs)
     const { what, disturbs, end } = await kind.inject(cluster, random)
     const record: FaultRecord = { kind: kind.name, what, disturbs, fromMs: performance.now() }
     timeline.push(record)

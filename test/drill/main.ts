@@ -43,6 +43,7 @@ type Flags = {
   readonly hosts: keyof typeof layouts
   readonly minutes: number
   readonly seed: number
+  readonly faultMax: number
   readonly settleWithin: number
   readonly pauseMax: number
   readonly oneMachine?: true
@@ -76,6 +77,7 @@ const flags = new Command('drill:purchases')
     number,
     randomInt(1_000_000),
   )
+  .option('--fault-max <seconds>', 'how long each fault lasts at most', number, 6)
   .option('--settle-within <seconds>', 'for purchases, after the last fault (rule P12)', number, 30)
   .option('--pause-max <seconds>', 'the longest pause that a client may see', number, 30)
   .option('--one-machine', 'without network namespaces: only processes fail')
@@ -186,11 +188,12 @@ async function inside(given: Flags, folder: string): Promise<number> {
 }
 
 async function run(cluster: DrillCluster, given: Flags): Promise<number> {
-  const { seed, minutes, settleWithin, pauseMax, report } = given
+  const { seed, minutes, faultMax, settleWithin, pauseMax, report } = given
   console.log(`Trading and faults begin: seed ${seed}, ${minutes} minutes`)
   const found = await drillPurchases(cluster, {
     seed,
     minutes,
+    faultMaxMs: 1_000 * Math.max(1, Math.round(faultMax)),
     settleWithinMs: 1_000 * settleWithin,
     pauseMaxMs: 1_000 * pauseMax,
     onFault: (record) => console.log(textOf(record)),
