@@ -59,9 +59,11 @@ describe.each(pagesBelow('.'))('%s', (page) => {
   })
 })
 
-it('every alert names a section that helps', () => {
+it('every alert names the section of docs/operations.md that helps', () => {
   const rules = textOf('deploy/monitoring/alerts.yml')
-  const links = [...rules.matchAll(/^ +help: (.*)$/gm)].map((found) => found[1] ?? '')
+  const links = [...rules.matchAll(/^ +help: (docs\/operations\.md#.*)$/gm)].map(
+    (found) => found[1] ?? '',
+  )
   expect(links).toHaveLength(rules.match(/- alert:/g)?.length ?? 0)
   expect(links.filter((link) => isBroken('README.md', link))).toEqual([])
 })

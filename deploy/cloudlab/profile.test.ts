@@ -76,7 +76,12 @@ describe('publish-profile.sh', () => {
     execFileSync('git', ['init', '--quiet', '--bare', folder])
     const git = (...words: string[]) => execFileSync('git', ['-C', folder, ...words]).toString()
     // Git may not know who uses this machine.
-    const env = { ...process.env, GIT_AUTHOR_NAME: 'A', GIT_COMMITTER_NAME: 'A', EMAIL: 'a@example' }
+    const env = {
+      ...process.env,
+      GIT_AUTHOR_NAME: 'A',
+      GIT_COMMITTER_NAME: 'A',
+      EMAIL: 'a@example',
+    }
     for (const commits of [1, 2]) {
       execFileSync(path('publish-profile.sh'), [folder], { env })
       expect(git('show', 'main:profile.py')).toBe(git('show', 'main:deploy/cloudlab/profile.py'))
