@@ -5,8 +5,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ClusterDirectory } from '../launcher/cluster/directory.ts'
-import { findCluster } from '../platform/postgres/cluster-location.ts'
-import { findPostmaster } from '../platform/postgres/postmaster.ts'
+import { findCluster } from '../platform/postgres/embedded/cluster-location.ts'
+import { findPostmaster } from '../platform/postgres/embedded/postmaster.ts'
 
 export const processorTimeIsKnown = existsSync('/proc/self/stat')
 

@@ -3,7 +3,7 @@
  * on a read connection. Statements are named, so that each connection plans them once.
  */
 import type { Pool } from 'pg'
-import { cutPage, type ReadSource, selectRows } from '../platform/postgres/committed-rows.ts'
+import { cutPage, type ReadSource, selectRows } from '../platform/postgres/tables/committed-rows.ts'
 import {
   type AttemptKey,
   currentCount,

@@ -2,7 +2,7 @@
 import type { ErrorCode } from '../common/errors.ts'
 import type { Money } from '../common/money.ts'
 import type { PurchaseState } from '../common/purchase-states.ts'
-import { defineTable } from '../platform/postgres/tables.ts'
+import { defineTable } from '../platform/postgres/tables/tables.ts'
 
 export type Role = 'seller' | 'buyer'
 

@@ -1,6 +1,6 @@
 /** A batch needs few round trips: prefetch loads the rows that its commands read, in two rounds. */
 import { expect, test } from 'vitest'
-import type { Table, TableSession } from '../platform/postgres/tables.ts'
+import type { Table, TableSession } from '../platform/postgres/tables/tables.ts'
 import { MemoryTables } from '../replication/state-machine/memory-tables.fixture.ts'
 import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './commands/command.ts'

@@ -4,7 +4,7 @@
  * plans them once.
  */
 import type { Pool } from 'pg'
-import { cutPage, type ReadSource, selectRows } from '../platform/postgres/committed-rows.ts'
+import { cutPage, type ReadSource, selectRows } from '../platform/postgres/tables/committed-rows.ts'
 import type { ItemView } from './apply/outcomes.ts'
 import { encodeCursor } from './cursor.ts'
 import type { GetItems, ListSales, ListSellerItems } from './read-requests.ts'

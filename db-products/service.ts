@@ -1,6 +1,6 @@
 /** The gRPC service of a replica: the command or query for each call, and its reply. */
 import type { z } from 'zod'
-import type { ReadSource } from '../platform/postgres/committed-rows.ts'
+import type { ReadSource } from '../platform/postgres/tables/committed-rows.ts'
 import type { RpcService } from '../platform/rpc/server.ts'
 import { unary } from '../platform/rpc/unary.ts'
 import {

@@ -1,5 +1,5 @@
 /** The tables of schema.sql, for code that reads and writes rows by primary key. */
-import { defineTable } from '../platform/postgres/tables.ts'
+import { defineTable } from '../platform/postgres/tables/tables.ts'
 
 export type ItemCondition = 'new' | 'used'
 

@@ -4,9 +4,12 @@ import pg from 'pg'
 import type { Member } from '../../common/host-port.ts'
 import { sendSignal } from '../../launcher/processes/running.ts'
 import { clientConfig } from '../../platform/postgres/connections.ts'
-import { removePostgresData, stopPostgresIn } from '../../platform/postgres/embedded-server.ts'
-import { findCluster } from '../../platform/postgres/cluster-location.ts'
-import { findPostmaster } from '../../platform/postgres/postmaster.ts'
+import {
+  removePostgresData,
+  stopPostgresIn,
+} from '../../platform/postgres/embedded/embedded-server.ts'
+import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
+import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
 import { isAlive, waitFor } from '../../platform/postgres/processes.ts'
 import { childrenOf, databaseProcessorMs, processorMs } from '../processor-time.ts'
 import { createMemberClient, type MemberClient } from './member-client.ts'

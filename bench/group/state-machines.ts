@@ -4,7 +4,7 @@
  */
 import type { Client } from 'pg'
 import { succeed } from '../../common/errors.ts'
-import { defineTable } from '../../platform/postgres/tables.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
 import type { ReplicaStateMachine } from '../../replication/replica/plan.ts'
 import type { LogIndex, Ordered, Position } from '../../replication/replicated-log.ts'
 import type {

@@ -1,6 +1,6 @@
 /** Accounts. Sellers and buyers have ids and usernames of their own. */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { ChangePassword, CreateAccount } from '../commands/command.ts'
 import { type AccountRow, accounts, attempts, usernames } from '../tables.ts'

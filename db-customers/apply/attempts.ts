@@ -5,7 +5,7 @@
  * limits.
  */
 import { type Outcome, succeed } from '../../common/errors.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { RecordFailedLogin } from '../commands/command.ts'
 import { type AttemptRow, attempts, type Role } from '../tables.ts'
 import type { Done } from './outcomes.ts'

@@ -2,7 +2,7 @@
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type Money, QUANTITY_MAX, totalOf } from '../../common/money.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { cartVersion } from '../cart-version.ts'
 import type { AcceptCartPrices } from '../commands/command.ts'
 import { CART_LINES_MAX } from '../commands/fields.ts'

@@ -1,5 +1,5 @@
 /** Which rows the commands of a batch need, so that they are loaded together. */
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { prefetchWith, type RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { CustomersCommand } from '../commands/command.ts'

@@ -5,7 +5,7 @@
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { isLegalTransition, isOpen } from '../../common/purchase-states.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { cartVersion } from '../cart-version.ts'
 import type { AdvancePurchase, ClaimPurchase, OpenPurchase } from '../commands/command.ts'

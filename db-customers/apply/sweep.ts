@@ -5,7 +5,7 @@
  * removes a limited number of rows at a time, oldest first, so that all replicas remove the same
  * rows at the same position in the log.
  */
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { attempts, carts, purchases, type SessionRow, sessions } from '../tables.ts'
 import type { AttemptKey } from './attempts.ts'
 

@@ -2,7 +2,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { ChangePrice, ChangeUnits, CreateItem } from '../commands/command.ts'
 import type { ItemReference } from '../commands/fields.ts'

@@ -7,7 +7,7 @@ import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type ItemId, itemId } from '../../common/ids.ts'
 import type { Money } from '../../common/money.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { Confirm, Release, Reserve, ReserveLine } from '../commands/command.ts'
 import {

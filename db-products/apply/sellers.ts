@@ -1,5 +1,5 @@
 /** What is counted for sellers: their items, votes and units sold. */
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type SellerRow, sellers } from '../tables.ts'
 
 /** A seller has a row from the first item on. */

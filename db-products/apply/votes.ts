@@ -3,7 +3,7 @@
  * because it confirms the sales.
  */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Vote } from '../commands/command.ts'
 import { bought, items } from '../tables.ts'
 import { findItem, itemNotFound } from './items.ts'

@@ -3,7 +3,7 @@
  * rows of `state.items`, so it is not part of the replicated state: each replica makes its own. An
  * item never changes its name or keywords, and never goes away, so its entry stays valid for ever.
  */
-import { defineTable, type TableSession } from '../../platform/postgres/tables.ts'
+import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { ItemRow } from '../tables.ts'
 import { termsOfItem, termsVersion, wordsOfItem } from './terms.ts'
 

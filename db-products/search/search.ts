@@ -10,7 +10,7 @@
  * up minus down, then newest first. A cursor holds these values.
  */
 import type { Pool } from 'pg'
-import { cutPage } from '../../platform/postgres/committed-rows.ts'
+import { cutPage } from '../../platform/postgres/tables/committed-rows.ts'
 import type { ItemView } from '../apply/outcomes.ts'
 import { encodeCursor } from '../cursor.ts'
 import type { Search } from '../read-requests.ts'

@@ -1,8 +1,11 @@
 /** `./agora down`: stops a cluster, or what is left of one. */
 import { existsSync, readdirSync, rmdirSync, rmSync } from 'node:fs'
 import { join, posix } from 'node:path'
-import { OtherOwner } from '../../platform/postgres/cluster-location.ts'
-import { removePostgresData, stopPostgresIn } from '../../platform/postgres/embedded-server.ts'
+import { OtherOwner } from '../../platform/postgres/embedded/cluster-location.ts'
+import {
+  removePostgresData,
+  stopPostgresIn,
+} from '../../platform/postgres/embedded/embedded-server.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { AlreadyRunning } from '../../platform/postgres/replica-lock.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'

@@ -13,7 +13,7 @@ import {
   truncateSync,
 } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { postgresLogPath } from '../../platform/postgres/postmaster.ts'
+import { postgresLogPath } from '../../platform/postgres/embedded/postmaster.ts'
 import { makePrivateFolder } from '../../platform/private-folder.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 

@@ -8,8 +8,13 @@ import pg, { type Client, type Pool } from 'pg'
 import type { Logger } from 'pino'
 import { applicationName, clientConfig, type ConnectOptions, type Target } from './connections.ts'
 import { type DiskWatch, explainFailure, watchDisk } from './disk-space.ts'
-import { type EmbeddedServer, startEmbedded, stopEmbedded, writeOwner } from './embedded-server.ts'
-import { postgresLogPath } from './postmaster.ts'
+import {
+  type EmbeddedServer,
+  startEmbedded,
+  stopEmbedded,
+  writeOwner,
+} from './embedded/embedded-server.ts'
+import { postgresLogPath } from './embedded/postmaster.ts'
 import { AlreadyRunning, type ReplicaLock, takeReplicaLock } from './replica-lock.ts'
 
 export { AlreadyRunning } from './replica-lock.ts'

@@ -11,7 +11,7 @@ import { readFile, stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
-import type { ServerUser } from './server-user.ts'
+import type { ServerUser } from './embedded/server-user.ts'
 
 const run = promisify(execFile)
 

@@ -1,7 +1,7 @@
 /** The gRPC service of backup.proto. */
 import { AppError } from '../../common/errors.ts'
 import type { Deadline } from '../../common/deadline.ts'
-import type { ReadSource } from '../../platform/postgres/committed-rows.ts'
+import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RequestLog } from '../../platform/request-log.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'

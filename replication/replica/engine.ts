@@ -7,13 +7,13 @@
  */
 import type { Logger } from '../../platform/log.ts'
 import type { Metrics } from '../../platform/metrics.ts'
-import type { ReadSource } from '../../platform/postgres/committed-rows.ts'
+import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'
 import type { GroupStatus, ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'
-import type { DatabaseWatch } from './database-watch.ts'
+import type { DatabaseWatch } from './watch/database-watch.ts'
 import type { ReplicaPlan, ReplicaStateMachine } from './plan.ts'
 
 export type Engine<Body extends { readonly type: string }> = {

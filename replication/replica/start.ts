@@ -9,9 +9,9 @@ import { startGroupClock } from '../state-machine/group-clock.ts'
 import { inGroupVersion } from '../state-machine/versions.ts'
 import { type Engine, type EngineOptions, StopList } from './engine.ts'
 import type { ReplicaPlan, ServiceContext } from './plan.ts'
-import { serveWhenReady, watchWritable } from './readiness.ts'
+import { serveWhenReady, watchWritable } from './watch/readiness.ts'
 import { openReplicated } from './replicated.ts'
-import { TransitionLog } from './transition-log.ts'
+import { TransitionLog } from './watch/transition-log.ts'
 
 export type Replica = {
   /** Of the gRPC server. */

@@ -2,18 +2,18 @@
  * An engine for whoever runs a highly available PostgreSQL already: any number of processes share
  * one database, which decides the order and replicates itself (docs/own-postgresql.md).
  */
-import { noCommittedRows } from '../../platform/postgres/committed-rows.ts'
+import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
 import { hasTraces } from '../../platform/traces.ts'
 import { systemClock } from '../driver/timers.ts'
-import { CommandTraces } from '../replica/command-traces.ts'
-import { DatabaseWatch } from '../replica/database-watch.ts'
+import { CommandTraces } from '../replica/watch/command-traces.ts'
+import { DatabaseWatch } from '../replica/watch/database-watch.ts'
 import type { ReplicaConfig } from '../replica/config.ts'
 import { readPool } from '../replica/database.ts'
 import type { Engine, EngineOptions } from '../replica/engine.ts'
 import { DataIdentity } from '../replica/identity.ts'
-import { createReplicaMetrics } from '../replica/metrics.ts'
+import { createReplicaMetrics } from '../replica/watch/metrics.ts'
 import { type ReplicaPlan, replicaName } from '../replica/plan.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'

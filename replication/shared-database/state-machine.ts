@@ -6,8 +6,8 @@
  * What this process remembers is valid only if the position is still the one that it has left.
  */
 import type { Client } from 'pg'
-import { RowCache } from '../../platform/postgres/committed-rows.ts'
-import { SqlTableSession } from '../../platform/postgres/table-session.ts'
+import { RowCache } from '../../platform/postgres/tables/committed-rows.ts'
+import { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
 import type { LogIndex } from '../replicated-log.ts'
 import type { Application, AppliedResult, Command } from '../state-machine/application.ts'
 import { type Applied, BatchApplier } from '../state-machine/batch-applier.ts'

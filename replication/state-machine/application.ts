@@ -4,7 +4,7 @@
  */
 import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Migration } from './migrations.ts'
 
 /**

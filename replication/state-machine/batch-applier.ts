@@ -1,7 +1,7 @@
 /** Applies the commands of one batch in order: each request id once, and clocks to group time. */
 import { assert } from '../../common/assert.ts'
 import { refuse, succeed } from '../../common/errors.ts'
-import type { SqlTableSession } from '../../platform/postgres/table-session.ts'
+import type { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
 import type { LogIndex, Ordered, Position } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
 import {

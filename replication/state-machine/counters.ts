@@ -2,7 +2,7 @@
  * Serial numbers for the rows of a group. They are drawn while commands are applied, so they are
  * the same on every replica. A PostgreSQL sequence would leave gaps that differ.
  */
-import { defineTable, type TableSession } from '../../platform/postgres/tables.ts'
+import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 
 /** Each group's schema.sql creates it. */
 export const counters = defineTable<{ name: string; value: number }>()({

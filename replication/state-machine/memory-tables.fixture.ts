@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../common/assert.ts'
-import type { ColumnType, Table, TableSession } from '../../platform/postgres/tables.ts'
+import type { ColumnType, Table, TableSession } from '../../platform/postgres/tables/tables.ts'
 
 type AnyTable = {
   readonly name: string

@@ -2,7 +2,7 @@
  * Loads the rows that a batch of commands needs, in two round trips: first the rows that the
  * commands name, then the rows that the first ones refer to.
  */
-import type { Table, TableSession } from '../../platform/postgres/tables.ts'
+import type { Table, TableSession } from '../../platform/postgres/tables/tables.ts'
 
 export type PrefetchOptions<Command> = {
   /** Adds the keys that the command names. */

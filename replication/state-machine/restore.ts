@@ -8,7 +8,7 @@
 import { DatabaseError, escapeIdentifier } from 'pg'
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import type { TableSession } from '../../platform/postgres/tables.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 
 const name = z.string().regex(/^[a-z][a-z0-9_]*$/)
 const count = z.number().int().min(0)

@@ -3,7 +3,7 @@
  * replicas: results of requests, clocks, group time, version. Schema `replica` is this one's own:
  * the position.
  */
-import { defineTable } from '../../platform/postgres/tables.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
 import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'

@@ -2,8 +2,8 @@
 import { join } from 'node:path'
 import { pick, type Random } from '../../common/random.ts'
 import { sendSignal } from '../../launcher/processes/running.ts'
-import { findCluster } from '../../platform/postgres/cluster-location.ts'
-import { findPostmaster } from '../../platform/postgres/postmaster.ts'
+import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
+import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
 import { type DrillCluster, namesIn, signal } from './cluster.ts'
 import type { InjectedFault } from './fault-kinds.ts'
 

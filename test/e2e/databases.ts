@@ -2,8 +2,8 @@
 import { join } from 'node:path'
 import pg from 'pg'
 import { clientConfig } from '../../platform/postgres/connections.ts'
-import { findCluster } from '../../platform/postgres/cluster-location.ts'
-import { findPostmaster } from '../../platform/postgres/postmaster.ts'
+import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
+import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
 import { stateHash } from '../../replication/state-machine/state-hash.ts'
 import type { TestCluster } from './cluster.ts'
 

@@ -5,8 +5,8 @@ import { afterAll, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
 import { ClusterDirectory } from '../../launcher/cluster/directory.ts'
 import { readMemberChanges, writeMemberChange } from '../../launcher/cluster/member-changes.ts'
-import { linkCluster } from '../../platform/postgres/cluster-location.ts'
-import { buildOnce } from '../../platform/postgres/installation.ts'
+import { linkCluster } from '../../platform/postgres/embedded/cluster-location.ts'
+import { buildOnce } from '../../platform/postgres/embedded/installation.ts'
 import { mountFailingDisk } from '../power-cut.ts'
 
 const disk = mountFailingDisk()

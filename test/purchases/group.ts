@@ -7,7 +7,7 @@ import { type handleUnaryCall, Metadata, type ServiceDefinition } from '@grpc/gr
 import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import type { Outcome } from '../../common/errors.ts'
-import type { Table, TableSession } from '../../platform/postgres/tables.ts'
+import type { Table, TableSession } from '../../platform/postgres/tables/tables.ts'
 import { errorFromStatus } from '../../platform/rpc/errors.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'

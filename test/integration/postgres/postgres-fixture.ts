@@ -9,7 +9,7 @@ import pg from 'pg'
 import type { Client } from 'pg'
 import { assetPath } from '../../../platform/assets.ts'
 import { clientConfig } from '../../../platform/postgres/connections.ts'
-import { removePostgresData } from '../../../platform/postgres/embedded-server.ts'
+import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 

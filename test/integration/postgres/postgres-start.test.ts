@@ -14,7 +14,10 @@ import {
 } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
-import { removePostgresData, stopPostgresIn } from '../../../platform/postgres/embedded-server.ts'
+import {
+  removePostgresData,
+  stopPostgresIn,
+} from '../../../platform/postgres/embedded/embedded-server.ts'
 import { isAlive, isZombie, waitFor } from '../../../platform/postgres/processes.ts'
 import { AlreadyRunning, startPostgres } from '../../../platform/postgres/postgres.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'

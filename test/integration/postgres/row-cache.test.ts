@@ -2,9 +2,9 @@
 import fc from 'fast-check'
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
-import { RowCache } from '../../../platform/postgres/committed-rows.ts'
-import { SqlTableSession } from '../../../platform/postgres/table-session.ts'
-import { defineTable } from '../../../platform/postgres/tables.ts'
+import { RowCache } from '../../../platform/postgres/tables/committed-rows.ts'
+import { SqlTableSession } from '../../../platform/postgres/tables/table-session.ts'
+import { defineTable } from '../../../platform/postgres/tables/tables.ts'
 import { freshDatabase, Places } from './postgres-fixture.ts'
 
 type CountRow = { readonly id: number; readonly n: number }

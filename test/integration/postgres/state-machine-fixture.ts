@@ -2,8 +2,8 @@
 import type { Outcome } from '../../../common/errors.ts'
 import { refuse, succeed } from '../../../common/errors.ts'
 import { memberId } from '../../../common/member.ts'
-import { defineTable } from '../../../platform/postgres/tables.ts'
-import type { TableSession } from '../../../platform/postgres/tables.ts'
+import { defineTable } from '../../../platform/postgres/tables/tables.ts'
+import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import type { Ordered, LogIndex } from '../../../replication/replicated-log.ts'
 import type {
   Application,

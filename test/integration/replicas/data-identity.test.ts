@@ -10,7 +10,7 @@ import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { createLogger } from '../../../platform/log.ts'
-import { removePostgresData } from '../../../platform/postgres/embedded-server.ts'
+import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { firstPort } from '../../ports.ts'
 

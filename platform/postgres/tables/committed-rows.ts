@@ -1,6 +1,6 @@
 /** Reads committed rows: from a cache of the latest ones, or with SQL, by the page. */
 import type { Pool } from 'pg'
-import { assert } from '../../common/assert.ts'
+import { assert } from '../../../common/assert.ts'
 import { type AnyRow, type AnyTable, keyText } from './table-sql.ts'
 import type { Table } from './tables.ts'
 

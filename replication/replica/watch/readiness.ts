@@ -1,11 +1,11 @@
 /** Tells clients when this replica is ready, and logs when it accepts writes. */
-import { AppError } from '../../common/errors.ts'
-import type { Logger } from '../../platform/log.ts'
-import type { RpcServer } from '../../platform/rpc/server.ts'
-import type { Clock } from '../ports.ts'
-import type { ReplicatedLog } from '../replicated-log.ts'
+import { AppError } from '../../../common/errors.ts'
+import type { Logger } from '../../../platform/log.ts'
+import type { RpcServer } from '../../../platform/rpc/server.ts'
+import type { Clock } from '../../ports.ts'
+import type { ReplicatedLog } from '../../replicated-log.ts'
 import type { DatabaseWatch } from './database-watch.ts'
-import { notMemberReason } from './status.ts'
+import { notMemberReason } from '../status.ts'
 
 type Log = Pick<ReplicatedLog<never, never>, 'barrier' | 'status'>
 

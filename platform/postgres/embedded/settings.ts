@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { readFile, rename, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { ClusterLocation } from './cluster-location.ts'
-import { giveTo } from './processes.ts'
+import { giveTo } from '../processes.ts'
 
 /** The whole postgresql.conf. */
 export function postgresqlConf(options: { readonly maxConnections: number }): string {

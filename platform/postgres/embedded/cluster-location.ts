@@ -23,9 +23,9 @@ import {
 } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join, relative, resolve } from 'node:path'
-import { passageMode, refuseForeign, whyForeign } from '../private-folder.ts'
+import { passageMode, refuseForeign, whyForeign } from '../../private-folder.ts'
 import { directoryProblem, exists } from './installation.ts'
-import { canTraverse, giveTo } from './processes.ts'
+import { canTraverse, giveTo } from '../processes.ts'
 import { chooseServerUser, type ServerUser } from './server-user.ts'
 
 export type ClusterLocation = {

@@ -1,8 +1,8 @@
 /** Warns before a replica's disk is full, and shows in the metrics how much is free. */
-import type { Logger } from '../../platform/log.ts'
-import { addGauge, type Metrics } from '../../platform/metrics.ts'
-import { freeBytes } from '../../platform/postgres/disk-space.ts'
-import type { Clock } from '../ports.ts'
+import type { Logger } from '../../../platform/log.ts'
+import { addGauge, type Metrics } from '../../../platform/metrics.ts'
+import { freeBytes } from '../../../platform/postgres/disk-space.ts'
+import type { Clock } from '../../ports.ts'
 
 const pollMs = 15_000
 /** PostgreSQL's write-ahead log may take this much. */

@@ -7,9 +7,9 @@
  * status() reports that time.
  */
 import { z } from 'zod'
-import type { Logger } from '../../platform/log.ts'
-import type { Clock } from '../ports.ts'
-import type { GroupStatus } from '../replicated-log.ts'
+import type { Logger } from '../../../platform/log.ts'
+import type { Clock } from '../../ports.ts'
+import type { GroupStatus } from '../../replicated-log.ts'
 
 const pollMs = 500
 

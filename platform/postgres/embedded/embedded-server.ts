@@ -25,8 +25,8 @@ import {
   repairAccess,
   socketDirectory,
 } from './cluster-location.ts'
-import { applicationName, clientConfig } from './connections.ts'
-import { createMinBytes, requireSpace, startMinBytes } from './disk-space.ts'
+import { applicationName, clientConfig } from '../connections.ts'
+import { createMinBytes, requireSpace, startMinBytes } from '../disk-space.ts'
 import {
   type Binaries,
   ensureBinaries,
@@ -43,8 +43,8 @@ import {
   startPostmaster,
   stopPostmaster,
 } from './postmaster.ts'
-import { giveTo, processIdentity, runAs, waitFor } from './processes.ts'
-import { alreadyRunning } from './replica-lock.ts'
+import { giveTo, processIdentity, runAs, waitFor } from '../processes.ts'
+import { alreadyRunning } from '../replica-lock.ts'
 import { chooseServerUser } from './server-user.ts'
 import { hasSettings, postgresqlConf, writeSettings } from './settings.ts'
 

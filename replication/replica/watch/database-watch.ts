@@ -2,8 +2,8 @@
  * Notices when a replica's database hangs, because its disk, its processes or its machine do. Then
  * the replica refuses calls at once, so that callers ask another one.
  */
-import { AppError } from '../../common/errors.ts'
-import type { Clock } from '../ports.ts'
+import { AppError } from '../../../common/errors.ts'
+import type { Clock } from '../../ports.ts'
 
 const pollMs = 250
 /** Much longer than the database needs for anything that callers wait for. */

@@ -2,7 +2,7 @@
  * The SQL of a TableSession: many rows per statement, with an array for each column. Also converts
  * rows to what PostgreSQL stores.
  */
-import { assert } from '../../common/assert.ts'
+import { assert } from '../../../common/assert.ts'
 import type { ColumnType } from './tables.ts'
 
 export type AnyRow = Readonly<Record<string, unknown>>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { createLogger } from '../../platform/log.ts'
-import { ManualClock } from '../driver/manual-clock.fixture.ts'
-import type { GroupStatus } from '../replicated-log.ts'
+import { createLogger } from '../../../platform/log.ts'
+import { ManualClock } from '../../driver/manual-clock.fixture.ts'
+import type { GroupStatus } from '../../replicated-log.ts'
 import { TransitionLog } from './transition-log.ts'
 
 const step = (number: number, msAgo = 5) => ({

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import type { Clock } from '../ports.ts'
+import type { Clock } from '../../ports.ts'
 import { DatabaseWatch } from './database-watch.ts'
 
 /** A database that answers only when told, and a clock that goes on only when told. */

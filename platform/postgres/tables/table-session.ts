@@ -8,7 +8,7 @@
  * SQL of its own.
  */
 import type { Client } from 'pg'
-import { assert } from '../../common/assert.ts'
+import { assert } from '../../../common/assert.ts'
 import type { RowCache } from './committed-rows.ts'
 import {
   type AnyRow,

@@ -4,11 +4,11 @@
  * applied. Commands are applied in batches, so each trace shows what its whole batch took.
  */
 import type { Client } from 'pg'
-import type { Deadline } from '../../common/deadline.ts'
-import { traceQueries } from '../../platform/postgres/trace-queries.ts'
-import { type Span, startSpan } from '../../platform/traces.ts'
-import type { ReplicatedLog, StateMachine } from '../replicated-log.ts'
-import type { Command } from '../state-machine/application.ts'
+import type { Deadline } from '../../../common/deadline.ts'
+import { traceQueries } from '../../../platform/postgres/trace-queries.ts'
+import { type Span, startSpan } from '../../../platform/traces.ts'
+import type { ReplicatedLog, StateMachine } from '../../replicated-log.ts'
+import type { Command } from '../../state-machine/application.ts'
 
 type AnyCommand = Command<{ readonly type: string }>
 type Waiting = { readonly deadline: Deadline; readonly order: Span<Deadline> }

@@ -8,8 +8,8 @@ import { connect } from 'node:net'
 import { join } from 'node:path'
 import { type ClusterLocation, removeSocketDirectory, socketFile } from './cluster-location.ts'
 import type { Binaries } from './installation.ts'
-import { asUser, commandLine, isAlive, isZombie, userOf, waitFor } from './processes.ts'
-import { alreadyRunning } from './replica-lock.ts'
+import { asUser, commandLine, isAlive, isZombie, userOf, waitFor } from '../processes.ts'
+import { alreadyRunning } from '../replica-lock.ts'
 
 export type Postmaster = {
   readonly pid: number
