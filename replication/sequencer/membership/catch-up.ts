@@ -119,6 +119,7 @@ export function receiveEntries(node: Node, part: Part): void {
   const catchUp = catchUpOf(node)
   if (catchUp?.stage.kind !== 'fetching') return
   const { log, pool } = node
+  catchUp.repair.partArrived(part)
   if (part.kind === 'sequence' && belongsTo(catchUp.target, part.sequence)) {
     log.offer(part.sequence)
   }

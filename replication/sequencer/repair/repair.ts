@@ -21,6 +21,7 @@ import type { GlobalSequence } from '../view.ts'
 import {
   maxIdsPerRetransmitRequest,
   maxRunsPerRetransmitRequest,
+  type Part,
   type RequestId,
   requestKey,
   type RequestRun,
@@ -75,12 +76,18 @@ type Gap = {
   readonly attempts: number
   /** Who was asked first, and when. */
   readonly first: { readonly to: MemberId; readonly atMs: number } | undefined
+  readonly lastAskedMs: number
   /** No request before this time. */
   readonly dueMs: number
 }
 
 /** Something that was asked for and has come. */
-type Filled = { readonly to: MemberId; readonly attempts: number; readonly tookMs: number }
+type Filled = {
+  readonly to: MemberId
+  readonly atMs: number
+  readonly attempts: number
+  readonly tookMs: number
+}
 
 /** Filled gaps are remembered, to notice if the same thing comes again. */
 const filledMax = 1_024
@@ -92,6 +99,8 @@ export class Repair {
   readonly #filled = new Map<string, Filled>()
   #gaps = new Map<string, Gap>()
   #dueAtMs = Infinity
+  /** When the answer that has just arrived was first asked for. Infinity: none has arrived. */
+  #answerAskedAtMs = Infinity
 
   constructor(options: RepairOptions) {
     this.#options = options
@@ -111,14 +120,34 @@ export class Repair {
     for (const one of missing) {
       const key = one.kind === 'sequence' ? sequenceKey(one.k) : requestKey(one.id)
       const known = this.#gaps.get(key)
-      const gap = known ?? { sinceMs: nowMs, attempts: 0, first: undefined, dueMs: 0 }
-      const next = this.#ask(one, gap, batches, nowMs)
+      const gap = known ?? {
+        sinceMs: nowMs,
+        attempts: 0,
+        first: undefined,
+        lastAskedMs: 0,
+        dueMs: 0,
+      }
+      const next = this.#ask(one, this.#postponed(gap, nowMs), batches, nowMs)
       gaps.set(key, next)
       this.#dueAtMs = Math.min(this.#dueAtMs, this.#dueMs(one, next))
     }
     for (const [key, gap] of this.#gaps) if (!gaps.has(key)) this.#noteFilled(key, gap, nowMs)
     this.#gaps = gaps
+    this.#answerAskedAtMs = Infinity
     return [...batches].map(([to, batch]) => ({ to, part: batch.part() }))
+  }
+
+  /**
+   * For a member that asks for much at once. Answers arrive in order, so whatever it asked for with
+   * this part, or later, is probably waiting behind it. Those timeouts start again, as in RFC 6298,
+   * section 5.3. Otherwise a slow member would ask for copies faster than it can read them.
+   */
+  partArrived(part: Part): void {
+    if (part.kind !== 'sequence' && part.kind !== 'request') return
+    const key =
+      part.kind === 'sequence' ? sequenceKey(part.sequence.globalSequence) : requestKey(part.id)
+    const asked = this.#gaps.get(key)?.first ?? this.#filled.get(key)
+    if (asked !== undefined) this.#answerAskedAtMs = asked.atMs
   }
 
   sequenceRepeated(k: GlobalSequence): void {
@@ -127,6 +156,12 @@ export class Repair {
 
   requestRepeated(id: RequestId): void {
     if (this.#filled.size > 0) this.#repeated(requestKey(id))
+  }
+
+  #postponed(gap: Gap, nowMs: number): Gap {
+    const { first, lastAskedMs, dueMs } = gap
+    if (first === undefined || lastAskedMs < this.#answerAskedAtMs) return gap
+    return { ...gap, dueMs: Math.max(dueMs, nowMs + this.#timeoutMs(first.to)) }
   }
 
   #ask(missing: Missing, gap: Gap, batches: Map<MemberId, RequestBatch>, nowMs: number): Gap {
@@ -140,7 +175,8 @@ export class Repair {
     counters.asked += 1
     const attempts = gap.attempts + 1
     const first = gap.first ?? { to: source, atMs: nowMs }
-    return { ...gap, attempts, first, dueMs: nowMs + this.#waitMs(source, attempts) }
+    const dueMs = nowMs + this.#waitMs(source, attempts)
+    return { ...gap, attempts, first, lastAskedMs: nowMs, dueMs }
   }
 
   #dueMs(missing: Missing, { attempts, sinceMs, dueMs }: Gap): number {
@@ -165,7 +201,7 @@ export class Repair {
 
   #noteFilled(key: string, { attempts, first }: Gap, nowMs: number): void {
     if (first === undefined) return
-    const filled = { to: first.to, attempts, tookMs: nowMs - first.atMs }
+    const filled = { ...first, attempts, tookMs: nowMs - first.atMs }
     const roundTrip = this.#roundTrip(first.to)
     // After a repetition nobody can tell which of the requests was answered (Karn's rule).
     if (attempts === 1) roundTrip.sample(filled.tookMs)

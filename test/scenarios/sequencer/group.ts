@@ -146,6 +146,18 @@ export class ScenarioGroup {
     member.backlog = undefined
   }
 
+  /** A paused member gets one turn of its event loop, as on a machine that is overloaded. */
+  runBriefly(id: number, { datagrams, nowMs }: { datagrams: number; nowMs: number }): void {
+    const member = this.member(id)
+    const core = this.coreOf(id)
+    for (const packet of member.backlog?.splice(0, datagrams) ?? []) this.#receive(member, packet)
+    core.tick()
+    for (let ready = core.takeReady(nowMs); ready !== undefined; ready = core.takeReady(nowMs)) {
+      this.#process(member, ready)
+    }
+    this.settle()
+  }
+
   /** Stops the member in an orderly way. */
   leave(id: number): void {
     this.coreOf(id).prepareToStop()

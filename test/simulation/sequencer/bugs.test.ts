@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { SimulationOptions } from '../options.ts'
 import { firstFailure } from '../report.ts'
+import { runSimulation } from '../simulation.ts'
 import type { SequencerBug } from './bugs.ts'
 import { createInvariantChecks } from './checks.ts'
 import { sequencerProtocol } from './protocol.ts'
@@ -71,7 +72,11 @@ type Hunt = {
   readonly harm?: { readonly check: RegExp } & Narrowed
   readonly overrides?: Partial<SimulationOptions>
 }
-type Narrowed = { readonly overrides: Partial<SimulationOptions> }
+type Narrowed = {
+  readonly overrides: Partial<SimulationOptions>
+  /** Saves time: the search begins at the seed that found the harm last time. */
+  readonly fromSeed?: number
+}
 
 /** Rules that are easy to overlook. Each of them needs a planted bug. */
 const subtleRules = [
@@ -111,7 +116,7 @@ const bugs: Readonly<Record<SequencerBug, Hunt>> = {
   issueTwice: { check: /one issuer/ },
   baseByLength: {
     check: /base/,
-    harm: { check: /one primary/, overrides: twoViews },
+    harm: { check: /one primary/, overrides: twoViews, fromSeed: 196 },
   },
   recoverPastGap: { check: /no invention/ },
   deliverAgain: { check: /no repetition/ },
@@ -120,7 +125,7 @@ const bugs: Readonly<Record<SequencerBug, Hunt>> = {
   promiseEqualAgain: {
     rule: subtleRules[3],
     check: /one answer/,
-    harm: { check: /one primary/, overrides: lateDatagrams },
+    harm: { check: /one primary/, overrides: lateDatagrams, fromSeed: 216 },
   },
   installUnpromised: { rule: subtleRules[4], check: /exception|promise|one primary|one issuer/ },
   countLostDisk: {
@@ -179,11 +184,16 @@ describe('the harm of a planted bug is found', () => {
   for (const [plantedBug, { harm }] of Object.entries(bugs)) {
     if (harm === undefined) continue
     it(plantedBug, async () => {
-      const { check, overrides } = harm
+      const { check, overrides, fromSeed = 1 } = harm
       const planted = await sequencerProtocol.withBug(plantedBug)
       const protocol = { ...planted, createChecks: createInvariantChecks }
-      const runs = { protocol, fromSeed: 1, seeds: seedsMax, overrides }
-      expect(firstFailure(runs)?.failure?.check).toMatch(check)
+      let found: string | undefined
+      for (let seed = fromSeed; seed <= seedsMax && found === undefined; seed += 1) {
+        const { failure } = runSimulation({ protocol, seed, overrides })
+        // In some runs, an assertion of the core stops the member before the harm shows.
+        if (failure?.check !== 'exception') found = failure?.check
+      }
+      expect(found).toMatch(check)
     })
   }
 })
