@@ -15,6 +15,7 @@ import { loadConfig, processEnvironment } from '../../platform/config.ts'
 import type { Environment } from '../../platform/config-reader.ts'
 import { dropDatabase } from '../../platform/postgres/primary.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
+import { say } from '../command-line.ts'
 import { processorTimeIsKnown, readProcessorUse } from '../processor-time.ts'
 import type { Target } from './run.ts'
 
@@ -51,6 +52,7 @@ export async function withCluster(
         withDatabase(url ?? '', (name) => `${name}_${group}`),
         AbortSignal.timeout(dropTimeoutMs),
       )
+      say(`Dropped the database of the ${group} group.`)
     }
   }
 }

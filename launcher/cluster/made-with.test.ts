@@ -118,3 +118,18 @@ describe('up with data', () => {
     expect(problems()).toMatch(/has prices in JPY, and CURRENCY is USD\. Set CURRENCY=JPY/)
   })
 })
+
+it.each([
+  { before: 'postgres', now: '', needed: 'postgres' },
+  { before: '', now: 'postgres', needed: 'replicas' },
+])('up refuses another engine than $needed', ({ before, now, needed }) => {
+  const use = (engine: string): void => {
+    vi.stubEnv('CUSTOMERS_ENGINE', engine)
+    vi.stubEnv('DATABASE_URL', engine && 'postgres://agora@db1/agora')
+  }
+  use(before)
+  run(small)
+  expect(problems()).toBe('')
+  use(now)
+  expect(problems()).toContain(`made with CUSTOMERS_ENGINE=${needed}`)
+})

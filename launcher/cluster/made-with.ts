@@ -78,8 +78,29 @@ function serversIn(recorded: Readonly<Record<string, string>>): Partial<ClusterS
   return isSame ? shape : {}
 }
 
+const beginAnew = 'To delete the data and begin anew: ./agora down --purge'
+
+/**
+ * With another engine, a group would begin empty. New accounts would then get the ids of old ones,
+ * and with them their items in the other group.
+ */
+export function engineProblems({ config, directory }: Cluster): string[] {
+  const recorded = directory.recordedEnvironment()
+  if (recorded.CUSTOMER_DBS === undefined) return []
+  const problems = Object.entries(config.engines).flatMap(([group, engine]) => {
+    const variable = `${group.toUpperCase()}_ENGINE`
+    const before = recorded[variable] || 'replicas'
+    if (before === engine) return []
+    return `This marketplace was made with ${variable}=${before}. Set that to continue with its data.`
+  })
+  return problems.length === 0 ? [] : [...problems, beginAnew]
+}
+
 /** Why this cluster must not use the data in its directory. */
-export function dataProblems({ config, directory }: Cluster): string[] {
+export function dataProblems(cluster: Cluster): string[] {
+  const { config, directory } = cluster
+  const ofEngines = engineProblems(cluster)
+  if (ofEngines.length > 0) return ofEngines
   const made = madeWith(directory)
   if (made === undefined) return []
   const now = { customers: config.customerDbs, products: config.productDbs }
@@ -98,7 +119,5 @@ export function dataProblems({ config, directory }: Cluster): string[] {
   const isOtherSecret =
     made.secretDigest !== undefined && made.secretDigest !== secretDigest(config.clusterSecret)
   if (isOtherSecret && !config.clusterSecretChanged) problems.push(otherSecret(data))
-  return problems.length === 0
-    ? []
-    : [...problems, 'To delete the data and begin anew: ./agora down --purge']
+  return problems.length === 0 ? [] : [...problems, beginAnew]
 }

@@ -109,6 +109,7 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
     say(`No cluster was ever started in ${path}. Nothing was deleted.`)
     return
   }
+  const { CUSTOMERS_ENGINE, PRODUCTS_ENGINE } = directory.recordedEnvironment()
   for (const name of replicaFolders(directory)) {
     const replica = join(path, name)
     await removePostgresData(replica)
@@ -126,6 +127,9 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
     removeIfEmpty(join(path, folder))
   }
   say(`Deleted all data in ${path}.`)
+  if ([CUSTOMERS_ENGINE, PRODUCTS_ENGINE].includes('postgres')) {
+    say('The databases in your own PostgreSQL are still there. Drop them before you begin anew.')
+  }
   const others = namesIn(path)
   if (others.length > 0) say(`Kept what is not of a cluster: ${others.join(', ')}`)
 }

@@ -7,6 +7,7 @@ import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../shop/cli/output.ts'
 import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster/cluster.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
+import { engineProblems } from '../cluster/made-with.ts'
 import { type Group, isDatabaseGroup, type PlannedProcess, planCluster } from '../cluster/plan.ts'
 import { stopLeftovers } from './down.ts'
 import { onThisMachine, portProblems } from './ports.ts'
@@ -43,7 +44,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   }
   if (isDatabaseGroup(group) && plans.length > 1) refuseSharedDatabase()
   const own = directory.ofGroup(group)
-  const problems = await startProblems(own, plans)
+  const problems = [...engineProblems(cluster), ...(await startProblems(own, plans))]
   if (problems.length > 0) {
     for (const problem of problems) say(problem)
     return exitCodes.error
