@@ -62,7 +62,7 @@ export function clientConfig(
       .map(([key, value]) => `-c ${key}=${value.replaceAll(/([\\ ])/g, '\\$1')}`)
       .join(' '),
   }
-  if (target.kind === 'url') return { ...base, connectionString: target.url }
+  if (target.kind === 'url') return withUrl(base, target.url)
   // Sets every field that pg would otherwise read from PG* environment variables.
   return {
     ...base,
@@ -73,4 +73,22 @@ export function clientConfig(
     password: '',
     ssl: false,
   }
+}
+
+/** Parameters of a URL that pg would use instead of our settings, on which durability depends. */
+const overriding = [
+  'options',
+  'application_name',
+  'statement_timeout',
+  'lock_timeout',
+  'idle_in_transaction_session_timeout',
+]
+
+/** The `options` of the URL still count, unless ours set the same. */
+function withUrl(base: ClientConfig, url: string): ClientConfig {
+  const [address = '', query = ''] = url.split(/\?(.*)/)
+  const parameters = new URLSearchParams(query)
+  const options = [...parameters.getAll('options'), base.options].join(' ')
+  for (const name of overriding) parameters.delete(name)
+  return { ...base, options, connectionString: `${address}?${parameters}` }
 }

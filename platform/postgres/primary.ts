@@ -17,6 +17,11 @@ export type Search = {
   readonly url: string
   /** Such as customers-0, for the names of connections. */
   readonly runtimeName: string
+  /**
+   * The primary that this process has used last. A host with an older timeline, or without the
+   * database, lacks what was written there.
+   */
+  readonly former?: Primary | undefined
 }
 
 const askEveryMs = 100
@@ -47,7 +52,7 @@ export async function findPrimary(search: Search, signal: AbortSignal): Promise<
   }
   try {
     const first = await Promise.any(hostUrls(search.url).map(askUntilPrimary))
-    return (await findSuccessor(first, search)) ?? first
+    return (await findSuccessor(first, search, successorTimeoutMs)) ?? first
   } catch (cause) {
     const all = [...answers].map(([host, answer]) => `${host}: ${answer}`).join('; ')
     throw new Error(`No host of DATABASE_URL accepts writes (${all || 'no answer'})`, { cause })
@@ -56,7 +61,7 @@ export async function findPrimary(search: Search, signal: AbortSignal): Promise<
   }
 }
 
-/** Long enough for a host that is well. */
+/** Short, because writes wait meanwhile, and after a failover one host is usually dead. */
 const successorTimeoutMs = 300
 
 /**
@@ -64,15 +69,17 @@ const successorTimeoutMs = 300
  * nobody has stopped it.
  */
 export async function findSuccessor(
-  { url, timeline }: Primary,
+  former: Primary,
   search: Search,
+  timeoutMs = askTimeoutMs,
 ): Promise<Primary | undefined> {
+  const { url, timeline } = former
   const others = hostUrls(search.url).filter((other) => other !== url)
   const answers = await Promise.all(
     others.map((other) =>
       Promise.race([
-        ask(other, search).catch(() => undefined),
-        sleep(successorTimeoutMs, undefined, { ref: false }),
+        ask(other, { ...search, former }).catch(() => undefined),
+        sleep(timeoutMs, undefined, { ref: false }),
       ]),
     ),
   )
@@ -84,17 +91,21 @@ const timelineSql = `
   SELECT CASE WHEN NOT pg_is_in_recovery()
     THEN substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END AS timeline`
 
-/** Rejects unless the host is a primary. Creates the database there if it is missing. */
-async function ask(url: string, { runtimeName }: Search): Promise<Primary> {
+/** Rejects unless the host is a primary. At the first search, creates a missing database. */
+async function ask(url: string, { runtimeName, former }: Search): Promise<Primary> {
   const timeline = async (): Promise<string | null> =>
     (await queryOnce(url, runtimeName, timelineSql)).rows[0].timeline
   const found = await timeline().catch(async (error: unknown) => {
-    if (!isCode(error, missingDatabase)) throw error
+    if (former !== undefined || !isCode(error, missingDatabase)) throw error
     await createDatabase(url, runtimeName)
     return timeline()
   })
   if (found === null) throw new Error('it is a standby')
-  return { url, host: hostOf(url), timeline: Number.parseInt(found, 16) }
+  const primary = { url, host: hostOf(url), timeline: Number.parseInt(found, 16) }
+  if (former === undefined || primary.timeline >= former.timeline) return primary
+  throw new Error(
+    `it has an older timeline than ${former.host} had; if that is right, restart Agora`,
+  )
 }
 
 /** SQLSTATE codes. */

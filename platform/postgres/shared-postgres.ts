@@ -8,7 +8,7 @@
 import { Socket } from 'node:net'
 import pg, { type Client, type ClientBase, type Pool, type PoolConfig } from 'pg'
 import { applicationName, clientConfig, type ConnectOptions } from './connections.ts'
-import { findPrimary, findSuccessor, type Search } from './primary.ts'
+import { findPrimary, findSuccessor, type Primary, type Search } from './primary.ts'
 import { waitFor } from './processes.ts'
 import { AlreadyRunning, holderOfLock, requireUsable, tryLock, unlock } from './replica-lock.ts'
 
@@ -23,8 +23,7 @@ export type SharedPostgresOptions = Search & {
 }
 
 export type SharedPostgres = {
-  /** The primary, such as db2:5432. */
-  readonly host: string
+  readonly primary: Primary
   /**
    * Pipelined. It holds the lock that keeps others from changing the tables. So whatever it writes
    * fits them.
@@ -104,7 +103,7 @@ export async function openSharedPostgres(options: SharedPostgresOptions): Promis
   })
   const { size, settings } = options.reads
   return {
-    host: primary.host,
+    primary,
     writer,
     reads: poolOf({ ...configOf('reads', { settings }), max: size }),
     problem: () => problem,

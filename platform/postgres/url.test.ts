@@ -13,6 +13,12 @@ describe('a URL with several hosts', () => {
     expect(hostUrls(several).map(hostOf)).toEqual(['db1', 'db2:5433', '[::1]:5434'])
   })
 
+  it('keeps a password with @ whole, and hidden', () => {
+    const urls = hostUrls('postgres://agora:p@ss@db1,db2/shop')
+    expect(urls[1]).toBe('postgres://agora:p@ss@db2/shop')
+    expect(urls.map(hostOf)).toEqual(['db1', 'db2'])
+  })
+
   it('stays as it is with one host, or with a socket', () => {
     for (const one of ['postgres://db1', 'postgresql://agora@/shop?host=/run/postgresql'])
       expect(hostUrls(one)).toEqual([one])

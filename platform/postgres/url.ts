@@ -3,8 +3,8 @@
  * knows only URLs with one host.
  */
 
-/** Scheme and user, hosts, database, parameters. */
-const parts = /^([a-z]+:\/\/(?:[^@/?]*@)?)([^/?]*)(?:\/([^?]*))?(\?.*)?$/i
+/** Scheme and user, hosts, database, parameters. A password may contain `@`. */
+const parts = /^([a-z]+:\/\/(?:[^/?]*@)?)([^/?]*)(?:\/([^?]*))?(\?.*)?$/i
 
 /** One URL for each host. */
 export function hostUrls(url: string): string[] {

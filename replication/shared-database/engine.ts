@@ -2,6 +2,8 @@
  * An engine for whoever runs a highly available PostgreSQL already: any number of processes share
  * one database, which decides the order and replicates itself (docs/own-postgresql.md).
  */
+import type { Client } from 'pg'
+import type { Primary } from '../../platform/postgres/primary.ts'
 import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
@@ -39,11 +41,11 @@ export async function openSharedDatabase<Body extends { readonly type: string },
   const name = replicaName(plan)
   const members = new SharingMembers(plan.self.id, systemClock)
   const traces = hasTraces() ? new CommandTraces() : undefined
-  let isAgain = false
+  let former: Primary | undefined
   const database = await Reconnecting.open<Connected<Body>>({
     connect: async (signal) => {
-      const connected = await connect(plan, { signal, isAgain, members, traces })
-      isAgain = true
+      const connected = await connect(plan, { signal, former, members, traces })
+      former = connected.primary
       return connected
     },
     onConnected: ({ host }) => logger.info({ host }, 'connected to the primary'),
@@ -76,7 +78,8 @@ export async function openSharedDatabase<Body extends { readonly type: string },
       const nowMs = systemClock.nowMs()
       if (Math.min(log.load().databaseBusyMs, nowMs - lookedAtMs) < suspiciousMs) return
       lookedAtMs = nowMs
-      await connection.lookForSuccessor()
+      // It may wait long for a dead host, which must not look as if this database hangs.
+      void connection.lookForSuccessor()
     },
     // While commits wait for a standby, reads go on.
     busyMs: () => 0,
@@ -106,15 +109,15 @@ export async function openSharedDatabase<Body extends { readonly type: string },
 
 type ConnectOptions = {
   readonly signal: AbortSignal
-  /** This process has used the database before, so only its version may have changed. */
-  readonly isAgain: boolean
+  /** Where this process has used the database before. Only its version may have changed since. */
+  readonly former: Primary | undefined
   readonly members: SharingMembers
   readonly traces: CommandTraces | undefined
 }
 
 async function connect<Body extends { readonly type: string }, M>(
   plan: ReplicaPlan<Body, M>,
-  { signal, isAgain, members, traces }: ConnectOptions,
+  { signal, former, members, traces }: ConnectOptions,
 ): Promise<Connected<Body>> {
   const { group, application, config, readSettings } = plan
   // The data belongs to the whole group, however many processes it has.
@@ -124,10 +127,12 @@ async function connect<Body extends { readonly type: string }, M>(
     url: withDatabase(requireUrl(config), (name) => `${name || 'agora'}_${group}`),
     runtimeName: replicaName(plan),
     signal,
+    former,
     prepare: async (client, isAlone) => {
+      if (former !== undefined) await requireTables(client)
       if (await isUpToDate(client)) {
         // It has only lost its connection.
-        if (isAgain) return true
+        if (former !== undefined) return true
       } else if (!isAlone) {
         // Others may still use the tables of another version.
         return false
@@ -143,11 +148,17 @@ async function connect<Body extends { readonly type: string }, M>(
     const stateMachine = await SharedStateMachine.open(writer, application, members)
     const apply: Connected<Body>['apply'] = (commands) =>
       traces?.apply(commands, () => stateMachine.apply(commands)) ?? stateMachine.apply(commands)
-    return { ...postgres, stateMachine, apply }
+    return { ...postgres, host: postgres.primary.host, stateMachine, apply }
   } catch (error) {
     postgres.close(new Error('the state cannot be read', { cause: error }))
     throw error
   }
+}
+
+/** A group that began empty again would give the ids of old accounts and items to new ones. */
+async function requireTables(client: Client): Promise<void> {
+  const { rows } = await client.query(`SELECT to_regnamespace('state') AS found`)
+  if (rows[0].found === null) throw new Error('the database is empty: stop Agora, and restore it')
 }
 
 function requireUrl({ databaseUrl }: ReplicaConfig): string {

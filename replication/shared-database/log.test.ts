@@ -91,6 +91,22 @@ describe('SharedLog', () => {
     await log.close()
   })
 
+  it('reports a commit that does not end, and still lets reads pass', async () => {
+    const { log, clock, nextHeld } = await open()
+    const result = log.submit('a', clock.deadlineIn(60_000))
+    const held = await nextHeld()
+    clock.pass(10_000)
+    expect(log.status()).toMatchObject({
+      writable: false,
+      reason: expect.stringContaining('standby'),
+    })
+    await log.barrier()
+    held?.commit(1)
+    await result
+    expect(log.status().writable).toBe(true)
+    await log.close()
+  })
+
   it('applies a batch again when the connection is lost before the commit is confirmed', async () => {
     const { log, clock, seen, connections, nextHeld } = await open()
     const result = log.submit('a', clock.deadlineIn(1_000))

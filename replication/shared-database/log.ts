@@ -53,6 +53,8 @@ export type SharedLogOptions<C, R> = {
 type Waiting<C> = { readonly id: ProposalId; readonly command: C }
 
 const retryMaxMs = 2_000
+/** Longer than a process that hangs in a transaction can hold up the others. */
+const stuckAfterMs = 8_000
 
 export class SharedLog<C, R> implements ReplicatedLog<C, R> {
   readonly #options: SharedLogOptions<C, R>
@@ -107,7 +109,7 @@ export class SharedLog<C, R> implements ReplicatedLog<C, R> {
 
   status(): GroupStatus {
     const { self, database, members } = this.#options
-    const reason = this.#whyNotWritable()
+    const reason = this.#whyNotWritable() ?? this.#whyStuck()
     return {
       protocol: 'postgres',
       self,
@@ -146,6 +148,13 @@ export class SharedLog<C, R> implements ReplicatedLog<C, R> {
 
   #whyNotWritable(): string | undefined {
     return this.#stopReason ?? this.#options.database.problem()?.message
+  }
+
+  /** Only for the status: reads go on. */
+  #whyStuck(): string | undefined {
+    if (this.load().databaseBusyMs < stuckAfterMs) return undefined
+    const { host } = this.#options.database.latest
+    return `${host} does not finish a commit. Is its synchronous standby running?`
   }
 
   async #applyBatches(): Promise<void> {

@@ -1,8 +1,10 @@
 /** Processes that share one PostgreSQL, which here does not replicate itself. */
-import type { Client } from 'pg'
+import pg, { type Client } from 'pg'
 import { afterEach, expect, it } from 'vitest'
 import { connectTo, Places } from '../postgres/postgres-fixture.ts'
 import { checkSharedDatabase } from '../../../launcher/doctor/shared-database.ts'
+import { clientConfig } from '../../../platform/postgres/connections.ts'
+import { findPrimary } from '../../../platform/postgres/primary.ts'
 import { freePort } from '../../ports.ts'
 import { until } from '../../until.ts'
 import { type GroupName, startThree, type ThreeReplicas } from './three-replicas.ts'
@@ -37,9 +39,7 @@ async function countIn(client: Client, table: string): Promise<number> {
 it.each<GroupName>(['customers', 'products'])(
   'in the %s group, lose no write and double none when their connections break',
   async (name) => {
-    const server = await places.start(await places.dataDir(), { maxConnections: 100 })
-    const host = encodeURIComponent(server.socketDir ?? '')
-    const url = `postgresql://agora@socket/market?host=${host}`
+    const { server, url } = await startServer('market')
     three = await startThree(name, { ...engines, DATABASE_URL: url })
     const group = three
     const admin = await server.connect('admin')
@@ -74,3 +74,39 @@ it.each<GroupName>(['customers', 'products'])(
     await Promise.all([admin.end(), client.end()])
   },
 )
+
+async function startServer(database: string) {
+  const server = await places.start(await places.dataDir(), { maxConnections: 100 })
+  const host = encodeURIComponent(server.socketDir ?? '')
+  return { server, url: `postgresql://agora@socket/${database}?host=${host}` }
+}
+
+it('do not begin empty when their database is dropped', async () => {
+  const { server, url } = await startServer('market')
+  three = await startThree('customers', { ...engines, DATABASE_URL: url })
+  const reason = async () => (await three?.status(0))?.reason
+  const admin = await server.connect('admin')
+  await admin.query('DROP DATABASE market_customers WITH (FORCE)')
+  await expect.poll(reason).toContain('does not exist')
+  await admin.query('CREATE DATABASE market_customers')
+  await expect.poll(reason).toContain('the database is empty')
+  await admin.end()
+})
+
+it('do not return to a primary that was replaced', async () => {
+  const search = { url: (await startServer('postgres')).url, runtimeName: 'test' }
+  const replaced = await findPrimary(search, AbortSignal.timeout(60_000))
+  const former = { ...replaced, timeline: replaced.timeline + 1 }
+  const find = () => findPrimary({ ...search, former }, AbortSignal.timeout(1_000)).catch(String)
+  await expect.poll(find).toContain('older timeline')
+})
+
+it('commit durably, whatever options DATABASE_URL has', async () => {
+  const options = encodeURIComponent('-c synchronous_commit=off -c work_mem=7MB')
+  const url = `${(await startServer('postgres')).url}&options=${options}`
+  const client = new pg.Client(clientConfig({ kind: 'url', url }, 'test'))
+  await client.connect()
+  const sql = `SELECT current_setting('synchronous_commit') AS ours, current_setting('work_mem') AS theirs`
+  const { rows } = await client.query(sql).finally(() => client.end())
+  expect(rows).toEqual([{ ours: 'on', theirs: '7MB' }])
+})
