@@ -217,6 +217,7 @@ addClusterCommand('restart [process]', 'restart a process, or start it again aft
   )
   .action(async (target: string | undefined, { dataDir, rolling, wipe: isWiped, timeout }) => {
     if (rolling) {
+      if (isWiped) throw new UsageError('Use either --rolling or --wipe.')
       const { restartRolling } = await import('./processes/rolling-restart.ts')
       const options = { only: target, timeoutMs: timeout * 1_000 }
       process.exitCode = await restartRolling(existingCluster(dataDir), options)

@@ -97,7 +97,9 @@ async function restart(
     const next = part.findProcess(name)
     // A server finishes its requests while the next process takes new ones.
     const isReplaced = next?.state === 'running' && next.pid !== process.pid
-    if (isReplaced && !isRunning(part, process)) return await problemsNow()
+    // Until all earlier ones have ended, one of them may be what answers.
+    const isAlone = part.processes().filter((one) => one.name === name).length === 1
+    if (isReplaced && isAlone && !isRunning(part, process)) return await problemsNow()
     return new Map([[name, 'it has not started again']])
   })
   if (notBack === undefined) return undefined
