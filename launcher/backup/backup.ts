@@ -1,5 +1,6 @@
 /** `./agora backup FILE`: copies a marketplace while it is used. */
 import { randomBytes } from 'node:crypto'
+import { constants } from 'node:os'
 import process from 'node:process'
 import { progress } from '../../platform/terminal/progress.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'
@@ -89,8 +90,8 @@ export function summaryOf(totals: Totals): string {
 /** Runs `clean` when somebody stops this process. Call the returned function when it is done. */
 function onStop(clean: () => Promise<void>): () => void {
   const stop = (signal: NodeJS.Signals): void => {
-    void clean().finally(() => process.exit(signal === 'SIGINT' ? 130 : 143))
+    void clean().finally(() => process.exit(128 + constants.signals[signal]))
   }
-  process.once('SIGINT', stop).once('SIGTERM', stop)
-  return () => void process.off('SIGINT', stop).off('SIGTERM', stop)
+  process.once('SIGINT', stop).once('SIGTERM', stop).once('SIGHUP', stop)
+  return () => void process.off('SIGINT', stop).off('SIGTERM', stop).off('SIGHUP', stop)
 }

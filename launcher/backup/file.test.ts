@@ -74,12 +74,13 @@ describe('the file of a backup', () => {
       text: Buffer.from('accounts\n'),
       empty: Buffer.alloc(0),
       unfinished: gzipSync(`${JSON.stringify(header)}\n`),
+      number: gzipSync('1\n'),
       another: gzipSync('{"totals":{}}\n'),
     }
     for (const [name, content] of Object.entries(others)) {
       writeFileSync(join(folder, name), content)
       await expect(read(join(folder, name)), name).rejects.toThrow(/damaged|no complete backup/)
     }
-    await expect(read(join(folder, 'missing'))).rejects.toThrow('ENOENT')
+    await expect(read(join(folder, 'missing'))).rejects.toThrow('There is no file')
   })
 })

@@ -3,7 +3,7 @@
  * header, then rows and payments in any order, at the end how many there are.
  */
 import { once } from 'node:events'
-import { createReadStream, existsSync } from 'node:fs'
+import { createReadStream, existsSync, statSync } from 'node:fs'
 import { type FileHandle, open, rename, rm, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import process from 'node:process'
@@ -63,6 +63,7 @@ export class BackupWriter {
   /** Throws UsageError if the file exists. */
   static async open(path: string): Promise<BackupWriter> {
     refuseExisting(path)
+    if (!existsSync(dirname(path))) throw new UsageError(`There is no folder ${dirname(path)}.`)
     const draft = `${path}.${process.pid}.new`
     return new BackupWriter(path, draft, await open(draft, 'wx', 0o600))
   }
@@ -111,12 +112,14 @@ function refuseExisting(path: string): void {
 
 /** Throws UsageError if the file is no backup, or not complete. */
 export async function* readBackup(path: string): AsyncGenerator<Line> {
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile())
+    throw new UsageError(`There is no file ${path}.`)
   let last: Line | undefined
   const unpacked = pipelineFrom(createReadStream(path), createGunzip(), () => undefined)
   try {
     for await (const text of linesOf(unpacked)) {
       const line = JSON.parse(text) as Line
-      if (last === undefined && !('format' in line && line.format === 'agora backup')) break
+      if (last === undefined && (line as Header | null)?.format !== 'agora backup') break
       last = line
       yield line
     }

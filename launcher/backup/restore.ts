@@ -53,16 +53,9 @@ export async function restore(
   try {
     const contents = await readContents(path)
     const { header } = contents
-    const empty: GroupCalls[] = []
-    for (const group of groups) {
-      const target = await group.describeTarget(header.id)
-      requireFit(header, group.group, target)
-      if (!target.isRestored) empty.push(group)
-    }
-    if (!keepPayments) {
-      doing = 'Restoring the payments'
-      await fillLedger(ledger, contents.payments)
-    }
+    const empty = await groupsToFill(groups, header)
+    doing = 'Restoring the payments'
+    await (keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
     await sendRows(path, header, empty, (rows) => {
       doing = `Sending the rows: ${rows} of ${rowsIn(contents.totals)}`
     })
@@ -102,8 +95,33 @@ function rowsIn(totals: Totals): number {
   return Object.entries(totals).reduce((sum, [name, n]) => sum + (name === 'payments' ? 0 : n), 0)
 }
 
+/** An interrupted restore may have filled the first one already. Throws UsageError. */
+async function groupsToFill(groups: readonly GroupCalls[], header: Header): Promise<GroupCalls[]> {
+  const empty: GroupCalls[] = []
+  let isBegun = false
+  for (const calls of groups) {
+    const target = await calls.describeTarget(header.id)
+    requireFit(header, calls.group, target)
+    if (target.isRestored) isBegun = true
+    else if (target.isEmpty) empty.push(calls)
+    else {
+      const effect = isBegun
+        ? 'so this marketplace stays half restored. Do not use it'
+        : 'and nothing was changed'
+      throw new UsageError(
+        `The ${calls.group} group has data already, ${effect}. Restore into a new marketplace.`,
+      )
+    }
+  }
+  if (empty.length > 0) return empty
+  throw new UsageError(
+    'This backup was restored here already, and nothing was changed. To undo what has happened ' +
+      'since, restore into a new marketplace.',
+  )
+}
+
 function requireFit(header: Header, group: DatabaseGroup, target: RestoreTarget): void {
-  const { stateVersion, currency, tables, isEmpty, isRestored: isDone } = target
+  const { stateVersion, currency, tables } = target
   const difference = schemaDifference(header.tables[group], tables)
   if (header.stateVersion !== stateVersion || difference !== undefined) {
     throw new UsageError(
@@ -118,9 +136,19 @@ function requireFit(header: Header, group: DatabaseGroup, target: RestoreTarget)
         `a new one with CURRENCY=${header.currency}.`,
     )
   }
-  if (isEmpty || isDone) return
+}
+
+/** A ledger that is kept may have more than the backup, but not less. */
+async function requirePayments(
+  ledger: PaymentLedger,
+  payments: readonly ListedPayment[],
+): Promise<void> {
+  const present = new Set((await (await ledger.open()).payments).map((one) => one.reference))
+  const missing = payments.find(({ reference }) => !present.has(reference))
+  if (missing === undefined) return
   throw new UsageError(
-    `The ${group} group has data already, and nothing was changed. Restore into a new marketplace.`,
+    `The payment service lacks payments of the backup, such as ${missing.reference}, and nothing ` +
+      'was changed. Leave out --keep-payments.',
   )
 }
 
