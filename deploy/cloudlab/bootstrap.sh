@@ -89,6 +89,8 @@ step_node() {
 step_project() {
   # CloudLab's clone may belong to root.
   [ -w "$project" ] || as_root chown -R "$(id -u):$(id -g)" "$project"
+  # The user of a boot service may have no home folder.
+  [ -w "${HOME:-}" ] || export npm_config_cache=$home/.npm
   node "$project/scripts/prepare.mjs"
   ln -sfn "$project" "$home/project"
 }
@@ -155,7 +157,7 @@ step_services() {
 # Waits until the processes of this machine are ready. Most of them need other machines.
 step_ready() { ask ready "$hosts"; }
 
-# Stops the groups of this machine, also for the next boot.
+# Stops the groups of this machine, also for the next boot. But CloudLab starts them at every boot.
 step_stop() {
   local group
   for group in $(known_groups); do stop "$group"; done
@@ -237,7 +239,7 @@ for step in "$@"; do
 done
 # At boot, CloudLab calls what it has cloned, also after deploy.sh has installed another version.
 installed=$home/project/deploy/cloudlab/bootstrap.sh
-if [ "$project" = /local/repository ] && [ -x "$installed" ] && ! [ "$installed" -ef "$0" ]; then
+if [ "$project" -ef /local/repository ] && [ -x "$installed" ] && ! [ "$installed" -ef "$0" ]; then
   exec "$installed" "$@"
 fi
 mkdir -p "$home" 2>/dev/null || as_root mkdir -p "$home"

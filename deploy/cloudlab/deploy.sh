@@ -34,8 +34,8 @@ start() { on "$1" "$bootstrap services ready"; }
 install() {
   on "$1" "sudo -n mkdir -p $home &&
     { [ \$(stat -c %U $home) != root ] || sudo -n chown \$(id -u):\$(id -g) $home; }"
-  as_owner "$1" "mkdir -p data && umask 077 &&
-    { [ -s data/cluster-secret ] || cat >data/cluster-secret; }" <<<"$secret"
+  printf %s "$secret" | as_owner "$1" "mkdir -p data && umask 077 &&
+    { [ -s data/cluster-secret ] || cat >data/cluster-secret; }"
   # Its settings may contain passwords.
   as_owner "$1" "umask 077 && cat >hosts.new && mv hosts.new hosts" <"$hosts"
   if ! on "$1" "[ -d $home/versions/$commit ]"; then
@@ -58,12 +58,12 @@ label() { "$1" "$2" 2>&1 | sed -u "s/^/$3: /"; }
 # Whether both database groups take writes, so that people may be buying. It asks three times,
 # because a group that elects a leader takes none for a moment.
 is_in_use() {
-  local pause code
+  local pause code report
   for pause in 0 2 2; do
     sleep "$pause"
     code=0
-    on "$client" "$home/agora status" >/dev/null 2>&1 || code=$?
-    [ "$code" -lt 32 ] || fail "$client does not say what works. Run deploy.sh again."
+    report=$(on "$client" "$home/agora status -o json") || code=$?
+    [[ $report = *customers-* && $code -lt 32 ]] || fail "$client does not say what works. Run deploy.sh again."
     # The exit code is odd if a group takes no writes.
     if [ $((code % 2)) = 0 ]; then return 0; fi
   done
@@ -71,7 +71,7 @@ is_in_use() {
 }
 
 # Restarts one machine after the other. Those where nothing works come first: they disturb nobody.
-# Then come replicas, because new servers may need new ones.
+# Then come replicas, because upgraded servers may depend on upgraded replicas.
 restart_in_turn() {
   local working turns turn login processes report
   working=$(on "$client" "$home/agora status" | awk '$4 == "ready" { printf " %s ", $1 }') || true
@@ -111,13 +111,16 @@ known=$(on_all known_customers 2>/dev/null | sort -u) || true
 secret=$(on_all known_secret | sort -u)
 [[ $secret != *$'\n'* ]] ||
   fail "These machines belong to different marketplaces: $home/data/cluster-secret is not the same on all."
-secret=${secret:-$(head -c 32 /dev/urandom | base64)}
+# On CloudLab, bootstrap.sh makes the secret, so that a machine with a new disk gets the same.
+if [ -z "$secret" ] && ! on "$client" "command -v geni-get" >/dev/null; then
+  secret=$(head -c 32 /dev/urandom | base64)
+fi
 
 step "Installing commit $commit"
 git -C "$project" diff --quiet HEAD || echo "Your changes that are not committed are left out."
 on_all label install
 
-# Only now does every machine have the command that tells, also one that is new.
+# A new machine can run ./agora status only after the installation.
 if is_in_use; then
   step "Restarting what has changed, one machine after the other"
   restart_in_turn

@@ -87,7 +87,12 @@ describe.runIf(process.platform === 'linux')(
       expect(deploy()).toMatchObject({ status: 1, inTurn: ['b'] })
     })
 
-    it('keeps the old version where the new one cannot be built', () => {
+    it('restarts nothing if it cannot find out what works', () => {
+    write('bin/agora', '#!/bin/sh\nexit 1\n')
+    expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
+  })
+
+  it('keeps the old version where the new one cannot be built', () => {
       const before = fs.realpathSync(at('b/project'))
       commit()
       write('b/offline', '')
@@ -100,7 +105,7 @@ describe.runIf(process.platform === 'linux')(
       for (const machine of 'abc') write(`${machine}/data/cluster-secret`, 'made by CloudLab')
       write('hosts', `${hosts}10.0.0.4 buyer-1 d\r\n`)
       expect(deploy().status).toBe(0)
-      expect(read('d/data/cluster-secret')).toBe('made by CloudLab\n')
+      expect(read('d/data/cluster-secret')).toBe('made by CloudLab')
       for (const name of ['d/data/cluster-secret', 'd/hosts']) {
         expect(fs.statSync(at(name)).mode & 0o077).toBe(0)
       }
