@@ -82,7 +82,7 @@ async function measureAlone(flags: MarketplaceFlags, signal: AbortSignal): Promi
   return { runs, text: formatRuns(runs) }
 }
 
-/** An empty variable has its default, whatever .env says. */
+/** An empty value overrides .env, and selects the default. */
 const engineSettings = {
   replicas: { CUSTOMERS_ENGINE: '', PRODUCTS_ENGINE: '', DATABASE_URL: '' },
   postgres: { CUSTOMERS_ENGINE: 'postgres', PRODUCTS_ENGINE: 'postgres' },

@@ -138,9 +138,9 @@ export class Repair {
   }
 
   /**
-   * For a member that asks for much at once. Answers arrive in order, so whatever it asked for with
-   * this part, or later, is probably waiting behind it. Those timeouts start again, as in RFC 6298,
-   * section 5.3. Otherwise a slow member would ask for copies faster than it can read them.
+   * Called for each part that arrives during a catch-up. Whatever was asked for with this part, or
+   * later, is probably waiting behind it. So those timeouts start again, as in RFC 6298, section
+   * 5.3. Otherwise a slow member would ask for copies faster than it can read them.
    */
   partArrived(part: Part): void {
     if (part.kind !== 'sequence' && part.kind !== 'request') return
