@@ -96,8 +96,8 @@ async function compareEngines(flags: MarketplaceFlags, signal: AbortSignal): Pro
   const runs: Run[] = []
   const comparisons = flags.clients.map((clients) => ({
     clients,
-    replicas: Array<number>(),
-    postgres: Array<number>(),
+    replicas: [] as number[],
+    postgres: [] as number[],
   }))
   for (let round = 1; round <= flags.repeat; round += 1) {
     for (const engine of ['postgres', 'replicas'] as const) {
