@@ -48,7 +48,10 @@ export async function runBench(words: readonly string[]): Promise<number> {
         .choices(['postgres'])
         .conflicts('dataDir'),
     )
-    .option('--data-dir <folder>', 'measure the running cluster of this folder, not a new one')
+    .option(
+      '--data-dir <folder>',
+      'measure the running cluster of this folder; this adds items to it, and buys its stock',
+    )
     .option('--base-port <port>', 'first port of a new cluster', positive, 15_000)
     .option('--out <file>', 'write the report to this file as well')
     .enablePositionalOptions()

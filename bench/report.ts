@@ -45,7 +45,7 @@ function formatOverview(runs: readonly Run[]): string {
     String(summary.errorCount),
     ...[summary.all.meanMs, summary.all.p50Ms, summary.all.p99Ms, summary.longestGapMs].map(ms),
     String(elections),
-    processorUse.size > 0 ? (totalMs(processorUse) / summary.calls).toFixed(2) : '',
+    processorUse.size > 0 ? (totalMs(processorUse) / summary.calls).toFixed(2) : 'unknown',
   ])
   const latencies = ['mean ms', 'p50 ms', 'p99 ms', 'longest gap ms']
   const header = ['clients', 'calls/s', 'calls', 'errors', ...latencies, 'elections']

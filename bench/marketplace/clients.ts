@@ -7,7 +7,12 @@ import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
 import type { Recorder } from '../measure.ts'
 
-export type Addresses = { readonly sellers: readonly string[]; readonly buyers: readonly string[] }
+export type Addresses = {
+  readonly sellers: readonly string[]
+  readonly buyers: readonly string[]
+  /** The authority of their certificates (PEM), if they use TLS. */
+  readonly ca: string | undefined
+}
 
 export type ClientTask = {
   readonly recorder: Recorder
@@ -35,14 +40,14 @@ function codeOf(error: unknown): string {
 
 /** Creates an account and logs in. This is not measured. */
 export async function openSeller(addresses: Addresses, username: string): Promise<SellerClient> {
-  const client = createSellerClient({ servers: addresses.sellers })
+  const client = createSellerClient({ servers: addresses.sellers, ca: addresses.ca })
   await client.createAccount({ username, password })
   await client.login({ username, password })
   return client
 }
 
 export async function openBuyer(addresses: Addresses, username: string): Promise<BuyerClient> {
-  const client = createBuyerClient({ servers: addresses.buyers })
+  const client = createBuyerClient({ servers: addresses.buyers, ca: addresses.ca })
   await client.createAccount({ username, password })
   await client.login({ username, password })
   return client

@@ -15,6 +15,7 @@ import { loadConfig, processEnvironment } from '../../platform/config.ts'
 import type { Environment } from '../../platform/config-reader.ts'
 import { dropDatabase } from '../../platform/postgres/primary.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
+import { readText } from '../../platform/text-file.ts'
 import { say } from '../command-line.ts'
 import { processorTimeIsKnown, readProcessorUse } from '../processor-time.ts'
 import type { Target } from './run.ts'
@@ -80,6 +81,7 @@ function targetOf(cluster: Cluster): Target {
     !Object.values(config.engines).includes('postgres')
   return {
     ...serverUrls(config),
+    ca: config.tls && readText(config.tls.caPath),
     currency: config.currency,
     elections: () => countElections(cluster),
     processorUse: async () =>
