@@ -17,5 +17,5 @@ show() {
 
 ready=0
 on_all show 2>/dev/null | sort -V || ready=1
-on "$client" "$home/agora status" || ready=1
+on "$client" "$home/agora status --wait 1" || ready=1
 exit "$ready"

@@ -53,7 +53,8 @@ export async function restartRolling(
       }
       done += 1
       const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
-      say(`${name} is running again after ${seconds} s (${done} of ${targets.length}).`)
+      const count = targets.length > 1 ? ` (${done} of ${targets.length})` : ''
+      say(`${name} is running again after ${seconds} s${count}.`)
     }
   }
   return exitCodes.ok

@@ -44,7 +44,7 @@ it('restart, kill and down find the processes of a group', async () => {
   await until(() => pidOf('payment', 'payment') > 0)
   const first = pidOf('payment', 'payment')
   const { code, said } = await agora('restart', '--rolling')
-  expect(said).toMatch(/^payment is running again after .* s \(1 of 1\)\.\n$/)
+  expect(said).toMatch(/^payment is running again after .* s\.\n$/)
   expect(code).toBe(0)
   const second = pidOf('payment', 'payment')
   expect([first, second].map(isAlive)).toEqual([false, true])
