@@ -88,11 +88,11 @@ describe.runIf(process.platform === 'linux')(
     })
 
     it('restarts nothing if it cannot find out what works', () => {
-    write('bin/agora', '#!/bin/sh\nexit 1\n')
-    expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
-  })
+      write('bin/agora', '#!/bin/sh\nexit 1\n')
+      expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
+    })
 
-  it('keeps the old version where the new one cannot be built', () => {
+    it('keeps the old version where the new one cannot be built', () => {
       const before = fs.realpathSync(at('b/project'))
       commit()
       write('b/offline', '')

@@ -23,7 +23,15 @@ const listed = new Map(
 )
 
 /** Those of the system and of other programs, which mean here what they mean everywhere. */
-const common = new Set(['HOME', 'PATH', 'SUDO_UID', 'TERM', 'TMUX', 'XDG_STATE_HOME'])
+const common = new Set([
+  'HOME',
+  'NODE_COMPILE_CACHE',
+  'PATH',
+  'SUDO_UID',
+  'TERM',
+  'TMUX',
+  'XDG_STATE_HOME',
+])
 
 const source = String.raw`(?:\bprocess\.env|\bprocessEnvironment\(\)|\b[eE]nvironment)`
 const inTypeScript = new RegExp(

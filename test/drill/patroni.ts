@@ -28,7 +28,9 @@ export function whyNoPatroni(): string | undefined {
   const missing = [...programs, binDir() ?? 'postgres'].filter(
     (path) => spawnSync('test', ['-e', path]).status !== 0,
   )
-  return missing.length === 0 ? undefined : `apt-get install patroni etcd-server postgresql`
+  return missing.length === 0
+    ? undefined
+    : `apt-get install patroni python3-etcd etcd-server postgresql`
 }
 
 /** Of the newest PostgreSQL. */
