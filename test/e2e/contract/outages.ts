@@ -136,7 +136,13 @@ export function outageContract(market: () => Market): void {
         return await round()
       } finally {
         signalAll(customers, 'SIGCONT')
-        await until(async () => (await statusOf(market().sell('showRating'))) === 200)
+        // The sessions may be over: they were idle, and a logout that timed out can take effect.
+        await until(async () => {
+          const { logInAgain, sell, buy } = market()
+          await logInAgain()
+          const answers = await Promise.all([sell('showRating'), buy('showCart')])
+          return answers.every(({ status }) => status === 200)
+        }, 'people can log in again')
       }
     })
   })
