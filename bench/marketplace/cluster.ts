@@ -123,6 +123,7 @@ async function startCluster(
     if (signal.aborted) child.kill()
     await sleep(100)
   }
+  rmSync(readyFile)
 }
 
 /** All clients have one address, so limits by address are off. */
