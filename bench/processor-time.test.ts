@@ -3,7 +3,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
 import { ClusterDirectory } from '../launcher/cluster/directory.ts'
-import { processorTimeIsKnown, readProcessorUse, totalMs, usedBetween } from './processor-time.ts'
+import {
+  findProcesses,
+  processorTimeIsKnown,
+  readProcessorUse,
+  totalMs,
+  usedBetween,
+} from './processor-time.ts'
 
 let directory: ClusterDirectory
 
@@ -49,10 +55,10 @@ test.runIf(processorTimeIsKnown)('processes of one kind are added up', async () 
       { ...process1, name: 'seller-2', group: 'sellers', pid: undefined },
     ],
   })
-  const used = await readProcessorUse(directory)
-  const [sellers = 0, clients = 0] = [used.get('sellers'), used.get('clients')]
-  expect([...used.keys()]).toEqual(['sellers', 'clients'])
-  expect(clients).toBeGreaterThan(0)
-  // This process counted as two sellers, a moment earlier.
-  expect(sellers).toBeGreaterThan(clients)
+  const used = readProcessorUse(await findProcesses(directory))
+  const [sellers = 0, launcher = 0] = [used.get('sellers'), used.get('launcher')]
+  expect([...used.keys()]).toEqual(['launcher', 'sellers'])
+  expect(launcher).toBeGreaterThan(0)
+  // This process counted as two sellers, at the same moment.
+  expect(sellers).toBe(2 * launcher)
 })

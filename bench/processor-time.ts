@@ -1,6 +1,6 @@
 /**
- * How much processor time processes have used, from Linux's /proc. Unlike calls per second, it
- * hardly depends on what else the machine does. On other systems every figure is 0.
+ * What processes use, from Linux's /proc: processor time, context switches and memory. On other
+ * systems every figure is 0.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -20,27 +20,36 @@ export function processorMs(pid: number): number {
   return readStat(pid)?.ownMs ?? 0
 }
 
+function readAll(): Map<number, Stat> {
+  const all = new Map<number, Stat>()
+  for (const pid of processorTimeIsKnown ? readdirSync('/proc').map(Number) : []) {
+    const stat = pid > 0 ? readStat(pid) : undefined
+    if (stat !== undefined) all.set(pid, stat)
+  }
+  return all
+}
+
+export function childrenOf(pid: number, all = readAll()): number[] {
+  return [...all].filter(([, { parent }]) => parent === pid).map(([child]) => child)
+}
+
 /** Of the process, its children, and those of its children that have ended. */
-function familyProcessorMs(pid: number): number {
-  const self = readStat(pid)
-  if (self === undefined) return 0
-  return childrenOf(pid).reduce(
-    (totalMs, child) => totalMs + processorMs(child),
-    self.ownMs + self.reapedMs,
+function familyProcessorMs(pid: number, all = readAll()): number {
+  return [pid, ...childrenOf(pid, all)].reduce(
+    (totalMs, one) => totalMs + (all.get(one)?.ownMs ?? 0),
+    all.get(pid)?.reapedMs ?? 0,
   )
 }
 
-export function childrenOf(pid: number): number[] {
-  if (!processorTimeIsKnown) return []
-  const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name))
-  return pids.map(Number).filter((other) => readStat(other)?.parent === pid)
+async function postmasterIn(dataDir: string): Promise<number | undefined> {
+  const place = await findCluster(dataDir)
+  return place && (await findPostmaster(place))?.pid
 }
 
 /** Of the PostgreSQL server of a replica's data directory; 0 when none runs. */
 export async function databaseProcessorMs(dataDir: string): Promise<number> {
-  const place = await findCluster(dataDir)
-  const server = place === undefined ? undefined : await findPostmaster(place)
-  return server === undefined ? 0 : familyProcessorMs(server.pid)
+  const pid = await postmasterIn(dataDir)
+  return pid === undefined ? 0 : familyProcessorMs(pid)
 }
 
 function readStat(pid: number): Stat | undefined {
@@ -64,19 +73,57 @@ function readStat(pid: number): Stat | undefined {
 /** Milliseconds used since the processes started, by kind of process. */
 export type ProcessorUse = ReadonlyMap<string, number>
 
-/** Of all processes of a cluster, their PostgreSQL servers, and this process. */
-export async function readProcessorUse(directory: ClusterDirectory): Promise<ProcessorUse> {
+/** A PostgreSQL server counts together with its children. */
+export type Counted = { readonly kind: string; readonly pid: number; readonly isDatabase?: true }
+
+/** The processes of a cluster on this machine. On a busy one, finding them takes seconds. */
+export async function findProcesses(directory: ClusterDirectory): Promise<Counted[]> {
+  const record = directory.readRecord()
+  const found: Counted[] = record ? [{ kind: 'launcher', pid: record.supervisorPid }] : []
+  for (const { name, group, pid } of record?.processes ?? []) {
+    if (pid !== undefined) found.push({ kind: group, pid })
+    const database = await postmasterIn(join(directory.path, name))
+    if (database) found.push({ kind: `${group}' PostgreSQL`, pid: database, isDatabase: true })
+  }
+  return found
+}
+
+export function pidsOf(processes: readonly Counted[]): number[] {
+  const all = readAll()
+  return processes.flatMap(({ pid, isDatabase }) => [
+    pid,
+    ...(isDatabase ? childrenOf(pid, all) : []),
+  ])
+}
+
+/** Synchronous, so that no call of a measurement ends while it reads. */
+export function readProcessorUse(processes: readonly Counted[]): ProcessorUse {
+  const all = readAll()
   const usedMs = new Map<string, number>()
-  const add = (kind: string, ms: number): void => {
+  for (const { kind, pid, isDatabase } of processes) {
+    const ms = isDatabase ? familyProcessorMs(pid, all) : (all.get(pid)?.ownMs ?? 0)
     usedMs.set(kind, (usedMs.get(kind) ?? 0) + ms)
   }
-  for (const { name, group, pid } of directory.readRecord()?.processes ?? []) {
-    if (pid !== undefined) add(group, processorMs(pid))
-    const databaseMs = await databaseProcessorMs(join(directory.path, name))
-    if (databaseMs > 0) add(`${group}' PostgreSQL`, databaseMs)
-  }
-  add('clients', processorMs(process.pid))
   return usedMs
+}
+
+/** Of the whole machine since it started, as `perf stat -a -e context-switches` counts them. */
+export function readContextSwitches(): number {
+  return numberIn('/proc/stat', /^ctxt (\d+)/m)
+}
+
+/** Proportional set size: a page that several processes share counts once in all. */
+export function readMemoryMiB(processes: readonly Counted[]): number {
+  const kibibytes = (pid: number) => numberIn(`/proc/${pid}/smaps_rollup`, /^Pss: +(\d+)/m)
+  return pidsOf(processes).reduce((sum, pid) => sum + kibibytes(pid), 0) / 1_024
+}
+
+function numberIn(path: string, pattern: RegExp): number {
+  try {
+    return Number(pattern.exec(readFileSync(path, 'utf8'))?.[1] ?? 0)
+  } catch {
+    return 0 // The process is gone.
+  }
 }
 
 /** What was used in between. A process that was restarted in between counts as 0. */

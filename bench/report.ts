@@ -1,9 +1,10 @@
 /** Formats measured figures as Markdown, for docs/evaluation.md. */
 import { cpus, totalmem } from 'node:os'
-import type { Measured } from './marketplace/run.ts'
+import type { Measured } from './marketplace/crowd.ts'
 import { type ProcessorUse, totalMs } from './processor-time.ts'
 
-export type Run = Measured & { readonly title: string }
+/** `side`: `this`, or the marketplace that it is compared with. */
+export type Run = Measured & { readonly load: string; readonly side: string }
 
 export function describeMachine(): string {
   const [first] = cpus()
@@ -11,48 +12,70 @@ export function describeMachine(): string {
   return `${cpus().length} cores (${first?.model.trim() ?? 'unknown'}), ${memory} GiB, Node ${process.versions.node}, ${process.platform}`
 }
 
-/** Runs of the whole marketplace: an overview, then each run by operation and kind of process. */
+/**
+ * Runs of the whole marketplace, in the order in which they were made: how the sides compare, an
+ * overview, and the middle run of each series by operation and by kind of process.
+ */
 export function formatRuns(runs: readonly Run[]): string {
-  return [formatOverview(runs), ...runs.map(formatRun)].join('\n\n')
+  const series = [...new Set(runs.map(titleOf))].map((title) =>
+    runs.filter((run) => titleOf(run) === title),
+  )
+  const middle = series.flatMap(
+    (one) => one.toSorted((a, b) => speedOf(a) - speedOf(b))[(one.length - 1) >> 1] ?? [],
+  )
+  const speeds = (load: string, side: string) =>
+    runs.filter((run) => run.load === load && run.side === side).map(speedOf)
+  const rows = middle
+    .filter(({ side }) => side !== 'this')
+    .map(({ load, side }) => {
+      const [own, other] = [speeds(load, 'this'), speeds(load, side)]
+      return [
+        load,
+        side,
+        median(own).toFixed(0),
+        median(other).toFixed(0),
+        formatRatios(own, other),
+      ]
+    })
+  const header = ['load', 'other', 'this, calls/s', 'other, calls/s', 'this : other']
+  const comparison = rows.length > 0 ? [table(header, rows)] : []
+  return [...comparison, formatOverview(runs), ...middle.map(formatRun)].join('\n\n')
 }
 
-/** Calls per second of both engines with the same clients, one pair for each round. */
-export type Comparison = {
-  readonly clients: number
-  readonly replicas: readonly number[]
-  readonly postgres: readonly number[]
-}
+const titleOf = ({ load, side }: Run): string => (side === 'this' ? load : `${load}, ${side}`)
+const speedOf = ({ summary }: Run): number => summary.callsPerSecond
 
-/** Only runs of the same round are compared, because the speed of a machine changes. */
-export function formatComparisons(comparisons: readonly Comparison[]): string {
-  const rows = comparisons.map(({ clients, replicas, postgres }) => {
-    const ratios = replicas.map((own, round) => own / (postgres[round] ?? Number.NaN))
-    return [
-      `${clients}+${clients}`,
-      ...[replicas, postgres].map((speeds) => median(speeds).toFixed(0)),
-      ...[median(ratios), Math.min(...ratios), Math.max(...ratios)].map((one) => one.toFixed(2)),
-    ]
-  })
-  const speeds = ['replicas, calls/s', 'postgres, calls/s']
-  return table(['clients', ...speeds, 'replicas : postgres', 'lowest', 'highest'], rows)
+/**
+ * `median (lowest to highest)`. Only figures of the same round are compared, because the speed of a
+ * machine changes.
+ */
+export function formatRatios(own: readonly number[], other: readonly number[]): string {
+  const ratios = own.map((value, round) => value / (other[round] ?? Number.NaN))
+  const [lowest, highest] = [Math.min(...ratios), Math.max(...ratios)]
+  return `${median(ratios).toFixed(2)} (${lowest.toFixed(2)} to ${highest.toFixed(2)})`
 }
 
 function formatOverview(runs: readonly Run[]): string {
-  const rows = runs.map(({ title, summary, elections, processorUse }) => [
-    title,
-    summary.callsPerSecond.toFixed(0),
-    String(summary.calls),
-    String(summary.errorCount),
-    ...[summary.all.meanMs, summary.all.p50Ms, summary.all.p99Ms, summary.longestGapMs].map(ms),
-    String(elections),
-    processorUse.size > 0 ? (totalMs(processorUse) / summary.calls).toFixed(2) : 'unknown',
-  ])
+  const rows = runs.map((run) => {
+    const { summary, elections, processorUse, contextSwitches } = run
+    const perCall = (used: number) =>
+      processorUse.size > 0 ? (used / summary.calls).toFixed(1) : 'unknown'
+    return [
+      titleOf(run),
+      summary.callsPerSecond.toFixed(0),
+      String(summary.errorCount),
+      ...[summary.all.meanMs, summary.all.p50Ms, summary.all.p99Ms, summary.longestGapMs].map(ms),
+      String(elections),
+      ...[totalMs(processorUse), contextSwitches].map(perCall),
+    ]
+  })
   const latencies = ['mean ms', 'p50 ms', 'p99 ms', 'longest gap ms']
-  const header = ['clients', 'calls/s', 'calls', 'errors', ...latencies, 'elections']
-  return table([...header, 'processor ms/call'], rows)
+  const costs = ['processor ms/call', 'context switches/call']
+  return table(['load', 'calls/s', 'errors', ...latencies, 'elections', ...costs], rows)
 }
 
-function formatRun({ title, summary, processorUse }: Run): string {
+function formatRun(run: Run): string {
+  const { summary, processorUse } = run
   const rows = summary.operations.map((one) => [
     one.operation,
     String(one.calls),
@@ -60,7 +83,7 @@ function formatRun({ title, summary, processorUse }: Run): string {
   ])
   const errors = Object.entries(summary.errors).map(([what, count]) => `${what}: ${count}`)
   return [
-    `### ${title}`,
+    `### ${titleOf(run)}`,
     '',
     table(['operation', 'calls', 'mean ms', 'p50 ms', 'p95 ms', 'p99 ms'], rows),
     ...(processorUse.size > 0 ? ['', formatProcessorUse(processorUse, summary.calls)] : []),

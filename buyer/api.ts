@@ -40,7 +40,7 @@ const POLL_MS = 300
 export type SeenCart = Pick<CartBody, 'version' | 'pricesVersion'>
 
 export type BuyerClient = AccountClient<BuyerBody> & {
-  search(query?: SearchQuery): Promise<PageBody<ItemBody>>
+  search(query?: SearchQuery): Promise<PageBody<ItemBody> & { readonly partial?: true }>
   /** ITEM_NOT_FOUND */
   getItem(itemId: string): Promise<ItemBody>
   cart(): Promise<CartBody>

@@ -32,6 +32,10 @@ const searchQuery = z
     { path: ['maxPrice'], error: 'must not be below minPrice' },
   )
 
+const partial = z.literal(true).optional().meta({
+  description: 'Too many items have these words to look at all of them. Better matches may exist.',
+})
+
 export function addCatalogOperations(api: Api, options: BuyerOptions): void {
   addSearch(api, options)
   addShowItem(api, options)
@@ -52,10 +56,9 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       replies: {
         200: {
           description: 'A page of items, the best matches first',
-          schema: bodies.page(bodies.item),
+          schema: bodies.page(bodies.item).extend({ partial }),
         },
       },
-      problems: ['TOO_BROAD'],
     },
     async ({ request, query, deadline }) => {
       const { category, keyword = [], condition, minPrice, maxPrice, cursor = '', limit } = query
@@ -72,7 +75,8 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       const found = await sessions.checkAndRead(request, deadline, (accountId) =>
         groups.products.search({ ...asked, context: { address, accountId } }, { deadline }),
       )
-      return { body: pageBody(request, found.items.map(itemBody), found.nextCursor) }
+      const page = pageBody(request, found.items.map(itemBody), found.nextCursor)
+      return { body: found.partial ? { ...page, partial: true } : page }
     },
   )
 }

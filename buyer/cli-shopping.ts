@@ -11,7 +11,7 @@ import {
   ratingText,
   votesText,
 } from '../shop/cli/items.ts'
-import { printPage, printResult, type ShownColumn } from '../shop/cli/output.ts'
+import { printPage, printResult, type ShownColumn, say } from '../shop/cli/output.ts'
 import { examples } from '../shop/cli/program.ts'
 import type { BuyerClient, PurchaseBody } from './api.ts'
 import { purchaseColumns } from './cli-purchases.ts'
@@ -56,6 +56,7 @@ export function addShoppingCommands(program: Command, context: () => Context): v
         limit,
       })
       printPage(context(), page, offerColumns, 'Nothing was found.')
+      if (page.partial) say('Too many items have these words to look at all. Try fewer words.')
     })
 
   program

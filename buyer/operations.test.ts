@@ -62,7 +62,13 @@ afterEach(async () => {
 })
 
 describe('searching', () => {
-  const search = { search: async () => ({ items: [item()], nextCursor: 'c1' }) }
+  const search = { search: async () => ({ items: [item()], nextCursor: 'c1', partial: false }) }
+
+  it('says so if the search has not looked at all items [Q9]', async () => {
+    const found = { items: [], nextCursor: '', partial: true }
+    const { http } = await buyerServer(fakeGroups(session, { search: async () => found }))
+    expect((await http.get('/v1/items')).data).toEqual({ items: [], next: null, partial: true })
+  })
 
   it('passes on all filters, and keeps them in the link to the next page', async () => {
     const groups = fakeGroups(session, search)

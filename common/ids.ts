@@ -49,3 +49,6 @@ export function parsePurchaseId(text: string): PurchaseId | undefined {
 export function isRequestId(text: string): boolean {
   return text.length <= REQUEST_ID_LENGTH_MAX && /^[\x21-\x7e]+$/.test(text)
 }
+
+/** A stock keeping unit: the name that a seller has for an item. */
+export const skuPattern = /^[\x20-\x7e]{1,64}$/

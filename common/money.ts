@@ -68,7 +68,12 @@ export function parseAmount(text: string, currency: string): number | undefined 
   return Number.isSafeInteger(amount) ? amount : undefined
 }
 
+/** Intl takes far longer to say it than an amount takes to read. */
+const knownDecimals = new Map<string, number>()
+
 function decimalsOf(currency: string): number {
-  const format = new Intl.NumberFormat('en', { style: 'currency', currency })
-  return format.resolvedOptions().maximumFractionDigits ?? 2
+  const ask = () => new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions()
+  const decimals = knownDecimals.get(currency) ?? ask().maximumFractionDigits ?? 2
+  knownDecimals.set(currency, decimals)
+  return decimals
 }

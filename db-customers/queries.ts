@@ -3,7 +3,12 @@
  * on a read connection. Statements are named, so that each connection plans them once.
  */
 import type { Pool } from 'pg'
-import { cutPage, type ReadSource, selectRows } from '../platform/postgres/tables/committed-rows.ts'
+import {
+  cutPage,
+  findRows,
+  type ReadSource,
+  selectRows,
+} from '../platform/postgres/tables/committed-rows.ts'
 import {
   type AttemptKey,
   currentCount,
@@ -34,11 +39,10 @@ import {
 } from './tables.ts'
 
 export async function findAccount(
-  pool: Pool,
+  source: ReadSource,
   { role, id }: { readonly role: Role; readonly id: number },
 ): Promise<AccountView | undefined> {
-  const text = 'SELECT * FROM state.accounts WHERE role = $1 AND id = $2'
-  const [account] = await selectRows<AccountRow>(pool, 'account', text, [role, id])
+  const [account] = await findRows(source, accounts, [{ role, id }])
   return account && accountView(account)
 }
 

@@ -40,8 +40,8 @@ export function customersService(context: ServiceContext<CustomersCommand>): Rpc
     CreateAccount: write(accounts.createAccount, wire.accountReply),
     ChangePassword: write(accounts.changePassword, wire.sessionsEnded),
     RecordFailedLogin: write(accounts.recordFailedLogin, wire.writeReply),
-    GetAccount: read(reads.getAccount, async ({ pool }, asked) =>
-      wire.accountReply(found(await queries.findAccount(pool, asked), 'ACCOUNT_NOT_FOUND')),
+    GetAccount: read(reads.getAccount, async (source, asked) =>
+      wire.accountReply(found(await queries.findAccount(source, asked), 'ACCOUNT_NOT_FOUND')),
     ),
     GetCredentials: read(reads.getCredentials, async ({ pool }, asked) =>
       wire.credentialsMessage(await queries.findCredentials(pool, asked, groupTimeMs())),

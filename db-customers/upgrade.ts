@@ -23,9 +23,7 @@ export const migrations: readonly Migration[] = [
   },
 ]
 
-/** The command as version 2 knows it. Its sessions have no limit. */
+/** Version 3 has the same commands. */
 export function inVersionBefore(command: CustomersCommand): CustomersCommand {
-  if (command.type !== 'createSession') return command
-  const { sessionsMax: _, ...before } = command
-  return before
+  return command
 }

@@ -7,16 +7,17 @@ import {
   type Handlers,
   type ValueFrom,
 } from '../replication/state-machine/application.ts'
-import { changePrice, changeUnits, createItem } from './apply/items.ts'
+import { changePrice, changeUnits, createItem, createItems } from './apply/items.ts'
 import { prefetch } from './apply/prefetch.ts'
 import { confirm, release, reserve } from './apply/reservations.ts'
 import { vote } from './apply/votes.ts'
 import type { ProductsCommand } from './commands/command.ts'
-import { indexMissing } from './search/search-index.ts'
+import { beginEpoch, keepProgressInMemory } from './search/changes.ts'
 import { inVersionBefore, migrations } from './upgrade.ts'
 
 const handlers = {
   createItem,
+  createItems,
   changePrice,
   changeUnits,
   vote,
@@ -39,8 +40,8 @@ export function productsApplication(): Application<ProductsCommand> {
     prefetch,
     apply,
     // Nothing expires here. Reservations wait for a confirm or a release, and are never deleted.
-    groupTimeMoved: async () => {},
+    groupTimeMoved: keepProgressInMemory,
     groupTimeCorrected: async () => {},
-    deriveMissing: indexMissing,
+    stateReplaced: beginEpoch,
   }
 }

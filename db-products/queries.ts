@@ -4,12 +4,29 @@
  * plans them once.
  */
 import type { Pool } from 'pg'
+import { AppError } from '../common/errors.ts'
+import { isTimeout } from '../platform/postgres/errors.ts'
 import { cutPage, type ReadSource, selectRows } from '../platform/postgres/tables/committed-rows.ts'
 import type { ItemView } from './apply/outcomes.ts'
 import { encodeCursor } from './cursor.ts'
 import type { GetItems, ListSales, ListSellerItems } from './read-requests.ts'
-import { type ItemPage, itemColumns } from './search/search.ts'
 import { items as itemsTable, type SaleRow, type SellerRow, sellers } from './tables.ts'
+
+/**
+ * Settings of the read connections. Each query has one index that suits it, whatever it asks for. The
+ * timeout keeps a slow one from holding up others.
+ */
+export const readSettings = {
+  enable_seqscan: 'off',
+  random_page_cost: '1.1',
+  statement_timeout: '1s',
+} as const
+
+export type ItemPage = {
+  readonly items: readonly ItemView[]
+  /** Empty on the last page. */
+  readonly nextCursor: string
+}
 
 /** In the order of the ids, each item once. Unknown ids and other sellers' items are left out. */
 export async function findItems(source: ReadSource, request: GetItems): Promise<ItemView[]> {
@@ -39,8 +56,7 @@ function knownItems({ rows }: ReadSource, serials: readonly number[]): ItemView[
 }
 
 function selectItems({ pool }: ReadSource, serials: readonly number[]): Promise<ItemView[]> {
-  const text = `
-    SELECT ${itemColumns} FROM state.items WHERE serial = ANY($1::bigint[])`
+  const text = 'SELECT * FROM state.items WHERE serial = ANY($1::bigint[])'
   return selectRows<ItemView>(pool, 'items', text, [serials])
 }
 
@@ -55,7 +71,7 @@ export async function listSellerItems(
     SOLD_OUT: 'quantity = 0',
   }[filters.availability]
   const text = `
-    SELECT ${itemColumns} FROM state.items
+    SELECT * FROM state.items
     WHERE seller_id = $1 AND serial < $2 AND ${available}
     ORDER BY serial DESC LIMIT $3`
   const values = [filters.sellerId, before, limit + 1]
@@ -64,9 +80,15 @@ export async function listSellerItems(
     `seller's items ${filters.availability}`,
     text,
     values,
-  )
+  ).catch(refuseTooBroad)
   const { page: items, last } = cutPage(found, limit)
   return { items, nextCursor: last ? encodeCursor(filters, [last.serial]) : '' }
+}
+
+/** It would take as long at every replica, so no other one is asked. */
+function refuseTooBroad(cause: unknown): never {
+  const message = 'Finding this takes too long. Ask for something more specific'
+  throw isTimeout(cause) ? new AppError('TOO_BROAD', { message, cause }) : cause
 }
 
 export type SalePage = { readonly sales: readonly SaleRow[]; readonly nextCursor: string }

@@ -55,16 +55,16 @@ test.each<[string, object, string[]]>([
 
 test('a cursor is refused with other filters', () => {
   const { filters } = search({ keywords: ['red', 'shoe'], category: 3 })
-  const cursor = encodeCursor(filters, [1, 100, -2, 17])
+  const cursor = encodeCursor(filters, [100, -2, 17])
   const same = { keywords: ['SHOE', 'Red'], category: 3, cursor, limit: 50 }
-  expect(search(same).after).toEqual([1, 100, -2, 17])
+  expect(search(same).after).toEqual([100, -2, 17])
   expect(badFieldsOf(() => search({ ...same, category: 4 }))).toEqual(['cursor'])
   expect(badFieldsOf(() => search({ ...same, keywords: ['red'] }))).toEqual(['cursor'])
   expect(badFieldsOf(() => search({ ...same, keywords: [] }))).toEqual(['cursor'])
   expect(badFieldsOf(() => search({ ...same, maxPrice: 9 }))).toEqual(['cursor'])
 })
 
-test.each([[['x', 1, 1, 1]], [[1, 1, 1]], [[1, 1, 1, 1.5]], [[1, 1, 1, 1, 1]], [[1, 1, 1, null]]])(
+test.each([[['x', 1, 1]], [[1, 1]], [[1, 1, 1.5]], [[1, 1, 1, 1]], [[1, 1, null]]])(
   'a cursor with a position that no page ends at is refused: %j',
   (position) => {
     const { filters } = search({ keywords: ['red'] })

@@ -56,10 +56,8 @@ export const getSellerRating = z.object({ sellerId: field.accountId })
 
 const priceLimit = integer(0, AMOUNT_MAX).optional()
 
-/**
- * Matches, similarity, votes up minus down, serial. A search without keywords has the serial only.
- */
-const rankPosition = z.tuple([safeInteger, safeInteger, safeInteger, safeInteger])
+/** See Rank in search/search-index.ts. */
+const rank = z.tuple([safeInteger, safeInteger, safeInteger])
 
 export const search = z
   .object({
@@ -84,7 +82,6 @@ export const search = z
     const isEmpty = keywords.every((text) => text.trim() === '')
     const terms = isEmpty ? undefined : termsAskedFor(keywords).sort()
     const filters = { category, condition, minPrice, maxPrice, terms }
-    const position = isEmpty ? serialPosition : rankPosition
-    return { filters, after: decodeCursor<number[]>(cursor, filters, position), limit }
+    return { filters, after: decodeCursor(cursor, filters, rank), limit }
   })
 export type Search = z.output<typeof search>

@@ -7,7 +7,7 @@ import { productsProto } from './api.ts'
 import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './commands/command.ts'
 import type { ProductsReplicaConfig } from './config.ts'
-import { readSettings } from './search/search.ts'
+import { readSettings } from './queries.ts'
 import { productsService } from './service.ts'
 
 export function productsReplica(

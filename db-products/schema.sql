@@ -1,13 +1,11 @@
 -- The state of the products group. Runs at every start and creates what is missing.
 --
--- Commands (apply/) read and write rows by primary key. The other indexes are for queries.ts and
--- search/. Columns have no defaults and no sequences, because they could differ between
+-- Commands (apply/) read and write rows by primary key. The other indexes are for queries.ts.
+-- Columns have no defaults and no sequences, because they could differ between
 -- replicas. Times are group time in Unix milliseconds. Prices are minor units of the deployment's
 -- currency.
 
 CREATE SCHEMA IF NOT EXISTS state;
--- Not in the schema `state`, because the extension is not replicated.
-CREATE EXTENSION IF NOT EXISTS pg_trgm WITH SCHEMA public;
 
 -- The last number given out, one row for each kind of thing that is numbered.
 CREATE TABLE IF NOT EXISTS state.counters (
@@ -34,8 +32,15 @@ CREATE TABLE IF NOT EXISTS state.items (
 ) WITH (fillfactor = 80);
 -- No index contains quantity, held, price, up or down, not even in a predicate. So sales and votes
 -- are heap-only updates.
-CREATE INDEX IF NOT EXISTS items_by_category ON state.items (category, serial);
 CREATE INDEX IF NOT EXISTS items_by_seller ON state.items (seller_id, serial);
+
+-- The sellers' own names for items (stock keeping units). An import adds each of them once.
+CREATE TABLE IF NOT EXISTS state.skus (
+  seller_id bigint NOT NULL,
+  sku       text COLLATE "C" NOT NULL,
+  item_id   text COLLATE "C" NOT NULL,
+  PRIMARY KEY (seller_id, sku)
+);
 
 -- Votes, units sold, and the number of items. A seller has a row from the first item on.
 CREATE TABLE IF NOT EXISTS state.sellers (
@@ -80,22 +85,15 @@ CREATE TABLE IF NOT EXISTS state.bought (
   PRIMARY KEY (buyer_id, serial)
 );
 
--- The search index (search/search-index.ts). It is not part of the replicated state: each replica
--- makes its own. fastupdate is off, because every search would have to read the list of pending
--- entries, and searches are far more frequent than new items.
+-- What the search index has to read again (search/changes.ts). Not part of the replicated state.
 CREATE SCHEMA IF NOT EXISTS search;
-CREATE TABLE IF NOT EXISTS search.version (
+CREATE TABLE IF NOT EXISTS search.progress (
   one     boolean PRIMARY KEY CHECK (one),
-  version integer NOT NULL
-);
-CREATE TABLE IF NOT EXISTS search.items (
-  serial bigint PRIMARY KEY,
-  terms  jsonb NOT NULL
-);
-CREATE INDEX IF NOT EXISTS items_by_term ON search.items
-  USING gin (terms) WITH (fastupdate = off);
-CREATE TABLE IF NOT EXISTS search.words (
-  word text COLLATE "C" PRIMARY KEY
-);
-CREATE INDEX IF NOT EXISTS words_by_trigram ON search.words
-  USING gin (word public.gin_trgm_ops) WITH (fastupdate = off);
+  epoch   bigint NOT NULL,
+  changes bigint NOT NULL
+) WITH (fillfactor = 10);
+CREATE TABLE IF NOT EXISTS search.changes (
+  slot   integer PRIMARY KEY,
+  number bigint NOT NULL,
+  serial bigint NOT NULL
+) WITH (fillfactor = 80);

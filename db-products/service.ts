@@ -1,7 +1,6 @@
 /** The gRPC service of a replica: the command or query for each call, and its reply. */
 import type { z } from 'zod'
 import type { ReadSource } from '../platform/postgres/tables/committed-rows.ts'
-import type { RpcService } from '../platform/rpc/server.ts'
 import { unary } from '../platform/rpc/unary.ts'
 import {
   type ReadRequest,
@@ -10,7 +9,7 @@ import {
   writeCall,
 } from '../replication/replica/calls.ts'
 import { CostlyReads } from '../replication/replica/costly-reads.ts'
-import type { ServiceContext } from '../replication/replica/plan.ts'
+import type { ReplicaService, ServiceContext } from '../replication/replica/plan.ts'
 import { statusReply } from '../replication/replica/status.ts'
 import { productsDefinition } from './api.ts'
 import type { ValueOf } from './application.ts'
@@ -21,13 +20,14 @@ import * as purchases from './commands/purchases.ts'
 import type { ProductsHandlers } from './gen/index.ts'
 import * as queries from './queries.ts'
 import * as reads from './read-requests.ts'
+import { IndexFollower } from './search/follower.ts'
 import { searchItems } from './search/search.ts'
 import * as wire from './wire.ts'
 
 export function productsService(
   context: ServiceContext<ProductsCommand>,
   currency: string,
-): RpcService {
+): ReplicaService {
   const write = <Request extends WriteRequest, Command extends ProductsCommand, Reply>(
     shape: z.ZodType<Command>,
     reply: (value: ValueOf<Command>, replayed: boolean) => Reply,
@@ -38,6 +38,7 @@ export function productsService(
     costly?: CostlyReads,
   ) => readCall<Request, Query, Reply>(context, shape, answer, costly)
   const costlyReads = new CostlyReads()
+  const follower = new IndexFollower(context.reads)
 
   const itemReply = (item: ItemView, replayed: boolean) => wire.itemReply(item, currency, replayed)
   const reservationReply = (reservation: ReservationView, replayed: boolean) =>
@@ -45,6 +46,10 @@ export function productsService(
 
   const implementation: ProductsHandlers = {
     CreateItem: write(items.createItem(currency), itemReply),
+    CreateItems: write(items.createItems(currency), (created, replayed) => ({
+      ...created,
+      replayed,
+    })),
     ChangePrice: write(items.changePrice(currency), itemReply),
     ChangeUnits: write(items.changeUnits, itemReply),
     Vote: write(items.vote, itemReply),
@@ -58,7 +63,10 @@ export function productsService(
     ),
     Search: read(
       reads.search,
-      async ({ pool }, asked) => wire.itemList(await searchItems(pool, asked), currency),
+      async (source, asked) => {
+        const found = await searchItems(source, follower, asked)
+        return { ...wire.itemList(found, currency), partial: found.isPartial }
+      },
       costlyReads,
     ),
     // Those that are sold out may be few among many.
@@ -82,5 +90,6 @@ export function productsService(
     implementation,
     callers: ['sellers', 'buyers'],
     openMethods: ['GetStatus'],
+    upkeep: { run: () => follower.catchUp(), isReady: () => follower.isBuilt },
   }
 }

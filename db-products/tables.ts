@@ -43,6 +43,13 @@ export const items = defineTable<ItemRow>()({
   },
 })
 
+export const skus = defineTable<{ seller_id: number; sku: string; item_id: string }>()({
+  name: 'state.skus',
+  key: ['seller_id', 'sku'],
+  columns: { seller_id: 'bigint', sku: 'text', item_id: 'text' },
+  isReadOnce: true,
+})
+
 export type SellerRow = {
   seller_id: number
   up: number

@@ -45,11 +45,14 @@ export const migrations: readonly Migration[] = [
         SELECT seller_id, 0, 0, 0, count(*) FROM state.items GROUP BY seller_id
         ON CONFLICT (seller_id) DO UPDATE SET items = excluded.items`,
   },
+  {
+    to: 4,
+    // The search index is in memory.
+    sql: 'DROP SCHEMA IF EXISTS search CASCADE; DROP INDEX state.items_by_category',
+  },
 ]
 
-/** Version 2 does not limit the items of a seller. */
-export function inVersionBefore(command: ProductsCommand): ProductsCommand {
-  if (command.type !== 'createItem') return command
-  const { itemsMax: _, ...before } = command
-  return before
+/** Version 3 puts items up one at a time. */
+export function inVersionBefore(command: ProductsCommand): ProductsCommand | undefined {
+  return command.type === 'createItems' ? undefined : command
 }

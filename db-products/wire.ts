@@ -13,8 +13,7 @@ import type {
   SaleList__Output,
   SellerRating__Output,
 } from './gen/index.ts'
-import type { SalePage } from './queries.ts'
-import type { ItemPage } from './search/search.ts'
+import type { ItemPage, SalePage } from './queries.ts'
 import type { ReservationRow, SellerRow } from './tables.ts'
 
 function itemMessage(item: ItemView, currency: string): Item__Output {

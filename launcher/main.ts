@@ -14,7 +14,7 @@ import { stateFolder } from '../platform/terminal/state-folder.ts'
 import { write } from '../platform/terminal/style.ts'
 import { EncodingError, readText } from '../platform/text-file.ts'
 import type { ServerAddresses } from '../shop/cli/context.ts'
-import { reportFailure, UsageError } from '../shop/cli/failures.ts'
+import { UsageError } from '../shop/cli/failures.ts'
 import { say } from '../shop/cli/output.ts'
 import { serverOptions } from '../shop/cli/program.ts'
 import type { ServerFlags } from '../shop/cli/run.ts'
@@ -285,23 +285,15 @@ function addClientCommand(name: string, description: string): Command {
   )
 }
 
-addClientCommand('seed', 'add demo sellers and items to a running marketplace').action(
-  async (flags: ServerFlags) => {
-    process.exitCode = await addDemoItems(findServers('seller', flags))
-  },
-)
+addClientCommand('seed', 'add demo sellers and items to a running marketplace')
+  .option('--items <n>', 'add this many generated items instead, for tests', parseCount)
+  .action(async (flags: ServerFlags & { readonly items?: number }) => {
+    process.exitCode = await addDemoItems(findServers('seller', flags), flags.items)
+  })
 
-/** Resolves with the exit code. */
-async function addDemoItems(sellers: ServerAddresses): Promise<number> {
-  const { seed } = await import('./demo/seed.ts')
-  try {
-    await seed(sellers)
-    return exitCodes.ok
-  } catch (error) {
-    const exitCode = reportFailure(error, { json: false, inPrompt: false, role: 'seller' })
-    say('Not all demo items were added. To add the others: ./agora seed')
-    return exitCode
-  }
+async function addDemoItems(sellers: ServerAddresses, count?: number): Promise<number> {
+  const { runSeed } = await import('./demo/seed.ts')
+  return await runSeed(sellers, count)
 }
 
 for (const role of ['seller', 'buyer'] as const) {

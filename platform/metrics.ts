@@ -2,7 +2,7 @@
  * The metrics of a process, which /metrics shows. They include those of Node (memory, event loop,
  * garbage collection).
  */
-import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
+import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 
 export type Metrics = Registry
 
@@ -13,8 +13,28 @@ export function createMetrics(options: {
 }): Metrics {
   const registry = new Registry()
   registry.setDefaultLabels({ process: options.process })
-  if (options.defaults ?? true) collectDefaultMetrics({ register: registry, prefix: 'agora_' })
+  if (options.defaults ?? true) addNodeMetrics(registry)
   return registry
+}
+
+/**
+ * To measure the lag of the event loop, prom-client would wake the process 100 times a second. The
+ * time in which the loop is busy says as much, and Node counts it anyway.
+ */
+function addNodeMetrics(register: Metrics): void {
+  collectDefaultMetrics({ register, prefix: 'agora_', eventLoopMonitoringPrecision: 2 ** 31 - 1 })
+  for (const { name } of register.getMetricsAsArray()) {
+    if (name.includes('eventloop_lag')) register.removeSingleMetric(name)
+  }
+  new Counter({
+    name: 'agora_nodejs_eventloop_busy_seconds_total',
+    help: 'Time in which the event loop was not waiting',
+    registers: [register],
+    collect() {
+      this.reset()
+      this.inc(performance.eventLoopUtilization().active / 1_000)
+    },
+  })
 }
 
 /** `read` runs whenever the metrics are requested. Undefined: there is no value yet. */

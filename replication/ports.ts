@@ -4,16 +4,22 @@ import type { MemberId } from '../common/member.ts'
 import type { DurableState, FetchSnapshot, LogWrite } from './protocol.ts'
 import type { LogIndex, Position } from './replicated-log.ts'
 
+/**
+ * A write of the log usually also makes durable what the state machine has committed before.
+ * `journaled`: this one has not, because it did not go to the database.
+ */
+export type Written = 'journaled' | undefined
+
 /** The durable log of one replica. */
 export interface LogStorage {
   /** The whole log. Called at the start, and again after a snapshot has been installed. */
   load(): Promise<Omit<DurableState, 'applied'>>
   /**
    * Resolves when the write is durable. Returns undefined if it already is, as in a log that is
-   * kept in memory. If it rejects, the replica stops. An empty write is a durable write, too: it
-   * makes durable what the state machine has committed before.
+   * kept in memory. If it rejects, the replica stops. An empty write is a durable write, too, and
+   * is never journaled.
    */
-  write(write: LogWrite): Promise<void> | undefined
+  write(write: LogWrite): Promise<Written> | undefined
   /** Entries up to `index` may be deleted, now or later. */
   trim(index: LogIndex): Promise<void>
   close(): Promise<void>

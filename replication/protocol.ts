@@ -66,8 +66,19 @@ export interface ProtocolCore<M> {
   advance(done: Completed): void
   /** Why proposals are refused at the moment, for a person. Undefined: they are accepted. */
   unavailableReason(): string | undefined
+  /** The member that leads the group, if the protocol has leaders and this member knows it. */
+  leader?(): MemberId | undefined
+  /** Whether ticks may slow down (driver/pace.ts). If this is missing, they never do. */
+  activity?(): Activity
   status(): CoreStatus
 }
+
+/**
+ *   idle     has nothing to do but to send and receive heartbeats
+ *   busy     has work, or a timeout that matters
+ *   overdue  is busy, because it waits for the heartbeat of a member that may be idle
+ */
+export type Activity = 'idle' | 'busy' | 'overdue'
 
 export type Ready<M> = {
   readonly send: readonly Outgoing<M>[]

@@ -128,7 +128,7 @@ function sourcesChangedAt(folder) {
   const times = readdirSync(folder, { withFileTypes: true }).map((entry) => {
     const path = join(folder, entry.name)
     if (!entry.isDirectory())
-      return /\.(ts|proto)$|^tsconfig|^generate-/.test(entry.name) ? changedAt(path) : 0
+      return /\.(ts|proto)$|^tsconfig|^generate-|^bundle/.test(entry.name) ? changedAt(path) : 0
     if (/^\.|^node_modules$|^dist$/.test(entry.name)) return 0
     return Math.max(changedAt(path), sourcesChangedAt(path))
   })
@@ -155,7 +155,8 @@ const programs = join(modules, '@typescript')
 
 const isInstalled = () =>
   changedAt(installed) >= changedAt(join(root, 'package-lock.json')) && existsSync(programs)
-const isBuilt = () => changedAt(built) >= sourcesChangedAt(root)
+/** The programs contain the code of the packages, too. */
+const isBuilt = () => changedAt(built) >= Math.max(sourcesChangedAt(root), changedAt(installed))
 
 async function install(wasKilled) {
   // npm would take packages that are cut off for complete.
@@ -189,6 +190,7 @@ async function build() {
   rmSync(built, { force: true })
   const compiler = join(modules, 'typescript', 'bin', 'tsc')
   await run('Building', process.execPath, [compiler, '-p', join(root, 'tsconfig.build.json')])
+  await import('./bundle.mjs')
   removeStale(join(root, 'dist'), root)
   renewCompileCache()
   sync()

@@ -8,6 +8,7 @@ import {
   createAccountClient,
   type WriteOptions,
 } from '../shop/account-client.ts'
+import { batchLimits } from '../shop/batch-limits.ts'
 import type { ItemBody, PageBody, PageQuery, RatingBody } from '../shop/bodies.ts'
 import {
   type ApiAnswer,
@@ -15,7 +16,7 @@ import {
   createApiClient,
   pathWithQuery,
 } from '../shop/http-client.ts'
-import type { ItemRequest, SaleBody, SellerBody } from './bodies.ts'
+import type { BatchItem, BatchResult, ItemRequest, SaleBody, SellerBody } from './bodies.ts'
 
 export type { ItemRequest, SaleBody, SellerBody } from './bodies.ts'
 
@@ -30,6 +31,8 @@ export type ItemVersion = { readonly item: ItemBody; readonly etag: string }
 export type SellerClient = AccountClient<SellerBody> & {
   rating(): Promise<RatingBody>
   createItem(item: ItemRequest, options?: WriteOptions): Promise<ItemVersion>
+  /** One result for each item. See batchLimits for how many. */
+  createItems(items: readonly BatchItem[], options?: WriteOptions): Promise<BatchResult[]>
   /** Newest first. */
   listItems(
     query?: PageQuery & { readonly availability?: 'all' | 'onSale' | 'soldOut' },
@@ -53,6 +56,10 @@ export function createSellerClient(options: ClientOptions): SellerClient {
     async createItem(body: ItemRequest, write?: WriteOptions) {
       const path = '/v1/items'
       return itemVersion(await api.request<ItemBody>({ method: 'post', path, body, ...write }))
+    },
+    async createItems(items: readonly BatchItem[], write?: WriteOptions) {
+      const request = { method: 'post', path: batchLimits.path, body: { items }, ...write } as const
+      return (await api.request<{ results: BatchResult[] }>(request)).body.results
     },
     async listItems(query: PageQuery & { readonly availability?: string } = {}) {
       const path = pathWithQuery('/v1/items', query)

@@ -14,6 +14,27 @@ export type ItemRequest = {
   readonly quantity: number
 }
 
+/** `sku`: the seller's own name for the item. An item with a name that is in use is left out. */
+export type BatchItem = ItemRequest & { readonly sku?: string }
+
+export const batchResult = z.union([
+  z.object({
+    status: z.enum(['created', 'existing']),
+    id: z.string().meta({ examples: ['3-1042'] }),
+  }),
+  z.object({
+    status: z.literal('invalid'),
+    errors: z.array(
+      z.object({
+        path: z.string().meta({ examples: ['category'] }),
+        message: z.string().meta({ examples: ['must be an integer from 0 to 99'] }),
+      }),
+    ),
+  }),
+])
+
+export type BatchResult = z.infer<typeof batchResult>
+
 export const sale = z
   .object({
     purchaseId: z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] }),

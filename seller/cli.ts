@@ -11,6 +11,7 @@ import { commandsOf, examples } from '../shop/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../shop/cli/run.ts'
 import { problemOf } from '../platform/terminal/secrets.ts'
 import { createSellerClient, type SaleBody, type SellerClient } from './api.ts'
+import { addImportCommand } from './import/command.ts'
 
 type Context = CliContext<SellerClient>
 
@@ -51,6 +52,7 @@ export const commands = () => commandsOf(definition)
 function addCommands(program: Command, context: () => Context): void {
   addAccountCommands(program, context)
   addStockCommands(program, context)
+  addImportCommand(program, context)
   addReadingCommands(program, context)
 }
 

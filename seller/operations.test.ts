@@ -425,6 +425,7 @@ describe('the documentation', () => {
     expect(Object.keys(data.paths).sort()).toEqual([
       '/v1/accounts',
       '/v1/items',
+      '/v1/items/batch',
       '/v1/items/{id}',
       '/v1/items/{id}/units',
       '/v1/me',
@@ -445,6 +446,7 @@ describe('the documentation', () => {
       'changeUnits 503',
       'createAccount 503',
       'createItem 503',
+      'createItems 503',
       'logIn 503',
     ])
   })

@@ -9,13 +9,12 @@ import type { RequestDeadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
 import type { Item__Output, ItemReply__Output, Sale__Output } from '../db-products/api.ts'
 import type { Api } from '../platform/http/api.ts'
-import { type Idempotency, idempotencyOf } from '../platform/http/idempotency.ts'
 import { clientAddressOf } from '../platform/http/rate-limit.ts'
 import type { RouteReply } from '../platform/http/route.ts'
 import * as bodies from '../shop/bodies.ts'
 import * as field from '../shop/fields.ts'
 import { type Groups, writeContext } from '../shop/groups.ts'
-import type { Session, Sessions } from '../shop/sessions.ts'
+import type { Sessions } from '../shop/sessions.ts'
 import {
   etagHeader,
   etagOf,
@@ -27,8 +26,10 @@ import {
   ratingBody,
   timeOf,
 } from '../shop/wire.ts'
-import { type ItemRequest, type SaleBody, sale } from './bodies.ts'
+import { addBatch } from './batch.ts'
+import { type SaleBody, sale } from './bodies.ts'
 import type { SellerConfig } from './config.ts'
+import { conditions, itemRequest, keyOf } from './requests.ts'
 
 export type SellerOptions = {
   readonly groups: Groups
@@ -37,25 +38,17 @@ export type SellerOptions = {
 }
 
 const itemParams = z.strictObject({ id: field.itemId })
-const conditions = { new: 'NEW', used: 'USED' } as const
 const availabilities = { all: 'ALL', onSale: 'ON_SALE', soldOut: 'SOLD_OUT' } as const
 
 export function addSellerOperations(api: Api, options: SellerOptions): void {
   addOwnItems(api, options)
+  addBatch(api, options)
   addEdits(api, options)
   addLists(api, options)
 }
 
 function addOwnItems(api: Api, { groups, sessions, config }: SellerOptions): void {
   const { products } = groups
-  const itemRequest = z.strictObject({
-    name: field.itemName(config.itemNameMax),
-    category: field.category,
-    keywords: field.keywords,
-    condition: field.condition,
-    price: field.price(config.currency),
-    quantity: field.unitsForSale,
-  } satisfies Record<keyof ItemRequest, z.ZodType>)
   api.operation(
     {
       method: 'post',
@@ -65,7 +58,7 @@ function addOwnItems(api: Api, { groups, sessions, config }: SellerOptions): voi
       summary: 'Put an item up for sale',
       session: true,
       idempotent: true,
-      body: itemRequest,
+      body: itemRequest(config),
       replies: {
         201: {
           description: 'The new item, with its id',
@@ -244,18 +237,6 @@ function addLists(api: Api, { groups, sessions }: SellerOptions): void {
       return { body: ratingBody(rating) }
     },
   )
-}
-
-function keyOf(
-  request: Request,
-  { account }: Session,
-  { clusterSecret }: Pick<SellerConfig, 'clusterSecret'>,
-): Idempotency {
-  return idempotencyOf(request, {
-    role: 'SELLER',
-    accountScope: account.id,
-    secret: clusterSecret,
-  })
 }
 
 function itemReply(reply: ItemReply__Output, status = 200): RouteReply {

@@ -177,8 +177,9 @@ async function attempt(
   { headers, leftMs, signal, probeIntervalMs }: AttemptOptions,
 ): Promise<AxiosResponse | ApiProblem> {
   signal?.throwIfAborted()
-  const watch = watchServer(http, server, probeIntervalMs)
-  const signals = [watch.gone, ...(signal === undefined ? [] : [signal])]
+  const watch =
+    probeIntervalMs === undefined ? undefined : watchServer(http, server, probeIntervalMs)
+  const signals = [watch?.gone, signal].filter((one) => one !== undefined)
   try {
     const response = await http.request({
       method,
@@ -186,31 +187,31 @@ async function attempt(
       ...(body === undefined ? {} : { data: body }),
       headers,
       timeout: Math.max(1, Math.min(attemptTimeoutMs, leftMs)),
-      signal: AbortSignal.any(signals),
+      ...(signals.length > 0 && { signal: AbortSignal.any(signals) }),
     })
     return tryElsewhere.has(response.status) ? problemOf(response) : response
   } catch (cause) {
     signal?.throwIfAborted()
     // An axios error contains the request, with its password or card, and must not get into a log.
     const reported = isAxiosError(cause) ? (cause.code ?? cause.message) : String(cause)
-    const reason = watch.gone.aborted ? 'it no longer answers' : reported
+    const reason = watch?.gone.aborted ? 'it no longer answers' : reported
     const detail = `${server} cannot be reached (${reason})`
     const body = { title: 'No server answers', code: 'UNAVAILABLE', detail }
     return new ApiProblem(503, body, undefined, new NotReached(reason))
   } finally {
-    watch.stop()
+    watch?.stop()
   }
 }
 
 /**
  * Tells a slow server from one that has gone without closing its connections, because its process
- * is paused or its machine has lost power. Probes the server at the interval, if there is one, and
+ * is paused or its machine has lost power. Probes the server at the interval, and
  * aborts `gone` when a probe fails.
  */
 function watchServer(
   http: AxiosInstance,
   server: string,
-  intervalMs: number | undefined,
+  intervalMs: number,
 ): { readonly gone: AbortSignal; stop(): void } {
   const gone = new AbortController()
   const stopped = new AbortController()
@@ -225,7 +226,7 @@ function watchServer(
       if (!signal.aborted) gone.abort()
     }
   }
-  if (intervalMs !== undefined) void watch()
+  void watch()
   return { gone: gone.signal, stop: () => stopped.abort() }
 }
 

@@ -20,6 +20,7 @@ import { nextProcess, reportLoaded } from '../platform/next-process.ts'
 import { createRequestLog } from '../platform/request-log.ts'
 import { onShutdown } from '../platform/shutdown.ts'
 import { startTraces } from '../platform/traces.ts'
+import { batchLimits } from './batch-limits.ts'
 import type { ShopConfig } from './config.ts'
 import type { Groups } from './groups.ts'
 
@@ -107,8 +108,8 @@ const description = `A marketplace that keeps selling when machines die.
 - Lists come in pages: follow \`next\` until it is null.
 - Amounts of money are integers in the smallest unit of the currency.
 - Errors are problem documents (RFC 9457). Programs should act on their \`code\`.
-- Bodies are JSON of at most 8 KiB. Unknown fields are refused. A field that is null counts as
-  left out.`
+- Bodies are JSON of at most 8 KiB, unless an operation says otherwise. Unknown fields are refused.
+  A field that is null counts as left out.`
 
 /** The HTTP application of a server, with the documentation of its operations. */
 export function createShopApp(options: ShopAppOptions, addOperations: (api: Api) => void) {
@@ -122,6 +123,7 @@ export function createShopApp(options: ShopAppOptions, addOperations: (api: Api)
     inFlightMax: config.requestsMax,
     corsOrigins: config.corsOrigins,
     bodyLimitBytes: BODY_MAX_BYTES,
+    bodyLimitBytesAt: role === 'seller' ? { [batchLimits.path]: batchLimits.bytes } : undefined,
   }
   return createHttpApp(http, (app) => {
     limitKeysPerDay(app, config.rateLimits.keysPerDay)

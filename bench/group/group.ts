@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError } from '../../common/errors.ts'
 import { formatHostPort, type Member } from '../../common/host-port.ts'
 import { memberId } from '../../common/member.ts'
+import { nodeFlags } from '../../launcher/processes/runtime.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { GroupAdmin } from '../../replication/operator/client.ts'
@@ -197,7 +198,7 @@ function planMembers(
       command: process.execPath,
       arguments: [
         ...profileFlags(name, cpuProfDir),
-        '--enable-source-maps',
+        ...nodeFlags,
         assetPath('dist/bench/group/replica.js'),
         ...['--protocol', protocol.name, '--id', String(member.id), '--apply', apply],
         ...memberArguments,

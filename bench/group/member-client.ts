@@ -4,8 +4,10 @@
  */
 import type { MethodDefinition } from '@grpc/grpc-js'
 import { ByteReader, ByteWriter } from '../../common/bytes.ts'
+import { AppError } from '../../common/errors.ts'
 import type { HostPort } from '../../common/host-port.ts'
-import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
+import { CallStream } from '../../platform/rpc/call-stream.ts'
+import { createClient, type RpcClientOptions } from '../../platform/rpc/channel.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import type { GroupStatus } from '../../replication/replicated-log.ts'
 import type { Recording } from '../measure.ts'
@@ -89,14 +91,28 @@ export function createMemberClient(member: HostPort, options: RpcClientOptions):
     request: Request,
     timeoutMs = callTimeoutMs,
   ): Promise<Reply> => client.call(method, request, { atUnixMs: Date.now() + timeoutMs })
+  // As the servers make their calls: over one stream.
+  const connection = createClient(member, options)
+  const stream = new CallStream(connection)
+  const streamed: typeof call = async (method, request, timeoutMs = callTimeoutMs) => {
+    const outcome = await stream.call(method as never, request, {
+      atUnixMs: Date.now() + timeoutMs,
+    })
+    if (outcome.kind === 'reply') return outcome.reply as never
+    throw outcome.kind === 'timeout'
+      ? new AppError('DEADLINE_EXCEEDED', { definite: false })
+      : outcome.error
+  }
   return {
-    submit: (command, timeoutMs) => call(memberDefinition.Submit, command, timeoutMs),
-    read: () => call(memberDefinition.Read, {}),
+    submit: (command, timeoutMs) => streamed(memberDefinition.Submit, command, timeoutMs),
+    read: () => streamed(memberDefinition.Read, {}),
     runLoad: (load) => {
       return call(memberDefinition.RunLoad, load, load.warmUpMs + load.measuredMs + callTimeoutMs)
     },
     status: () => call(memberDefinition.GetStatus, {}, statusTimeoutMs),
     metrics: () => call(memberDefinition.GetMetrics, {}, statusTimeoutMs),
-    close: () => client.close(),
+    close: () => {
+      for (const one of [stream, connection, client]) one.close()
+    },
   }
 }

@@ -47,8 +47,11 @@ describe('formatLoads', () => {
   })
 
   it('adds the ratios to another system', () => {
-    const text = formatLoads([ours], { system: 'other', runs: [[measured(100)]] })
+    const text = formatLoads([ours], {
+      system: 'other',
+      runs: ours.runs.map(() => [measured(100)]),
+    })
     expect(text).toContain('### Agora : other')
-    expect(text).toContain('| write | 10 | 2.00 | 1.00 | 1.00 | 1.00 |')
+    expect(text).toContain('| write | 10 | 2.00 (1.00 to 3.00) | 1.00 | 1.00 | 1.00 |')
   })
 })

@@ -1,5 +1,5 @@
 /** Measured loads as Markdown, with ratios to another system where there is one. */
-import { median, table } from '../report.ts'
+import { formatRatios, median, table } from '../report.ts'
 import type { Load, MeasuredLoad, Traffic } from './load.ts'
 
 /** Several runs of the same loads on one system. */
@@ -30,7 +30,7 @@ export function formatLoads(
   const ratios = ours.flatMap((one) =>
     other === undefined
       ? []
-      : [`### ${one.system} : ${other.system}\n\n${formatRatios(one, other)}`],
+      : [`### ${one.system} : ${other.system}\n\n${formatComparison(one, other)}`],
   )
   return [...tables, ...ratios].join('\n\n')
 }
@@ -57,17 +57,19 @@ function formatSystem({ runs }: SystemRuns): string {
   return table([...header, ...costs, ...traffics], rows)
 }
 
-function formatRatios(ours: SystemRuns, other: SystemRuns): string {
+function formatComparison(ours: SystemRuns, other: SystemRuns): string {
   const theirs = medians(other.runs)
   const rows = medians(ours.runs).flatMap((mine, place) => {
     const beside = theirs[place]
     if (beside === undefined) return []
+    const speeds = ({ runs }: SystemRuns) =>
+      runs.map((run) => run[place]?.summary.callsPerSecond ?? 0)
     const ratio = (a: number, b: number): string => (b === 0 ? '-' : (a / b).toFixed(2))
     return [
       [
         mine.load.name,
         String(mine.load.outstanding),
-        ratio(mine.perSecond, beside.perSecond),
+        formatRatios(speeds(ours), speeds(other)),
         ratio(mine.p50Ms, beside.p50Ms),
         ratio(mine.p99Ms, beside.p99Ms),
         ratio(sum(mine.costMs), sum(beside.costMs)),

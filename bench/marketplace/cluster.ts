@@ -1,58 +1,129 @@
 /** Provides the cluster to be measured: a running one, or a new one that is deleted afterwards. */
 import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join } from 'node:path'
+import { basename, delimiter, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ClusterDirectory } from '../../launcher/cluster/directory.ts'
 import { down } from '../../launcher/processes/down.ts'
+import { sendSignal } from '../../launcher/processes/running.ts'
 import { type Cluster, existingCluster } from '../../launcher/cluster/cluster.ts'
 import { clusterConfig } from '../../launcher/cluster/config.ts'
 import { planCluster, serverUrls } from '../../launcher/cluster/plan.ts'
 import { readStatus } from '../../launcher/status/status.ts'
-import { assetPath } from '../../platform/assets.ts'
 import { loadConfig, processEnvironment } from '../../platform/config.ts'
 import type { Environment } from '../../platform/config-reader.ts'
 import { dropDatabase } from '../../platform/postgres/primary.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
 import { readText } from '../../platform/text-file.ts'
 import { say } from '../command-line.ts'
-import { processorTimeIsKnown, readProcessorUse } from '../processor-time.ts'
-import type { Target } from './run.ts'
+import { type Counted, findProcesses, pidsOf, processorTimeIsKnown } from '../processor-time.ts'
 
 const readyTimeoutMs = 600_000
 const dropTimeoutMs = 30_000
 
-export type ClusterOptions = {
-  /** Of a running cluster. Without it, a new one is started. */
-  readonly dataDir?: string
-  readonly basePort: number
-  /** For a new cluster, in addition to those of this process. */
-  readonly settings: Environment
-  readonly signal: AbortSignal
+export type Target = {
+  readonly sellers: readonly string[]
+  readonly buyers: readonly string[]
+  /** The authority of their certificates (PEM), if they use TLS. */
+  readonly ca: string | undefined
+  readonly currency: string
+  /** Of the products group so far. */
+  elections(): Promise<number>
+  /** None, unless all of them run on this machine. */
+  processes(): Promise<Counted[]>
 }
 
-export async function withCluster(
-  options: ClusterOptions,
-  measure: (target: Target) => Promise<void>,
-): Promise<void> {
-  const { dataDir } = options
-  if (dataDir !== undefined) return await measure(targetOf(existingCluster(dataDir)))
-  const temporary = mkdtempSync(join(tmpdir(), 'agora-bench-'))
-  const given = { ...processEnvironment(), ...generousLimits, ...options.settings }
-  const url = ownDatabase(given, basename(temporary))
-  const settings = { ...given, ...(url && { DATABASE_URL: url }) }
-  try {
-    await startCluster(temporary, { ...options, settings })
-    await measure(targetOf(asRecorded(new ClusterDirectory(temporary), settings)))
-  } finally {
-    await down(new ClusterDirectory(temporary), { purge: true })
-    rmSync(temporary, { recursive: true, force: true })
-    for (const group of url === undefined ? [] : ['customers', 'products']) {
-      await dropDatabase(
-        withDatabase(url ?? '', (name) => `${name}_${group}`),
-        AbortSignal.timeout(dropTimeoutMs),
-      )
+/** What a new cluster is made of. */
+export type Setup = {
+  /** For the report. */
+  readonly name: string
+  /** A checkout of Agora, and the Node.js that runs it. */
+  readonly folder: string
+  readonly node: string
+  /** In addition to those of this process. */
+  readonly settings: Environment
+  /** How many generated items it has. Undefined: it has the demo items. */
+  readonly items: number | undefined
+}
+
+export function runningTarget(dataDir: string): Target {
+  return targetOf(existingCluster(dataDir))
+}
+
+/** A cluster in a temporary folder. Call remove() in the end, even if start() has failed. */
+export class NewCluster {
+  readonly #setup: Setup
+  readonly #directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-bench-')))
+  readonly #databaseUrl: string | undefined
+  readonly #settings: Environment
+  #paused: number[] = []
+
+  constructor(setup: Setup) {
+    // Each build has its own compiled code, and `npm start` must find the right Node.js.
+    const { NODE_COMPILE_CACHE: _, ...inherited } = processEnvironment()
+    const PATH = `${dirname(setup.node)}${delimiter}${inherited.PATH}`
+    const given = { ...inherited, PATH, ...generousLimits, ...setup.settings }
+    this.#setup = setup
+    this.#databaseUrl = ownDatabase(given, basename(this.#directory.path))
+    this.#settings = { ...given, ...(this.#databaseUrl && { DATABASE_URL: this.#databaseUrl }) }
+  }
+
+  /** As people do it: with `npm start`. */
+  async start(basePort: number, signal: AbortSignal): Promise<Target> {
+    signal.throwIfAborted()
+    const { path } = this.#directory
+    const readyFile = join(path, 'ready.json')
+    const flags = ['--data-dir', path, '--base-port', String(basePort), '--ready-file', readyFile]
+    const timeout = ['--ready-timeout', String(readyTimeoutMs / 1_000)]
+    const child = spawn('npm', ['start', '--', ...flags, ...timeout], {
+      cwd: this.#setup.folder,
+      env: this.#settings,
+      stdio: ['ignore', 'ignore', 'pipe'],
+      // Ctrl-C must end the bench, which then stops the cluster.
+      detached: true,
+    })
+    await once(child, 'spawn')
+    let said = ''
+    child.stderr.on('data', (text) => {
+      said = `${said}${text}`.slice(-4_000)
+    })
+    while (!existsSync(readyFile)) {
+      if (child.exitCode !== null || child.signalCode !== null) {
+        throw new Error(`${said}The cluster to be measured did not start.`)
+      }
+      // `down` cannot stop a cluster that has not written its record yet.
+      if (signal.aborted && !child.killed) child.kill()
+      await sleep(50)
+    }
+    rmSync(readyFile)
+    return targetOf(asRecorded(this.#directory, this.#settings))
+  }
+
+  /** Stops all its processes with SIGSTOP, so that they cost another cluster nothing. */
+  async pause(): Promise<void> {
+    this.#paused = pidsOf(await findProcesses(this.#directory))
+    for (const pid of this.#paused) sendSignal(pid, 'SIGSTOP')
+  }
+
+  resume(): void {
+    for (const pid of this.#paused.splice(0)) sendSignal(pid, 'SIGCONT')
+  }
+
+  /** Keeps the data. */
+  async stop(): Promise<void> {
+    await down(this.#directory, { purge: false })
+  }
+
+  async remove(): Promise<void> {
+    this.resume()
+    await down(this.#directory, { purge: true })
+    rmSync(this.#directory.path, { recursive: true, force: true })
+    if (this.#databaseUrl === undefined) return
+    for (const group of ['customers', 'products']) {
+      const url = withDatabase(this.#databaseUrl, (name) => `${name}_${group}`)
+      await dropDatabase(url, AbortSignal.timeout(dropTimeoutMs))
       say(`Dropped the database of the ${group} group.`)
     }
   }
@@ -84,8 +155,8 @@ function targetOf(cluster: Cluster): Target {
     ca: config.tls && readText(config.tls.caPath),
     currency: config.currency,
     elections: () => countElections(cluster),
-    processorUse: async () =>
-      isAllHere && processorTimeIsKnown ? await readProcessorUse(directory) : new Map(),
+    processes: async () =>
+      isAllHere && processorTimeIsKnown ? await findProcesses(directory) : [],
   }
 }
 
@@ -98,32 +169,6 @@ async function countElections(cluster: Cluster): Promise<number> {
   })
   if (terms.length === 0) throw new Error('No member of the products group reports its term.')
   return Math.max(...terms)
-}
-
-async function startCluster(
-  dataDir: string,
-  { basePort, settings, signal }: ClusterOptions,
-): Promise<void> {
-  const readyFile = join(dataDir, 'ready.json')
-  const launcher = assetPath('dist/launcher/main.js')
-  const flags = ['--data-dir', dataDir, '--base-port', String(basePort), '--ready-file', readyFile]
-  const timeout = ['--ready-timeout', String(readyTimeoutMs / 1_000)]
-  const child = spawn(process.execPath, [launcher, 'up', '--seed', ...flags, ...timeout], {
-    env: settings,
-    stdio: ['ignore', 'ignore', 'inherit'],
-    // Ctrl-C must end the bench, which then stops the cluster.
-    detached: true,
-  })
-  const giveUpAtMs = performance.now() + readyTimeoutMs
-  while (!existsSync(readyFile)) {
-    if (child.exitCode !== null || child.signalCode !== null || performance.now() > giveUpAtMs) {
-      throw new Error('The cluster to be measured did not start; see its messages above.')
-    }
-    // `down` cannot stop a cluster that has not written its record yet.
-    if (signal.aborted) child.kill()
-    await sleep(100)
-  }
-  rmSync(readyFile)
 }
 
 /** All clients have one address, so limits by address are off. */

@@ -3,12 +3,12 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { nextNumber } from '../../replication/state-machine/counters.ts'
-import type { ChangePrice, ChangeUnits, CreateItem } from '../commands/command.ts'
+import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
+import type { ChangePrice, ChangeUnits, CreateItem, CreateItems } from '../commands/command.ts'
 import type { ItemReference } from '../commands/fields.ts'
-import { indexItem } from '../search/search-index.ts'
-import { type ItemRow, items } from '../tables.ts'
-import { type ItemView, itemView } from './outcomes.ts'
+import { updateItem } from '../search/changes.ts'
+import { type ItemRow, items, skus } from '../tables.ts'
+import { type CreatedItems, type ItemView, itemView } from './outcomes.ts'
 import { countForSeller, findSeller } from './sellers.ts'
 
 /** QUANTITY_LIMIT when the seller has too many items. */
@@ -17,24 +17,76 @@ export async function createItem(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ItemView>> {
-  const { sellerId, name, category, keywords, condition, price, quantity, itemsMax = 0 } = command
-  if (itemsMax > 0 && (await findSeller(sellerId, tables)).items >= itemsMax) {
+  const serial = await countNewItems(1, command, tables)
+  if (!serial.ok) return serial
+  const item = newRow(command, { serial: serial.value, sellerId: command.sellerId, groupTimeMs })
+  tables.put(items, item)
+  return succeed(itemView(item))
+}
+
+/**
+ * Puts up the items whose SKU the seller has not used yet, and those without one. QUANTITY_LIMIT when
+ * the seller would have too many.
+ */
+export async function createItems(
+  command: CreateItems,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<CreatedItems>> {
+  const { sellerId } = command
+  const first = (await lastNumber('item_serial', tables)) + 1
+  const ids: string[] = []
+  const existing: number[] = []
+  for (const given of command.items) {
+    const key = { seller_id: sellerId, sku: given.sku }
+    const known = given.sku === '' ? undefined : await tables.get(skus, key)
+    if (known !== undefined) {
+      existing.push(ids.push(known.item_id) - 1)
+      continue
+    }
+    const serial = first + ids.length - existing.length
+    const id = itemId(given.category, serial)
+    tables.put(items, newRow(given, { serial, sellerId, groupTimeMs }))
+    if (given.sku !== '') tables.put(skus, { ...key, item_id: id })
+    ids.push(id)
+  }
+  const counted = await countNewItems(ids.length - existing.length, command, tables)
+  return counted.ok ? succeed({ ids, existing }) : counted
+}
+
+/** Counts new items, for their seller and for the group. Returns the serial of the last one. */
+async function countNewItems(
+  count: number,
+  { sellerId, itemsMax = 0 }: CreateItem | CreateItems,
+  tables: TableSession,
+): Promise<Outcome<number>> {
+  const has = (await findSeller(sellerId, tables)).items
+  if (itemsMax > 0 && count > 0 && has + count > itemsMax) {
     return refuse('QUANTITY_LIMIT', { message: `A seller can have at most ${itemsMax} items` })
   }
-  const item: ItemRow = {
-    ...{ name, category, keywords, condition, price, quantity },
-    serial: await nextNumber('item_serial', tables),
+  await countForSeller(sellerId, { items: count }, tables)
+  return succeed(await nextNumber('item_serial', tables, count))
+}
+
+function newRow(
+  { name, category, keywords, condition, price, quantity }: Omit<CreateItem, 'type' | 'sellerId'>,
+  { serial, sellerId, groupTimeMs }: { serial: number; sellerId: number; groupTimeMs: number },
+): ItemRow {
+  return {
+    serial,
+    category,
     seller_id: sellerId,
+    name,
+    keywords,
+    condition,
+    price,
+    quantity,
     held: 0,
     up: 0,
     down: 0,
     version: 1,
     created_at_ms: groupTimeMs,
   }
-  tables.put(items, item)
-  await countForSeller(sellerId, { items: 1 }, tables)
-  indexItem(item, tables)
-  return succeed(itemView(item))
 }
 
 /** ITEM_NOT_FOUND, VERSION_MISMATCH. */
@@ -80,7 +132,7 @@ async function editItem(
   const changed = change(item)
   if (!changed.ok) return changed
   const edited = { ...changed.value, version: item.version + 1 }
-  tables.put(items, edited)
+  await updateItem(edited, tables)
   return succeed(itemView(edited))
 }
 

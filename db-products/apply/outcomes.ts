@@ -12,3 +12,6 @@ export function itemView(item: ItemRow): ItemView {
 }
 
 export type ReservationView = Pick<ReservationRow, 'state' | 'lines'>
+
+/** An id for each item of a batch. `existing`: the places of those that were there before. */
+export type CreatedItems = { ids: string[]; existing: number[] }

@@ -3,17 +3,24 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { prefetchWith, type RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { ProductsCommand } from '../commands/command.ts'
-import { bought, items, reservations, sellers } from '../tables.ts'
+import { progress } from '../search/changes.ts'
+import { bought, items, reservations, sellers, skus } from '../tables.ts'
 
 export const prefetch = prefetchWith<ProductsCommand>({ addNamed, addFound })
 
 function addNamed(command: ProductsCommand, keys: RowKeys): void {
+  keys.add(progress, { one: true })
   if ('purchaseId' in command) keys.add(reservations, { purchase_id: command.purchaseId })
   if ('item' in command) keys.add(items, { serial: command.item.serial })
   switch (command.type) {
     case 'createItem':
       keys.add(counters, { name: 'item_serial' })
       keys.add(sellers, { seller_id: command.sellerId })
+      break
+    case 'createItems':
+      keys.add(counters, { name: 'item_serial' })
+      keys.add(sellers, { seller_id: command.sellerId })
+      keys.add(skus, ...command.items.map(({ sku }) => ({ seller_id: command.sellerId, sku })))
       break
     case 'vote':
       keys.add(bought, { buyer_id: command.buyerId, serial: command.item.serial })

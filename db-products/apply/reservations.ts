@@ -10,10 +10,10 @@ import type { Money } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { Confirm, Release, Reserve, ReserveLine } from '../commands/command.ts'
+import { updateItem } from '../search/changes.ts'
 import {
   bought,
   type ItemRow,
-  items,
   type ReservationLine,
   type ReservationRow,
   reservations,
@@ -52,7 +52,7 @@ export async function reserve(
 
   for (const { line, item } of wanted) {
     const quantity = item.quantity - line.quantity
-    tables.put(items, { ...item, quantity, held: item.held + line.quantity })
+    await updateItem({ ...item, quantity, held: item.held + line.quantity }, tables)
   }
   const reservation: ReservationRow = {
     purchase_id: command.purchaseId,
@@ -171,7 +171,7 @@ async function settleUnits(
   assert(item !== undefined, 'a reserved item exists')
   assert(item.held >= line.quantity, 'an item holds at least the units of each reservation')
   const quantity = fate === 'returned' ? item.quantity + line.quantity : item.quantity
-  tables.put(items, { ...item, quantity, held: item.held - line.quantity })
+  await updateItem({ ...item, quantity, held: item.held - line.quantity }, tables)
 }
 
 function end(

@@ -4,6 +4,7 @@ import type * as items from './items.ts'
 import type * as purchases from './purchases.ts'
 
 export type CreateItem = z.output<ReturnType<typeof items.createItem>>
+export type CreateItems = z.output<ReturnType<typeof items.createItems>>
 export type ChangePrice = z.output<ReturnType<typeof items.changePrice>>
 export type ChangeUnits = z.output<typeof items.changeUnits>
 export type Vote = z.output<typeof items.vote>
@@ -14,6 +15,7 @@ export type Release = z.output<typeof purchases.release>
 
 export type ProductsCommand =
   | CreateItem
+  | CreateItems
   | ChangePrice
   | ChangeUnits
   | Vote

@@ -1,5 +1,6 @@
 /** Commands about items: what sellers do to them, and how buyers vote on them. */
 import { z } from 'zod'
+import { skuPattern } from '../../common/ids.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import { ITEM_NAME_LENGTH_MAX } from '../../common/unicode.ts'
 import { command, integer } from '../../replication/replica/requests.ts'
@@ -7,20 +8,31 @@ import * as field from './fields.ts'
 
 const KEYWORD_LENGTH_MAX = 8
 
+const newItem = (currency: string) => ({
+  name: field.text(ITEM_NAME_LENGTH_MAX),
+  category: field.category,
+  keywords: field.keywords(KEYWORD_LENGTH_MAX),
+  condition: field.condition,
+  price: field.price(currency),
+  quantity: integer(0, QUANTITY_MAX),
+})
+
+const seller = {
+  sellerId: field.accountId,
+  /** How many items the seller may have. 0, or undefined in older commands: any number. */
+  itemsMax: integer(0, Number.MAX_SAFE_INTEGER).optional(),
+}
+
 export const createItem = (currency: string) =>
+  command('createItem', z.object({ ...seller, ...newItem(currency) }))
+
+/** Empty: none. */
+const sku = z.string().refine((value) => value === '' || skuPattern.test(value), 'must be an SKU')
+
+export const createItems = (currency: string) =>
   command(
-    'createItem',
-    z.object({
-      sellerId: field.accountId,
-      name: field.text(ITEM_NAME_LENGTH_MAX),
-      category: field.category,
-      keywords: field.keywords(KEYWORD_LENGTH_MAX),
-      condition: field.condition,
-      price: field.price(currency),
-      quantity: integer(0, QUANTITY_MAX),
-      /** How many items the seller may have. 0, or undefined in older commands: any number. */
-      itemsMax: integer(0, Number.MAX_SAFE_INTEGER).optional(),
-    }),
+    'createItems',
+    z.object({ ...seller, items: z.array(z.object({ ...newItem(currency), sku })).min(1) }),
   )
 
 const edit = { sellerId: field.accountId, itemId: field.itemReference, ifVersion: field.ifVersion }

@@ -1,58 +1,136 @@
 /**
- * The search index: the terms of each item, and the vocabulary of all words. It follows from the
- * rows of `state.items`, so it is not part of the replicated state: each replica makes its own. An
- * item never changes its name or keywords, and never goes away, so its entry stays valid for ever.
+ * The search index, in memory: it finds the serials of the best items (docs/decisions/0027).
+ *
+ * For each segment it first works out the highest rank that an item there could have. Then it reads
+ * the segments in that order, until none is left that could change the page. So the segments with a
+ * rare word come first, and for a common word one segment is often enough.
  */
-import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { ItemRow } from '../tables.ts'
-import { termsOfItem, termsVersion, wordsOfItem } from './terms.ts'
+import { type Match, scoreItems } from './scoring.ts'
+import { type Filters, hashOf, type IndexedItem, Segment } from './segment.ts'
+import { termsOfItem, wordsOfItem } from './terms.ts'
+import { Vocabulary } from './vocabulary.ts'
 
-const indexedItems = defineTable<{ serial: number; terms: readonly string[] }>()({
-  name: 'search.items',
-  key: ['serial'],
-  columns: { serial: 'bigint', terms: 'jsonb' },
-  isReadOnce: true,
-})
-
-/** A table of nothing but keys: a word that is there already stays as it is. */
-const words = defineTable<{ word: string }>()({
-  name: 'search.words',
-  key: ['word'],
-  columns: { word: 'text' },
-  isReadOnce: true,
-})
-
-const version = defineTable<{ one: boolean; version: number }>()({
-  name: 'search.version',
-  key: ['one'],
-  columns: { one: 'boolean', version: 'integer' },
-})
-
-type NamedItem = Pick<ItemRow, 'serial' | 'name' | 'keywords'>
-
-export function indexItem({ serial, name, keywords }: NamedItem, tables: TableSession): void {
-  tables.put(indexedItems, { serial, terms: termsOfItem(name, keywords) })
-  for (const word of wordsOfItem(name, keywords)) tables.put(words, { word })
-}
-
-const itemsAtOnce = 2_000
-
-const missingSql = `
-  SELECT serial, name, keywords FROM state.items
-  WHERE serial > (SELECT coalesce(max(serial), 0) FROM search.items)
-  ORDER BY serial LIMIT ${itemsAtOnce}`
+/** More than the similarities of all terms together. */
+const exactWeight = 10_000
 
 /**
- * Indexes the next items that are missing: all of them after a change of termsVersion, and those of
- * another member's state after that was installed. Resolves with false when none are left.
+ * The higher one comes first. For each term, the score has the similarity of the item's best word, and
+ * `exactWeight` more if that is the term itself.
  */
-export async function indexMissing(tables: TableSession): Promise<boolean> {
-  const indexed = await tables.get(version, { one: true })
-  if (indexed?.version !== termsVersion) {
-    await tables.execute('TRUNCATE search.items, search.words')
-    tables.put(version, { one: true, version: termsVersion })
+export type Rank = readonly [score: number, votes: number, serial: number]
+
+export type Query = {
+  readonly filters: Filters
+  /** Of the last item on the page before. */
+  readonly after: Rank | undefined
+  readonly count: number
+}
+
+export type Found = {
+  readonly ranks: readonly Rank[]
+  /** The search has reached its limit of work. Better items may exist. */
+  readonly isPartial: boolean
+}
+
+/** `matches`: by term, and for each term the best word first. `score`: no item has a higher one. */
+type Candidate = { readonly segment: Segment; readonly matches: Match[]; score: number }
+
+export class SearchIndex {
+  readonly #segments: Segment[] = []
+  readonly #vocabulary = new Vocabulary()
+  readonly #placesMax: number
+  size = 0
+
+  /** `placesMax`: how many places one search may read. A million take some milliseconds. */
+  constructor(placesMax = 1_000_000) {
+    this.#placesMax = placesMax
   }
-  const { rows } = await tables.select(missingSql)
-  for (const row of rows as NamedItem[]) indexItem(row, tables)
-  return rows.length === itemsAtOnce
+
+  /** Serials begin at 1, and have no gaps. */
+  add(item: IndexedItem): void {
+    if (!this.#segments.at(-1)?.hasRoom) this.#segments.push(new Segment(this.size + 1))
+    this.#segments.at(-1)?.add(item, termsOfItem(item.name, item.keywords))
+    for (const word of wordsOfItem(item.name, item.keywords)) this.#vocabulary.add(word)
+    this.size += 1
+  }
+
+  update(item: IndexedItem): void {
+    this.#segments.findLast(({ firstSerial }) => firstSerial <= item.serial)?.update(item)
+  }
+
+  newest({ filters, after, count }: Query): Found {
+    const ranks: Rank[] = []
+    const before = after?.[2] ?? Infinity
+    for (const segment of this.#segments.toReversed()) {
+      const { firstSerial, size } = segment
+      for (let place = Math.min(size, before - firstSerial) - 1; place >= 0; place -= 1) {
+        if (!segment.offers(place, filters)) continue
+        if (ranks.push([0, 0, firstSerial + place]) === count) return { ranks, isPartial: false }
+      }
+    }
+    return { ranks, isPartial: false }
+  }
+
+  /** The items that have one of the terms, or a similar word. At most 24 terms. */
+  best(terms: readonly string[], query: Query): Found {
+    const ranks: Rank[] = []
+    let placesLeft = this.#placesMax
+    for (const candidate of this.#candidates(terms)) {
+      const last = ranks[query.count - 1]
+      if (last !== undefined && compare(highestIn(candidate), last) < 0) break
+      if (placesLeft <= 0) return { ranks, isPartial: true }
+      collect(candidate, query, ranks)
+      for (const { places } of candidate.matches) placesLeft -= places.length
+    }
+    return { ranks, isPartial: false }
+  }
+
+  /** The segments with any of the words, the most promising first. */
+  #candidates(terms: readonly string[]): Candidate[] {
+    const all = this.#segments.map((segment): Candidate => ({ segment, matches: [], score: 0 }))
+    for (const [term, text] of terms.entries()) {
+      const words = [{ word: text, similarity: 100 }, ...this.#vocabulary.similarTo(text)]
+      const hashes = words.map(({ word }) => hashOf(word))
+      const found = hashes.map((hash) => this.#segments.map((segment) => segment.placesOf(hash)))
+      words.forEach(({ similarity }, number) => {
+        const weight = similarity + (number === 0 ? exactWeight : 0)
+        found[number]?.forEach((places, segment) => {
+          const candidate = all[segment]
+          if (candidate === undefined || places.length === 0) return
+          if (candidate.matches.at(-1)?.term !== term) candidate.score += weight
+          candidate.matches.push({ term, weight, hash: hashes[number] as number, places })
+        })
+      })
+    }
+    return all.filter(({ score }) => score > 0).sort((a, b) => compare(highestIn(b), highestIn(a)))
+  }
+}
+
+function highestIn({ score, segment }: Omit<Candidate, 'matches'>): Rank {
+  return [score, segment.votesMax, segment.firstSerial + segment.size - 1]
+}
+
+function compare(a: Rank, b: Rank): number {
+  return a[0] - b[0] || a[1] - b[1] || a[2] - b[2]
+}
+
+/** Adds the items of a segment to `ranks`, which stays sorted and keeps the best. */
+function collect({ segment, matches }: Candidate, query: Query, ranks: Rank[]): void {
+  const { filters, after, count } = query
+  let last = ranks[count - 1]
+  const [least = 0] = last ?? []
+  const losesTies = last !== undefined && compare(highestIn({ segment, score: least }), last) < 0
+  const { places, scores } = scoreItems(segment, matches, least + Number(losesTies))
+  for (const place of places) {
+    const own = scores[place] as number
+    if (!segment.offers(place, filters)) continue
+    const votes = segment.votes[place] as number
+    const serial = segment.firstSerial + place
+    if (last !== undefined && (own - last[0] || votes - last[1] || serial - last[2]) < 0) continue
+    const rank: Rank = [own, votes, serial]
+    if (after !== undefined && compare(rank, after) >= 0) continue
+    ranks.splice(ranks.findLastIndex((other) => compare(other, rank) > 0) + 1, 0, rank)
+    if (ranks.length > count) ranks.pop()
+    last = ranks[count - 1]
+  }
 }

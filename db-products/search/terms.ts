@@ -12,9 +12,6 @@
  */
 import { foldCase, plainDigit } from '../../common/unicode.ts'
 
-/** Increase it when the terms of a text change. Replicas then index all items again. */
-export const termsVersion = 2
-
 /** Bounds the work of a search. Nobody describes an item in more words. */
 const askedTermsMax = 24
 /** Many names have them: `the lamp` does not mean The Quiet Forest. */
@@ -32,7 +29,7 @@ const smallWords: ReadonlySet<string> = new Set([
   'to',
   'with',
 ])
-/** An index entry must fit into a page of PostgreSQL. */
+/** Bounds the work of comparing two words. */
 const termLengthMax = 64
 
 /**
@@ -53,7 +50,11 @@ const plainLetters: Readonly<Record<string, string>> = {
   ...{ ک: 'ك', ی: 'ي', ى: 'ي', ہ: 'ه' },
 }
 
+/** Most texts are as plain as this, and need none of the costly steps. */
+const plain = /^[A-Za-z0-9 ]{0,64}$/
+
 function fold(text: string): string {
+  if (plain.test(text)) return text.toLowerCase()
   return (
     foldCase(foldCase(text.replace(marks, ' ')))
       .normalize('NFD')
@@ -104,6 +105,7 @@ export function termsAskedFor(texts: readonly string[]): string[] {
  * `2x500ml`.
  */
 function spellings(text: string): string[] {
+  if (!/\p{N}/u.test(text)) return [text]
   return [
     text,
     text.replace(/(?<=\p{N}{2})(?=\p{L}{2})|(?<=\p{L}{2})(?=\p{N}{2})/gu, ' '),
@@ -120,7 +122,11 @@ function terms(
   ofRun: (characters: readonly string[]) => readonly string[],
 ): string[] {
   const found = new Set<string>()
-  for (const text of texts) {
+  for (const text of new Set(texts)) {
+    if (plain.test(text)) {
+      for (const term of text.split(' ')) if (term !== '') found.add(term)
+      continue
+    }
     for (const [, run, words, symbol] of text.matchAll(pieces)) {
       if (run !== undefined) for (const term of ofRun([...run])) found.add(term)
       if (words !== undefined) for (const term of wordsOf(words)) found.add(term)

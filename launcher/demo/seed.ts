@@ -2,14 +2,33 @@
  * `./agora seed`: adds the demo sellers and their items to a marketplace, through its REST
  * servers.
  */
+import { assert } from '../../common/assert.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
+import { sendItems } from '../../seller/import/send.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
 import type { ServerAddresses } from '../../shop/cli/context.ts'
+import { reportFailure } from '../../shop/cli/failures.ts'
 import { say } from '../../shop/cli/output.ts'
+import { generatedItem } from './generated.ts'
 import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
 
 const parallelRequests = 8
+const itemsPerWarehouse = 10_000
+
+/** Adds the demo items, or else `count` generated ones. Resolves with the exit code. */
+export async function runSeed(sellers: ServerAddresses, count?: number): Promise<number> {
+  try {
+    await (count === undefined ? seed(sellers) : seedGenerated(sellers, count))
+    return exitCodes.ok
+  } catch (error) {
+    const exitCode = reportFailure(error, { json: false, inPrompt: false, role: 'seller' })
+    const flag = count === undefined ? '' : ` --items ${count}`
+    say(`Not all demo items were added. To add the others: ./agora seed${flag}`)
+    return exitCode
+  }
+}
 
 /** Adds nothing if the demo items are already there. */
 export async function seed({ servers, ca }: ServerAddresses): Promise<void> {
@@ -41,12 +60,7 @@ async function addItems(
   client: SellerClient,
   { username, name, items }: DemoSeller,
 ): Promise<number> {
-  try {
-    await client.createAccount({ username, name, password: demoPassword })
-  } catch (error) {
-    if (!(error instanceof ApiProblem && error.code === 'USERNAME_TAKEN')) throw error
-  }
-  const { currency } = await client.login({ username, password: demoPassword })
+  const currency = await logIn(client, { username, name })
   const missing = (await hasItems(client, items.length)) ? [] : items
   for (let from = 0, size = 1; from < missing.length; from += size, size = parallelRequests) {
     await Promise.all(
@@ -69,4 +83,51 @@ async function hasItems(client: SellerClient, wanted: number): Promise<boolean> 
     count += page.items.length
   }
   return count >= wanted
+}
+
+/** Creates the account if it is missing. Resolves with the currency of the marketplace. */
+async function logIn(client: SellerClient, seller: { username: string; name: string }) {
+  try {
+    await client.createAccount({ ...seller, password: demoPassword })
+  } catch (error) {
+    if (!(error instanceof ApiProblem && error.code === 'USERNAME_TAKEN')) throw error
+  }
+  return (await client.login({ username: seller.username, password: demoPassword })).currency
+}
+
+/** Adds those of the first `count` generated items that are not there yet. */
+export async function seedGenerated(
+  { servers, ca }: ServerAddresses,
+  count: number,
+  signal = new AbortController().signal,
+): Promise<void> {
+  const startedAtMs = performance.now()
+  const counts = { created: 0, existing: 0, invalid: 0 }
+  const done = () => `${counts.created + counts.existing} of ${count} items`
+  const client = createSellerClient({ servers, ca, signal: () => signal })
+  const end = progress.begin(done)
+  try {
+    for (let first = 0, seller = 1; first < count; first += itemsPerWarehouse, seller += 1) {
+      if (first > 0 && first % 100_000 === 0) say(done())
+      const account = { username: `warehouse-${seller}`, name: `Warehouse ${seller}` }
+      const currency = await logIn(client, account)
+      const length = Math.min(itemsPerWarehouse, count - first)
+      const all = Array.from({ length }, (_, n) => ({ item: generatedItem(first + n, currency) }))
+      await sendItems(client, all, ({ status }) => {
+        counts[status] += 1
+      })
+      await client.logout()
+    }
+  } finally {
+    end()
+    client.close()
+  }
+  assert(counts.invalid === 0, 'generated items are valid')
+  const seconds = (performance.now() - startedAtMs) / 1_000
+  const before = counts.existing > 0 ? ` ${counts.existing} were already there.` : ''
+  say(
+    `Added ${counts.created} items in ${seconds.toFixed(1)} s, ` +
+      `${Math.round(counts.created / seconds)} a second.${before} ` +
+      `Their sellers are warehouse-1 and so on; the password of each is ${demoPassword}.`,
+  )
 }

@@ -1,4 +1,6 @@
 /** Asks processes whether they are ready: servers over HTTP, replicas by gRPC health checks. */
+import { once } from 'node:events'
+import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isAxiosError } from 'axios'
 import { AppError } from '../../common/errors.ts'
@@ -77,6 +79,23 @@ async function probeReplica(address: HostPort, plan: PlannedProcess): Promise<An
   }
 }
 
+/**
+ * Undefined unless the port refuses connections. This costs far less than a probe, and processes that
+ * start need the processor.
+ */
+async function refusalOf({ host, port }: HostPort) {
+  const socket = connect({ host, port })
+  try {
+    await once(socket, 'connect', { signal: AbortSignal.timeout(probeEveryMs) })
+    return undefined
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    return code === 'ECONNREFUSED' ? { ready: false, reason: message || code } : undefined
+  } finally {
+    socket.destroy()
+  }
+}
+
 export type WaitOptions = {
   readonly timeoutMs: number
   /** Ends the waiting when it is aborted. */
@@ -106,7 +125,7 @@ export async function waitUntilReady(
   const waits = plans.map(async (plan): Promise<NotReady[]> => {
     let isReported = false
     for (;;) {
-      const answer = await probe(plan)
+      const answer = (await refusalOf(plan)) ?? (await probe(plan))
       if (answer.ready) {
         ready += 1
         onReady?.(plan, ready, plans.length)

@@ -11,6 +11,7 @@ import type { ClusterDirectory, ProcessRecord } from '../cluster/directory.ts'
 import type { Group, PlannedProcess } from '../cluster/plan.ts'
 import { lastFatalError } from '../status/last-error.ts'
 import { openLog, tendLogs } from './log-file.ts'
+import { nodeFlags } from './runtime.ts'
 
 const restartDelayMinMs = 200
 const restartDelayMaxMs = 5_000
@@ -146,7 +147,7 @@ export class Supervisor {
     const { plan } = supervised
     const log = openLog(this.#options.directory, plan.name)
     try {
-      const child = spawn(process.execPath, ['--enable-source-maps', ...plan.argv], {
+      const child = spawn(process.execPath, [...nodeFlags, ...plan.argv], {
         env: { ...processEnvironment(), ...this.#options.environment(plan.group) },
         stdio: ['ignore', log, log, 'ipc'],
         // Ctrl-C at the terminal reaches the supervisor only, which stops the others in order.

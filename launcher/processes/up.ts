@@ -18,6 +18,7 @@ import { portProblems } from './ports.ts'
 import { waitUntilReady } from './readiness.ts'
 import { recordIn, runUntilStopped } from './run.ts'
 import { runningParts, runningSupervisor } from './running.ts'
+import { nodeAdvice } from './runtime.ts'
 
 /** What `--json` and `--ready-file` print. */
 export type ReadyReport = {
@@ -48,6 +49,8 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
     say('Nothing was started.')
     return exitCodes.error
   }
+  const advice = nodeAdvice(process.versions.node)
+  if (advice !== undefined) say(advice)
   const startedAtUnixMs = Date.now()
   let current = cluster
   return await runUntilStopped({

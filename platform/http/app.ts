@@ -25,6 +25,8 @@ import { traceRequests } from './trace-requests.ts'
 
 export type HttpAppOptions = ProbeOptions & {
   readonly bodyLimitBytes?: number
+  /** Other limits, by path. */
+  readonly bodyLimitBytesAt?: Readonly<Record<string, number>> | undefined
   /** Which request bodies to accept at a path. The route gets `xml` as text. Default: JSON. */
   readonly bodiesAt?: (path: string) => BodyKind
   /** Pages of these origins may call the server. Default: none. */
@@ -94,9 +96,11 @@ export function createHttpApp(options: HttpAppOptions, addRoutes: (app: Express)
   if (corsOrigins.length > 0) app.use(allowOrigins(corsOrigins))
   app.use(limitAddress)
   if (hasTraces()) app.use(traceRequests)
-  app.use((request, response, next) =>
-    readBodies(bodiesAt(request.path), bodyLimitBytes)(request, response, next),
-  )
+  app.use((request, response, next) => {
+    const { path } = request
+    const limitBytes = options.bodyLimitBytesAt?.[path] ?? bodyLimitBytes
+    return readBodies(bodiesAt(path), limitBytes)(request, response, next)
+  })
   app.use(limitWork(inFlightMax, requestLog))
   addRoutes(app)
   app.use((request) => refuseUnknownRoute(app, request))

@@ -99,15 +99,16 @@ function fingerprintOf(request: Request, secret: string): string {
   return signText(deriveKey(secret, 'fingerprint'), JSON.stringify(seen))
 }
 
-/**
- * Equal for bodies with the same meaning: keys sorted, secrets removed. The body limit bounds the
- * depth.
- */
-function canonical(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(canonical)
+/** Nothing that is valid lies deeper. */
+const DEPTH_MAX = 16
+
+/** Equal for bodies with the same meaning: keys sorted, secrets removed. */
+function canonical(value: unknown, depth = 0): unknown {
+  if (depth > DEPTH_MAX) return null
+  if (Array.isArray(value)) return value.map((inner) => canonical(inner, depth + 1))
   if (typeof value !== 'object' || value === null) return value
   return Object.entries(value)
     .filter(([key]) => !secretFields.has(key))
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .map(([key, inner]) => [key, canonical(inner)])
+    .map(([key, inner]) => [key, canonical(inner, depth + 1)])
 }

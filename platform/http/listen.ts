@@ -1,6 +1,13 @@
 /** Starts and stops HTTP and HTTPS servers. */
 import { once } from 'node:events'
-import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http'
+import {
+  createServer,
+  IncomingMessage,
+  type RequestListener,
+  type Server,
+  type ServerOptions,
+  ServerResponse,
+} from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import { type AddressInfo, Server as NetServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -77,6 +84,7 @@ export async function listenHttp(
     connectionsCheckingInterval: Math.min(CHECK_INTERVAL_MS, requestTimeoutMs),
     // `answer` does it. Node would not tell us of requests without a host, however many they are.
     requireHostHeader: false,
+    ...messageClassesOf(app),
   }
   const connections = new Connections({ ...connectionDefaults, ...options.connections }, logger)
   const answering = new Set<ServerResponse>()
@@ -148,4 +156,19 @@ async function close(server: Server, graceMs: number): Promise<void> {
 /** Tells the client to send its next request over a new connection. */
 function closeAfter(response: ServerResponse): void {
   if (!response.headersSent) response.setHeader('Connection', 'close')
+}
+
+/**
+ * Express gives each request and response another prototype, after which V8 finds their properties
+ * slowly. Objects of these classes have that prototype from the beginning.
+ */
+function messageClassesOf(
+  app: RequestListener & { request?: object; response?: object },
+): ServerOptions {
+  if (app.request === undefined || app.response === undefined) return {}
+  class Request extends IncomingMessage {}
+  class Response<From extends IncomingMessage> extends ServerResponse<From> {}
+  app.request = Object.setPrototypeOf(Request.prototype, app.request)
+  app.response = Object.setPrototypeOf(Response.prototype, app.response)
+  return { IncomingMessage: Request, ServerResponse: Response }
 }

@@ -53,7 +53,7 @@ export function route<const Schemas extends RouteSchemas>(
     const input = {
       params: parse(strict.params, request.params, fields),
       query: parse(strict.query, givenQuery(request), fields),
-      body: parseBody(strict.body, givenFields(request), fields),
+      body: parseBody(strict.body, givenFields(request.body), fields),
       request,
       response,
       deadline: {
@@ -74,7 +74,7 @@ function givenQuery({ method, query }: Request): unknown {
 }
 
 /** Many clients send null for a field without a value, most of those in Java, Kotlin and C#. */
-function givenFields({ body }: Request): unknown {
+export function givenFields(body: unknown): unknown {
   if (typeof body !== 'object' || body === null || Array.isArray(body)) return body
   return Object.fromEntries(Object.entries(body).filter(([, value]) => value !== null))
 }
@@ -93,7 +93,12 @@ function strictly(schema: ZodType | undefined): ZodType | undefined {
   return schema instanceof ZodObject ? schema.strict() : schema
 }
 
-function parse(schema: ZodType | undefined, value: unknown, fields: FieldProblem[]): unknown {
+/** Undefined if the value is not valid. Its problems are then added to `fields`. */
+export function parse<T>(
+  schema: ZodType<T> | undefined,
+  value: unknown,
+  fields: FieldProblem[],
+): T | undefined {
   if (schema === undefined) return undefined
   const result = schema.safeParse(value, { error: typeError })
   if (result.success) return result.data

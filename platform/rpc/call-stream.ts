@@ -15,6 +15,7 @@ import { AppError } from '../../common/errors.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
 import { decodeError, errorFromStatus } from './errors.ts'
 import type { Answer__Output, Call } from './gen/index.ts'
+import { Packer } from './packing.ts'
 import { callsDefinition } from './proto.ts'
 import { REQUEST_ID_HEADER } from './unary.ts'
 
@@ -23,6 +24,9 @@ const OPEN_CALLS_MAX = 4_000
 
 /** A call opens its stream at most this long after it has begun. */
 const OPENING_MS = 50
+
+/** A replica that works answers some call within this time. */
+const SILENT_MS = 300
 
 /** The fields of a Call other than the request. */
 const ENVELOPE_BYTES = 512
@@ -47,17 +51,28 @@ type OpenCall = {
 
 type OpenStream = {
   readonly stream: ClientDuplexStream<Call, Answer__Output>
+  readonly packer: Packer<Call>
   readonly calls: Map<number, OpenCall>
   readonly openedAtMs: number
   lastAnswerAtMs: number
 }
 
+export type StreamEvents = {
+  /** An answer has named the member that leads the group. */
+  readonly onLeader?: (id: number) => void
+  /** Calls wait, and nothing has arrived since `sinceMs` (of performance.now()). */
+  readonly onSilent?: (sinceMs: number) => void
+}
+
 export class CallStream {
+  readonly #events: StreamEvents
   readonly #client: Client
   #open: OpenStream | undefined
   #lastId = 0
+  #isWatching = false
 
-  constructor(client: Client) {
+  constructor(client: Client, events: StreamEvents = {}) {
+    this.#events = events
     this.#client = client
   }
 
@@ -71,7 +86,7 @@ export class CallStream {
     }
     const { requestId = '', traceparent = '' } = deadline
     this.#open ??= this.#openStream(requestId)
-    const { stream, calls } = this.#open
+    const { packer, calls } = this.#open
     if (calls.size >= OPEN_CALLS_MAX) {
       const message = `This process already waits for ${calls.size} answers from this replica`
       return { kind: 'failed', error: new AppError('OVERLOADED', { message }) }
@@ -80,20 +95,25 @@ export class CallStream {
     // 1 to 2^32 − 1, then from 1 again. By then the first calls have long ended.
     this.#lastId = this.#lastId >= 0xffff_ffff ? 1 : this.#lastId + 1
     const id = this.#lastId
+    this.#watchSilence()
     return await new Promise((resolve) => {
       const expire = (): void => {
         calls.delete(id)
         resolve({ kind: 'timeout' })
       }
       calls.set(id, { method, resolve, timer: setTimeout(expire, timeoutMs) })
-      stream.write({
-        id,
-        method: method.path,
-        timeoutMs,
-        requestId,
-        traceparent,
-        request: encoded,
-      })
+      packer.add(
+        {
+          id,
+          method: method.path,
+          timeoutMs,
+          requestId,
+          traceparent,
+          request: encoded,
+          readsMore: true,
+        },
+        encoded.length + ENVELOPE_BYTES,
+      )
     })
   }
 
@@ -118,6 +138,20 @@ export class CallStream {
     open.stream.cancel()
   }
 
+  /** One timer for all calls, as long as there are any. */
+  #watchSilence(): void {
+    if (this.#isWatching) return
+    this.#isWatching = true
+    const sinceMs = performance.now()
+    const look = (): void => {
+      this.#isWatching = false
+      if (this.#open === undefined || this.#open.calls.size === 0) return
+      if (this.#open.lastAnswerAtMs < sinceMs) this.#events.onSilent?.(sinceMs)
+      this.#watchSilence()
+    }
+    setTimeout(look, SILENT_MS).unref()
+  }
+
   /** `requestId` appears in the replica's log if it refuses the stream. */
   #openStream(requestId: string): OpenStream {
     const { path, requestSerialize, responseDeserialize } = callsDefinition().Open
@@ -130,8 +164,15 @@ export class CallStream {
       metadata,
     )
     const openedAtMs = performance.now()
-    const open: OpenStream = { stream, calls: new Map(), openedAtMs, lastAnswerAtMs: 0 }
-    stream.on('data', (answer: Answer__Output) => settle(open, answer))
+    const packer = new Packer<Call>((call) => {
+      if (this.#open === open) stream.write(call)
+    })
+    const open: OpenStream = { stream, packer, calls: new Map(), openedAtMs, lastAnswerAtMs: 0 }
+    stream.on('data', (answer: Answer__Output) => {
+      if (answer.leader !== undefined) this.#events.onLeader?.(answer.leader)
+      packer.isUnderstood = answer.readsMore
+      for (const one of [answer, ...answer.more]) settle(open, one)
+    })
     stream.on('error', (error: ServiceError) => this.#disconnected(open, error))
     stream.on('end', () => {
       this.#disconnected(open, serviceError(status.UNAVAILABLE, 'the replica is stopping'))

@@ -11,6 +11,8 @@ export const MESSAGE_MAX_BYTES = 4 * 1024 * 1024
 export const serverOptions: ChannelOptions = {
   'grpc.max_receive_message_length': MESSAGE_MAX_BYTES,
   'grpc.max_send_message_length': MESSAGE_MAX_BYTES,
+  // Nobody reads these statistics, which are kept for every message.
+  'grpc.enable_channelz': 0,
   // Detects within 15 s that a machine has lost its power or its network.
   'grpc.keepalive_time_ms': 10_000,
   'grpc.keepalive_timeout_ms': 5_000,

@@ -240,21 +240,10 @@ describe('a call that fails at one replica', () => {
     await expect.poll(ask, { timeout: 120_000 }).toBe('a')
   })
 
-  it('starts at a random replica', async () => {
-    const servers = await Promise.all(['a', 'b', 'c'].map((name) => serve(heardBy(name))))
-    const homes = new Set<string>()
-    for (let seed = 0; seed < 40; seed += 1) {
-      const client = createReplicaClient<EchoDefinition>({
-        members: servers.map(({ port }) => ({ host: '127.0.0.1', port })),
-        serviceDefinition: echoDefinition,
-        secret: SECRET,
-        group: 'customers',
-        logger: silent,
-      })
-      homes.add((await client.call('Say', {}, within(60_000))).heardBy)
-      client.close()
-    }
-    expect([...homes].sort()).toEqual(['a', 'b', 'c'])
+  it('leaves a silent replica long before the attempt times out', async () => {
+    const alive = await serve(heardBy('b'))
+    const client = connect([await hangingPort(), alive.port], { attemptTimeoutMs: 600_000 })
+    expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
   })
 })
 

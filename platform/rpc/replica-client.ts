@@ -57,7 +57,7 @@ export type ReplicaClient<Definition extends ServiceDefinition> = {
 }
 
 export type ReplicaClientOptions<Definition extends ServiceDefinition> = RpcClientOptions & {
-  readonly members: readonly HostPort[]
+  readonly members: readonly (HostPort & { readonly id?: number })[]
   readonly serviceDefinition: Definition
   readonly logger: Logger
   /** How long to wait for one replica. Default: 3 s. */
@@ -80,6 +80,7 @@ type Attempt = { readonly kind: 'reply'; readonly reply: unknown } | Failure
 const weights = { noAnswer: 0, noConnection: 1, ownReason: 2 }
 
 const HEALTH_CHECK_TIMEOUT_MS = 1_000
+const SLOW_MS = 400
 const BACKOFF_FIRST_MS = 20
 const BACKOFF_MAX_MS = 400
 /** With less time left, an answer could not arrive in time. */
@@ -91,9 +92,16 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
   const { members, serviceDefinition, logger, attemptTimeoutMs = 3_000 } = options
   assert(members.length > 0, 'a group has members')
   const random = options.random ?? seededRandom(Math.floor(Math.random() * 2 ** 32))
-  const connections = members.map((member): Connection => {
+  const connections = members.map((member, index): Connection => {
     const client = createClient(member, options)
-    return { client, stream: new CallStream(client) }
+    const stream = new CallStream(client, {
+      onLeader: (leader) => replicas.follow(members.findIndex(({ id }) => id === leader)),
+      // If its machine has died, the calls move on long before their attempts time out.
+      onSilent: async (sinceMs) => {
+        if (await replicas.doubted(index)) stream.closeIfSilent(sinceMs)
+      },
+    })
+    return { client, stream }
   })
   const connectionTo = (index: number): Connection => {
     const connection = connections[index]
@@ -124,7 +132,11 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
     const attributes = { 'server.address': replica.address }
     const start = { name: shortName(method.path), kind: 'client', attributes } as const
     const span = startSpan(start, { ...deadline, atUnixMs })
-    const outcome = await stream.call(method, request, span.deadline)
+    replica.openCalls += 1
+    const outcome = await stream.call(method, request, span.deadline).finally(() => {
+      replica.openCalls -= 1
+    })
+    if (performance.now() - startedAtMs > SLOW_MS) replicas.answeredSlowly(replica)
     span.end({ code: codeOf(outcome) })
     switch (outcome.kind) {
       case 'reply':
@@ -146,7 +158,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         if (atUnixMs < deadline.atUnixMs) {
           replicas.failed(replica, `no answer within ${attemptTimeoutMs} ms`, requestId)
           stream.closeIfSilent(startedAtMs)
-        } else void replicas.doubted(replica, requestId)
+        } else void replicas.doubted(replica.index, requestId)
         const message = `${replica.address} did not answer in time`
         const error = new AppError('DEADLINE_EXCEEDED', { message, definite: false })
         return { kind: 'failed', error, weight: weights.noAnswer }

@@ -64,9 +64,24 @@ describe('choosing', () => {
     expect([...tried].at(-1)).toBe(sick.index)
   })
 
-  it('spreads the homes over the group', () => {
-    const homes = new Set(Array.from({ length: 50 }, (_, seed) => chosen(create(seed)).index))
-    expect(homes.size).toBe(3)
+  it('avoids a slow replica for a while', async () => {
+    const replicas = create()
+    const slow = chosen(replicas)
+    for (let answers = 0; answers < 3; answers += 1) replicas.answeredSlowly(chosen(replicas))
+    expect(chosen(replicas)).not.toBe(slow)
+    await vi.advanceTimersByTimeAsync(10_000)
+    expect(chosen(replicas)).toBe(slow)
+  })
+
+  it('is the same for all callers: the leader, or else the first', () => {
+    const all = Array.from({ length: 50 }, (_, seed) => create(seed))
+    const indexes = () => new Set(all.map((replicas) => chosen(replicas).index))
+    expect(indexes()).toEqual(new Set([0]))
+    for (const replicas of all) replicas.follow(2)
+    expect(indexes()).toEqual(new Set([2]))
+    // A busy leader: the callers spread over the others.
+    for (const replicas of all) chosen(replicas).openCalls = 100
+    expect(indexes()).toEqual(new Set([0, 1]))
   })
 })
 

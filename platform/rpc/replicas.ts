@@ -11,6 +11,10 @@ export type Replica = {
   healthySinceMs: number
   /** How long to wait after a failure before the first health check. */
   firstCheckMs: number
+  /** Of this caller. */
+  openCalls: number
+  /** When it gave its latest slow answers, the oldest first. */
+  slowAtMs: readonly number[]
 }
 
 export type ReplicasOptions = {
@@ -30,18 +34,24 @@ export type ReplicasOptions = {
  */
 const FIRST_CHECK_MAX_MS = 8_000
 
+/** With more calls of one caller waiting, a replica is busy. */
+const OPEN_CALLS_BUSY = 48
+/** With so many slow answers in this time, a replica is not preferred. */
+const SLOW = { answers: 3, withinMs: 10_000 }
+
 /**
- * Each caller has a random *home* replica, so that callers spread over the group. It uses another
- * one while its home is unhealthy, and then returns.
+ * All callers prefer the same replica: the leader, or else the first healthy one. Calls that meet
+ * there share messages and writes, and the other replicas are woken less often. What a busy replica
+ * has no time for goes to a second one, which each caller chooses at random (docs/decisions/0025).
  */
 export class Replicas {
   readonly #replicas: readonly Replica[]
-  readonly #home: number
   readonly #options: ReplicasOptions
   readonly #checks = new Map<number, NodeJS.Timeout>()
   /** Their health is being checked. */
   readonly #doubted = new Set<Replica>()
-  #substitute: number
+  #leader: Replica | undefined
+  #second: Replica | undefined
   #closed = false
 
   constructor(options: ReplicasOptions) {
@@ -52,23 +62,37 @@ export class Replicas {
       isHealthy: true,
       healthySinceMs: Number.NEGATIVE_INFINITY,
       firstCheckMs: options.checkIntervalMs,
+      openCalls: 0,
+      slowAtMs: [],
     }))
-    this.#home = options.random.integer(0, this.#replicas.length - 1)
-    this.#substitute = this.#home
   }
 
   /** The best replica that is not in `tried`; undefined when all are. */
   choose(tried: ReadonlySet<number>): Replica | undefined {
     const untried = this.#replicas.filter(({ index }) => !tried.has(index))
     const healthy = untried.filter(({ isHealthy }) => isHealthy)
-    for (const preferred of [this.#home, this.#substitute]) {
-      const replica = healthy.find(({ index }) => index === preferred)
-      if (replica !== undefined) return replica
-    }
-    const candidates = healthy.length > 0 ? healthy : untried
-    const chosen = candidates[this.#options.random.integer(0, candidates.length - 1)]
-    if (chosen?.isHealthy) this.#substitute = chosen.index
-    return chosen
+    const sinceMs = this.#options.nowMs() - SLOW.withinMs
+    const quick = healthy.filter(
+      ({ slowAtMs }) => (slowAtMs.at(-SLOW.answers) ?? sinceMs) <= sinceMs,
+    )
+    const best = quick.length > 0 ? quick : healthy
+    const first = best.find((replica) => replica === this.#leader) ?? best[0]
+    if (first === undefined) return this.#anyOf(untried)
+    if (first.openCalls < OPEN_CALLS_BUSY) return first
+    const others = healthy.filter((replica) => replica !== first)
+    this.#second = others.find((replica) => replica === this.#second) ?? this.#anyOf(others)
+    const second = this.#second ?? first
+    return second.openCalls < first.openCalls ? second : first
+  }
+
+  /** It works, but perhaps with a slow disk, or while it still builds its search index. */
+  answeredSlowly(replica: Replica): void {
+    replica.slowAtMs = [...replica.slowAtMs, this.#options.nowMs()].slice(-SLOW.answers)
+  }
+
+  /** A replica has said which one leads. -1: none that this caller knows. */
+  follow(index: number): void {
+    this.#leader = this.#replicas[index]
   }
 
   /** The replica has answered. `requestId`: of the request that it answered. */
@@ -96,19 +120,26 @@ export class Replicas {
   }
 
   /**
-   * The replica has not answered before a short deadline, which alone says little. Never rejects.
+   * The replica has been silent for a moment, which alone says little. Resolves with true if a health
+   * check then shows that it has failed. Never rejects.
    */
-  async doubted(replica: Replica, requestId?: string): Promise<void> {
-    if (!replica.isHealthy || this.#doubted.has(replica)) return
+  async doubted(index: number, requestId?: string): Promise<boolean> {
+    const replica = this.#replicas[index]
+    if (replica === undefined || this.#doubted.has(replica)) return false
     this.#doubted.add(replica)
     const isServing = await this.#options.checkHealth(replica.index)
     this.#doubted.delete(replica)
     if (!isServing) this.failed(replica, 'no answer to a health check', requestId)
+    return !isServing
   }
 
   close(): void {
     this.#closed = true
     for (const index of this.#checks.keys()) this.#stopChecking(index)
+  }
+
+  #anyOf(replicas: readonly Replica[]): Replica | undefined {
+    return replicas[this.#options.random.integer(0, Math.max(0, replicas.length - 1))]
   }
 
   #scheduleCheck(replica: Replica, delayMs: number): void {

@@ -10,6 +10,7 @@ import { callerOf, type MayCall, refusalOf } from './authorization.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
 import { encodeError } from './errors.ts'
 import type { Answer, Call__Output, CallsHandlers } from './gen/index.ts'
+import { Packer } from './packing.ts'
 import { callsDefinition } from './proto.ts'
 import type { RpcService } from './server.ts'
 import { type Answered, isUnary, toRequestId, type UnaryMethod } from './unary.ts'
@@ -35,12 +36,13 @@ export function serveCalls(
   services: readonly RpcService[],
   mayCall: MayCall,
   requestLog: RequestLog,
+  leader: Served['leader'] = () => undefined,
 ): ServedCalls {
   const methods = methodsOf(services)
   const streams = new Set<OpenStream>()
   const implementation: CallsHandlers = {
     Open: (stream) => {
-      const open = new OpenStream(stream, { methods, mayCall, requestLog })
+      const open = new OpenStream(stream, { methods, mayCall, requestLog, leader })
       streams.add(open)
       stream.once('close', () => streams.delete(open))
     },
@@ -71,12 +73,14 @@ type Served = {
   readonly methods: ReadonlyMap<string, ServedMethod>
   readonly mayCall: MayCall
   readonly requestLog: RequestLog
+  readonly leader: () => number | undefined
 }
 
 class OpenStream {
   readonly #stream: CallStream
   readonly #caller: Role | undefined
   readonly #served: Served
+  readonly #packer = new Packer<Answer>((answer) => this.#write(answer))
   #openCalls = 0
   #isDraining = false
   #isClosed = false
@@ -85,7 +89,10 @@ class OpenStream {
     this.#stream = stream
     this.#caller = callerOf(stream)
     this.#served = served
-    stream.on('data', (call: Call__Output) => this.#receive(call))
+    stream.on('data', (call: Call__Output) => {
+      this.#packer.isUnderstood = call.readsMore
+      for (const one of [call, ...call.more]) this.#receive(one)
+    })
     stream.on('end', () => this.drain())
     stream.on('drain', () => stream.resume())
     // Open calls still run to their end: a command may already be on its way through the group,
@@ -164,16 +171,25 @@ class OpenStream {
   }
 
   #answer(id: number, answered: Answered<Buffer>): void {
-    if (this.#isClosed) return
     const answer: Answer = answered.ok
       ? { id, reply: answered.reply }
       : { id, error: encodeError(answered.error) }
+    const sizeBytes = (answer.reply ?? answer.error)?.length ?? 0
+    this.#packer.add(answer, sizeBytes + ENVELOPE_BYTES)
+  }
+
+  #write(answer: Answer): void {
+    if (this.#isClosed) return
+    const leader = this.#served.leader()
+    if (leader !== undefined) answer.leader = leader
+    answer.readsMore = true
     // Reads no further calls until the caller has read its answers.
     if (!this.#stream.write(answer)) this.#stream.pause()
   }
 
   #endWhenIdle(): void {
     if (this.#openCalls > 0 || this.#isClosed) return
+    this.#packer.flush()
     this.#isClosed = true
     this.#stream.end()
   }

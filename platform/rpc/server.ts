@@ -37,6 +37,8 @@ export type GrpcServerOptions = {
   /** CLUSTER_SECRET. */
   readonly secret: string
   readonly logger: Logger
+  /** The id of the member that leads this replica's group. Each answer tells it to the caller. */
+  readonly leader?: () => number | undefined
   /** The .proto files that reflection describes, such as `db-products/products.proto`. */
   readonly reflectionProtos?: readonly string[]
 }
@@ -55,7 +57,7 @@ export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcSe
   // grpc-js would write lines to stderr that are not JSON. Its errors say the same.
   setLogVerbosity(logVerbosity.NONE)
   const requestLog = createRequestLog(logger)
-  const calls = serveCalls(services, rightsOf(services), requestLog)
+  const calls = serveCalls(services, rightsOf(services), requestLog, options.leader)
   const all = [...services, calls]
   const interceptors = [authorize(rightsOf(all), requestLog)]
   const server = new Server({ ...serverOptions, interceptors })

@@ -4,7 +4,7 @@ import { type MemberId, memberId } from '../../common/member.ts'
 import { Driver } from './driver.ts'
 import type { DriverHooks, DriverLimits } from './options.ts'
 import { ManualClock, type Pending, pending } from './manual-clock.fixture.ts'
-import type { LogStorage, StateTransfer, Transport } from '../ports.ts'
+import type { LogStorage, StateTransfer, Transport, Written } from '../ports.ts'
 import type { Delivered, FetchSnapshot, LogWrite, ProposalId } from '../protocol.ts'
 import type { LogIndex, Ordered, Position, StateMachine } from '../replicated-log.ts'
 import { ScriptedCore, textCodec, textOf } from './scripted-core.fixture.ts'
@@ -33,7 +33,7 @@ export class Rig {
   readonly journal: string[] = []
   readonly clock = new ManualClock()
   readonly core = new ScriptedCore(this.journal)
-  readonly writes: (Pending<void> & { readonly write: LogWrite })[] = []
+  readonly writes: (Pending<Written> & { readonly write: LogWrite })[] = []
   readonly trims: Pending<void>[] = []
   readonly fetches: (Pending<Position> & { readonly signal: AbortSignal })[] = []
   /** The transfer does not notice that it is cancelled. */
@@ -87,8 +87,8 @@ export class Rig {
     return this.journal.splice(0)
   }
 
-  async persisted(): Promise<void> {
-    this.writes.shift()?.resolve()
+  async persisted(written?: Written): Promise<void> {
+    this.writes.shift()?.resolve(written)
     await this.quiet()
   }
 
@@ -125,7 +125,7 @@ export class Rig {
       write: (write) => {
         const indexes = write.entries.map((entry) => entry.index)
         this.journal.push(`write [${indexes.join(' ')}]${write.meta === undefined ? '' : ' meta'}`)
-        const one = { ...pending<void>(), write }
+        const one = { ...pending<Written>(), write }
         this.writes.push(one)
         return one.promise
       },

@@ -185,6 +185,20 @@ describe('apply', () => {
     expect(rig.news()).toEqual(['advance persisted', 'advance appliedDurably 1'])
   })
 
+  it('is not durable after a write that went to the journal only', async () => {
+    const rig = await started()
+    rig.core.willSay({ deliver: [delivered(1, { text: 'a' })] })
+    rig.receive(one, textCodec.encode('x'))
+    await rig.quiet()
+    await rig.applied()
+    rig.core.willSay({ persist: logWrite(2) })
+    rig.receive(one, textCodec.encode('y'))
+    await rig.quiet()
+    rig.news()
+    await rig.persisted('journaled')
+    expect(rig.news()).toEqual(['advance persisted'])
+  })
+
   it('is flushed on an idle replica, never at the same time as a write of the core', async () => {
     const rig = await started({ limits: { flushIntervalMs: 1_000 } })
     rig.core.willSay({ deliver: [delivered(1, { text: 'a' })] })

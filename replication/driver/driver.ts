@@ -8,18 +8,18 @@ import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
-import type { Completed, Outgoing, ProtocolCore, Ready, StoredEntry } from '../protocol.ts'
-import type { GroupAction, GroupStatus, LogIndex, ReplicatedLog } from '../replicated-log.ts'
+import type { Activity, Completed, Outgoing, ProtocolCore, Ready } from '../protocol.ts'
+import type { GroupAction, GroupStatus, ReplicatedLog } from '../replicated-log.ts'
 import { ApplyQueue } from './apply-queue.ts'
-import { emptyWrite, LogWriter } from './log-writer.ts'
+import { LogWriter } from './log-writer.ts'
 import {
   type DriverHooks,
   type DriverLimits,
   type DriverLoad,
   type DriverOptions,
   defaultDriverLimits,
-  type OpenDriverOptions,
 } from './options.ts'
+import { Pace } from './pace.ts'
 import { PendingRequests, type RequestKind } from './pending-requests.ts'
 import { SnapshotInstaller } from './snapshot-installer.ts'
 import { CoreTimer, waitMsUntil } from './timers.ts'
@@ -48,6 +48,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
   readonly #writer: LogWriter
   readonly #snapshots: SnapshotInstaller
   readonly #coreTimer: CoreTimer
+  readonly #pace: Pace
   readonly #timers: readonly { cancel(): void }[]
   #state: keyof typeof stoppedReasons = 'running'
   #isPumpDeferred = false
@@ -97,10 +98,16 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
       nextTimeoutAtMs: () => core.nextTimeoutAtMs?.(),
       onTimeout: () => this.#deferPump(),
     })
+    this.#pace = new Pace({
+      ...options,
+      activity: () => this.#activity(),
+      tick: () => this.#tick(),
+      wakeOthers: () => transport.broadcast(new Uint8Array(0)),
+    })
     transport.onMessage((from, bytes) => this.#receive(from, bytes))
     this.#timers = [
       this.#coreTimer,
-      clock.every(options.tickMs, () => this.#tick()),
+      this.#pace,
       clock.every(this.#limits.flushIntervalMs, () => this.#writer.flushApplied()),
     ]
     this.#deferPump()
@@ -168,6 +175,10 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     }
   }
 
+  leader(): MemberId | undefined {
+    return this.#core.leader?.()
+  }
+
   load(): DriverLoad {
     const nowMs = this.#options.clock.nowMs()
     const { writingSinceMs = nowMs } = this.#writer
@@ -230,8 +241,20 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     this.#pending.expire()
   }
 
+  #activity(): Activity {
+    const { submits, barriers, actions } = this.#pending
+    const activity = this.#isWorking ? this.#core.activity?.() : undefined
+    if (activity !== 'idle') return activity ?? 'busy'
+    const mayRest = this.#state === 'running' && this.#options.mayRest?.() !== false
+    const hasCallers = submits.count + barriers.count + actions.count > 0
+    return mayRest && !hasCallers ? 'idle' : 'busy'
+  }
+
   #receive(from: MemberId, bytes: Uint8Array): void {
     if (!this.#isWorking) return
+    this.#pace.catchUp()
+    // It was only meant to wake this member.
+    if (bytes.length === 0) return
     let message: M
     try {
       message = this.#options.codec.decode(bytes)
@@ -280,6 +303,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
         if (ready === undefined) {
           if (this.#state === 'handingOver' && this.#core.canStop()) this.#endHandover('complete')
           this.#coreTimer.update()
+          this.#pace.update()
           return
         }
         this.#process(ready)
@@ -357,40 +381,5 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     this.#endHandover('incomplete')
     this.#pending.rejectAll('this replica has failed; the request may have taken effect', error)
     this.#options.onFatal(error)
-  }
-}
-
-/**
- * Starts a driver from what a replica's storage and database hold. Log entries above the applied
- * position are applied only when the core delivers them again, because it must first find out
- * whether the group has agreed on them. Throws AppError INTERNAL if log and database do not fit
- * together.
- */
-export async function openDriver<C, R, M>(
-  options: OpenDriverOptions<C, R, M>,
-): Promise<Driver<C, R, M>> {
-  const { storage, stateMachine, createCore } = options
-  const { meta, entries } = await storage.load()
-  const applied = await stateMachine.position()
-  requireContiguous(entries, applied.index)
-  // The core relies on the applied position being durable. But if only this process has crashed,
-  // the last commits may still be in PostgreSQL's memory.
-  await storage.write(emptyWrite)
-  const core = createCore({ meta, entries, applied })
-  return new Driver({ ...options, core, appliedIndex: applied.index })
-}
-
-function requireContiguous(entries: readonly StoredEntry[], applied: LogIndex): void {
-  const first = entries[0]?.index
-  if (first !== undefined && first > applied + 1) {
-    const gap = `The log begins at ${first}, but the database has applied only ${applied}`
-    const advice = "The entries between are lost. Restore this replica's data directory"
-    throw new AppError('INTERNAL', { message: `${gap}. ${advice}.` })
-  }
-  for (let place = 1; place < entries.length; place += 1) {
-    const [before, after] = [entries[place - 1]?.index ?? 0, entries[place]?.index]
-    if (after === before + 1) continue
-    const message = `The log is damaged: entry ${before} is followed by entry ${after}.`
-    throw new AppError('INTERNAL', { message })
   }
 }

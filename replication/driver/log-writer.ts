@@ -117,7 +117,7 @@ export class LogWriter {
     const startedAtMs = clock.nowMs()
     this.#writingSinceMs = startedAtMs
     const durable = storage.write(write)
-    if (durable !== undefined) await durable
+    const written = durable === undefined ? undefined : await durable
     this.#writingSinceMs = undefined
     this.#isBusy = false
     if (this.#isStopped) return
@@ -127,7 +127,7 @@ export class LogWriter {
       durationMs: clock.nowMs() - startedAtMs,
     })
     onDurable()
-    if (appliedBefore > this.#appliedDurably) {
+    if (written !== 'journaled' && appliedBefore > this.#appliedDurably) {
       this.#appliedDurably = appliedBefore
       this.#options.onAppliedDurable(appliedBefore)
     }

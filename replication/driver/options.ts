@@ -5,6 +5,7 @@ import type { Random } from '../../common/random.ts'
 import type { Clock, LogStorage, StateTransfer, Transport } from '../ports.ts'
 import type { DurableState, MessageCodec, ProtocolCore } from '../protocol.ts'
 import type { CommandCodec, GroupStatus, LogIndex, StateMachine } from '../replicated-log.ts'
+import type { Heartbeats } from './pace.ts'
 
 export type DriverLimits = {
   /** A larger command is refused. */
@@ -44,9 +45,9 @@ export const defaultDriverLimits: DriverLimits = {
   applyQueueCommands: 20_000,
   applyQueueMaxBytes: 64 * 1024 * 1024,
   applyBatchCommands: 512,
-  applyBatchMaxBytes: 2 * 1024 * 1024,
+  applyBatchMaxBytes: 256 * 1024,
   applyLingerMs: 0,
-  applyLingerCommands: 64,
+  applyLingerCommands: 128,
   deadlineGranularityMs: 20,
   flushIntervalMs: 5_000,
   handoverTimeoutMs: 1_000,
@@ -106,6 +107,10 @@ export type DriverOptions<C, R, M> = {
   readonly transfer?: StateTransfer
   readonly clock: Clock
   readonly tickMs: number
+  /** With these, ticks slow down while the group is idle. */
+  readonly heartbeats?: Heartbeats
+  /** False while some members may not know how to wake this one. Default: true. */
+  readonly mayRest?: () => boolean
   /** The state machine's position, as the core was told. */
   readonly appliedIndex: LogIndex
   readonly limits?: Partial<DriverLimits>

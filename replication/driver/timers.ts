@@ -17,6 +17,39 @@ export const systemClock: Clock = {
   },
 }
 
+const beatMs = 250
+const polls = new Set<() => void>()
+let nextBeat: NodeJS.Timeout | undefined
+
+/**
+ * For work that is repeated, and may come a little early. Intervals that are multiples of 250 ms share
+ * one timer, so that the process wakes once for all of them. It follows the wall clock, so that the
+ * members of a group poll at the same moment.
+ */
+export const pollClock: Clock = {
+  ...systemClock,
+  every(intervalMs, action) {
+    if (intervalMs % beatMs !== 0) return systemClock.every(intervalMs, action)
+    let waitedMs = 0
+    const poll = (): void => {
+      waitedMs += beatMs
+      if (waitedMs % intervalMs === 0) action()
+    }
+    polls.add(poll)
+    if (nextBeat === undefined) nextBeat = awaitBeat()
+    return { cancel: () => void polls.delete(poll) }
+  },
+}
+
+function awaitBeat(): NodeJS.Timeout {
+  const beat = (): void => {
+    nextBeat = polls.size > 0 ? awaitBeat() : undefined
+    for (const poll of polls) poll()
+  }
+  // A little after the beat, because timers may fire early.
+  return setTimeout(beat, beatMs - (Date.now() % beatMs) + 5).unref()
+}
+
 /** Resolves after `durationMs`, or as soon as `signal` aborts. */
 export function pause(clock: Clock, durationMs: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {

@@ -6,6 +6,7 @@ import { assert, unreachable } from '../../common/assert.ts'
 import type { MemberId } from '../../common/member.ts'
 import type {
   ActionId,
+  Activity,
   BarrierId,
   Completed,
   CoreStatus,
@@ -33,7 +34,7 @@ import { gatherReady } from './ready.ts'
 import { snapshotFetched, snapshotInstalled } from './log/snapshot.ts'
 import { createRaft, type RaftCoreOptions } from './start.ts'
 import type { Raft } from './state.ts'
-import { statusOf } from './status.ts'
+import { activityOf, statusOf } from './status.ts'
 import { step } from './step.ts'
 import { mayStop, stepAside, tickHandover } from './election/transfer.ts'
 import type { RaftMessage } from './types.ts'
@@ -130,6 +131,14 @@ export class RaftCore implements ProtocolCore<RaftMessage> {
 
   unavailableReason(): string | undefined {
     return refusalReason(this.#raft)
+  }
+
+  leader(): MemberId | undefined {
+    return this.#raft.leader
+  }
+
+  activity(): Activity {
+    return activityOf(this.#raft)
   }
 
   status(): CoreStatus {

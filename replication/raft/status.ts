@@ -2,7 +2,7 @@
  * The status of a member, for operators and dashboards. Programs must not base decisions on it.
  */
 import type { MemberId } from '../../common/member.ts'
-import type { CoreStatus } from '../protocol.ts'
+import type { Activity, CoreStatus } from '../protocol.ts'
 import { outsiderReason } from './availability.ts'
 import { seatOf } from './membership/configuration.ts'
 import { configurationOf, type Raft } from './state.ts'
@@ -72,4 +72,23 @@ function memberDetails(raft: Raft, id: MemberId): Readonly<Record<string, unknow
     diskLost,
     restoring,
   }
+}
+
+/**
+ * A follower is idle until a heartbeat is late. A leader is idle when all followers answer, and know
+ * that the whole log is committed.
+ */
+export function activityOf(raft: Raft): Activity {
+  const { role, log, now, electionElapsed } = raft
+  const { heartbeatTicks } = raft.options
+  if (role.kind !== 'leader') {
+    if (raft.leader === undefined) return 'busy'
+    if (electionElapsed >= 2 * heartbeatTicks) return 'overdue'
+    return electionElapsed < heartbeatTicks ? 'idle' : 'busy'
+  }
+  for (const { matchIndex, toldCommit, activeTick } of role.progress.values()) {
+    const isBehind = Math.min(matchIndex, toldCommit) < log.lastIndex
+    if (isBehind || now - activeTick > 2 * heartbeatTicks) return 'busy'
+  }
+  return role.transfer === undefined && role.readRound === undefined ? 'idle' : 'busy'
 }

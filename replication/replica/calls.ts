@@ -4,12 +4,12 @@
  *   write   parse the request → submit the command → reply with its result
  *   read    parse the request → wait for the barrier → query the data → reply
  */
-import { DatabaseError, type Pool } from 'pg'
+import type { Pool } from 'pg'
 import type { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import { isPassing } from '../../platform/postgres/errors.ts'
+import { isPassing, isTimeout } from '../../platform/postgres/errors.ts'
 import { traceQueries } from '../../platform/postgres/trace-queries.ts'
 import { type UnaryMethod, unary } from '../../platform/rpc/unary.ts'
 import { inSpan } from '../../platform/traces.ts'
@@ -66,7 +66,7 @@ export function readCall<Request extends ReadRequest, Query, Reply>(
       return await answer(traced(reads, deadline), query)
     } catch (error) {
       if (error instanceof AppError || !isPassing(error)) throw error
-      if (isTimeout(error)) throw costlyReads === undefined ? slow(error) : tooBroad(error)
+      if (isTimeout(error)) throw slow(error)
       const message = 'This replica cannot reach its database at the moment'
       throw new AppError('UNAVAILABLE', { message, cause: error })
     }
@@ -97,17 +97,6 @@ function requireFreeConnection({ waitingCount }: Pool): void {
   if (waitingCount < waitingReadsMax) return
   const message = `${waitingCount} reads already wait for a connection. Try again in a moment`
   throw new AppError('OVERLOADED', { message })
-}
-
-/** SQLSTATE query_canceled: the statement took longer than statement_timeout. */
-function isTimeout(error: unknown): boolean {
-  return error instanceof DatabaseError && error.code === '57014'
-}
-
-/** The same at every replica, so that no other one is asked. */
-function tooBroad(cause: unknown): AppError {
-  const message = 'Finding this takes too long. Ask for something more specific'
-  return new AppError('TOO_BROAD', { message, cause })
 }
 
 /** Reads by key take no time, so only this replica is slow. */

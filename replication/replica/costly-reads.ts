@@ -2,7 +2,6 @@
  * Runs costly reads, such as searches, a few at a time. The next is always for whoever has used the
  * least time lately. So a client that asks for hundreds waits for itself, and others are served soon.
  */
-import { availableParallelism } from 'node:os'
 import { type Deadline, remainingMs } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { LruMap } from '../../common/lru-map.ts'
@@ -11,7 +10,7 @@ import { LruMap } from '../../common/lru-map.ts'
 export type Client = { readonly address: string; readonly accountId: number }
 
 /** Leaves two of the connections for reads (database.ts) to those that cost little. */
-const runningMax = Math.min(6, Math.max(2, availableParallelism()))
+const runningMax = 6
 /** Together with the time that a read may take, less than callers wait for a replica (3 s). */
 const waitMaxMs = 1_500
 const waitingPerAddressMax = 200

@@ -1,4 +1,5 @@
 /** Opens a replica's PostgreSQL, with the state machine and the log in it. */
+import { join } from 'node:path'
 import type { Client, Pool } from 'pg'
 import type { Logger } from '../../platform/log.ts'
 import { type Postgres, startPostgres } from '../../platform/postgres/postgres.ts'
@@ -8,6 +9,7 @@ import { refuseDiverged } from '../consistency-check/diverged.ts'
 import type { LogStorage } from '../ports.ts'
 import type { CheckObserver } from '../state-machine/group-commands.ts'
 import { SqlStateMachine } from '../state-machine/sql-state-machine.ts'
+import { JournaledLog } from '../storage/journaled-log.ts'
 import { PostgresLogStorage } from '../storage/postgres-log.ts'
 import type { CommandTraces } from './watch/command-traces.ts'
 import type { ReplicaConfig } from './config.ts'
@@ -72,8 +74,7 @@ export async function openDatabase<Body extends { readonly type: string }>(
         application,
         observer,
       ))
-    const storage =
-      options.openStorage?.() ?? (await PostgresLogStorage.open(await postgres.connect('log')))
+    const storage = options.openStorage?.() ?? (await openLog(postgres))
     const { size, settings } = readPool(options.readSettings)
     const pool = postgres.pool('reads', size, { settings })
     return {
@@ -90,4 +91,10 @@ export async function openDatabase<Body extends { readonly type: string }>(
     await postgres.stop()
     throw explained
   }
+}
+
+/** A database elsewhere (DATABASE_URL) has all of the log: it must not depend on this machine's disk. */
+async function openLog({ connect, clusterDir }: Postgres): Promise<LogStorage> {
+  const log = await PostgresLogStorage.open(await connect('log'))
+  return clusterDir === undefined ? log : new JournaledLog(log, join(clusterDir, 'agora_journal'))
 }

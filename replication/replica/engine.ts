@@ -5,6 +5,7 @@
  *   replicated.ts      a group of replicas with a protocol, each with a PostgreSQL of its own
  *   shared-database/   any number of processes before one PostgreSQL, which replicates itself
  */
+import type { MemberId } from '../../common/member.ts'
 import type { Logger } from '../../platform/log.ts'
 import type { Metrics } from '../../platform/metrics.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
@@ -24,6 +25,8 @@ export type Engine<Body extends { readonly type: string }> = {
   readonly metrics: Metrics
   /** What the status shows besides that of the log. */
   status(): Partial<GroupStatus>
+  /** Undefined also if the protocol has no leaders. */
+  leader(): MemberId | undefined
   lastCheck(): CheckStatus | undefined
   /** For the other replicas of the group. */
   readonly peerServices: readonly RpcService[]

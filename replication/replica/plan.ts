@@ -8,6 +8,7 @@ import type { ReadSource } from '../../platform/postgres/tables/committed-rows.t
 import type { RequestLog } from '../../platform/request-log.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'
+import type { Heartbeats } from '../driver/pace.ts'
 import type { LogStorage, Transport } from '../ports.ts'
 import type { DurableState, MessageCodec, ProtocolCore } from '../protocol.ts'
 import type {
@@ -42,11 +43,21 @@ export type ReplicaPlan<Body extends { readonly type: string }, M> = {
   readonly commands?: CommandCodec<Command<Body | GroupBody>>
   /** Opens sockets. Rejects with an error that names the port if it is taken. */
   openProtocol(context: ReplicaContext): Promise<Protocol<M>>
-  service(context: ServiceContext<Body>): RpcService
+  service(context: ServiceContext<Body>): ReplicaService
   /** PostgreSQL settings of the connections for reads, such as `statement_timeout`. */
   readonly readSettings?: Readonly<Record<string, string>>
   /** For server reflection. Paths in the package, such as `db-customers/customers.proto`. */
   readonly protoFiles: readonly string[]
+}
+
+export type ReplicaService = RpcService & {
+  /** For a service that keeps something in memory, such as an index. */
+  readonly upkeep?: {
+    /** Called at the start, and then every second. */
+    run(): Promise<unknown>
+    /** Until then, the replica does not tell clients that it serves. */
+    isReady(): boolean
+  }
 }
 
 /** `customers-0`: the name of the process, and of its directory in DATA_DIR. */
@@ -68,6 +79,7 @@ export type Protocol<M> = {
   /** Adds the transport's metrics. Called once. */
   readonly showMetrics?: (registry: Metrics) => void
   readonly tickMs: number
+  readonly heartbeats?: Heartbeats
   createCore(durable: DurableState): ProtocolCore<M>
   /** What the transport needs on the replica's gRPC server (Raft: its peer service). */
   readonly peerServices: readonly RpcService[]

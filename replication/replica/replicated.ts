@@ -13,9 +13,9 @@ import { Pause, withPauses } from '../backup/pause.ts'
 import { backupService } from '../backup/service.ts'
 import { ConsistencyCheck } from '../consistency-check/consistency-check.ts'
 import { startConsistencyCheck } from '../consistency-check/start.ts'
-import { openDriver } from '../driver/driver.ts'
+import { openDriver } from '../driver/open.ts'
 import type { DriverHooks } from '../driver/options.ts'
-import { systemClock } from '../driver/timers.ts'
+import { pollClock, systemClock } from '../driver/timers.ts'
 import { jsonCommandCodec } from '../state-machine/command-codec.ts'
 import { endsBatch } from '../state-machine/group-commands.ts'
 import { PostgresStateTransfer } from '../transfer/state-transfer.ts'
@@ -88,7 +88,7 @@ async function open<Body extends { readonly type: string }, M>(start: Start<Body
  * A batch of several commands costs little more than a single command. So commands that nobody at
  * this replica waits for are applied up to this much later, together with those that follow them.
  */
-const applyLingerMs = 20
+const applyLingerMs = 250
 
 /** Starts the protocol: this replica takes part in its group. */
 async function drive<Body extends { readonly type: string }, M>(
@@ -128,6 +128,8 @@ async function drive<Body extends { readonly type: string }, M>(
     storage,
     transfer,
     clock: systemClock,
+    // Members of an older version would take a leader that rests for a dead one.
+    mayRest: () => stateMachine.versions().group >= 4,
     limits: { applyLingerMs },
     hooks: { ...measured.hooks, ...loggingHooks(logger) },
     onPeersChanged: (changed) => {
@@ -142,12 +144,12 @@ async function drive<Body extends { readonly type: string }, M>(
     ask: () => database.probes.query('SELECT 1'),
     // While a backup pauses the group, a batch is in flight, but the database has nothing to do.
     busyMs: () => (opened.pause.isOn ? 0 : driver.load().databaseBusyMs),
-    clock: systemClock,
+    clock: pollClock,
   })
   stops.add(() => databaseWatch.stop())
 
   const startWatches = (): void => {
-    const shared = { ...opened, group, self: self.id, log: driver, clock: systemClock, metrics }
+    const shared = { ...opened, group, self: self.id, log: driver, clock: pollClock, metrics }
     // A plan's own state machine does not report commands to `check`, so no check would have a
     // result.
     const intervalMs = plan.openStateMachine === undefined ? config.groupCheckIntervalMs : 0
@@ -174,6 +176,7 @@ async function drive<Body extends { readonly type: string }, M>(
     databaseWatch,
     metrics,
     status: () => ({ ...transfer.progress(), ...databaseWatch.status() }),
+    leader: () => driver.leader(),
     lastCheck: () => check.status(),
     peerServices: [transfer.service, backup, ...protocol.peerServices],
     listening: async () => {

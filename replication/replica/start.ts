@@ -2,11 +2,13 @@
 import type { Logger } from '../../platform/log.ts'
 import { createRequestLog } from '../../platform/request-log.ts'
 import { startGrpcServer } from '../../platform/rpc/server.ts'
-import { systemClock } from '../driver/timers.ts'
+import { Warnings } from '../../platform/warnings.ts'
+import { pollClock, systemClock } from '../driver/timers.ts'
 import { openSharedDatabase } from '../shared-database/engine.ts'
 import { groupProto, groupService } from '../operator/service.ts'
 import { startGroupClock } from '../state-machine/group-clock.ts'
 import { inGroupVersion } from '../state-machine/versions.ts'
+import { Batching } from './batching.ts'
 import { type Engine, type EngineOptions, StopList } from './engine.ts'
 import type { ReplicaPlan, ServiceContext } from './plan.ts'
 import { serveWhenReady, watchWritable } from './watch/readiness.ts'
@@ -65,18 +67,20 @@ async function serve<Body extends { readonly type: string }, M>(
 ) {
   const { self, members, config } = plan
   const { log: ordered, stateMachine } = engine
-  const transitions = new TransitionLog(ordered, systemClock, logger)
+  const transitions = new TransitionLog(ordered, pollClock, logger)
   stops.add(() => transitions.stop())
+  const batching = new Batching(systemClock)
   const context: ServiceContext<Body> = {
     self,
     members,
     config,
     requestLog: createRequestLog(logger),
     log: {
-      submit: async (command, deadline) => {
-        const { group } = stateMachine.versions()
-        return ordered.submit(inGroupVersion(command, group, plan.application), deadline)
-      },
+      submit: (command, deadline) =>
+        batching.run(() => {
+          const { group } = stateMachine.versions()
+          return ordered.submit(inGroupVersion(command, group, plan.application), deadline)
+        }),
       barrier: (deadline) => ordered.barrier(deadline),
       administer: (action, deadline) => ordered.administer(action, deadline),
       status: () => ({ ...transitions.status(), ...engine.status(), madeWith: plan.madeWith }),
@@ -88,12 +92,14 @@ async function serve<Body extends { readonly type: string }, M>(
     metrics: engine.metrics,
     lastCheck: () => engine.lastCheck(),
   }
+  const service = plan.service(context)
   const server = await startGrpcServer({
     host: self.host,
     port: self.port,
-    services: [plan.service(context), groupService(context), ...engine.peerServices],
+    services: [service, groupService(context), ...engine.peerServices],
     secret: config.clusterSecret,
     logger,
+    leader: engine.leader,
     reflectionProtos: [...plan.protoFiles, groupProto],
   })
   stops.add(() => server.close())
@@ -105,35 +111,43 @@ async function serve<Body extends { readonly type: string }, M>(
     const durationMs = Math.round(performance.now() - startedAtMs)
     logger.info({ handover, durationMs }, 'this replica is stopping')
   })
-  return { server, log: context.log }
+  return { server, log: context.log, upkeep: service.upkeep }
 }
 
 /** Starts everything that runs from time to time, and tells clients when this replica is ready. */
 function watch<Body extends { readonly type: string }, M>(
   { plan, stops, logger, clockIntervalMs = 5_000 }: Start<Body, M>,
   { log: ordered, stateMachine, databaseWatch }: Engine<Body>,
-  { server, log }: Served,
+  { server, log, upkeep }: Served,
 ): Replica {
   const groupTime = () => stateMachine.groupTime()
   const readiness = serveWhenReady({
     log,
     groupTimeMs: () => groupTime().unixMs,
+    isPrepared: () => upkeep?.isReady() ?? true,
     databaseWatch,
     server,
-    clock: systemClock,
+    clock: pollClock,
     logger,
   })
   const groupClock = startGroupClock({
     log: ordered,
     self: plan.self.id,
-    clock: systemClock,
+    clock: pollClock,
     intervalMs: clockIntervalMs,
     versions: () => stateMachine.versions(),
     groupTime,
     onFailure: (error) => logger.debug({ err: error }, 'could not submit the clock'),
   })
-  for (const one of [groupClock, watchWritable(log, systemClock, logger), readiness])
+  for (const one of [groupClock, watchWritable(log, pollClock, logger), readiness])
     stops.add(() => one.stop())
+  if (upkeep !== undefined) {
+    const warnings = new Warnings(logger)
+    const run = () =>
+      void upkeep.run().catch((err) => warnings.warn('upkeep', { err }, 'cannot read new rows'))
+    run()
+    stops.add(pollClock.every(1_000, run).cancel)
+  }
   logger.info({ port: server.port, members: plan.members.length }, 'this replica has started')
   return { port: server.port, serving: readiness.serving, stop: () => stops.stop() }
 }

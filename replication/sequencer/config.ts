@@ -69,6 +69,8 @@ export type SequencerConfig = {
   readonly sequenceMaxBytes: number
   /** Sequence messages are accepted up to this far beyond the last one without a gap. */
   readonly sequenceWindow: number
+  /** After this many entries of one member in a row, it is the sole sender (sole-sender.ts). */
+  readonly soleSenderEntries: number
   /** The most bytes in one disk write. A single larger entry is written alone. */
   readonly persistMaxBytes: number
   /**
@@ -115,6 +117,7 @@ export const defaultSequencerConfig: SequencerConfig = {
   sequenceMaxRequests: 1_000,
   sequenceMaxBytes: 512 * 1_024,
   sequenceWindow: 64,
+  soleSenderEntries: 8,
   persistMaxBytes: 4 * 1_024 * 1_024,
   applyBacklogMaxEntries: 512,
   applyBacklogMaxBytes: 32 * 1_024 * 1_024,

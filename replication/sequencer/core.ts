@@ -20,6 +20,7 @@ import type { ErrorCode } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
 import {
   type ActionId,
+  type Activity,
   type BarrierId,
   type Completed,
   type CoreStatus,
@@ -50,10 +51,17 @@ import { leaveWhenDone, canStop, start } from './membership/start-stop.ts'
 import { createNode, headerOf, type Node, type ViewState } from './node.ts'
 import { acksPromptly } from './ordering/batch-delay.ts'
 import { updateProgress } from './ordering/delivery.ts'
+import {
+  mayDelayWrite,
+  noteEntry,
+  noteReader,
+  partnersOf,
+  soleSender,
+} from './ordering/sole-sender.ts'
 import { takeTurn } from './ordering/take-turn.ts'
 import { receiveMessage } from './receive.ts'
 import { repairDueAtMs, repairLoss } from './repair/repair-loss.ts'
-import { describe, unavailableReason } from './status.ts'
+import { activityOf, describe, unavailableReason } from './status.ts'
 import { tick } from './tick.ts'
 import { globalSequenceOf, higher, logIndexOf, lower } from './view.ts'
 import { requestParts, type SequencerMessage } from './wire/message.ts'
@@ -183,13 +191,20 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
 
   nextTimeoutAtMs(): number | undefined {
     const { state } = this.#node
-    const delayedMs = state.kind === 'operational' ? state.viewState.batchDelay.dueAtMs : Infinity
+    const inView = state.kind === 'operational' ? state.viewState : undefined
+    const delayedMs = inView
+      ? Math.min(inView.batchDelay.dueAtMs, inView.streak.writeAtMs)
+      : Infinity
     const dueAtMs = Math.min(delayedMs, repairDueAtMs(this.#node))
     return dueAtMs === Infinity ? undefined : dueAtMs
   }
 
   unavailableReason(): string | undefined {
     return unavailableReason(this.#node)
+  }
+
+  activity(): Activity {
+    return activityOf(this.#node)
   }
 
   status(): CoreStatus {
@@ -205,6 +220,7 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
     const { viewState } = state
     const sequence = takeTurn(this.#node, viewState)
     if (sequence === undefined) return
+    noteEntry(viewState.streak, sequence)
     // The entry may name requests of this member that the others do not have yet.
     this.#broadcastRequests()
     viewState.highestSeen = higher(viewState.highestSeen, sequence.globalSequence)
@@ -232,8 +248,9 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
   }
 
   #takePersist(): LogWrite | undefined {
-    const { config, log, writes } = this.#node
+    const { config, log, state, writes } = this.#node
     if (writes.isBusy) return undefined
+    if (state.kind === 'operational' && mayDelayWrite(this.#node, state.viewState)) return undefined
     const truncateFrom = writes.takeTruncation()
     const entries = truncateFrom === undefined ? log.takeUnpersisted(config.persistMaxBytes) : []
     this.#finishCatchUp()
@@ -274,12 +291,19 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
 
   /**
    * Reports what is durable here: at once, or, under load, a moment later if the quorum does not
-   * need this member.
+   * need this member. A sole sender is the only one to be told.
    */
-  #reportDurable({ batchDelay, view }: ViewState): void {
+  #reportDurable(viewState: ViewState): void {
+    const { batchDelay, streak, view } = viewState
     const { configuredMembers, log, nowMs, outbox, quorum, self } = this.#node
     if (configuredMembers.length === 1) return
     batchDelay.noteWrite(nowMs)
+    const sender = soleSender(this.#node, viewState)
+    if (sender !== undefined) {
+      if (sender !== self) outbox.send(sender, [])
+      streak.hasUnreported = true
+      return
+    }
     const isNeeded = acksPromptly({ view, self, quorum }, log.receivedUpTo)
     if (isNeeded || !batchDelay.isBusy(nowMs)) outbox.broadcastStatus()
     else batchDelay.delayStatus(nowMs)
@@ -300,15 +324,19 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
   }
 
   #takeBarriers(): PassedBarrier[] {
-    const { barriers, log, now, outbox, state } = this.#node
+    const { barriers, log, now, outbox, quorum, self, state } = this.#node
     if (state.kind !== 'operational') return []
     const round = barriers.begin(log.receivedUpTo, now)
     if (round !== undefined) {
+      const { peers, streak, view } = state.viewState
+      noteReader(streak, self)
       // Asks only as many members as a quorum needs. If one does not answer, tick.ts asks the
       // others, too.
-      for (const to of state.viewState.peers.heardLast(barriers.answersNeeded, round)) {
-        outbox.send(to, [{ kind: 'barrierAsk', round }])
-      }
+      const asked =
+        soleSender(this.#node, state.viewState) === self
+          ? partnersOf(self, view, quorum)
+          : peers.heardLast(barriers.answersNeeded, round)
+      for (const to of asked) outbox.send(to, [{ kind: 'barrierAsk', round }])
     }
     const passed = barriers.takePassed()
     if (passed === undefined) return []
@@ -320,13 +348,17 @@ export class SequencerCore implements ProtocolCore<SequencerMessage> {
     const { configuredMembers, now, nowMs, outbox, state } = this.#node
     const viewState = state.kind === 'operational' ? state.viewState : undefined
     if (viewState?.batchDelay.isStatusDue(nowMs) === true) outbox.broadcastStatus()
+    if (viewState?.streak.hasUnreported && soleSender(this.#node, viewState) === undefined) {
+      outbox.broadcastStatus()
+    }
     // Until the incarnation is durable, nothing may be sent, not even an answer to an earlier
     // question.
     if (state.kind === 'starting' || configuredMembers.length === 1) outbox.clear()
     if (outbox.isEmpty) return []
-    if (outbox.hasBroadcast) {
-      viewState?.heartbeat.statusSent(now)
-      viewState?.batchDelay.statusSent()
+    if (outbox.hasBroadcast && viewState !== undefined) {
+      viewState.heartbeat.statusSent(now)
+      viewState.batchDelay.statusSent()
+      viewState.streak.hasUnreported = false
     }
     return outbox.take(headerOf(this.#node))
   }

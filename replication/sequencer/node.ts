@@ -25,6 +25,7 @@ import { Delivery, updateProgress } from './ordering/delivery.ts'
 import { OwnRequests } from './ordering/own-requests.ts'
 import { type Peer, Peers } from './ordering/peers.ts'
 import type { RequestPool } from './ordering/request-pool.ts'
+import { newStreak, type Streak } from './ordering/sole-sender.ts'
 import { Heartbeat } from './repair/heartbeat.ts'
 import { sourceInView } from './repair/missing.ts'
 import { Repair, type RepairCounters, zeroRepairCounters } from './repair/repair.ts'
@@ -95,6 +96,7 @@ export type ViewState = {
   readonly repair: Repair
   readonly heartbeat: Heartbeat
   readonly batchDelay: BatchDelay
+  readonly streak: Streak
   /** The highest entry whose sequence message this member has held. */
   highestSeen: GlobalSequence
   /** Q members of the view have all entries up to here durably, as far as this member was told. */
@@ -183,6 +185,7 @@ export function createViewState(node: Node, view: View): ViewState {
     }),
     heartbeat: new Heartbeat(config, node.now),
     batchDelay: new BatchDelay(),
+    streak: newStreak(),
     highestSeen: log.receivedUpTo,
     // All members of the view have confirmed its recovered log.
     stableUpTo: step(view.firstGlobal, -1),

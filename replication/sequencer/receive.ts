@@ -19,6 +19,7 @@ import { receiveRecover, receiveRecovered } from './membership/recovery.ts'
 import { startAbove } from './membership/start-stop.ts'
 import type { Node, ViewState } from './node.ts'
 import { updateProgress } from './ordering/delivery.ts'
+import { interruptStreak, noteEntry, noteReader } from './ordering/sole-sender.ts'
 import { compareViewIds, higher, incarnationIn, sameViewId, viewIdText } from './view.ts'
 import { isMembershipPart } from './wire/membership-codec.ts'
 import type {
@@ -101,8 +102,10 @@ function receiveHeader(node: Node, header: Header): boolean {
 function receivePart(node: Node, header: Header, isInView: boolean, part: Part): void {
   const { retransmitter, state } = node
   if (isMembershipPart(part)) receiveMembershipPart(node, header, part)
-  else if (part.kind === 'retransmitRequest') retransmitter.request(header.sender, part)
-  else if (isInView && state.kind === 'operational') {
+  else if (part.kind === 'retransmitRequest') {
+    retransmitter.request(header.sender, part)
+    if (isInView && state.kind === 'operational') interruptStreak(node, state.viewState)
+  } else if (isInView && state.kind === 'operational') {
     receiveInView(node, state.viewState, header, part)
   } else {
     // Members of a view also send entries to those that catch up.
@@ -128,6 +131,7 @@ function receiveInView(
     case 'barrierAsk': {
       // Only an operational member may answer: it has at least the recovered log of its view.
       const { round } = part
+      noteReader(viewState.streak, sender)
       const answer = { incarnation, round, highest: log.receivedUpTo }
       outbox.send(sender, [{ kind: 'barrierAnswer', ...answer }])
       break
@@ -145,8 +149,10 @@ function receiveInView(
 function receiveSequence({ log }: Node, viewState: ViewState, sequence: SequenceMessage): void {
   if (!sameViewId(sequence.viewId, viewState.view.id)) return
   const k = sequence.globalSequence
-  if (log.offer(sequence)) viewState.highestSeen = higher(viewState.highestSeen, k)
-  else viewState.repair.sequenceRepeated(k)
+  if (log.offer(sequence)) {
+    viewState.highestSeen = higher(viewState.highestSeen, k)
+    noteEntry(viewState.streak, sequence)
+  } else viewState.repair.sequenceRepeated(k)
 }
 
 /** Accepts requests that an entry of the log names, and new ones of members of the view. */

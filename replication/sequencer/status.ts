@@ -1,9 +1,10 @@
 /** For people: the state of a core as JSON, and a sentence that says why it is unavailable. */
 import type { MemberId } from '../../common/member.ts'
-import type { CoreStatus } from '../protocol.ts'
+import type { Activity, CoreStatus } from '../protocol.ts'
 import { ticksOf } from './config.ts'
 import { conditionOf } from './membership/joins.ts'
 import type { Node } from './node.ts'
+import { soleSender } from './ordering/sole-sender.ts'
 import { incarnationIn, sequencerOf, step, viewIdText } from './view.ts'
 
 export function describe(node: Node): CoreStatus {
@@ -136,4 +137,19 @@ function nameOf(ids: readonly MemberId[]): string {
   const last = ids.at(-1) ?? ''
   if (ids.length === 1) return `member ${last}`
   return `members ${ids.slice(0, -1).join(', ')} and ${last}`
+}
+
+/**
+ * A member of a view is idle when no heartbeat is late, and everybody can know that all entries are
+ * stable. If there is a sole sender, it is enough that this one stays busy until then.
+ */
+export function activityOf(node: Node): Activity {
+  const { config, now, self, state } = node
+  if (state.kind !== 'operational') return 'busy'
+  const { highestSeen, peers, stableUpTo, streak } = state.viewState
+  const lateTicks = ticksOf(1.5 * config.heartbeatMs, config)
+  const hearsAll = peers.all.every((peer) => peers.isHeard(peer, now, lateTicks))
+  const isDone = stableUpTo >= highestSeen && !streak.hasUnreported
+  const isOthersWork = (soleSender(node, state.viewState) ?? self) !== self
+  return hearsAll && (isDone || isOthersWork) ? 'idle' : 'busy'
 }

@@ -7,6 +7,7 @@ import { tickRebuild } from './membership/rebuild.ts'
 import { tickRecovery } from './membership/recovery.ts'
 import { leaveWhenDone } from './membership/start-stop.ts'
 import type { Node, ViewState } from './node.ts'
+import { interruptStreak } from './ordering/sole-sender.ts'
 import { unavailableReason } from './status.ts'
 
 const idleTrimEveryMs = 1_000
@@ -40,10 +41,12 @@ export function tick(node: Node): void {
   refuseWaitingCalls(node)
 }
 
-function repeatBarrierQuestions({ barriers, now, outbox }: Node, { peers }: ViewState): void {
-  const others = peers.all.map(({ id }) => id)
+function repeatBarrierQuestions(node: Node, viewState: ViewState): void {
+  const { barriers, now, outbox } = node
+  const others = viewState.peers.all.map(({ id }) => id)
   const again = barriers.askAgain(others, now)
   if (again === undefined) return
+  interruptStreak(node, viewState)
   for (const to of again.to) outbox.send(to, [{ kind: 'barrierAsk', round: again.round }])
 }
 

@@ -69,11 +69,10 @@ export interface Application<Body extends { readonly type: string }> {
    */
   groupTimeCorrected(tables: TableSession, byMs: number): Promise<void>
   /**
-   * Optional: writes a part of what is missing in tables that follow from `state` and are not
-   * replicated, such as a search index. Called until it resolves with false: when the replica
-   * starts, and after it has installed another member's state.
+   * Optional, for tables that follow from `state` and are not replicated. Called when the replica
+   * starts, and after another member's state or a backup has replaced its rows.
    */
-  deriveMissing?(tables: TableSession): Promise<boolean>
+  stateReplaced?(tables: TableSession): Promise<void>
 }
 
 /** For each type of command, the function that applies it. */

@@ -11,9 +11,14 @@ export const counters = defineTable<{ name: string; value: number }>()({
   columns: { name: 'text', value: 'bigint' },
 })
 
-/** 1, 2, 3, … for each name. */
-export async function nextNumber(name: string, tables: TableSession): Promise<number> {
-  const value = ((await tables.get(counters, { name }))?.value ?? 0) + 1
+/** 0 if none has been drawn. */
+export async function lastNumber(name: string, tables: TableSession): Promise<number> {
+  return (await tables.get(counters, { name }))?.value ?? 0
+}
+
+/** 1, 2, 3, … for each name. Draws `count` numbers, and returns the last of them. */
+export async function nextNumber(name: string, tables: TableSession, count = 1): Promise<number> {
+  const value = (await lastNumber(name, tables)) + count
   tables.put(counters, { name, value })
   return value
 }

@@ -63,7 +63,7 @@ function world() {
 }
 
 describe('group clock', () => {
-  it('submits at once and then every five seconds', async () => {
+  it('submits at once and then at each multiple of five seconds', async () => {
     const { clock, submitted, begin } = world()
     const running = begin()
     expect(submitted[0]?.command.body).toEqual({
@@ -77,7 +77,7 @@ describe('group clock', () => {
     })
     await clock.pass(10_000)
     expect(submitted.map(({ command }) => command.body.unixMs - 1_800_000_000_000)).toEqual([
-      1_000, 6_000, 11_000,
+      1_000, 5_000, 10_000,
     ])
     running.stop()
     await clock.pass(10_000)

@@ -28,7 +28,10 @@ const pollMs = 250
 /** Readings are a few seconds ahead of group time, which is their median. */
 const outlierMs = 60_000
 
-/** Submits at once, then every `intervalMs`. */
+/**
+ * Submits at once, then whenever the wall clock reaches a multiple of `intervalMs`. So the commands
+ * of all members share their messages and writes.
+ */
 export function startGroupClock(options: GroupClockOptions): { stop(): void } {
   const { log, self, clock, intervalMs, versions, groupTime } = options
   const steady = new SteadyClock(options)
@@ -39,7 +42,7 @@ export function startGroupClock(options: GroupClockOptions): { stop(): void } {
   const submit = async (): Promise<void> => {
     if (isSubmitting || clock.nowMs() < dueAtMs) return
     isSubmitting = true
-    const startedAtMs = clock.nowMs()
+    const nextAtMs = clock.nowMs() + intervalMs - (clock.nowUnixMs() % intervalMs)
     try {
       const deadline = { atUnixMs: clock.nowUnixMs() + intervalMs }
       const { unixMs, ...more } = steady.read()
@@ -51,7 +54,7 @@ export function startGroupClock(options: GroupClockOptions): { stop(): void } {
       if (isUpgradeDue(versions(), log.status().members)) {
         await log.submit(upgradeCommand(stateVersion), deadline)
       }
-      dueAtMs = startedAtMs + intervalMs
+      dueAtMs = nextAtMs
     } catch (error) {
       options.onFailure?.(error)
     } finally {

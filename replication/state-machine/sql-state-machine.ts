@@ -85,7 +85,7 @@ export class SqlStateMachine<Body extends { readonly type: string }>
     this.#committed.clear()
     try {
       this.#applied = await readApplied(this.#client)
-      await deriveMissing(this.#client, this.#application)
+      await reportReplaced(this.#client, this.#application, this.#committed)
       return this.#applied.position
     } catch (error) {
       this.#failure = error
@@ -130,7 +130,7 @@ export class SqlStateMachine<Body extends { readonly type: string }>
       const before = this.#applied.position.index
       this.#applied = { ...applier.applied, position: upTo }
       if (batch.some(({ command }) => command.body.type === 'restore')) {
-        await deriveMissing(this.#client, this.#application)
+        await reportReplaced(this.#client, this.#application, this.#committed)
       }
       await this.#tellObserver(batch, before)
       return results
@@ -166,19 +166,18 @@ export async function prepareTables<Body extends { readonly type: string }>(
   const { schemaSql, migrations } = application
   const allMigrations = [...groupMigrations, ...migrations]
   await updateTables(client, `${stateSchemaSql} ${schemaSql}`, allMigrations)
-  await deriveMissing(client, application)
+  await reportReplaced(client, application)
 }
 
-async function deriveMissing<Body extends { readonly type: string }>(
+async function reportReplaced<Body extends { readonly type: string }>(
   client: Client,
   application: Application<Body>,
+  committed = new RowCache(),
 ): Promise<void> {
-  let isMore = application.deriveMissing !== undefined
-  while (isMore) {
-    const session = new SqlTableSession(client, new RowCache())
-    isMore = (await application.deriveMissing?.(session)) === true
-    await session.commit({ text: 'SELECT', values: [] })
-  }
+  if (application.stateReplaced === undefined) return
+  const session = new SqlTableSession(client, committed)
+  await application.stateReplaced(session)
+  await session.commit({ text: 'SELECT', values: [] })
 }
 
 export function positionStatement({ index, context }: Position): Statement {

@@ -29,7 +29,8 @@ const schemaSql = `
   CREATE TABLE IF NOT EXISTS replica.meta (
     one boolean PRIMARY KEY CHECK (one),
     bytes bytea
-  ) WITH (fillfactor = 10);`
+  ) WITH (fillfactor = 10);
+  ALTER TABLE replica.meta ADD COLUMN IF NOT EXISTS generation bigint NOT NULL DEFAULT 0;`
 
 const appendSql = `
   INSERT INTO replica.log (append_id, first_index, last_index, entries) VALUES ($1, $2, $3, $4)`
@@ -39,6 +40,9 @@ const metaSql = (parameter: string) => `
 const touchSql = `
   INSERT INTO replica.meta (one, bytes) VALUES (true, NULL)
   ON CONFLICT (one) DO UPDATE SET bytes = replica.meta.bytes`
+const nextGenerationSql = `
+  INSERT INTO replica.meta (one, generation) VALUES (true, 1)
+  ON CONFLICT (one) DO UPDATE SET generation = replica.meta.generation + 1`
 
 /** Rows read at a time. */
 const loadPageRows = 256
@@ -48,6 +52,7 @@ export class PostgresLogStorage implements LogStorage {
   #records = new RetainedRecords()
   #phase: 'new' | 'loaded' | 'closed' = 'new'
   #writing = false
+  #generation = 0
   #failure: AppError | undefined
 
   private constructor(client: Client) {
@@ -66,6 +71,21 @@ export class PostgresLogStorage implements LogStorage {
     return new PostgresLogStorage(client)
   }
 
+  /** Grows when the log gets a journal, and whenever it is emptied. */
+  get generation(): number {
+    return this.#generation
+  }
+
+  async nextGeneration(): Promise<void> {
+    await this.#client.query(nextGenerationSql)
+    this.#generation += 1
+  }
+
+  /** Changes with each write of entries and each truncation, and never returns to an earlier value. */
+  get mark(): string {
+    return `${this.#generation}/${this.#records.nextAppendId}`
+  }
+
   /** Throws LogCorruption if the stored log is damaged. The replica must not start then. */
   async load(): Promise<Omit<DurableState, 'applied'>> {
     assert(this.#phase !== 'closed' && !this.#writing, 'nothing is written while the log is read')
@@ -82,7 +102,8 @@ export class PostgresLogStorage implements LogStorage {
       replay.add(record, entries)
       this.#records.add(record)
     }
-    const { rows } = await this.#client.query('SELECT bytes FROM replica.meta')
+    const { rows } = await this.#client.query('SELECT bytes, generation FROM replica.meta')
+    this.#generation = rows[0]?.generation ?? 0
     const meta: Buffer | null | undefined = rows[0]?.bytes
     this.#phase = 'loaded'
     return { meta: meta ? decodeMeta(meta) : undefined, entries: replay.entries }
@@ -104,7 +125,7 @@ export class PostgresLogStorage implements LogStorage {
     }
   }
 
-  async write(write: LogWrite): Promise<void> {
+  async write(write: LogWrite): Promise<undefined> {
     assert(this.#phase === 'loaded', 'the log is loaded before it is written')
     assert(!this.#writing, 'one write is in flight at most')
     if (this.#failure !== undefined) throw this.#failure
@@ -174,7 +195,11 @@ function recordOf(write: LogWrite, appendId: number): AppendRecord | undefined {
  */
 export function emptyLogStatements(meta: Uint8Array): readonly QueryConfig[] {
   const values = [encodeMeta(meta)]
-  return [{ text: 'TRUNCATE replica.log' }, { text: metaSql('$1'), values }]
+  return [
+    { text: 'TRUNCATE replica.log' },
+    { text: metaSql('$1'), values },
+    { text: nextGenerationSql },
+  ]
 }
 
 /** One statement for each write, so that it is atomic, and durable when PostgreSQL answers. */

@@ -31,6 +31,7 @@ export async function openRaft(
     codec: raftCodec,
     transport,
     tickMs,
+    heartbeats: { everyMs: raft.heartbeatMs, timeoutMs: raft.electionMinMs },
     createCore: (durable) =>
       new RaftCore({
         self: self.id,

@@ -47,6 +47,7 @@ export async function openSequencer(
       showCounters(registry, 'agora_replica_repair', repairCounterRows, repairCounters)
     },
     tickMs,
+    heartbeats: { everyMs: sequencer.idleStatusMs, timeoutMs: sequencer.failureTimeoutMs },
     peerServices: [],
     createCore: (durable) => {
       core = new SequencerCore({

@@ -37,13 +37,17 @@ export function ratingText({ up, down, itemsSold }: RatingBody): string {
   return `${votesText({ up, down })}, ${itemsSold} ${itemsSold === 1 ? 'unit' : 'units'} sold`
 }
 
+type KnowsCurrency = { readonly currency: string | undefined }
+
+/** Throws UNAUTHENTICATED if nobody is logged in. */
+export function currencyOf({ currency }: KnowsCurrency): string {
+  if (currency !== undefined) return currency
+  throw new ApiProblem(401, { code: 'UNAUTHENTICATED', detail: 'Log in first' })
+}
+
 /** Reads an amount like `19.99`. Throws UsageError, or UNAUTHENTICATED if nobody is logged in. */
-export function amountFrom(
-  text: string,
-  { currency }: { readonly currency: string | undefined },
-): Money {
-  if (currency === undefined)
-    throw new ApiProblem(401, { code: 'UNAUTHENTICATED', detail: 'Log in first' })
+export function amountFrom(text: string, context: KnowsCurrency): Money {
+  const currency = currencyOf(context)
   const amount = parseAmount(text, currency)
   if (amount !== undefined) return { amount, currency }
   throw new UsageError(`${text} is not an amount of ${currency}. Example: 19.99`)

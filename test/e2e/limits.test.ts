@@ -17,6 +17,7 @@ import {
   newSeller,
   password,
   uniqueName,
+  lamp,
 } from './people.ts'
 import { buyerAgain, codeOf, putUp } from './rules/asking.ts'
 
@@ -143,6 +144,8 @@ it('a login beyond SESSIONS_MAX ends the session that has been idle longest [S11
 
 it('a seller has at most ITEMS_MAX items [I11]', async () => {
   const seller = await newSeller(cluster.report)
+  // A refused batch adds nothing.
+  expect(await codeOf(seller.createItems(Array(itemsMax + 1).fill(lamp)))).toBe('QUANTITY_LIMIT')
   for (let n = 0; n < itemsMax; n += 1) await putUp(seller)
   expect(await codeOf(putUp(seller))).toBe('QUANTITY_LIMIT')
 })

@@ -55,6 +55,7 @@ const notHere = [
   'buyCart 409 PURCHASE_ABANDONED',
   // Only for a seller with thousands of items: see the limits (I11).
   'createItem 409 QUANTITY_LIMIT',
+  'createItems 409 QUANTITY_LIMIT',
 ]
 
 describe('the documents', () => {

@@ -311,8 +311,17 @@ describe.skipIf(!isInstalled('openssl'))('secrets', () => {
       .filter(({ group }) => group === 'customers' || group === 'products')
     const dumps = join(folder, 'dumps')
     mkdirSync(dumps)
-    for (const { name } of databases) {
-      writeFileSync(join(dumps, `${name}.sql`), await dumpThroughSql(dataDir, name))
+    const [, inBytes = ''] = anywhere('"requestId"')
+    for (const { name, group } of databases) {
+      // Commands take a moment to get from the journal into the log, and into the tables.
+      const awaited =
+        group === 'customers' ? [inBytes, ...asWholeValue(card.slice(-4)).slice(-1)] : []
+      const path = join(dumps, `${name}.sql`)
+      const isComplete = async () => {
+        writeFileSync(path, await dumpThroughSql(dataDir, name))
+        return awaited.every((text) => filesHolding(dumps, [text]).includes(path))
+      }
+      await expect.poll(isComplete, { interval: 250 }).toBe(true)
     }
     await cluster.stop()
     expect(filesHolding(dumps, texts)).toEqual([])
@@ -320,7 +329,6 @@ describe.skipIf(!isInstalled('openssl'))('secrets', () => {
 
     // To show that the search works: it finds values that are there, as text, in the log's bytes,
     // and as whole values. A quiet group soon trims its log, but the last command always stays.
-    const [, inBytes = ''] = anywhere('"requestId"')
     const customers = join(dumps, 'customers-')
     for (const text of [username, inBytes, ...asWholeValue(card.slice(-4)).slice(-1)]) {
       const found = filesHolding(dumps, [text]).filter((path) => path.startsWith(customers))

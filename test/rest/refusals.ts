@@ -41,6 +41,7 @@ export const customersRefusals: Refusals = {
 export const productsRefusals: Refusals = {
   createItem: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
   changePrice: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'IDEMPOTENCY_MISMATCH'],
+  createItems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
   changeUnits: [
     'ITEM_NOT_FOUND',
     'VERSION_MISMATCH',
@@ -49,7 +50,7 @@ export const productsRefusals: Refusals = {
     'QUANTITY_LIMIT',
   ],
   getItems: [],
-  search: ['TOO_BROAD'],
+  search: ['OVERLOADED'],
   listSellerItems: ['TOO_BROAD'],
   listSales: [],
   getSellerRating: [],

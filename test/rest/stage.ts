@@ -173,6 +173,8 @@ function replyTo(role: Role, nothingFound: boolean) {
     sessions: [],
     item: item(),
     items,
+    ids: ['3-1'],
+    existing: [],
     nextCursor: '',
     sales: [],
     purchases: [],

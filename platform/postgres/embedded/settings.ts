@@ -43,6 +43,7 @@ export function postgresqlConf(options: { readonly maxConnections: number }): st
 
     // Little background work.
     bgwriter_lru_maxpages: 0,
+    wal_writer_delay: '5s',
     bgwriter_delay: '10s',
     autovacuum_max_workers: 1,
     autovacuum_naptime: '30s',

@@ -1,7 +1,7 @@
 /** Reads committed rows: from a cache of the latest ones, or with SQL, by the page. */
 import type { Pool } from 'pg'
 import { assert } from '../../../common/assert.ts'
-import { type AnyRow, type AnyTable, keyText } from './table-sql.ts'
+import { type AnyRow, type AnyTable, keyText, selectByKeys } from './table-sql.ts'
 import type { Table } from './tables.ts'
 
 /** `row` is undefined when it is known that the row does not exist. */
@@ -51,8 +51,12 @@ export class RowCache implements CommittedRows {
     this.#tables.set(table.name, rows)
     rows.delete(key)
     rows.set(key, { row })
-    const [oldest] = rows.keys()
-    if (rows.size > this.#rowsMax && oldest !== undefined) rows.delete(oldest)
+    if (rows.size <= this.#rowsMax) return
+    // Several at once: to find its first key, a Map walks over all that were deleted before.
+    for (const oldest of rows.keys()) {
+      rows.delete(oldest)
+      if (rows.size <= this.#rowsMax - (this.#rowsMax >> 4)) break
+    }
   }
 
   /** For SQL that may have changed any row of the table. */
@@ -76,6 +80,24 @@ export async function selectRows<Row extends object>(
 ): Promise<Row[]> {
   const result = await pool.query<Row>({ name, text, values: [...values] })
   return result.rows
+}
+
+/**
+ * One row for each key, or undefined if there is none. Only the rows that are not in memory need SQL,
+ * so they may be of a later moment than the others.
+ */
+export async function findRows<Row extends object, Key extends keyof Row & string>(
+  { pool, rows }: ReadSource,
+  table: Table<Row, Key>,
+  keys: readonly Pick<Row, Key>[],
+): Promise<(Row | undefined)[]> {
+  const known = keys.map((key) => rows.find(table, key))
+  const missing = keys.filter((_key, place) => known[place] === undefined)
+  if (missing.length === 0) return known.map((one) => one?.row)
+  const { text, values } = selectByKeys(table, missing)
+  const selected = await selectRows<Row>(pool, table.name, text, values)
+  const byKey = new Map(selected.map((row) => [keyText(table, row), row]))
+  return keys.map((key, place) => known[place]?.row ?? byKey.get(keyText(table, key)))
 }
 
 export type Page<Row> = {

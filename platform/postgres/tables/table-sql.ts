@@ -1,6 +1,6 @@
 /**
- * The SQL of a TableSession: many rows per statement, with an array for each column. Also converts
- * rows to what PostgreSQL stores.
+ * The SQL of a TableSession: many rows per statement, as JSON or with an array for each column. Also
+ * converts rows to what PostgreSQL stores.
  */
 import { assert } from '../../../common/assert.ts'
 import type { ColumnType } from './tables.ts'
@@ -33,7 +33,7 @@ export function keyText(table: AnyTable, row: object): string {
 export function selectByKeys(table: AnyTable, keys: readonly AnyRow[]): Statement {
   const text = selectTexts.get(table) ?? selectText(table)
   selectTexts.set(table, text)
-  return { text, values: valuesOf(table, table.key, keys) }
+  return { text, values: keyArrays(table, keys) }
 }
 
 /**
@@ -43,8 +43,8 @@ export function selectByKeys(table: AnyTable, keys: readonly AnyRow[]): Statemen
 export function writeStatement(changes: readonly TableChanges[], last: Statement): Statement {
   const values: unknown[] = [...last.values]
   for (const { table, put, removed } of changes) {
-    if (put.length > 0) values.push(...valuesOf(table, Object.keys(table.columns), put))
-    if (removed.length > 0) values.push(...valuesOf(table, table.key, removed))
+    if (put.length > 0) values.push(asJson(table, put))
+    if (removed.length > 0) values.push(...keyArrays(table, removed))
   }
   return { text: writeTextOf(changes, last), values }
 }
@@ -68,14 +68,14 @@ function writeTextOf(changes: readonly TableChanges[], last: Statement): string 
   return text
 }
 
-/** Returns the next numbered parameter: an array of values for the column. */
-type Parameter = (table: AnyTable, column: string) => string
+/** Returns the next numbered parameter, of this type. */
+type Parameter = (type: string) => string
 
 function parametersAfter(count: number): Parameter {
   let last = count
-  return (table, column) => {
+  return (type) => {
     last += 1
-    return `$${last}::${table.columns[column]}[]`
+    return `$${last}::${type}`
   }
 }
 
@@ -87,7 +87,7 @@ function selectText(table: AnyTable): string {
   const from = `SELECT ${columns} FROM ${table.name} t`
   const [single, ...others] = table.key
   if (single !== undefined && others.length === 0) {
-    return `${from} WHERE t.${quote(single)} = ANY(${parameter(table, single)})`
+    return `${from} WHERE t.${quote(single)} = ANY(${parameter(`${table.columns[single]}[]`)})`
   }
   return `${from} ${joinOf(table, 'JOIN', 'ON', parameter)}`
 }
@@ -110,12 +110,13 @@ function writeText(changes: readonly TableChanges[], last: Statement): string {
 function upsert(table: AnyTable, parameter: Parameter): string {
   const columns = Object.keys(table.columns)
   const names = columns.map(quote).join(', ')
-  const arrays = columns.map((column) => parameter(table, column))
+  const types = columns.map((column) => `${quote(column)} ${table.columns[column]}`).join(', ')
   const changed = columns.filter((column) => !table.key.includes(column))
   const assignments = changed.map((column) => `${quote(column)} = excluded.${quote(column)}`)
   const resolution = changed.length === 0 ? 'NOTHING' : `UPDATE SET ${assignments.join(', ')}`
   return (
-    `INSERT INTO ${table.name} (${names}) SELECT * FROM unnest(${arrays.join(', ')}) ` +
+    `INSERT INTO ${table.name} (${names}) ` +
+    `SELECT * FROM jsonb_to_recordset(${parameter('jsonb')}) AS given(${types}) ` +
     `ON CONFLICT (${table.key.map(quote).join(', ')}) DO ${resolution}`
   )
 }
@@ -128,7 +129,7 @@ function joinOf(
   parameter: Parameter,
 ): string {
   const names = table.key.map(quote)
-  const arrays = table.key.map((column) => parameter(table, column))
+  const arrays = table.key.map((column) => parameter(`${table.columns[column]}[]`))
   const equal = names.map((name) => `t.${name} = k.${name}`)
   return (
     `${join} unnest(${arrays.join(', ')}) AS k(${names.join(', ')}) ` +
@@ -136,19 +137,16 @@ function joinOf(
   )
 }
 
-/** An array for each column. */
-function valuesOf(
-  table: AnyTable,
-  columns: readonly string[],
-  rows: readonly AnyRow[],
-): unknown[][] {
-  return columns.map((column) => {
-    const isJson = table.columns[column] === 'jsonb'
-    return rows.map((row) => {
-      const value = row[column]
-      // pg would convert a JSON array to a PostgreSQL array.
-      return isJson && value !== null ? JSON.stringify(value) : value
-    })
+/** An array for each column of the key. */
+function keyArrays(table: AnyTable, rows: readonly AnyRow[]): unknown[][] {
+  return table.key.map((column) => rows.map((row) => row[column]))
+}
+
+function asJson(table: AnyTable, rows: readonly AnyRow[]): string {
+  if (!Object.values(table.columns).includes('bytea')) return JSON.stringify(rows)
+  return JSON.stringify(rows, function (this: AnyRow, key, value) {
+    const given = this[key]
+    return Buffer.isBuffer(given) ? `\\x${given.toString('hex')}` : value
   })
 }
 
@@ -166,36 +164,35 @@ export function storedRow(
   row: object,
 ): AnyRow {
   const copy: Record<string, unknown> = {}
-  for (const [column, type] of Object.entries(table.columns)) {
+  let columns = 0
+  for (const column in table.columns) {
+    const type = table.columns[column] as ColumnType
     const value = (row as AnyRow)[column]
-    copy[column] = value === null ? null : storedValue(`${table.name}.${column}`, type, value)
+    const stored = value === null ? null : storedValue(type, value)
+    if (stored === undefined)
+      assert(false, `${table.name}.${column} is a ${type}, not ${typeof value}`)
+    copy[column] = stored
+    columns += 1
   }
-  const extra = Object.keys(row).length - Object.keys(copy).length
-  assert(extra === 0, `a row of ${table.name} has exactly its columns`)
+  assert(Object.keys(row).length === columns, `a row of ${table.name} has exactly its columns`)
   return Object.freeze(copy)
 }
 
-function storedValue(name: string, type: ColumnType, value: unknown): unknown {
-  const what = `${name} is a ${type}, not ${typeof value}`
+/** Undefined if the value is not of this type. */
+function storedValue(type: ColumnType, value: unknown): unknown {
   switch (type) {
     case 'text':
-      assert(typeof value === 'string', what)
-      return storableText(value)
+      return typeof value === 'string' ? storableText(value) : undefined
     case 'bigint':
-      assert(Number.isSafeInteger(value), what)
-      return value
+      return Number.isSafeInteger(value) ? value : undefined
     case 'integer':
-      assert(Number.isSafeInteger(value) && value === ((value as number) | 0), what)
-      return value
+      return typeof value === 'number' && value === (value | 0) ? value : undefined
     case 'boolean':
-      assert(typeof value === 'boolean', what)
-      return value
+      return typeof value === 'boolean' ? value : undefined
     case 'bytea':
-      assert(value instanceof Uint8Array, what)
-      return Buffer.from(value)
+      return value instanceof Uint8Array ? Buffer.from(value) : undefined
     case 'jsonb':
-      assert(value !== undefined, what)
-      return storedJson(value)
+      return value === undefined ? undefined : storedJson(value)
   }
 }
 
@@ -231,12 +228,14 @@ export function storedJson(value: unknown): unknown {
 function storedObject(value: object): object {
   const prototype = Object.getPrototypeOf(value)
   assert(prototype === Object.prototype || prototype === null, 'JSON objects are plain objects')
-  const keys = Object.keys(value).sort(byJsonbOrder)
+  const keys = Object.keys(value)
+  const areAscii = /^[ -~]*$/.test(keys.join(''))
+  keys.sort(areAscii ? (a, b) => a.length - b.length || (a < b ? -1 : 1) : byJsonbOrder)
   const copy: Record<string, unknown> = {}
   for (const key of keys) {
     const item = (value as AnyRow)[key]
     if (item === undefined) continue
-    storableText(key)
+    if (!areAscii) storableText(key)
     // An assignment would set the prototype.
     if (key !== '__proto__') copy[key] = storedJson(item)
     else Object.defineProperty(copy, key, { value: storedJson(item), enumerable: true })

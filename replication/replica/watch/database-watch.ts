@@ -6,6 +6,8 @@ import { AppError } from '../../../common/errors.ts'
 import type { Clock } from '../../ports.ts'
 
 const pollMs = 250
+/** Each question wakes the database. */
+const askWithoutCallsMs = 3_000
 /** Much longer than the database needs for anything that callers wait for. */
 const hangsAfterMs = 1_000
 
@@ -27,6 +29,7 @@ export class DatabaseWatch {
   /** Of the first question without an answer. */
   #askedAtMs: number | undefined
   #silentMs = 0
+  #askAgainAtMs = 0
 
   constructor(options: DatabaseWatchOptions) {
     this.#options = options
@@ -78,12 +81,14 @@ export class DatabaseWatch {
     if (problem !== undefined) {
       for (const end of this.#endCalls) end(unavailable(problem, { definite: false }))
     }
-    if (!this.#isAsking) void this.#ask(nowMs)
+    const isUrgent = this.#endCalls.size > 0 || this.#askedAtMs !== undefined
+    if (!this.#isAsking && (isUrgent || nowMs >= this.#askAgainAtMs)) void this.#ask(nowMs)
   }
 
   async #ask(nowMs: number): Promise<void> {
     this.#isAsking = true
     this.#askedAtMs ??= nowMs
+    this.#askAgainAtMs = nowMs + askWithoutCallsMs
     try {
       await this.#options.ask()
       this.#askedAtMs = undefined

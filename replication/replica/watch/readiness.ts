@@ -25,6 +25,8 @@ const laterReminderPolls = 120
 export function serveWhenReady(options: {
   readonly log: Log
   readonly groupTimeMs: () => number
+  /** Whether the service has loaded what it needs. */
+  readonly isPrepared?: () => boolean
   readonly databaseWatch: Pick<DatabaseWatch, 'problem'>
   readonly server: Pick<RpcServer, 'setServing'>
   readonly clock: Clock
@@ -44,7 +46,7 @@ export function serveWhenReady(options: {
     isWaiting = true
     if (!isCaughtUp) isCaughtUp = await passesBarrier(log, clock, logger)
     isWaiting = false
-    if (isStopped || !isCaughtUp || groupTimeMs() === 0) return
+    if (isStopped || !isCaughtUp || groupTimeMs() === 0 || options.isPrepared?.() === false) return
     timer.cancel()
     timer = clock.every(watchEveryMs, watchService)
     server.setServing(true)

@@ -5,6 +5,7 @@ import { Delivery } from './delivery.ts'
 import { defaultSequencerConfig } from '../config.ts'
 import { RequestPool } from './request-pool.ts'
 import { SenderOrder } from './sender-order.ts'
+import { newStreak } from './sole-sender.ts'
 import { takeTurn } from './take-turn.ts'
 import { SequenceLog } from '../log/sequence-log.ts'
 import {
@@ -49,7 +50,7 @@ function create() {
     takeTurn: (nowMs: number) => {
       const self = sequencerOf(view, step(log.orderedUpTo, 1))
       const node = { self, config: defaultSequencerConfig, delivery, log, nowMs, pool }
-      const sequence = takeTurn(node, { batchDelay, stableUpTo, view })
+      const sequence = takeTurn(node, { batchDelay, stableUpTo, streak: newStreak(), view })
       return sequence?.names.map(({ count }) => count)
     },
     putUnderLoad: (nowMs: number) => {

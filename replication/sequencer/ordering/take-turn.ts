@@ -12,9 +12,10 @@ import { assert } from '../../../common/assert.ts'
 import type { Node, ViewState } from '../node.ts'
 import { type GlobalSequence, sequencerOf, step, type ViewMember } from '../view.ts'
 import { maxRequestsPerSequence, type RequestRun, type SequenceMessage } from '../wire/message.ts'
+import { soleSender } from './sole-sender.ts'
 
 type Sequencer = Pick<Node, 'config' | 'delivery' | 'log' | 'nowMs' | 'pool' | 'self'>
-type Turn = Pick<ViewState, 'batchDelay' | 'stableUpTo' | 'view'>
+type Turn = Pick<ViewState, 'batchDelay' | 'stableUpTo' | 'streak' | 'view'>
 
 /** Assigns the next entry, if it is this member's turn and there is something to order. */
 export function takeTurn(node: Sequencer, viewState: Turn): SequenceMessage | undefined {
@@ -25,7 +26,11 @@ export function takeTurn(node: Sequencer, viewState: Turn): SequenceMessage | un
   const k = step(log.orderedUpTo, 1)
   if (sequencerOf(view, k) !== self || mustSlowDown(node, k, stableUpTo)) return undefined
   const names = eligibleRequests(node, viewState, k)
-  if (names.length === 0 || maySoonHaveMore(node, viewState, k, names)) return undefined
+  if (names.length === 0) return undefined
+  // With a sole sender, the others do not know at once what is stable.
+  if (soleSender(node, viewState) === undefined && maySoonHaveMore(node, viewState, k, names)) {
+    return undefined
+  }
   batchDelay.entrySent()
   const sequence = { viewId: view.id, globalSequence: k, names }
   const isNew = log.offer(sequence)

@@ -4,6 +4,7 @@
  */
 import { catchUpOf } from '../membership/catch-up.ts'
 import type { Node, ViewState } from '../node.ts'
+import { soleSender } from '../ordering/sole-sender.ts'
 import { findMissing } from './missing.ts'
 
 export function repairLoss(node: Node): void {
@@ -17,7 +18,8 @@ export function repairLoss(node: Node): void {
   if (configuredMembers.length > 1) sendHeartbeat(node, viewState)
 }
 
-function sendHeartbeat(node: Node, { heartbeat, peers, stableUpTo }: ViewState): void {
+function sendHeartbeat(node: Node, viewState: ViewState): void {
+  const { heartbeat, peers, stableUpTo } = viewState
   const { hardState, log, now, nowMs, outbox, ownRequests, repairCounters, self } = node
   const ordered = log.order.next(self, hardState.incarnation) ?? 0
   const ordering = { begun: ownRequests.sentUpTo + 1, finished: ordered }
@@ -28,7 +30,9 @@ function sendHeartbeat(node: Node, { heartbeat, peers, stableUpTo }: ViewState):
     outbox.broadcastStatus()
   }
   const { receivedUpTo } = log
-  if (heartbeat.stability.isDue({ begun: receivedUpTo, finished: stableUpTo }, nowMs)) {
+  const expectsReports = (soleSender(node, viewState) ?? self) === self
+  const begun = expectsReports ? receivedUpTo : stableUpTo
+  if (heartbeat.stability.isDue({ begun, finished: stableUpTo }, nowMs)) {
     repairCounters.probes += 1
     // Either these members miss something, which this header shows them, or their reports were
     // lost.

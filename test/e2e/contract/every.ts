@@ -17,7 +17,11 @@ export function everyOperationContract(market: () => Market): void {
     expect(await outcomesOf(withBody('{"a":'))).toEqual(new Set(['400 MALFORMED_BODY']))
     const padded = (sizeBytes: number) => withBody(`{"a":"${'x'.repeat(sizeBytes - 8)}"}`)
     expect(await outcomesOf(padded(8_192))).toEqual(invalid)
-    expect(await outcomesOf(padded(8_193))).toEqual(new Set(['413 BODY_TOO_LARGE']))
+    const tooLarge = (options: CallOptions) => {
+      const isBatch = 'items' in Object(options.body)
+      return padded((isBatch ? 128 * 1_024 : 8_192) + 1)(options)
+    }
+    expect(await outcomesOf(tooLarge)).toEqual(new Set(['413 BODY_TOO_LARGE']))
     const headers = { 'Content-Type': 'text/plain' }
     const inText = (options: CallOptions) => ({ ...options, body: '{}', headers })
     expect(await outcomesOf(inText)).toEqual(new Set(['415 UNSUPPORTED_MEDIA_TYPE']))

@@ -60,6 +60,7 @@ export async function openMarket(cluster: TestCluster) {
     changePassword: () => ({ body: { currentPassword: 'wrong one', newPassword: password } }),
     endSession: () => ({ params: { id: '5f2b9c0de1a47386' } }),
     createItem: () => ({ body: lamp }),
+    createItems: () => ({ body: { items: [lamp] } }),
     showItem: () => ({ params: { id: itemId } }),
     changePrice: () => ({ params: { id: itemId }, body: { price: usd(4_490) } }),
     changeUnits: () => ({ params: { id: itemId }, body: { change: 1 } }),

@@ -121,7 +121,8 @@ export function outageContract(market: () => Market): void {
       })
     }
     await locked(products, async () => {
-      expect(outcomeOf(await buy('searchItems'))).toBe('422 TOO_BROAD')
+      // A search needs no SQL for the newest item.
+      expect(await statusOf(buy('searchItems', { query: 'limit=1' }))).toBe(200)
       expect(outcomeOf(await sell('listItems'))).toBe('422 TOO_BROAD')
       // All replicas still count as well.
       expect(await statusOf(sell('showRating'))).toBe(200)

@@ -28,6 +28,7 @@ export function repeatContract(market: () => Market): void {
     const username = `u${newKey().slice(0, 12)}`
     const pairs: [Call, string, CallOptions, CallOptions][] = [
       [sell, 'createItem', { body: lamp }, { body: { ...lamp, quantity: 6 } }],
+      [sell, 'createItems', { body: { items: [lamp] } }, { body: { items: [lamp, lamp] } }],
       [
         sell,
         'changePrice',

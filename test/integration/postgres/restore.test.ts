@@ -3,6 +3,7 @@ import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { productsApplication } from '../../../db-products/application.ts'
 import type { ProductsCommand } from '../../../db-products/commands/command.ts'
+import { IndexFollower } from '../../../db-products/search/follower.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { ApplyQueue } from '../../../replication/driver/apply-queue.ts'
 import { defaultDriverLimits } from '../../../replication/driver/options.ts'
@@ -115,6 +116,8 @@ it('a replica that was down finds the restored items in searches, too', async ()
   const database = await freshDatabase(postgres)
   const products = productsApplication() as Application<Any>
   const stateMachine = await SqlStateMachine.open(database, products)
+  const follower = new IndexFollower({ pool: database as never, rows: stateMachine.committedRows })
+  expect((await follower.catchUp()).size).toBe(0)
   const commands = jsonCommandCodec<Any>()
   const names = 'serial category seller_id price quantity held up down version created_at_ms'
   const itemColumns = [
@@ -155,7 +158,11 @@ it('a replica that was down finds the restored items in searches, too', async ()
       })),
     )
   })
-  const { rows: found } = await database.query('SELECT serial FROM search.items ORDER BY serial')
-  expect(found).toEqual([{ serial: 1 }, { serial: 2 }])
+  const found = (await follower.catchUp()).best(['lamp'], {
+    filters: {},
+    after: undefined,
+    count: 9,
+  })
+  expect(found.ranks.map(([, , serial]) => serial)).toEqual([2, 1])
   await database.end()
 })

@@ -115,6 +115,11 @@ describe('a replica', () => {
       'UPDATE replica.meta SET bytes = set_byte(bytes, 5, 255 - get_byte(bytes, 5))',
     ],
   ])('%s does not start, and says what to do', async (_what, expected, sql) => {
+    // Each start moves the journal into a row of the log.
+    for (let rows = 0; rows < 3; rows += 1) {
+      await stop()
+      await start()
+    }
     await stop()
     await tamper(sql)
     const refused = await start().catch((error: unknown) => error)

@@ -6,7 +6,7 @@ import { type MemberId, memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { type RpcServer, startGrpcServer } from '../../../platform/rpc/server.ts'
 import type { Driver } from '../../../replication/driver/driver.ts'
-import { openDriver } from '../../../replication/driver/driver.ts'
+import { openDriver } from '../../../replication/driver/open.ts'
 import type { LogStorage } from '../../../replication/ports.ts'
 import type { LogWrite, StoredEntry } from '../../../replication/protocol.ts'
 import { raftCodec } from '../../../replication/raft/codec.ts'
@@ -32,7 +32,7 @@ class Disk implements LogStorage {
   async load() {
     return { meta: this.meta, entries: [...this.entries] }
   }
-  async write({ entries, meta }: LogWrite): Promise<void> {
+  async write({ entries, meta }: LogWrite): Promise<undefined> {
     await new Promise((resolve) => setTimeout(resolve, 1))
     if (meta !== undefined) this.meta = meta
     const first = entries[0]
@@ -243,6 +243,8 @@ describe('a Raft group over gRPC', () => {
     await expect(refused).rejects.toMatchObject({ code: 'UNAVAILABLE', definite: true })
     await three.start(three.members[0] as Member)
     await submitMany(three, 10, 'after')
+    // All of them may have been answered at member 0.
+    await three.driver(2).barrier({ atUnixMs: Date.now() + 60_000 })
     expect(three.databases[2]?.places.size).toBe(20)
   })
 })

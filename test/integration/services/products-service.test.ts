@@ -231,13 +231,16 @@ describe('costly reads', () => {
     })
   }
   /** Resolves when all have been answered, whatever the answer. */
-  const searchOften = (times: number, request: (n: number) => SearchRequest) =>
-    Promise.allSettled(Array.from({ length: times }, (_, n) => client.search(request(n), soon())))
+  const listOften = (times: number, request: (n: number) => SearchRequest) =>
+    Promise.allSettled(
+      Array.from({ length: times }, (_, n) =>
+        client.listSellerItems({ ...request(n), sellerId: seller }, soon()),
+      ),
+    )
 
-  test('one that takes too long is answered, and not repeated [Q9]', async () => {
+  test('a list that takes too long is answered, and not repeated', async () => {
     await whileLocked('state.items', async () => {
       const tooBroad = { code: 'TOO_BROAD', definite: true }
-      expect(await refusal(client.search({}, soon()))).toMatchObject(tooBroad)
       const listing = client.listSellerItems({ sellerId: seller }, soon())
       expect(await refusal(listing)).toMatchObject(tooBroad)
     })
@@ -247,10 +250,10 @@ describe('costly reads', () => {
     const { id } = await putUp({ category: 31 })
     const others = { context: { address: '192.0.2.2' }, category: 31 }
     let answered: Promise<PromiseSettledResult<unknown>[]> | undefined
-    await whileLocked('search.items', async () => {
+    await whileLocked('state.items', async () => {
       const address = '192.0.2.1'
-      answered = searchOften(300, () => ({ context: { address }, keywords: ['shoe'] }))
-      // The search index is locked, but this one has no words.
+      answered = listOften(300, () => ({ context: { address } }))
+      // These wait for the lock. The row that this search finds is in memory.
       const { items } = await client.search(others, soon())
       expect(items).toMatchObject([{ id }])
     })
@@ -258,12 +261,12 @@ describe('costly reads', () => {
     expect(codes).toContain('RATE_LIMITED')
   })
 
-  test('hundreds of searches leave connections for other reads', async () => {
+  test('hundreds of them leave connections for other reads', async () => {
     let areAnswered = false
     let answered: Promise<unknown> | undefined
     await whileLocked('state.items', async () => {
       const from = (n: number) => ({ context: { address: `192.0.2.${n % 10}` } })
-      answered = searchOften(300, from).then(() => {
+      answered = listOften(300, from).then(() => {
         areAnswered = true
       })
       // Not from memory: this seller has no row.
@@ -334,16 +337,19 @@ describe('search', () => {
     expect(await namesIn(27, { keywords: ['bee'] })).toEqual(['Beeswax'])
   })
 
-  test('a flood of words that begin like a usual one is not compared with it [Q4]', async () => {
-    await putUp({ category: 28, name: 'Quilted', keywords: [] })
-    await withDatabase(dataDir, 'products-0', (connection) =>
-      connection.query(
-        `INSERT INTO search.words SELECT 'quiltz' || n FROM generate_series(1, 5000) AS n`,
-      ),
+  test('follows every change of price and stock at once', async () => {
+    const { id } = await putUp({ category: 28, name: 'Quilt', quantity: 1 })
+    const cheap = () => namesIn(28, { keywords: ['quilt'], maxPrice: 10 })
+    expect(await cheap()).toEqual([])
+    await client.changePrice(
+      { context: once(), sellerId: seller, itemId: id, price: usd(5) },
+      soon(),
     )
-    await putUp({ category: 28, name: 'Quilts', keywords: [] })
-    expect(await namesIn(28, { keywords: ['quilt'] })).toEqual(['Quilted'])
-    expect(await namesIn(28, { keywords: ['quilts'] })).toContain('Quilts')
+    expect(await cheap()).toEqual(['Quilt'])
+    await reserve('quilt', id)
+    expect(await cheap()).toEqual([])
+    await release('quilt')
+    expect(await cheap()).toEqual(['Quilt'])
   })
 
   test('words beyond ASCII, and words without a single letter', async () => {

@@ -28,6 +28,7 @@ function protocolOf(
       const config = {
         tickMs,
         sequenceMaxRequests: 8,
+        soleSenderEntries: 1 + (retainEntries % 8),
         trimStepEntries: 10,
         retainEntries,
         gatherLagMaxEntries,

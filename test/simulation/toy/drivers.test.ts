@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
 import type { Driver } from '../../../replication/driver/driver.ts'
-import { openDriver } from '../../../replication/driver/driver.ts'
+import { openDriver } from '../../../replication/driver/open.ts'
 import type { LogStorage, Transport } from '../../../replication/ports.ts'
 import type { LogWrite, StoredEntry } from '../../../replication/protocol.ts'
 import type {
@@ -40,7 +40,7 @@ class MemoryReplica implements LogStorage, StateMachine<string, Result> {
     return { meta: undefined, entries: this.#entries.slice() }
   }
 
-  async write({ entries }: LogWrite) {
+  async write({ entries }: LogWrite): Promise<undefined> {
     await new Promise((durable) => setTimeout(durable, 1))
     this.#entries.push(...entries)
   }

@@ -1,0 +1,158 @@
+/**
+ * Each distinct word of all items once, with the number of items that have it. What people type is
+ * compared with these words, not with the items. That forgives typing errors, and finds parts of
+ * words. Similarity is that of PostgreSQL's word_similarity(): the share of common trigrams.
+ */
+
+/** Bounds the memory. Words that appear after so many are found only if they are spelt right. */
+const wordsMax = 500_000
+/** Bounds the work for one term. A word beyond this limit is still found by its other trigrams. */
+const wordsPerTrigramMax = 10_000
+/** Of the words with the most common trigrams, this many are compared with a term. */
+const comparedMax = 60
+/** How many similar words a search uses for one term. */
+const similarMax = 20
+/** Shorter words resemble many others, so they must be more similar. */
+const longWordMin = 6
+
+/** `similarity`: in hundredths. */
+export type Similar = { readonly word: string; readonly similarity: number }
+
+export class Vocabulary {
+  /** Words are numbered from 0, in the order in which they first appeared. */
+  readonly #numbers = new Map<string, number>()
+  readonly #words: string[] = []
+  readonly #frequencies: number[] = []
+  readonly #byTrigram = new Map<string, number[]>()
+  /** For #sharing(), which leaves it zeroed. */
+  readonly #shared = new Uint8Array(wordsMax)
+
+  /** One more item has this word. */
+  add(word: string): void {
+    const known = this.#numbers.get(word)
+    if (known !== undefined) this.#frequencies[known] = this.#frequencyOf(known) + 1
+    if (known !== undefined || Math.max(this.#words.length, this.#byTrigram.size) >= wordsMax)
+      return
+    const number = this.#words.push(word) - 1
+    this.#numbers.set(word, number)
+    this.#frequencies.push(1)
+    for (const trigram of new Set(trigramsOf(word))) {
+      const numbers = this.#byTrigram.get(trigram)
+      if (numbers === undefined) this.#byTrigram.set(trigram, [number])
+      else if (numbers.length < wordsPerTrigramMax) numbers.push(number)
+    }
+  }
+
+  /**
+   * The other words that a search for this term uses, the most similar first: its longer forms, and its singular
+   * or plural. If no item has the term, also words that resemble it. So a word that is spelt right
+   * brings no unrelated items.
+   */
+  similarTo(term: string): Similar[] {
+    const trigrams = trigramsOf(term)
+    const letters = trigrams.length - 1
+    if (letters < 3) return []
+    const asked = new Set(trigrams)
+    const least = letters >= longWordMin ? 0.4 : 0.5
+    const mayBeMisspelt = letters > 3 && !this.#numbers.has(term)
+    const near = mayBeMisspelt ? this.#sharing(asked, least) : this.#longerForms(term, trigrams)
+    const words = new Set([
+      ...singularsAndPlurals(term).filter((word) => this.#numbers.has(word)),
+      ...near.map((number) => this.#words[number] as string),
+    ])
+    words.delete(term)
+    return [...words]
+      .map((word) => ({ word, similarity: Math.round(100 * similarityOf(asked, word)) }))
+      .filter(({ similarity }) => similarity >= 100 * least)
+      .sort((a, b) => b.similarity - a.similarity)
+      .slice(0, similarMax)
+  }
+
+  /** The most frequent words that begin with the term. They have all its trigrams but the last. */
+  #longerForms(term: string, trigrams: readonly string[]): number[] {
+    const longer = trigrams
+      .slice(0, -1)
+      .map((trigram) => this.#byTrigram.get(trigram) ?? [])
+      .reduce((shortest, list) => (list.length < shortest.length ? list : shortest))
+      .filter((number) => this.#words[number]?.startsWith(term))
+    return highest(longer, similarMax + 1, (number) => this.#frequencyOf(number))
+  }
+
+  /** The words that have most of these trigrams, and at least this share. Frequent ones win a tie. */
+  #sharing(trigrams: ReadonlySet<string>, share: number): number[] {
+    const shared = this.#shared
+    const needed = Math.ceil(share * trigrams.size)
+    const found: number[] = []
+    for (const trigram of trigrams) {
+      for (const number of this.#byTrigram.get(trigram) ?? []) {
+        shared[number] = (shared[number] as number) + 1
+        if (shared[number] === needed) found.push(number)
+      }
+    }
+    const worth = (number: number) => (shared[number] as number) - 1 / this.#frequencyOf(number)
+    const best = highest(found, comparedMax, worth)
+    shared.fill(0, 0, this.#words.length)
+    return best
+  }
+
+  #frequencyOf(number: number): number {
+    return this.#frequencies[number] as number
+  }
+}
+
+/** Highest first. Of equals, the earlier. */
+function highest(numbers: readonly number[], count: number, worth: (number: number) => number) {
+  const best: number[] = []
+  for (const number of numbers) {
+    const own = worth(number)
+    let place = best.length
+    while (place > 0 && worth(best[place - 1] as number) < own) place -= 1
+    if (place < count) best.splice(place, 0, number)
+    if (best.length > count) best.pop()
+  }
+  return best
+}
+
+/** `red` has `  r`, ` re`, `red` and `ed `. */
+function trigramsOf(word: string): string[] {
+  const letters = [...`  ${word} `]
+  return letters.slice(2).map((last, at) => `${letters[at]}${letters[at + 1]}${last}`)
+}
+
+/** From 0 to 1, for the part of the word that fits best. */
+function similarityOf(asked: ReadonlySet<string>, word: string): number {
+  const trigrams = trigramsOf(word)
+  const areAsked = trigrams.map((trigram) => asked.has(trigram))
+  const earlier = trigrams.map((trigram, at) =>
+    at === 0 ? -1 : trigrams.lastIndexOf(trigram, at - 1),
+  )
+  let best = 0
+  for (let from = 0; from < trigrams.length; from += 1) {
+    // The best part begins with a run of common trigrams.
+    if (!areAsked[from] || areAsked[from - 1]) continue
+    let common = 0
+    let others = 0
+    for (let at = from; at < trigrams.length; at += 1) {
+      if ((earlier[at] as number) >= from) continue
+      if (areAsked[at]) common += 1
+      else others += 1
+      best = Math.max(best, common / (asked.size + others))
+    }
+  }
+  return best
+}
+
+const endings = [
+  ['', 's'],
+  ['', 'es'],
+  ['y', 'ies'],
+  ['f', 'ves'],
+  ['fe', 'ves'],
+] as const
+
+/** What may be the English singular or plural of a word: `boxes`, `batteries`, `knives`. */
+function singularsAndPlurals(word: string): string[] {
+  const swap = (from: string, to: string): string[] =>
+    word.endsWith(from) ? [word.slice(0, word.length - from.length) + to] : []
+  return endings.flatMap(([one, many]) => [...swap(one, many), ...swap(many, one)])
+}

@@ -1,0 +1,35 @@
+/**
+ * Packs calls or answers that are ready at the same time into one message. gRPC would write each by
+ * itself, and each would wake the receiver.
+ */
+
+/** A larger one goes alone. */
+const packedMaxBytes = 256 * 1024
+
+export class Packer<Message extends { more?: Message[] }> {
+  /** Set it when the receiver has said that it reads `more`. Older versions do not. */
+  isUnderstood = false
+  readonly #write: (message: Message) => void
+  #collected: Message[] = []
+  #sizeBytes = 0
+
+  constructor(write: (message: Message) => void) {
+    this.#write = write
+  }
+
+  /** It leaves when the event loop has dealt with all that has arrived. */
+  add(message: Message, sizeBytes: number): void {
+    if (!this.isUnderstood || this.#sizeBytes + sizeBytes > packedMaxBytes) this.flush()
+    this.#sizeBytes += sizeBytes
+    if (this.#collected.push(message) === 1) setImmediate(() => this.flush())
+  }
+
+  flush(): void {
+    const [first, ...more] = this.#collected
+    if (first === undefined) return
+    this.#collected = []
+    this.#sizeBytes = 0
+    first.more = more
+    this.#write(first)
+  }
+}

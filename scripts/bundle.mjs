@@ -1,0 +1,68 @@
+// Replaces each program in dist/ with one file that holds all of its code. Node then starts it without
+// finding and reading a thousand modules. Names stay as they are, so stack traces can be read.
+import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { dirname, join, relative } from 'node:path'
+import { build } from 'esbuild'
+
+const root = join(import.meta.dirname, '..')
+
+/** Some packages read files that lie beside their code. They must still find them. */
+const keepDirname = {
+  name: 'keep __dirname',
+  setup({ onLoad }) {
+    onLoad({ filter: /node_modules.*\.js$/ }, ({ path }) => {
+      const code = readFileSync(path, 'utf8')
+      if (!code.includes('__dirname')) return undefined
+      const folder = JSON.stringify(`/../../${relative(root, dirname(path))}`)
+      return { contents: code.replaceAll('__dirname', `(programFolder + ${folder})`) }
+    })
+  },
+}
+
+/** These are imported only when they are needed. They stay as the compiler has written them. */
+const leaveOut = {
+  name: 'leave out',
+  setup({ onResolve }) {
+    onResolve({ filter: /\/(open-telemetry|bench\/main)\.ts$/ }, ({ path, resolveDir }) => ({
+      path: `../${relative(root, join(resolveDir, path)).replace(/ts$/, 'js')}`,
+      external: true,
+    }))
+  },
+}
+
+const { outputFiles } = await build({
+  absWorkingDir: root,
+  entryPoints: [
+    'launcher/main.ts',
+    'db-customers/main.ts',
+    'db-products/main.ts',
+    'payment-soap/server.ts',
+    'seller/server.ts',
+    'buyer/server.ts',
+  ],
+  outdir: 'dist',
+  bundle: true,
+  platform: 'node',
+  format: 'esm',
+  target: 'node20',
+  // Native code, and what few processes ever load.
+  external: ['@node-rs/argon2', 'pg-native', '@inquirer/prompts'],
+  // For CommonJS packages.
+  banner: {
+    js: `const require = process.getBuiltinModule('module').createRequire(import.meta.url);
+const programFolder = import.meta.dirname;`,
+  },
+  plugins: [keepDirname, leaveOut],
+  legalComments: 'none',
+  logLevel: 'error',
+  write: false,
+})
+
+/** With a single such character, even in a comment, Node needs twice the memory for the whole text. */
+const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
+
+// A running cluster may start one of them at any moment.
+for (const { path, text } of outputFiles) {
+  writeFileSync(`${path}.new`, text.replace(/[\u0080-\uffff]/g, escaped))
+  renameSync(`${path}.new`, path)
+}

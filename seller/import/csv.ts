@@ -1,0 +1,105 @@
+/** Reads items from CSV, as spreadsheets write it. The server checks most of the values. */
+import { createHash } from 'node:crypto'
+import { CsvError, type Info, parse } from 'csv-parse/sync'
+import { parseAmount } from '../../common/money.ts'
+import { UsageError } from '../../shop/cli/failures.ts'
+import type { BatchItem } from '../bodies.ts'
+
+const required = ['name', 'category', 'price'] as const
+const columns = [...required, 'quantity', 'condition', 'keywords', 'sku'] as const
+type Cells = Readonly<Record<(typeof columns)[number], string>>
+
+/** A valid line is much shorter. */
+const lineLengthMax = 2_000
+
+export type Problem = { readonly line: number; readonly message: string }
+export type Line = { readonly line: number; readonly item: BatchItem }
+
+/** Throws UsageError if the text is not CSV, or its first line does not name the columns. */
+export function readItems(text: string, currency: string): { lines: Line[]; problems: Problem[] } {
+  const [head, ...rows] = readRows(text)
+  const names = head?.record.map((name) => name.trim().toLowerCase()) ?? []
+  requireColumns(names)
+  const lines: Line[] = []
+  const problems: Problem[] = []
+  const deriveSku = skuDeriver()
+  const lineOfSku = new Map<string, number>()
+  for (const { record, info } of rows) {
+    const line = info.lines - (record.join('').split('\n').length - 1)
+    const entries = columns.map((name) => [name, record[names.indexOf(name)]?.trim() ?? ''])
+    const cells: Cells = Object.fromEntries(entries)
+    // Spreadsheets write 19,90 as 19,9.
+    const amount = parseAmount(cells.price.replace(/,(?=\d$)/, '.'), currency)
+    const described = itemOf(cells, { amount: amount ?? 0, currency })
+    const sku = cells.sku || deriveSku(described)
+    const refuse = (message: string) => problems.push({ line, message })
+    if (record.some((cell, place) => cell !== '' && !names[place])) {
+      refuse('has a value that belongs to no column. Is a pair of quotes missing?')
+    } else if (line < info.lines) refuse(`has a quote that does not end before line ${info.lines}`)
+    else if (record.join('').length > lineLengthMax) refuse('is too long')
+    else if (!amount) refuse(`price must be an amount of ${currency} above 0, such as 19.99`)
+    else if (lineOfSku.has(sku)) refuse(`sku is the same as in line ${lineOfSku.get(sku)}`)
+    else lines.push({ line, item: { ...described, sku } })
+    if (!lineOfSku.has(sku)) lineOfSku.set(sku, line)
+  }
+  return { lines, problems }
+}
+
+function readRows(text: string): { readonly record: string[]; readonly info: Info }[] {
+  try {
+    return parse(text, {
+      delimiter: /[,;\t]/.exec(text)?.[0] ?? ',',
+      info: true,
+      // Excel may begin with a line like: sep=;
+      from_line: /^sep=.\n/.test(text) ? 2 : 1,
+      ltrim: true,
+      // As in: Monitor 27"
+      relax_quotes: true,
+      relax_column_count: true,
+      skip_records_with_empty_values: true,
+    }) as never
+  } catch (error) {
+    if (!(error instanceof CsvError)) throw error
+    throw new UsageError(`This is not CSV, and nothing was imported. ${error.message}`)
+  }
+}
+
+function requireColumns(names: readonly string[]): void {
+  const unknown = names.filter((name) => name !== '' && !columns.some((one) => one === name))
+  const [problem] = [
+    ...required.filter((name) => !names.includes(name)).map((name) => `"${name}" is missing`),
+    ...unknown.map((name) => `"${name}" is not one of them`),
+    ...columns
+      .filter((name) => names.indexOf(name) < names.lastIndexOf(name))
+      .map((name) => `"${name}" is there twice`),
+  ]
+  if (problem === undefined) return
+  throw new UsageError(`The first line must name the columns (${columns.join(', ')}). ${problem}.`)
+}
+
+function itemOf(cells: Cells, price: BatchItem['price']): BatchItem {
+  // The server refuses -1, and says what is allowed.
+  const whole = (text: string): number => (/^\d+$/.test(text) ? Number(text) : -1)
+  return {
+    name: cells.name,
+    category: whole(cells.category),
+    keywords: cells.keywords.split(/[\s,;]+/).filter((word) => word !== ''),
+    condition: (cells.condition.toLowerCase() || 'new') as BatchItem['condition'],
+    price,
+    quantity: whole(cells.quantity || '1'),
+  }
+}
+
+/**
+ * For lines without an SKU. It follows from what never changes in an item, so it stays the same when
+ * a line is moved or gets another price. Lines that describe the same item are numbered.
+ */
+function skuDeriver(): (item: BatchItem) => string {
+  const counts = new Map<string, number>()
+  return ({ name, category, keywords, condition }) => {
+    const described = JSON.stringify([name, category, keywords, condition])
+    const hash = createHash('sha256').update(described).digest('base64url').slice(0, 16)
+    counts.set(hash, (counts.get(hash) ?? 0) + 1)
+    return `${hash}/${counts.get(hash)}`
+  }
+}
