@@ -603,3 +603,17 @@ describe('the replica', () => {
     expect(Number(next.id.split('-')[1])).toBeGreaterThan(Number(kept.id.split('-')[1]))
   })
 })
+
+// Last, because it adds many items.
+test('a search that is too dear is answered with what it has found [Q9]', async () => {
+  const name = [...'abcdefghijklmnopqrstuvwx'].join(' ')
+  const item = { name, category: 40, condition: 'NEW', price: usd(1), quantity: 1 } as const
+  const items = Array(500).fill(item)
+  for (let count = 0; count < 66_000; count += items.length) {
+    await client.createItems({ context: once(), sellerId: 90, items }, soon())
+  }
+  const { id } = await putUp({ name, category: 41 })
+  const search = (text: string) => client.search({ keywords: [text], category: 41 }, soon())
+  expect(await search(name)).toMatchObject({ items: [{ id }], partial: true })
+  expect(await search('a')).toMatchObject({ items: [{ id }], partial: false })
+})
