@@ -6,8 +6,8 @@
  *   datagrams.
  * - Members that it does not need for a quorum collect entries for a moment before they write them.
  *
- * This ends as soon as another member writes or reads. It only delays what
- * a slow network or a slow disk may delay anyway, so no guarantee depends on it.
+ * This ends as soon as another member writes or reads, or a datagram is lost. It only delays what a
+ * slow network or a slow disk may delay anyway, so no guarantee depends on it.
  */
 import type { MemberId } from '../../../common/member.ts'
 import type { Node, ViewState } from '../node.ts'
@@ -58,6 +58,11 @@ export function interruptStreak({ config }: Node, { streak }: ViewState): void {
   if (sinceEntries < 0) return
   streak.pauseEntries = sinceEntries > 1 ? 1 : Math.min(4 * streak.pauseEntries, pauseMaxEntries)
   streak.entries = config.soleSenderEntries - streak.pauseEntries
+}
+
+/** On a network that loses datagrams, reports to all are worth their cost: they reveal each loss. */
+export function noteLoss({ config }: Node, { streak }: ViewState): void {
+  streak.entries = config.soleSenderEntries - pauseMaxEntries
 }
 
 /** Undefined also if so much is unstable that flow control (take-turn.ts) will soon need all reports. */

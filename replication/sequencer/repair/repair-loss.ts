@@ -4,7 +4,7 @@
  */
 import { catchUpOf } from '../membership/catch-up.ts'
 import type { Node, ViewState } from '../node.ts'
-import { soleSender } from '../ordering/sole-sender.ts'
+import { noteLoss, soleSender } from '../ordering/sole-sender.ts'
 import { findMissing } from './missing.ts'
 
 export function repairLoss(node: Node): void {
@@ -12,9 +12,9 @@ export function repairLoss(node: Node): void {
   for (const { to, parts } of retransmitter.takeAnswers(nowMs)) outbox.send(to, parts)
   if (state.kind !== 'operational') return
   const { viewState } = state
-  for (const { to, part } of viewState.repair.dueRequests(findMissing(node, viewState), nowMs)) {
-    outbox.send(to, [part])
-  }
+  const missing = findMissing(node, viewState)
+  if (missing.some(({ isSent }) => isSent)) noteLoss(node, viewState)
+  for (const { to, part } of viewState.repair.dueRequests(missing, nowMs)) outbox.send(to, [part])
   if (configuredMembers.length > 1) sendHeartbeat(node, viewState)
 }
 
