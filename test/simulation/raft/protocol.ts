@@ -46,7 +46,8 @@ function protocolOf(Core: typeof RaftCore): SimulatedProtocol<RaftMessage, RaftC
         options: drawLimits(random),
       }),
     createChecks: createRaftChecks,
-    liveness: { needs: 'majority', withinMs: 30_000 },
+    // With a slow disk in every quorum and one entry per append, a group orders ten commands a second.
+    liveness: { needs: 'majority', withinMs: 120_000 },
     deliversEachProposalOnce: false,
     membership: raftMembership,
     bugs: Object.keys(raftBugs),
