@@ -114,7 +114,7 @@ describe('ReadIndex (dissertation, 6.4)', () => {
     group.elect(0)
     group.read(0)
     while (group.deliverOne(ofKind('heartbeat')));
-    const late = group.drop(({ from, message }) => from === 2 && message.kind === 'heartbeatReply')
+    const late = group.drop(({ from, message }) => from === 1 && message.kind === 'heartbeatReply')
     expect(late).toHaveLength(1)
     group.heartbeat(0)
     expect(passed).toHaveLength(1)

@@ -88,7 +88,7 @@ async function open<Body extends { readonly type: string }, M>(start: Start<Body
  * A batch of several commands costs little more than a single command. So commands that nobody at
  * this replica waits for are applied up to this much later, together with those that follow them.
  */
-const applyLingerMs = 250
+const applyLingerMs = 1_000
 
 /** Starts the protocol: this replica takes part in its group. */
 async function drive<Body extends { readonly type: string }, M>(

@@ -6,6 +6,7 @@
 import { assert } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { LogIndex } from '../../replicated-log.ts'
+import { byLongestLog, isActive, type Progress } from '../replication/progress.ts'
 import { commitTo, type Leader, type Raft } from '../state.ts'
 import { asIndex, type CommitAdvanced, type Heartbeat, type Term } from '../types.ts'
 
@@ -17,17 +18,15 @@ export function sendHeartbeats(raft: Raft, leader: Leader): void {
 }
 
 /**
- * Starts a read round with just enough followers for a quorum: the ones heard most recently, and
- * among equals in rotation. If one does not answer, the next regular heartbeat asks all followers.
- * So this heartbeat does not reset the heartbeat timer.
+ * Starts a read round with just enough followers for a quorum: those that confirmed the last round,
+ * and among equals those that get appends first. So the others can sleep. If one does not answer, the
+ * next regular heartbeat asks all followers. So this heartbeat does not reset the heartbeat timer.
  */
 export function sendRound(raft: Raft, leader: Leader): void {
-  const followers = [...leader.progress.values()].filter(({ member }) =>
-    raft.voters.includes(member),
-  )
-  const shift = leader.round % followers.length
-  const asked = [...followers.slice(shift), ...followers.slice(0, shift)]
-    .sort((a, b) => b.activeTick - a.activeTick)
+  const isLive = (one: Progress) => Number(isActive(one, raft.now, 2 * raft.options.heartbeatTicks))
+  const asked = [...leader.progress.values()]
+    .filter(({ member }) => raft.voters.includes(member))
+    .sort((a, b) => isLive(b) - isLive(a) || b.ackedRound - a.ackedRound || byLongestLog(a, b))
     .slice(0, raft.quorum - (raft.isVoter ? 1 : 0))
   const message = heartbeat(raft, leader)
   for (const progress of asked) {

@@ -82,6 +82,11 @@ export function isActive({ activeTick }: Progress, now: number, withinTicks: num
   return now - activeTick <= withinTicks
 }
 
+/** For sorting: the longest matching log first, and among equals the one that got there first. */
+export function byLongestLog(a: Progress, b: Progress): number {
+  return b.matchIndex - a.matchIndex || a.movedTick - b.movedTick
+}
+
 /** Whether an append with entries may be sent now. */
 export function isOpen(progress: Progress, options: RaftOptions): boolean {
   switch (progress.state) {

@@ -30,7 +30,7 @@ function nextTick(group: Group): void {
 }
 
 describe('new entries', () => {
-  it('go at once to just enough followers for a quorum, to the others once per tick', () => {
+  it('go at once to just enough followers for a quorum, to the others with a heartbeat', () => {
     const { group, events } = groupOfFive()
     propose(group, 'a')
     expect(appendedTo(events)).toEqual([1, 2, 3, 4])
@@ -41,6 +41,8 @@ describe('new entries', () => {
     expect(prompt).toHaveLength(4)
     expect(group.texts(0)).toEqual(['a', 'b', 'c'])
     nextTick(group)
+    expect(appendedTo(events)).toEqual([])
+    group.heartbeat(0)
     const others = [1, 2, 3, 4].filter((id) => !prompt.includes(id))
     expect(appendedTo(events)).toEqual(others)
   })
@@ -62,7 +64,7 @@ describe('new entries', () => {
     expect(events.some(({ kind }) => kind === 'passed')).toBe(true)
   })
 
-  it('wait at most one tick for a dead follower, and then no more', () => {
+  it('wait until the next heartbeat for a dead follower, and then no more', () => {
     const { group, events } = groupOfFive()
     propose(group, 'a')
     appendedTo(events)
@@ -70,13 +72,13 @@ describe('new entries', () => {
     group.crash(appendedTo(events)[0] ?? 0)
     propose(group, 'c')
     expect(group.texts(0)).not.toContain('c')
-    nextTick(group)
+    group.heartbeat(0)
     expect(group.texts(0)).toContain('c')
     propose(group, 'd')
     expect(group.texts(0)).toContain('d')
   })
 
-  it('wait at most one tick for a follower with a slow disk, and then no more', () => {
+  it('wait until the next heartbeat for a follower with a slow disk, and then no more', () => {
     const { group, events } = groupOfFive()
     propose(group, 'a')
     appendedTo(events)
@@ -85,7 +87,7 @@ describe('new entries', () => {
     group.holdDisk(slow)
     propose(group, 'c')
     expect(group.texts(0)).not.toContain('c')
-    nextTick(group)
+    group.heartbeat(0)
     expect(group.texts(0)).toContain('c')
     // It catches up later than the others, so they are preferred from now on.
     nextTick(group)

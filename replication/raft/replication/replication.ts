@@ -13,6 +13,7 @@ import { type Append, type AppendAccepted, type AppendRefused, asIndex } from '.
 import { advanceCommit } from './commit-rule.ts'
 import {
   becomeProbe,
+  byLongestLog,
   isActive,
   isOpen,
   noteAccepted,
@@ -44,8 +45,7 @@ function sendAppends(raft: Raft, leader: Leader): void {
   const sent: Append[][] = []
   const prompt = promptFollowers(raft, leader)
   for (const progress of leader.progress.values()) {
-    const isDue =
-      prompt.has(progress.member) || progress.state !== 'replicate' || progress.sentTick < raft.now
+    const isDue = prompt.has(progress.member) || isSpareDue(raft, leader, progress)
     sent.push(isDue ? sendTo(raft, leader, progress, built) : [])
   }
   emit(raft, leader, sent)
@@ -53,19 +53,25 @@ function sendAppends(raft: Raft, leader: Leader): void {
 
 /**
  * The followers that get all new entries at once: just enough for a quorum, and those where a
- * caller waits. The others get one append per tick at most, because each message costs processor
- * time at both ends. The leader prefers the followers with the longest matching logs, and among
- * equals the ones that got there first. So a slow or dead follower delays commits for one tick at
- * most. Then another one takes its place.
+ * caller waits. The others are spare, and wait, because each message costs processor time at both
+ * ends. The leader prefers the followers with the longest matching logs, and among equals the ones
+ * that got there first. So a slow or dead follower delays commits until the next heartbeat at most.
+ * Then another one takes its place.
  */
 function promptFollowers(raft: Raft, leader: Leader): ReadonlySet<MemberId> {
   const { now, options, voters } = raft
   const fastest = [...leader.progress.values()]
     .filter((follower) => voters.includes(follower.member))
     .filter((follower) => isActive(follower, now, options.heartbeatTicks * 3))
-    .sort((a, b) => b.matchIndex - a.matchIndex || a.movedTick - b.movedTick)
+    .sort(byLongestLog)
     .slice(0, raft.quorum - (raft.isVoter ? 1 : 0))
   return new Set([...fastest.map(({ member }) => member), ...leader.waitingMembers])
+}
+
+/** A spare follower gets its entries when a heartbeat wakes it anyway, or after a pause. */
+function isSpareDue({ now, options }: Raft, leader: Leader, progress: Progress): boolean {
+  const pauseTicks = leader.heartbeatElapsed === 0 ? 0 : options.heartbeatTicks
+  return progress.state !== 'replicate' || now - progress.sentTick > pauseTicks
 }
 
 function sendTo(
