@@ -80,7 +80,6 @@ type Attempt = { readonly kind: 'reply'; readonly reply: unknown } | Failure
 const weights = { noAnswer: 0, noConnection: 1, ownReason: 2 }
 
 const HEALTH_CHECK_TIMEOUT_MS = 1_000
-const SLOW_MS = 400
 const BACKOFF_FIRST_MS = 20
 const BACKOFF_MAX_MS = 400
 /** With less time left, an answer could not arrive in time. */
@@ -132,11 +131,12 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
     const attributes = { 'server.address': replica.address }
     const start = { name: shortName(method.path), kind: 'client', attributes } as const
     const span = startSpan(start, { ...deadline, atUnixMs })
+    const callsBefore = replica.openCalls
     replica.openCalls += 1
     const outcome = await stream.call(method, request, span.deadline).finally(() => {
       replica.openCalls -= 1
     })
-    if (performance.now() - startedAtMs > SLOW_MS) replicas.answeredSlowly(replica)
+    replicas.noteDuration(replica, { tookMs: performance.now() - startedAtMs, callsBefore })
     span.end({ code: codeOf(outcome) })
     switch (outcome.kind) {
       case 'reply':

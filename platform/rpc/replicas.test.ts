@@ -67,10 +67,24 @@ describe('choosing', () => {
   it('avoids a slow replica for a while', async () => {
     const replicas = create()
     const slow = chosen(replicas)
-    for (let answers = 0; answers < 3; answers += 1) replicas.answeredSlowly(chosen(replicas))
+    for (let answers = 0; answers < 3; answers += 1) {
+      replicas.noteDuration(slow, { tookMs: 500, callsBefore: 0 })
+    }
     expect(chosen(replicas)).not.toBe(slow)
     await vi.advanceTimersByTimeAsync(10_000)
     expect(chosen(replicas)).toBe(slow)
+  })
+
+  it.each([
+    { tookMs: 1_500, stays: true },
+    { tookMs: 2_500, stays: false },
+  ])('stays under load, with answers after $tookMs ms: $stays', ({ tookMs, stays }) => {
+    const replicas = create()
+    const busy = chosen(replicas)
+    for (let answers = 0; answers < 3; answers += 1) {
+      replicas.noteDuration(busy, { tookMs, callsBefore: 25 })
+    }
+    expect(chosen(replicas) === busy).toBe(stays)
   })
 
   it('is the same for all callers: the leader, or else the first', () => {

@@ -38,6 +38,11 @@ const FIRST_CHECK_MAX_MS = 8_000
 const OPEN_CALLS_BUSY = 48
 /** With so many slow answers in this time, a replica is not preferred. */
 const SLOW = { answers: 3, withinMs: 10_000 }
+/**
+ * From when an answer is slow. A call that queues behind others may take longer. Otherwise load alone
+ * would scatter the callers, just when sharing their work helps most.
+ */
+const SLOW_MS = { alone: 400, perCallBefore: 200, max: 2_000 }
 
 /**
  * All callers prefer the same replica: the leader, or else the first healthy one. Calls that meet
@@ -85,8 +90,13 @@ export class Replicas {
     return second.openCalls < first.openCalls ? second : first
   }
 
-  /** It works, but perhaps with a slow disk, or while it still builds its search index. */
-  answeredSlowly(replica: Replica): void {
+  /** A replica may work, but with a slow disk, or while it still builds its search index. */
+  noteDuration(
+    replica: Replica,
+    call: { readonly tookMs: number; readonly callsBefore: number },
+  ): void {
+    const { alone, perCallBefore, max } = SLOW_MS
+    if (call.tookMs <= Math.min(alone + call.callsBefore * perCallBefore, max)) return
     replica.slowAtMs = [...replica.slowAtMs, this.#options.nowMs()].slice(-SLOW.answers)
   }
 
