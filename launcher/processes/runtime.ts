@@ -2,8 +2,17 @@
 import { assetPath } from '../../platform/assets.ts'
 import { readText } from '../../platform/text-file.ts'
 
-/** A small young generation saves memory in each of the processes, and costs them no speed. */
-export const nodeFlags = ['--max-semi-space-size=4'] as const
+/** V8's defaults suit one large process on many cores. Here many small ones share a few. */
+export const nodeFlags = [
+  // The young generation keeps one small size, in MiB, instead of growing and shrinking.
+  '--min-semi-space-size=4',
+  '--max-semi-space-size=4',
+  // No full collection until the heap has this size. Otherwise each start would have several.
+  '--initial-old-space-size=64',
+  // Waking other threads for these small jobs costs more than they help.
+  '--single-threaded-gc',
+  '--no-concurrent-sparkplug',
+] as const
 
 /** For the user. Undefined if this version of Node.js is the recommended one, or newer. */
 export function nodeAdvice(version: string): string | undefined {
