@@ -2,7 +2,7 @@
  * The operations of payment.wsdl as functions, for other processes. Errors never contain card
  * data.
  */
-import { type Client, createClientAsync, type IOptions } from 'soap'
+import type { Client, IOptions } from 'soap'
 import type { Card } from '../common/card.ts'
 import { type Deadline, remainingMs } from '../common/deadline.ts'
 import { AppError, type FieldProblem } from '../common/errors.ts'
@@ -71,11 +71,11 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
   const { http, close } = createHttpClient({ ...trusted, socketsMax: SOCKETS_MAX })
   // The types of the library expect the CommonJS build of axios, which is the same at run time.
   const transport = { request: http } as unknown as Pick<IOptions, 'request'>
-  const connecting = connect()
-  // If the WSDL cannot be read, the first call fails.
-  connecting.catch(() => {})
+  let connecting: Promise<Client> | undefined
 
+  /** With the first call, because it would delay the start of a server. */
   async function connect(): Promise<Client> {
+    const { createClientAsync } = await import('soap')
     const wsdl = assetPath('payment-soap/payment.wsdl')
     const client = await createClientAsync(wsdl, { ...transport, endpoint: url })
     client.addHttpHeader(API_KEY_HEADER, apiKey)
@@ -96,6 +96,7 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
     fields: RequestValues<Name>,
     deadline: Deadline | undefined,
   ): Promise<PaymentResult> {
+    connecting ??= connect()
     const client = await connecting
     const leftMs = deadline === undefined ? timeoutMs : remainingMs(deadline, Date.now())
     const timeout = Math.floor(Math.min(timeoutMs, leftMs))

@@ -1,6 +1,7 @@
 // Replaces each program in dist/ with one file that holds all of its code. Node then starts it without
 // finding and reading a thousand modules. Names stay as they are, so stack traces can be read.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { isBuiltin } from 'node:module'
 import { dirname, join, relative } from 'node:path'
 import { build } from 'esbuild'
 
@@ -30,6 +31,19 @@ const leaveOut = {
   },
 }
 
+/** An import of Node's own modules loads all that they offer: `http` brings a WebSocket client. */
+const requireBuiltins = {
+  name: 'require built-in modules',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^[a-z]/ }, ({ path, kind }) =>
+      kind === 'import-statement' && isBuiltin(path) ? { path, namespace: 'built-in' } : undefined,
+    )
+    onLoad({ filter: /./, namespace: 'built-in' }, ({ path }) => ({
+      contents: `module.exports = process.getBuiltinModule('${path}')`,
+    }))
+  },
+}
+
 const { outputFiles } = await build({
   absWorkingDir: root,
   entryPoints: [
@@ -46,13 +60,13 @@ const { outputFiles } = await build({
   format: 'esm',
   target: 'node20',
   // Native code, and what few processes ever load.
-  external: ['@node-rs/argon2', 'pg-native', '@inquirer/prompts'],
+  external: ['@node-rs/argon2', 'pg-native', '@inquirer/prompts', '@grpc/reflection'],
   // For CommonJS packages.
   banner: {
     js: `const require = process.getBuiltinModule('module').createRequire(import.meta.url);
 const programFolder = import.meta.dirname;`,
   },
-  plugins: [keepDirname, leaveOut],
+  plugins: [keepDirname, leaveOut, requireBuiltins],
   legalComments: 'none',
   logLevel: 'error',
   write: false,

@@ -12,7 +12,7 @@ import { AppError } from '../../common/errors.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { clientOptions } from '../../platform/rpc/channel.ts'
 import { callUnary } from '../../platform/rpc/client.ts'
-import { loadProto } from '../../platform/rpc/proto.ts'
+import { loadService } from '../../platform/rpc/proto.ts'
 import { type Loader, type MeasuredSystem, type Place, runLoad } from '../group/load.ts'
 import type { SystemOptions } from '../group/measure-group.ts'
 import { MemberProcess } from '../group/member-process.ts'
@@ -146,11 +146,8 @@ function planMembers({ members, basePort }: SystemOptions, dir: string): EtcdMem
 }
 
 function loadMethods(): Methods {
-  const proto = loadProto('bench/etcd/etcd.proto')
-  const method = (service: string, name: string): never => {
-    const found = proto[`etcdserverpb.${service}`] as Record<string, unknown> | undefined
-    return found?.[name] as never
-  }
+  const method = (service: string, name: string): never =>
+    loadService('bench/etcd/etcd.proto', `etcdserverpb.${service}`)[name] as never
   return {
     put: method('KV', 'Put'),
     range: method('KV', 'Range'),

@@ -7,6 +7,8 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
 import { formatList } from '../members/format.ts'
 
+/** Most starts are over by then, and looking slows them down. */
+const firstLookMs = 6_000
 const lookEveryMs = 1_000
 /** In every group, the members need a moment to find each other. */
 const looksBeforeReport = 5
@@ -17,7 +19,12 @@ export type GroupWatch = {
   stop(): void
 }
 
-export function watchGroups(cluster: Cluster, say: (line: string) => void): GroupWatch {
+/** `timeoutMs`: how long the start may take. */
+export function watchGroups(
+  cluster: Cluster,
+  say: (line: string) => void,
+  timeoutMs: number,
+): GroupWatch {
   const { engines } = cluster.config
   const products = connectToProducts(cluster)
   const customers =
@@ -43,7 +50,7 @@ export function watchGroups(cluster: Cluster, say: (line: string) => void): Grou
     reportProducts(productsState)
     timer = setTimeout(look, lookEveryMs)
   }
-  let timer = setTimeout(look, lookEveryMs)
+  let timer = setTimeout(look, Math.min(firstLookMs, timeoutMs / 3))
   return {
     reasonOutside: (name) => outside.get(name),
     stop: () => {

@@ -122,7 +122,7 @@ export async function waitUntilReady(
   const startedAtMs = performance.now()
   const giveUpAtMs = startedAtMs + timeoutMs
   let ready = 0
-  const waits = plans.map(async (plan): Promise<NotReady[]> => {
+  const waitFor = async (plan: PlannedProcess): Promise<NotReady[]> => {
     let isReported = false
     for (;;) {
       const answer = (await refusalOf(plan)) ?? (await probe(plan))
@@ -142,6 +142,14 @@ export async function waitUntilReady(
       }
       await sleep(probeEveryMs)
     }
-  })
+  }
+  // Probes slow down a start. So unless it takes long, replicas are asked one after the other, and
+  // only then the servers, which need them.
+  const isLate = sleep(Math.min(slowMs, timeoutMs), undefined, { ref: false })
+  const waits: Promise<NotReady[]>[] = []
+  for (const plan of plans) {
+    waits.push(waitFor(plan))
+    if (plan.readyUrl === undefined) await Promise.race([waits.at(-1), isLate])
+  }
   return (await Promise.all(waits)).flat()
 }

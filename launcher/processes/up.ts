@@ -137,7 +137,7 @@ async function allReady(
     say(`${name} stays down after ./agora kill. To start it: ./agora restart ${name}`)
   }
   const isTTY = canRedraw(process.stderr)
-  const groups = watchGroups(cluster, say)
+  const groups = watchGroups(cluster, say, waiting.timeoutMs)
   const notReady = await waitUntilReady(
     plans.filter((plan) => !heldDown.includes(plan)),
     {

@@ -105,10 +105,15 @@ export function createApi(app: Express, info: ApiTitle): Api {
       })
     },
     serveDocs() {
-      const generator = new OpenApiGeneratorV31(registry.definitions)
-      const document = generator.generateDocument({ openapi: '3.1.0', info })
-      const json = JSON.stringify(document)
+      let json: string | undefined
       app.get('/openapi.json', (_request, response) => {
+        // Only now, because it would delay the start.
+        json ??= JSON.stringify(
+          new OpenApiGeneratorV31(registry.definitions).generateDocument({
+            openapi: '3.1.0',
+            info,
+          }),
+        )
         response.type('application/json').send(json)
       })
       serveDocs(app)

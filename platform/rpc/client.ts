@@ -1,10 +1,11 @@
 /** Calls unary methods of the server at one address. */
+import { createRequire } from 'node:module'
 import { type Client, Metadata, type ServiceError } from '@grpc/grpc-js'
-import { service as healthService } from 'grpc-health-check'
 import type { Deadline } from '../../common/deadline.ts'
 import type { HostPort } from '../../common/host-port.ts'
 import { createClient, type RpcClientOptions } from './channel.ts'
 import { errorFromStatus } from './errors.ts'
+import { loadService } from './proto.ts'
 
 /** What a service definition says about one of its methods. */
 type Method<Request, Reply> = {
@@ -62,9 +63,15 @@ export function callUnary<Request, Reply>(
   })
 }
 
+/** Only this file of the package, because its code takes long to load. */
+const healthProto = createRequire(import.meta.url).resolve(
+  'grpc-health-check/proto/health/v1/health.proto',
+)
+
 /** Asks for the server's health. Rejects with an AppError. */
 export async function isServing(client: Client, timeoutMs: number): Promise<boolean> {
-  const check = healthService.Check as unknown as Method<object, { readonly status: string }>
+  const health = loadService(healthProto, 'grpc.health.v1.Health')
+  const check = health.Check as Method<object, { readonly status: string }>
   const deadline = { atUnixMs: Date.now() + timeoutMs }
   return (await callUnary(client, check, {}, { deadline })).status === 'SERVING'
 }

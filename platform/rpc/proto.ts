@@ -1,32 +1,23 @@
 /**
- * Loads .proto files. scripts/generate-proto-types.mjs generates their types with the same
- * options: change both or neither.
+ * Loads the services of .proto files. scripts/generate-proto-types.mjs generates their types with
+ * the same options: change both or neither.
+ *
+ * @grpc/proto-loader would also describe every message for reflection, which takes a tenth of a
+ * process's start. So this uses the library below it.
  */
 import { isAbsolute } from 'node:path'
-import type { ServiceDefinition } from '@grpc/grpc-js'
-import { loadSync, type Options, type PackageDefinition } from '@grpc/proto-loader'
-import { assert } from '../../common/assert.ts'
+import type { MethodDefinition, ServiceDefinition } from '@grpc/grpc-js'
+import protobuf from 'protobufjs'
 import { assetPath } from '../assets.ts'
 import type { CallsDefinition } from './gen/index.ts'
 
-const options: Options = {
-  keepCase: false,
-  longs: Number,
-  enums: String,
-  defaults: true,
-  oneofs: true,
-  arrays: true,
-}
+const options = { longs: Number, enums: String, defaults: true, oneofs: true, arrays: true }
 
-const loaded = new Map<string, PackageDefinition>()
+const loaded = new Map<string, ServiceDefinition>()
 
 /** `protoPath` is absolute, or relative to the package: `db-products/products.proto`. */
-export function loadProto(protoPath: string): PackageDefinition {
-  const known = loaded.get(protoPath)
-  if (known !== undefined) return known
-  const found = loadSync(isAbsolute(protoPath) ? protoPath : assetPath(protoPath), options)
-  loaded.set(protoPath, found)
-  return found
+export function protoFile(protoPath: string): string {
+  return isAbsolute(protoPath) ? protoPath : assetPath(protoPath)
 }
 
 /**
@@ -37,10 +28,35 @@ export function loadService<Definition extends ServiceDefinition>(
   protoPath: string,
   serviceName: string,
 ): Definition {
-  const service = loadProto(protoPath)[serviceName]
-  assert(service !== undefined && !('format' in service), `${protoPath} has ${serviceName}`)
+  if (!loaded.has(serviceName)) {
+    const service = protobuf.loadSync(protoFile(protoPath)).lookupService(serviceName)
+    const methods = service.methodsArray.map((method) => [method.name, define(service, method)])
+    loaded.set(serviceName, Object.fromEntries(methods))
+  }
   // The type was generated from the same file.
-  return service as unknown as Definition
+  return loaded.get(serviceName) as Definition
+}
+
+function define(
+  service: protobuf.Service,
+  method: protobuf.Method,
+): MethodDefinition<object, object> {
+  const request = service.lookupType(method.requestType)
+  const response = service.lookupType(method.responseType)
+  return {
+    path: `/${service.fullName.slice(1)}/${method.name}`,
+    requestStream: method.requestStream === true,
+    responseStream: method.responseStream === true,
+    requestSerialize: (value) => encode(request, value),
+    requestDeserialize: (bytes) => request.toObject(request.decode(bytes), options),
+    responseSerialize: (value) => encode(response, value),
+    responseDeserialize: (bytes) => response.toObject(response.decode(bytes), options),
+  }
+}
+
+function encode(type: protobuf.Type, value: object): Buffer {
+  // In Node, protobufjs writes into Buffers.
+  return type.encode(type.fromObject(value)).finish() as Buffer
 }
 
 export const callsProto = 'platform/rpc/calls.proto'

@@ -1,5 +1,12 @@
+import { once } from 'node:events'
 import { createServer } from 'node:net'
-import { type Client, Metadata, type ServiceError, status } from '@grpc/grpc-js'
+import {
+  type Client,
+  Metadata,
+  type MethodDefinition,
+  type ServiceError,
+  status,
+} from '@grpc/grpc-js'
 import { service as health } from 'grpc-health-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
@@ -7,6 +14,7 @@ import { secretFor } from '../cluster-secret.ts'
 import { CallStream } from './call-stream.ts'
 import { createClient } from './channel.ts'
 import { errorFromStatus } from './errors.ts'
+import { loadService } from './proto.ts'
 import type { RpcServer } from './server.ts'
 import { echoDefinition, SECRET, type Say, startEcho } from './testing/echo.ts'
 
@@ -214,4 +222,16 @@ describe('unary', () => {
 it('names the address when it is in use', async () => {
   const { server } = await start(repeat)
   await expect(startEcho(repeat, { port: server.port })).rejects.toThrow(`127.0.0.1:${server.port}`)
+})
+
+it.each(['v1', 'v1alpha'])('reflection %s lists the services', async (version) => {
+  const { client } = await start(async () => ({}))
+  const { path, requestSerialize, responseDeserialize } = loadService(
+    `node_modules/@grpc/reflection/build/proto/grpc/reflection/${version}/reflection.proto`,
+    `grpc.reflection.${version}.ServerReflection`,
+  ).ServerReflectionInfo as MethodDefinition<object, object>
+  const stream = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize)
+  stream.end({ listServices: '*' })
+  const [[reply]] = await Promise.all([once(stream, 'data'), once(stream, 'end')])
+  expect(reply.listServicesResponse.service).toContainEqual({ name: 'agora.echo.v1.Echo' })
 })

@@ -12,7 +12,6 @@ import {
   status,
   type UntypedServiceImplementation,
 } from '@grpc/grpc-js'
-import { ReflectionService } from '@grpc/reflection'
 import { HealthImplementation } from 'grpc-health-check'
 import type { Logger } from 'pino'
 import { formatHostPort } from '../../common/host-port.ts'
@@ -20,7 +19,8 @@ import { createRequestLog, type RequestLog } from '../request-log.ts'
 import { type Callers, callerOf, type MayCall, refusalOf, rightsOf } from './authorization.ts'
 import { serverOptions } from './channel.ts'
 import { type Listening, listen } from './listen.ts'
-import { callsProto, loadProto } from './proto.ts'
+import { callsProto } from './proto.ts'
+import { addReflection } from './reflection.ts'
 import { serveCalls } from './serve-calls.ts'
 import { requestIdIn } from './unary.ts'
 
@@ -64,10 +64,7 @@ export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcSe
   for (const { definition, implementation } of all) server.addService(definition, implementation)
   const health = new HealthImplementation()
   health.addToServer(server)
-  if (reflectionProtos.length > 0) {
-    const protos = Object.assign({}, ...[...reflectionProtos, callsProto].map(loadProto))
-    new ReflectionService(protos).addToServer(server)
-  }
+  if (reflectionProtos.length > 0) addReflection(server, [...reflectionProtos, callsProto])
 
   const names = ['', ...services.map(({ definition }) => serviceName(definition))]
   const setServing = (serving: boolean): void => {

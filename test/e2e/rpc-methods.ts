@@ -1,8 +1,9 @@
 /** The gRPC methods of a replica, except health checks, which need no secret. */
 import { readdirSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join } from 'node:path'
+import { loadSync } from '@grpc/proto-loader'
 import { assetPath } from '../../platform/assets.ts'
-import { callsDefinition, loadProto } from '../../platform/rpc/proto.ts'
+import { callsDefinition } from '../../platform/rpc/proto.ts'
 
 /** `/agora.customers.v1.Customers/GetCart`, … */
 export function methodPaths(group: 'customers' | 'products'): string[] {
@@ -10,7 +11,7 @@ export function methodPaths(group: 'customers' | 'products'): string[] {
   const folders = [`db-${group}`, 'replication']
   const protos = folders.flatMap((folder) => protosBelow(join(root, folder)))
   const paths = protos.flatMap((proto) =>
-    Object.values(loadProto(relative(root, proto))).flatMap((definition) =>
+    Object.values(loadSync(proto)).flatMap((definition) =>
       Object.values(definition).flatMap((method) => (hasPath(method) ? [method.path] : [])),
     ),
   )
