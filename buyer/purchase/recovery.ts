@@ -34,14 +34,19 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
   const { signal } = stopping
   const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve))
   const rounds = async (): Promise<void> => {
-    while (!signal.aborted) {
+    let isQuiet = true
+    for (;;) {
+      // Without work, all servers ask at the same moment, so that an idle group wakes only once.
+      const pauseMs = isQuiet
+        ? RECOVERY_INTERVAL_MS - (clock.nowMs() % RECOVERY_INTERVAL_MS)
+        : random.integer(RECOVERY_INTERVAL_MS / 2, RECOVERY_INTERVAL_MS)
+      await Promise.race([clock.sleep(pauseMs), stopped])
+      if (signal.aborted) return
       try {
-        await recoverStalled(options)
+        isQuiet = (await recoverStalled(options)) === 0
       } catch (error) {
         if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
       }
-      const pauseMs = random.integer(RECOVERY_INTERVAL_MS / 2, RECOVERY_INTERVAL_MS * 1.5)
-      await Promise.race([clock.sleep(pauseMs), stopped])
     }
   }
   const running = rounds()
@@ -53,7 +58,8 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
   }
 }
 
-async function recoverStalled(options: RecoveryOptions): Promise<void> {
+/** Resolves with how many it has found. */
+async function recoverStalled(options: RecoveryOptions): Promise<number> {
   const { records, clock, random } = options.ports
   const stalled = await records.listStalled(
     { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX },
@@ -67,6 +73,7 @@ async function recoverStalled(options: RecoveryOptions): Promise<void> {
     }
   }
   await Promise.all(Array.from({ length: Math.min(CONCURRENCY, stalled.length) }, worker))
+  return stalled.length
 }
 
 async function recover({ id, claim }: Purchase, options: RecoveryOptions): Promise<void> {

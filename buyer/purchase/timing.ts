@@ -1,7 +1,7 @@
 /**
  * How long the parts of a purchase may take. Together they keep the promise that a purchase whose
  * server died is settled within 30 s (rule P12): 13 s until it counts as stalled, 5 s by which
- * group time may lag, 3 s until the next round of recovery, and the work itself.
+ * group time may lag, 2.5 s until the next round of recovery, and the work itself.
  */
 
 /** How long a claim is valid, on group time. Every recorded step renews it. */
@@ -11,8 +11,8 @@ export const CLAIM_SECONDS = 10
  * so that a buyer who repeats the request, which brings the card again, can claim it first.
  */
 export const STALLED_AFTER_MS = 13_000
-/** Between two rounds of recovery: half of this to one and a half times. */
-export const RECOVERY_INTERVAL_MS = 2_000
+/** The longest pause between two rounds of recovery. Half the interval of the groups' clocks. */
+export const RECOVERY_INTERVAL_MS = 2_500
 /** How long recovery works on one purchase: less than a claim lasts. */
 export const RECOVERY_WORK_MS = 9_000
 /** A request that takes longer is answered 202, with the purchase as it is. */

@@ -27,7 +27,7 @@ const endedAttemptsSql = `
   LIMIT ${SWEEP_ROWS_MAX}`
 
 /** Usually there is nothing to remove, so it looks first. Reading needs no transaction. */
-export async function sweep(tables: TableSession, groupTimeMs: number): Promise<void> {
+export async function sweep(tables: TableSession, groupTimeMs: number): Promise<'more' | 'done'> {
   const expired = await tables.select(expiredSessionsSql, [groupTimeMs - EXPIRED_KEPT_MS])
   const ended = await tables.select(endedAttemptsSql, [groupTimeMs])
   for (const { token_hash } of expired.rows as Pick<SessionRow, 'token_hash'>[]) {
@@ -36,6 +36,7 @@ export async function sweep(tables: TableSession, groupTimeMs: number): Promise<
     tables.remove(carts, { token_hash })
   }
   for (const key of ended.rows as AttemptKey[]) tables.remove(attempts, key)
+  return Math.max(expired.rows.length, ended.rows.length) === SWEEP_ROWS_MAX ? 'more' : 'done'
 }
 
 const postponeSql = [

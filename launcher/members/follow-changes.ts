@@ -3,7 +3,7 @@ import { say } from '../../shop/cli/output.ts'
 import { type Cluster, withMemberChanges } from '../cluster/cluster.ts'
 import { readMemberChanges } from '../cluster/member-changes.ts'
 
-const pollMs = 250
+const pollMs = 1_000
 
 /** Calls `apply` with the changed cluster after each change, until `signal` is aborted. */
 export function followMemberChanges(

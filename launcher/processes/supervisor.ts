@@ -18,6 +18,7 @@ const restartDelayMaxMs = 5_000
 /** After a process has run for this long, its next restart has the shortest delay again. */
 const stableAfterMs = 10_000
 const pollMs = 250
+const tendLogsEveryMs = 2_000
 /** Longer than a server waits for its requests. */
 const stopTimeoutMs = 15_000
 const stopOrder: readonly (readonly Group[])[] = [
@@ -55,7 +56,7 @@ export class Supervisor {
   readonly #processes = new Map<string, Supervised>()
   /** Servers that leave their place to the next process and finish their requests. */
   readonly #leaving = new Set<Supervised>()
-  readonly #pollTimer: NodeJS.Timeout
+  readonly #timers: readonly NodeJS.Timeout[]
   /** What has failed and was reported, until it succeeds. */
   readonly #failing = new Set<string>()
   #isSaved = true
@@ -64,7 +65,10 @@ export class Supervisor {
 
   constructor(options: SupervisorOptions) {
     this.#options = options
-    this.#pollTimer = setInterval(() => this.#poll(), pollMs)
+    this.#timers = [
+      setInterval(() => this.#poll(), pollMs),
+      setInterval(() => this.#tendLogs(), tendLogsEveryMs),
+    ]
   }
 
   start(plans: readonly PlannedProcess[]): void {
@@ -117,7 +121,7 @@ export class Supervisor {
   /** In an order in which no process loses another one that it calls. */
   async stop(): Promise<void> {
     this.#isStopping = true
-    clearInterval(this.#pollTimer)
+    for (const timer of this.#timers) clearInterval(timer)
     await this.#updates
     for (const groups of stopOrder) {
       const together = this.#all().filter(({ plan }) => groups.includes(plan.group))
@@ -231,13 +235,18 @@ export class Supervisor {
     return delayMs
   }
 
+  #tendLogs(): void {
+    for (const name of this.#processes.keys()) {
+      this.#attempt(`The log of ${name} cannot be kept`, () =>
+        tendLogs(this.#options.directory, name),
+      )
+    }
+  }
+
   /** Starts processes that were released, and saves the state again if that has failed. */
   #poll(): void {
     for (const supervised of this.#processes.values()) {
       const { name } = supervised.plan
-      this.#attempt(`The log of ${name} cannot be kept`, () =>
-        tendLogs(this.#options.directory, name),
-      )
       if (supervised.state !== 'down' || this.#options.directory.isHeldDown(name)) continue
       this.#options.say(`${name} is started again.`)
       this.#start(supervised)

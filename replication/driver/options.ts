@@ -49,7 +49,7 @@ export const defaultDriverLimits: DriverLimits = {
   applyLingerMs: 0,
   applyLingerCommands: 128,
   deadlineGranularityMs: 20,
-  flushIntervalMs: 5_000,
+  flushIntervalMs: 30_000,
   handoverTimeoutMs: 1_000,
 }
 

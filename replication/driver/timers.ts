@@ -17,12 +17,12 @@ export const systemClock: Clock = {
   },
 }
 
-const beatMs = 250
+const beatMs = 500
 const polls = new Set<() => void>()
 let nextBeat: NodeJS.Timeout | undefined
 
 /**
- * For work that is repeated, and may come a little early. Intervals that are multiples of 250 ms share
+ * For work that is repeated, and may come a little early. Intervals that are multiples of 500 ms share
  * one timer, so that the process wakes once for all of them. It follows the wall clock, so that the
  * members of a group poll at the same moment.
  */

@@ -61,8 +61,14 @@ export interface Application<Body extends { readonly type: string }> {
    * backwards. If the outcome is a refusal, all changes are undone.
    */
   apply(body: Body, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
-  /** Called when group time has moved on, to expire data. Must be deterministic, too. */
-  groupTimeMoved(tables: TableSession, groupTimeMs: number): Promise<void>
+  /**
+   * Called when group time reaches a new second, to expire data. Must be deterministic, too. If it
+   * resolves with `more`, it is called again, a few times at most.
+   */
+  groupTimeMoved(
+    tables: TableSession,
+    groupTimeMs: number,
+  ): Promise<'more' | 'done'> | Promise<void>
   /**
    * Called before group time jumps by `byMs`, because the clocks were wrong. Whatever ends at a
    * group time must end that much later. Must be deterministic.

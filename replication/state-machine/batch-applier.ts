@@ -44,6 +44,7 @@ export type Applied = {
 }
 
 const forgetEveryMs = 10_000
+const expiryRunsMax = 5
 
 export class BatchApplier<Body extends { readonly type: string }> {
   /** As of the command under way. */
@@ -191,7 +192,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
     this.applied = { ...before, time, readings }
     // All SQL comes before the puts, because it first writes the rows that were put.
     if (correctionMs > 0) await this.#application.groupTimeCorrected(this.#session, correctionMs)
-    if (time !== before.time) await this.#groupTimeMoved()
+    if (time !== before.time) await this.#groupTimeMoved(before.time)
     for (const member of before.readings.keys()) {
       if (!readings.has(member)) this.#session.remove(clockTable, { member })
     }
@@ -202,13 +203,13 @@ export class BatchApplier<Body extends { readonly type: string }> {
     }
   }
 
-  async #groupTimeMoved(): Promise<void> {
+  async #groupTimeMoved(before: GroupTime): Promise<void> {
     const { time, forgottenMs } = this.applied
     if (mayForget(time) && time.unixMs >= forgottenMs + forgetEveryMs) {
       await this.#session.execute(deleteExpiredResultsSql, [forgetTimeMs(time)], [resultsTable])
       this.applied = { ...this.applied, forgottenMs: time.unixMs }
     }
-    await this.#application.groupTimeMoved(this.#session, time.unixMs)
+    await this.#expire(before)
     this.#session.put(groupTimeTable, {
       one: true,
       unix_ms: time.unixMs,
@@ -217,6 +218,20 @@ export class BatchApplier<Body extends { readonly type: string }> {
       forgotten_ms: this.applied.forgottenMs,
       corrected_ms: time.correctedMs,
     })
+  }
+
+  /**
+   * The clocks of all members come together, and most of them move the time by a few milliseconds.
+   * Up to version 3, the application looked for expired rows after each of them, once.
+   */
+  async #expire(before: GroupTime): Promise<void> {
+    const { time, versions } = this.applied
+    const isOldGroup = versions.group < 4
+    const isNewSecond = Math.floor(time.unixMs / 1_000) !== Math.floor(before.unixMs / 1_000)
+    if (!isNewSecond && !isOldGroup) return
+    for (let left = isOldGroup ? 1 : expiryRunsMax; left > 0; left -= 1) {
+      if ((await this.#application.groupTimeMoved(this.#session, time.unixMs)) !== 'more') return
+    }
   }
 }
 

@@ -16,7 +16,7 @@ class HandClock implements Clock {
   nowMs = () => this.ms
   nowUnixMs = () => 1_800_000_000_000 + this.ms
   every(intervalMs: number, action: () => void) {
-    expect(intervalMs).toBe(250)
+    expect(intervalMs).toBe(500)
     this.actions.add(action)
     return { cancel: () => void this.actions.delete(action) }
   }
@@ -24,7 +24,7 @@ class HandClock implements Clock {
     const end = this.ms + ms
     await new Promise(setImmediate)
     while (this.ms < end) {
-      this.ms += 250
+      this.ms += 500
       for (const action of this.actions) action()
       await new Promise(setImmediate)
     }
@@ -88,7 +88,7 @@ describe('group clock', () => {
     const { clock, submitted, failures, begin, answerWith } = world()
     answerWith(() => Promise.reject(new Error('no majority yet')))
     begin()
-    await clock.pass(1_000)
+    await clock.pass(2_000)
     expect(submitted.length).toBe(5)
     expect(failures.length).toBe(5)
   })
@@ -197,7 +197,7 @@ describe('wrong clocks', () => {
   it('whatever happens to them, group time goes on at the pace of real time', async () => {
     const member = fc.constantFrom(...members)
     const event = fc.record({
-      afterMs: fc.integer({ min: 0, max: 40 }).map((steps) => steps * 250),
+      afterMs: fc.integer({ min: 0, max: 20 }).map((steps) => steps * 500),
       who: fc.oneof(
         member.map((one) => [one]),
         fc.constant(members),

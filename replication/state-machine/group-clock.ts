@@ -24,7 +24,7 @@ export type GroupClockOptions = {
 }
 
 /** Short, because the group accepts no writes before its first clock is ordered. */
-const pollMs = 250
+const pollMs = 500
 /** Readings are a few seconds ahead of group time, which is their median. */
 const outlierMs = 60_000
 

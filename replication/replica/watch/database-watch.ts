@@ -5,7 +5,7 @@
 import { AppError } from '../../../common/errors.ts'
 import type { Clock } from '../../ports.ts'
 
-const pollMs = 250
+const pollMs = 500
 /** Each question wakes the database. */
 const askWithoutCallsMs = 3_000
 /** Much longer than the database needs for anything that callers wait for. */
@@ -72,7 +72,7 @@ export class DatabaseWatch {
   #poll(): void {
     const { clock, busyMs } = this.#options
     const nowMs = clock.nowMs()
-    const isLate = nowMs - this.#polledAtMs > 2 * pollMs
+    const isLate = nowMs - this.#polledAtMs > 1.5 * pollMs
     this.#polledAtMs = nowMs
     // This process was busy or paused. It may have answers that it has not read yet.
     if (isLate) return

@@ -179,6 +179,6 @@ test('while writes are refused, the current reason is logged from time to time',
     status: () => status({ writable: false, reason: `look ${looks}` }),
   }
   watchWritable(log, clock, createLogger({ name: 'test', level: 'info', stream }))
-  for (looks = 1; looks < 300; looks += 1) await clock.fire()
-  expect(lines).toEqual(['look 1', 'look 11', 'look 131', 'look 251'])
+  for (looks = 1; looks < 150; looks += 1) await clock.fire()
+  expect(lines).toEqual(['look 1', 'look 6', 'look 66', 'look 126'])
 })

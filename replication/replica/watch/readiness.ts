@@ -11,10 +11,10 @@ type Log = Pick<ReplicatedLog<never, never>, 'barrier' | 'status'>
 
 const barrierTimeoutMs = 2_000
 const pollMs = 50
-const watchEveryMs = 500
+const watchEveryMs = 1_000
 /** In polls: after 5 s, then every minute. */
-const firstReminderPolls = 10
-const laterReminderPolls = 120
+const firstReminderPolls = 5
+const laterReminderPolls = 60
 
 /**
  * Sets the health service to SERVING once a first barrier has passed and the group has a time: then

@@ -25,7 +25,7 @@ function rig(looks: unknown[]) {
 
 it('each transition is logged once, the last ones when the replica stops', () => {
   const { clock, lines, log } = rig([[step(1)], [step(1), step(2)], [step(1), step(2), step(3)]])
-  clock.pass(1_000)
+  clock.pass(2_000)
   expect(lines).toEqual(['reason 1', 'reason 2'])
   log.stop()
   expect(lines).toEqual(['reason 1', 'reason 2', 'reason 3'])
@@ -34,7 +34,7 @@ it('each transition is logged once, the last ones when the replica stops', () =>
 
 it('the log says if transitions are missing', () => {
   const { clock, lines } = rig([[step(1)], [step(4), step(5)]])
-  clock.pass(1_000)
+  clock.pass(2_000)
   expect(lines).toEqual([
     ...['reason 1', 'too many transitions: some are not logged', 'reason 4', 'reason 5'],
   ])
@@ -42,17 +42,17 @@ it('the log says if transitions are missing', () => {
 
 it('the time comes from the clock, even if ticks were skipped since', () => {
   const { clock, log } = rig([[step(1, 20)], [step(1, 400), step(2, 0)]])
-  clock.pass(500)
+  clock.pass(1_000)
   clock.pass(60_000)
   expect(log.status().protocolDetails.transitions).toMatchObject([
     { number: 1, msAgo: 60_020 },
-    { number: 2, msAgo: 59_500 },
+    { number: 2, msAgo: 59_000 },
   ])
 })
 
 it('a protocol may report no transitions', () => {
   const { clock, lines, log } = rig([undefined])
-  clock.pass(1_000)
+  clock.pass(2_000)
   expect(lines).toEqual([])
   expect(log.status().protocolDetails).toEqual({ transitions: undefined })
 })

@@ -11,7 +11,7 @@ import type { Logger } from '../../../platform/log.ts'
 import type { Clock } from '../../ports.ts'
 import type { GroupStatus } from '../../replicated-log.ts'
 
-const pollMs = 500
+const pollMs = 1_000
 
 /** Numbered from 1. A protocol keeps only the last ones. */
 const transition = z.object({

@@ -266,8 +266,8 @@ describe('group time', () => {
     expect(one.machine.groupTime().unixMs).toBe(start + 1_500)
     const [row] = (await one.rows('SELECT notes FROM state.accounts')) as { notes: string[] }[]
     expect(row?.notes).toEqual([
+      `added at ${start}`,
       `moved to ${start + 1_000}`,
-      `moved to ${start + 1_500}`,
       `added at ${start + 1_500}`,
     ])
     const again = await SqlStateMachine.open(one.client, application)

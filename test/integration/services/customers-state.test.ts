@@ -115,7 +115,8 @@ test('expired sessions and their carts are deleted, a bounded number at a time; 
   const database = await open('sweep')
   await database.apply(clockCommand(self, startMs))
   await database.apply(command('account', account('ann', 'buyer')), command('fail', failedLogin(1)))
-  const sessionCount = SWEEP_ROWS_MAX + 10
+  // A clock causes at most five runs.
+  const sessionCount = 5 * SWEEP_ROWS_MAX + 10
   for (let at = 0; at < sessionCount; at += 1) {
     const tokenHash = hashOf(`${at}`)
     await database.apply(
@@ -138,9 +139,9 @@ test('expired sessions and their carts are deleted, a bounded number at a time; 
   const [late] = await database.apply(command('late', touch))
   expect(late?.outcome).toEqual({ ok: true, value: { expired: true } })
 
-  await database.apply(clockCommand(self, goneAfterMs + 1))
+  await database.apply(clockCommand(self, goneAfterMs + 1_000))
   expect(await counts()).toEqual({ sessions: 9, carts: 9, attempts: 0 })
-  await database.apply(clockCommand(self, goneAfterMs + 2))
+  await database.apply(clockCommand(self, goneAfterMs + 2_000))
   expect(await counts()).toEqual({ sessions: 0, carts: 0, attempts: 0 })
 })
 
