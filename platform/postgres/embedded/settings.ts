@@ -77,7 +77,7 @@ export const initdbOptions = [
   '--auth=trust',
   '--encoding=UTF8',
   '--locale=C',
-  // Decides what pg_trgm treats as a letter. With locale C that would be ASCII only.
+  // Decides what counts as a letter. With locale C that would be ASCII only.
   ...(process.platform === 'linux' ? ['--lc-ctype=C.UTF-8'] : []),
   '--locale-provider=builtin',
   '--builtin-locale=C.UTF-8',

@@ -9,7 +9,7 @@ import { promisify } from 'node:util'
 
 /**
  * The folder of `postgres` and `initdb`, and their version. Undefined unless there is one of this
- * major version, with the extension that the search needs.
+ * major version, with pg_trgm. Data of older versions has indexes of that extension.
  */
 export async function findSystemPrograms(
   major: string,

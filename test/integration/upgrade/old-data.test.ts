@@ -1,6 +1,6 @@
 /** Data of older versions under this program, without a group. */
 import type { Client } from 'pg'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { productsApplication } from '../../../db-products/application.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
@@ -18,10 +18,8 @@ const clients: Client[] = []
 beforeAll(async () => {
   postgres = await places.start(await places.dataDir())
 })
-afterAll(async () => {
-  await Promise.all(clients.map((client) => client.end()))
-  await places.clean()
-})
+afterEach(() => Promise.all(clients.splice(0).map((client) => client.end())))
+afterAll(() => places.clean())
 
 async function emptyDatabase(): Promise<Client> {
   const client = await freshDatabase(postgres)
