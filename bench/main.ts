@@ -5,12 +5,14 @@
 import { Command } from 'commander'
 import { broadcastBench } from './broadcast.ts'
 import { positive, positives, someOf, untilInterrupted, writeReport } from './command-line.ts'
+import { datagramsBench } from './datagrams/command.ts'
 import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
 import { raftBench } from './raft.ts'
 import { describeMachine, formatRuns } from './report.ts'
+import { searchBench } from './search/command.ts'
 
 const mixNames = Object.keys(mixes) as MixName[]
 const mixHelp = [
@@ -57,6 +59,8 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(idleBench())
     .addCommand(raftBench())
     .addCommand(broadcastBench())
+    .addCommand(datagramsBench())
+    .addCommand(searchBench())
   await program.parseAsync([...words], { from: 'user' })
   return Number(process.exitCode ?? 0)
 }

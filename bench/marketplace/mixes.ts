@@ -105,7 +105,7 @@ async function buy(client: BuyerClient, { measure, random }: Task): Promise<neve
 const { brand, look, thing, trait } = drawWord
 
 /** For generated items (--items). */
-const searches = Object.entries<(random: Random) => SearchQuery>({
+export const searches = Object.entries<(random: Random) => SearchQuery>({
   'one word': (random) => ({ keywords: [pick([thing, trait, brand], random)(random)] }),
   'five words': (random) => ({
     keywords: [brand, look, thing, trait, trait].map((draw) => draw(random)),

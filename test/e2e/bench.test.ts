@@ -25,11 +25,10 @@ afterEach(async () => {
 })
 
 function bench(words: readonly string[], environment: Record<string, string> = {}) {
-  const isOfGroup = !words[0]?.startsWith('--')
+  const [command = ''] = words
   const where = [
-    '--base-port',
-    String(firstPort),
-    ...(isOfGroup ? ['--parent-dir', parentDir] : []),
+    ...(command === 'search' ? [] : ['--base-port', String(firstPort)]),
+    ...(['raft', 'broadcast'].includes(command) ? ['--parent-dir', parentDir] : []),
   ]
   const argv = [launcher, 'bench', ...words, ...where]
   const child = spawn(process.execPath, argv, { env: { ...process.env, ...environment } })
@@ -76,6 +75,16 @@ it('./agora bench measures only its own marketplace, and stops it when interrupt
   child.kill('SIGINT')
   expect(await ended, said.err).toBe(130)
   expect(readdirSync(parentDir).filter((name) => name.startsWith('agora-bench'))).toEqual([])
+  if (existsSync('/proc/self/environ')) expect(leftBehind()).toEqual([])
+})
+
+it.each([
+  ['search --items 3000 --repeat 5', /\| misspelt \| [\d.]+ \| finds nothing \| [\d.]+ \|/],
+  ['datagrams --seconds 1', /[1-9]\d* datagrams a second/],
+])('./agora bench %s reports, and leaves no process behind', async (words, report) => {
+  const { said, ended } = bench(words.split(' '), { TMPDIR: parentDir })
+  expect(await ended, said.err).toBe(0)
+  expect(said.out).toMatch(report)
   if (existsSync('/proc/self/environ')) expect(leftBehind()).toEqual([])
 })
 

@@ -1,0 +1,83 @@
+/** `./agora bench search`: the search index alone, beside other engines. They take turns. */
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { Command } from 'commander'
+import type { Client } from 'pg'
+import { seededRandom } from '../../common/random.ts'
+import type { IndexedItem } from '../../db-products/search/segment.ts'
+import { generatedItem } from '../../launcher/demo/generated.ts'
+import { removePostgresData } from '../../platform/postgres/embedded/embedded-server.ts'
+import { startPostgres } from '../../platform/postgres/postgres.ts'
+import { StopList } from '../../replication/replica/engine.ts'
+import { positive, say, untilInterrupted, writeReport } from '../command-line.ts'
+import { searches } from '../marketplace/mixes.ts'
+import { describeMachine, median, table } from '../report.ts'
+import { engines, type Find } from './engines.ts'
+
+type SearchFlags = { readonly items: number; readonly repeat: number; readonly out?: string }
+
+export function searchBench(): Command {
+  return new Command('search')
+    .description("measure the search index alone, beside PostgreSQL's text search and SQLite")
+    .option('--items <n>', 'how many generated items to search', positive, 200_000)
+    .option('--repeat <n>', 'searches of each kind; reports medians', positive, 25)
+    .option('--out <file>', 'write the report to this file as well')
+    .action(async (flags: SearchFlags) => {
+      process.exitCode = await untilInterrupted(async (signal) => {
+        const rows = await withPostgres((postgres) => compare(postgres, flags, signal))
+        const report = table(['median, ms', ...Object.keys(engines)], rows)
+        writeReport(`Machine: ${describeMachine()}.\n\n${report}\n`, flags.out)
+        return 0
+      })
+    })
+}
+
+async function withPostgres<T>(work: (postgres: Client) => Promise<T>): Promise<T> {
+  const dataDir = mkdtempSync(join(tmpdir(), 'agora-bench-'))
+  const stops = new StopList()
+  stops.add(() => rmSync(dataDir, { recursive: true }))
+  stops.add(() => removePostgresData(dataDir))
+  try {
+    const postgres = await startPostgres({ dataDir, runtimeName: 'search' })
+    stops.add(() => postgres.stop())
+    return await work(await postgres.connect('search'))
+  } finally {
+    await stops.stop()
+  }
+}
+
+async function compare(postgres: Client, flags: SearchFlags, signal: AbortSignal) {
+  const items = Array.from({ length: flags.items }, (_, number) => itemOf(number))
+  const finds: Find[] = []
+  for (const [name, build] of Object.entries(engines)) {
+    signal.throwIfAborted()
+    say(`${name}: reading ${flags.items} items ...`)
+    finds.push(await build(items, postgres))
+  }
+  const rows: string[][] = []
+  const random = seededRandom(1)
+  for (const [kind, draw] of searches) {
+    say(`Searching: ${kind} ...`)
+    const sides = finds.map((find) => ({ find, tookMs: [] as number[], found: [] as number[] }))
+    for (let round = 0; round < flags.repeat; round += 1) {
+      signal.throwIfAborted()
+      const { keywords = [], ...filters } = draw(random)
+      for (const { find, tookMs, found } of sides) {
+        const startedAtMs = performance.now()
+        found.push(await find(keywords, filters))
+        tookMs.push(performance.now() - startedAtMs)
+      }
+    }
+    const cells = sides.map(({ tookMs, found }) =>
+      median(found) > 0 ? median(tookMs).toFixed(1) : 'finds nothing',
+    )
+    rows.push([kind, ...cells])
+  }
+  return rows
+}
+
+function itemOf(number: number): IndexedItem {
+  const { price, keywords = [], ...item } = generatedItem(number, 'USD')
+  return { ...item, keywords, serial: number + 1, price: price.amount, up: 0, down: 0 }
+}
