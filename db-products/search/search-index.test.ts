@@ -96,3 +96,13 @@ it('finds a part of a word', () => {
   vocabulary.add('smartphone')
   expect(vocabulary.similarTo('phone')).toEqual([{ word: 'smartphone', similarity: 67 }])
 })
+
+it.each([
+  ['lmap', 'lamp'],
+  ['sheo', 'shoe'],
+  ['trial', 'trail'],
+])('%s, with two letters swapped, stands first for %s [Q4]', (typed, meant) => {
+  const vocabulary = new Vocabulary()
+  for (const word of ['shelf', 'tripod', 'lamp', 'shoe', 'trail']) vocabulary.add(word)
+  expect(vocabulary.similarTo(typed)[0]?.word).toBe(meant)
+})

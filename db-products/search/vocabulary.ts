@@ -14,6 +14,8 @@ const comparedMax = 60
 const similarMax = 20
 /** Shorter words resemble many others, so they must be more similar. */
 const longWordMin = 6
+/** Swapping two letters is a small slip, but it destroys most trigrams of a word. */
+const swappedSimilarity = 0.8
 
 /** `similarity`: in hundredths. */
 export type Similar = { readonly word: string; readonly similarity: number }
@@ -56,13 +58,16 @@ export class Vocabulary {
     const least = letters >= longWordMin ? 0.4 : 0.5
     const mayBeMisspelt = letters > 3 && !this.#numbers.has(term)
     const near = mayBeMisspelt ? this.#sharing(asked, least) : this.#longerForms(term, trigrams)
+    const swapped = mayBeMisspelt ? withLettersSwapped(term) : []
     const words = new Set([
-      ...singularsAndPlurals(term).filter((word) => this.#numbers.has(word)),
+      ...[...swapped, ...singularsAndPlurals(term)].filter((word) => this.#numbers.has(word)),
       ...near.map((number) => this.#words[number] as string),
     ])
     words.delete(term)
+    const share = (word: string) =>
+      swapped.includes(word) ? swappedSimilarity : similarityOf(asked, word)
     return [...words]
-      .map((word) => ({ word, similarity: Math.round(100 * similarityOf(asked, word)) }))
+      .map((word) => ({ word, similarity: Math.round(100 * share(word)) }))
       .filter(({ similarity }) => similarity >= 100 * least)
       .sort((a, b) => b.similarity - a.similarity)
       .slice(0, similarMax)
@@ -140,6 +145,12 @@ function similarityOf(asked: ReadonlySet<string>, word: string): number {
     }
   }
   return best
+}
+
+/** `lmap` gives `mlap`, `lamp` and `lmpa`. */
+function withLettersSwapped(word: string): string[] {
+  const letters = [...word]
+  return letters.slice(1).map((next, at) => letters.toSpliced(at, 2, next + letters[at]).join(''))
 }
 
 const endings = [
