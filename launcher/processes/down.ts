@@ -38,7 +38,8 @@ export async function down(
     say(elsewhere)
     return exitCodes.error
   }
-  if (stopped.length > 0) say(`Stopped: ${stopped.join(', ')}`)
+  if (stopped.length > 0)
+    say(`${running.length > 0 ? 'Also stopped' : 'Stopped'}: ${stopped.join(', ')}`)
   else if (running.length === 0) say(`No cluster is running in ${directory.path}.`)
   if (purge) await deleteData(directory)
   return exitCodes.ok
