@@ -2,13 +2,16 @@
 import { assetPath } from '../../platform/assets.ts'
 import { readText } from '../../platform/text-file.ts'
 
-/** V8's defaults suit one large process on many cores. Here many small ones share a few. */
+/**
+ * V8's defaults suit one large process on many cores. Here many small ones share a few.
+ *
+ * With most other flags, V8 rejects the compiled code that Node.js brings for its own modules, and
+ * each process compiles them again. A test checks that these do not.
+ */
 export const nodeFlags = [
   // The young generation keeps one small size, in MiB, instead of growing and shrinking.
   '--min-semi-space-size=4',
   '--max-semi-space-size=4',
-  // No full collection until the heap has this size. Otherwise each start would have several.
-  '--initial-old-space-size=64',
   // Waking other threads for these small jobs costs more than they help.
   '--single-threaded-gc',
   '--no-concurrent-sparkplug',
