@@ -1,7 +1,7 @@
 /**
  * Lets writes that come while others are under way wait for them, and then go together, as TCP does
  * with small packets (Nagle's algorithm). They share every message, disk write and transaction at
- * every replica. A write that comes alone never waits.
+ * every replica. A caller who is the only one to write never waits.
  */
 import type { Clock } from '../ports.ts'
 
@@ -9,13 +9,22 @@ import type { Clock } from '../ports.ts'
 const batchMax = 32
 /** The writes under way may be stuck. */
 const waitMaxMs = 50
+/**
+ * With several writers, the next batch begins a little later, so that those who were just answered
+ * can join it. PostgreSQL's commit_delay does the same. This is the share of the time that the batch
+ * before has taken, so the delay is short where the group is fast.
+ */
+const delayShare = 0.5
+const delayMaxMs = 25
+
+type Batch = { readonly size: number; readonly begunAtMs: number; underWay: number }
 
 export class Batching {
   readonly #clock: Clock
   readonly #waiting: (() => void)[] = []
+  /** Begins the next batch. */
   #timer: { cancel(): void } | undefined
-  /** The writes of the latest batch that have not ended. */
-  #latest = { underWay: 0 }
+  #latest: Batch = { size: 0, begunAtMs: 0, underWay: 0 }
 
   constructor(clock: Clock) {
     this.#clock = clock
@@ -25,10 +34,10 @@ export class Batching {
     return new Promise((resolve, reject) => {
       const count = this.#waiting.push(() => this.#count(write).then(resolve, reject))
       if (count >= batchMax) this.#release()
-      else if (count > 1) return
+      else if (count > 1 || this.#timer !== undefined) return
       // With those that have arrived in the same message.
       else if (this.#latest.underWay === 0) queueMicrotask(() => this.#release())
-      else this.#timer = this.#clock.every(waitMaxMs, () => this.#release())
+      else this.#releaseAfter(waitMaxMs)
     })
   }
 
@@ -38,14 +47,29 @@ export class Batching {
       return await write()
     } finally {
       batch.underWay -= 1
-      if (this.#latest.underWay === 0) this.#release()
+      if (batch === this.#latest && batch.underWay === 0) this.#ended(batch)
     }
+  }
+
+  #ended({ size, begunAtMs }: Batch): void {
+    const writers = size + this.#waiting.length
+    const tookMs = this.#clock.nowMs() - begunAtMs
+    const delayMs = Math.min(delayMaxMs, Math.floor(delayShare * tookMs))
+    if (writers > 1 && delayMs > 0) this.#releaseAfter(delayMs)
+    else this.#release()
+  }
+
+  #releaseAfter(delayMs: number): void {
+    this.#timer?.cancel()
+    this.#timer = this.#clock.every(delayMs, () => this.#release())
   }
 
   #release(): void {
     this.#timer?.cancel()
-    if (this.#waiting.length === 0) return
-    this.#latest = { underWay: this.#waiting.length }
+    this.#timer = undefined
+    const size = this.#waiting.length
+    if (size === 0) return
+    this.#latest = { size, begunAtMs: this.#clock.nowMs(), underWay: size }
     for (const begin of this.#waiting.splice(0)) begin()
   }
 }
