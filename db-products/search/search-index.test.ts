@@ -101,8 +101,10 @@ it.each([
   ['lmap', 'lamp'],
   ['sheo', 'shoe'],
   ['trial', 'trail'],
-])('%s, with two letters swapped, stands first for %s [Q4]', (typed, meant) => {
+  ['tepot', 'teapot'],
+  ['laamp', 'lamp'],
+])('%s, a small slip, stands first for %s [Q4]', (typed, meant) => {
   const vocabulary = new Vocabulary()
-  for (const word of ['shelf', 'tripod', 'lamp', 'shoe', 'trail']) vocabulary.add(word)
+  for (const word of ['shelf', 'tripod', 'lamp', 'shoe', 'trail', 'teapot']) vocabulary.add(word)
   expect(vocabulary.similarTo(typed)[0]?.word).toBe(meant)
 })

@@ -14,8 +14,8 @@ const comparedMax = 60
 const similarMax = 20
 /** Shorter words resemble many others, so they must be more similar. */
 const longWordMin = 6
-/** Swapping two letters is a small slip, but it destroys most trigrams of a word. */
-const swappedSimilarity = 0.8
+/** Two swapped letters, or one too many or too few. In a short word, few trigrams survive it. */
+const slipSimilarity = 0.8
 
 /** `similarity`: in hundredths. */
 export type Similar = { readonly word: string; readonly similarity: number }
@@ -64,8 +64,10 @@ export class Vocabulary {
       ...near.map((number) => this.#words[number] as string),
     ])
     words.delete(term)
+    const isSlip = (word: string) =>
+      swapped.includes(word) || lacksOneLetter(term, word) || lacksOneLetter(word, term)
     const share = (word: string) =>
-      swapped.includes(word) ? swappedSimilarity : similarityOf(asked, word)
+      Math.max(similarityOf(asked, word), mayBeMisspelt && isSlip(word) ? slipSimilarity : 0)
     return [...words]
       .map((word) => ({ word, similarity: Math.round(100 * share(word)) }))
       .filter(({ similarity }) => similarity >= 100 * least)
@@ -151,6 +153,14 @@ function similarityOf(asked: ReadonlySet<string>, word: string): number {
 function withLettersSwapped(word: string): string[] {
   const letters = [...word]
   return letters.slice(1).map((next, at) => letters.toSpliced(at, 2, next + letters[at]).join(''))
+}
+
+/** True for `tepot` and `teapot`. */
+function lacksOneLetter(short: string, long: string): boolean {
+  if (short.length + 1 !== long.length) return false
+  let at = 0
+  while (short[at] === long[at]) at += 1
+  return short.slice(at) === long.slice(at + 1)
 }
 
 const endings = [
