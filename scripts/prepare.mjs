@@ -130,7 +130,9 @@ function sourcesChangedAt(folder) {
     if (!entry.isDirectory())
       return /\.(ts|proto)$|^tsconfig|^generate-|^bundle/.test(entry.name) ? changedAt(path) : 0
     if (/^\.|^node_modules$|^dist$/.test(entry.name)) return 0
-    return Math.max(changedAt(path), sourcesChangedAt(path))
+    const inside = sourcesChangedAt(path)
+    // A folder without sources is the user's, with a data directory or files to import.
+    return inside === 0 ? 0 : Math.max(inside, changedAt(path))
   })
   return Math.max(0, ...times)
 }

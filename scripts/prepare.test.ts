@@ -109,6 +109,18 @@ it('does nothing if nothing has changed', async () => {
   expect(log()).toBe('npm tsc')
 })
 
+it('builds after a source was deleted, but not after other files were added', async () => {
+  for (const folder of ['shop', 'exports']) mkdirSync(at(folder))
+  for (const file of ['shop/a.ts', 'shop/b.ts']) writeFileSync(at(file), '')
+  await succeeds(prepare())
+  writeFileSync(at('exports/items.csv'), '')
+  await succeeds(prepare())
+  expect(log()).toBe('npm tsc')
+  rmSync(at('shop/b.ts'))
+  await succeeds(prepare())
+  expect(log()).toBe('npm tsc tsc')
+})
+
 it('installs all packages again after an installation that was killed', async () => {
   writeFileSync(at('hold-npm'), '')
   const first = prepare()
