@@ -8,16 +8,20 @@ import { currencyOf } from '../../shop/cli/items.ts'
 import { printResult, say } from '../../shop/cli/output.ts'
 import { examples } from '../../shop/cli/program.ts'
 import type { SellerClient } from '../api.ts'
+import type { BatchItem } from '../bodies.ts'
 import { readItems } from './csv.ts'
 import { sendItems } from './send.ts'
 
 type Context = CliContext<SellerClient>
+type Flags = { readonly skipOtherColumns?: boolean }
 
 const format = `
 The first line names the columns. Only name, category and price are needed:
 
   name,category,price,quantity,condition,keywords,sku
   Trail Shoe,2,89.90,5,new,shoe trail,TS-42
+
+The default quantity is 1, and the default condition is new.
 
 Lines with a problem are named and left out. Mend them and import the file
 again, or do so after an interruption. Items that were imported before stay as
@@ -28,24 +32,26 @@ export function addImportCommand(program: Command, context: () => Context): void
   program
     .command('import <file>')
     .description('put up all items of a CSV file')
+    .option('--skip-other-columns', 'ignore columns with other names than those below')
     .addHelpText('after', format)
     .addHelpText('after', examples('import items.csv'))
-    .action((file: string) => importItems(file, context()))
+    .action((file: string, flags: Flags) => importItems(file, flags, context()))
 }
 
-async function importItems(file: string, context: Context): Promise<void> {
+async function importItems(file: string, flags: Flags, context: Context): Promise<void> {
   if (file === '-' && context.inPrompt) throw new UsageError('Give the name of a file.')
-  const { lines, problems } = readItems(await readTextOrInput(file), currencyOf(context))
+  const text = await readTextOrInput(file)
+  const { lines, problems } = readItems(text, { ...flags, currency: currencyOf(context) })
   const total = lines.length + problems.length
   const counts = { created: 0, existing: 0, invalid: problems.length }
   const done = () => `${counts.created + counts.existing + counts.invalid} of ${total} lines`
   const end = progress.begin(() => `Importing: ${done()}`)
   try {
-    await sendItems(context.client, lines, (result, { line }) => {
+    await sendItems(context.client, lines, (result, { line, item }) => {
       counts[result.status] += 1
       if (result.status !== 'invalid') return
       for (const { path, message } of result.errors) {
-        problems.push({ line, message: `${columnOf(path)} ${message}` })
+        problems.push({ line, message: `${columnOf(path, item)} ${message}` })
       }
     })
   } catch (error) {
@@ -65,8 +71,9 @@ async function importItems(file: string, context: Context): Promise<void> {
   throw new CommanderError(1, 'import.problems', summary)
 }
 
-/** `keywords.0` is `keyword 1`. */
-function columnOf(path: string): string {
+/** For `keywords.0`, it names the keyword. */
+function columnOf(path: string, { keywords = [] }: BatchItem): string {
   const [column = '', place] = path.split('.')
-  return column === 'keywords' && place !== undefined ? `keyword ${Number(place) + 1}` : column
+  const keyword = column === 'keywords' ? keywords[Number(place)] : undefined
+  return keyword === undefined ? column : `keyword ${JSON.stringify(keyword)}`
 }

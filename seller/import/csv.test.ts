@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { readItems } from './csv.ts'
 
-const read = (...lines: string[]) => readItems(lines.join('\n'), 'EUR')
+const read = (...lines: string[]) => readItems(lines.join('\n'), { currency: 'EUR' })
 
 it('reads what spreadsheets write: semicolons, decimal commas, quotes, empty rows', () => {
   const { lines, problems } = read(
@@ -28,6 +28,17 @@ it('names each line that it cannot use', () => {
 it('refuses columns that are missing or misspelt', () => {
   expect(() => read('name,category')).toThrow('"price" is missing')
   expect(() => read('name,category,price,quantiy')).toThrow('"quantiy" is not one of them')
+})
+
+it('names all wrong columns at once, and skips others on request', () => {
+  expect(() => read('title,category,price,supplier')).toThrow(
+    /"name" is missing.*"title".*"supplier".*--skip-other-columns/,
+  )
+  const text = 'name,supplier,category,price\nLamp,Acme,1,5'
+  expect(readItems(text, { currency: 'EUR', skipOtherColumns: true })).toMatchObject({
+    lines: [{ item: { name: 'Lamp', category: 1 } }],
+    problems: [],
+  })
 })
 
 it('a line keeps its SKU when others are mended, and equal lines get different ones', () => {

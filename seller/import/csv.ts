@@ -11,15 +11,23 @@ type Cells = Readonly<Record<(typeof columns)[number], string>>
 
 /** A valid line is much shorter. */
 const lineLengthMax = 2_000
+/** Of the first line. */
+const problemsNamedMax = 10
 
 export type Problem = { readonly line: number; readonly message: string }
 export type Line = { readonly line: number; readonly item: BatchItem }
 
+/** Other columns are refused by default: a misspelt `quantity` would put up one unit of everything. */
+type ReadOptions = { readonly currency: string; readonly skipOtherColumns?: boolean | undefined }
+
 /** Throws UsageError if the text is not CSV, or its first line does not name the columns. */
-export function readItems(text: string, currency: string): { lines: Line[]; problems: Problem[] } {
+export function readItems(
+  text: string,
+  { currency, skipOtherColumns = false }: ReadOptions,
+): { lines: Line[]; problems: Problem[] } {
   const [head, ...rows] = readRows(text)
   const names = head?.record.map((name) => name.trim().toLowerCase()) ?? []
-  requireColumns(names)
+  requireColumns(skipOtherColumns ? names.filter(isColumn) : names)
   const lines: Line[] = []
   const problems: Problem[] = []
   const deriveSku = skuDeriver()
@@ -36,14 +44,19 @@ export function readItems(text: string, currency: string): { lines: Line[]; prob
     if (record.some((cell, place) => cell !== '' && !names[place])) {
       refuse('has a value that belongs to no column. Is a pair of quotes missing?')
     } else if (line < info.lines) refuse(`has a quote that does not end before line ${info.lines}`)
-    else if (record.join('').length > lineLengthMax) refuse('is too long')
-    else if (!amount) refuse(`price must be an amount of ${currency} above 0, such as 19.99`)
+    else if (Object.values(cells).join('').length > lineLengthMax) refuse('is too long')
+    else if (!amount) refuse(`price must be ${priceRule(currency)}`)
     else if (lineOfSku.has(sku)) refuse(`sku is the same as in line ${lineOfSku.get(sku)}`)
     else lines.push({ line, item: { ...described, sku } })
     if (!lineOfSku.has(sku)) lineOfSku.set(sku, line)
   }
   return { lines, problems }
 }
+
+const priceRule = (currency: string): string =>
+  `an amount of ${currency} above 0, such as 1299.50, without a currency sign or separators for thousands`
+
+const isColumn = (name: string): boolean => columns.some((one) => one === name)
 
 function readRows(text: string): { readonly record: string[]; readonly info: Info }[] {
   try {
@@ -65,16 +78,21 @@ function readRows(text: string): { readonly record: string[]; readonly info: Inf
 }
 
 function requireColumns(names: readonly string[]): void {
-  const unknown = names.filter((name) => name !== '' && !columns.some((one) => one === name))
-  const [problem] = [
+  const unknown = names.filter((name) => name !== '' && !isColumn(name))
+  const problems = [
     ...required.filter((name) => !names.includes(name)).map((name) => `"${name}" is missing`),
     ...unknown.map((name) => `"${name}" is not one of them`),
     ...columns
       .filter((name) => names.indexOf(name) < names.lastIndexOf(name))
       .map((name) => `"${name}" is there twice`),
   ]
-  if (problem === undefined) return
-  throw new UsageError(`The first line must name the columns (${columns.join(', ')}). ${problem}.`)
+  if (problems.length === 0) return
+  const sentences = [
+    `The first line must name the columns (${columns.join(', ')})`,
+    ...problems.slice(0, problemsNamedMax),
+    ...(unknown.length > 0 ? ['To ignore other columns, add --skip-other-columns'] : []),
+  ]
+  throw new UsageError(`${sentences.join('. ')}.`)
 }
 
 function itemOf(cells: Cells, price: BatchItem['price']): BatchItem {
