@@ -79,5 +79,6 @@ async function compare(postgres: Client, flags: SearchFlags, signal: AbortSignal
 
 function itemOf(number: number): IndexedItem {
   const { price, keywords = [], ...item } = generatedItem(number, 'USD')
-  return { ...item, keywords, serial: number + 1, price: price.amount, up: 0, down: 0 }
+  const seller_id = number % 10
+  return { ...item, keywords, seller_id, serial: number + 1, price: price.amount, up: 0, down: 0 }
 }

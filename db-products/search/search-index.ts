@@ -50,7 +50,8 @@ export class SearchIndex {
   add(item: IndexedItem): void {
     if (!this.#segments.at(-1)?.hasRoom) this.#segments.push(new Segment(this.size + 1))
     this.#segments.at(-1)?.add(item, termsOfItem(item.name, item.keywords))
-    for (const word of wordsOfItem(item.name, item.keywords)) this.#vocabulary.add(word)
+    for (const word of wordsOfItem(item.name, item.keywords))
+      this.#vocabulary.add(word, item.seller_id)
     this.size += 1
   }
 

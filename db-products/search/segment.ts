@@ -12,7 +12,16 @@ const termsMax = 40_000
 
 export type IndexedItem = Pick<
   ItemRow,
-  'serial' | 'name' | 'keywords' | 'category' | 'condition' | 'price' | 'quantity' | 'up' | 'down'
+  | 'serial'
+  | 'seller_id'
+  | 'name'
+  | 'keywords'
+  | 'category'
+  | 'condition'
+  | 'price'
+  | 'quantity'
+  | 'up'
+  | 'down'
 >
 
 export type Filters = {

@@ -6,6 +6,8 @@
 
 /** Bounds the memory. Words that appear after so many are found only if they are spelt right. */
 const wordsMax = 500_000
+/** How many new words and trigrams one seller may bring. Otherwise one could leave no room for others. */
+const sellerShareMax = wordsMax / 10
 /** Bounds the work for one term. A word beyond this limit is still found by its other trigrams. */
 const wordsPerTrigramMax = 10_000
 /** Of the words with the most common trigrams, this many are compared with a term. */
@@ -26,15 +28,20 @@ export class Vocabulary {
   readonly #words: string[] = []
   readonly #frequencies: number[] = []
   readonly #byTrigram = new Map<string, number[]>()
+  readonly #sellerShares = new Map<number, number>()
   /** For #sharing(), which leaves it zeroed. */
   readonly #shared = new Uint8Array(wordsMax)
 
   /** One more item has this word. */
-  add(word: string): void {
+  add(word: string, sellerId: number): void {
     const known = this.#numbers.get(word)
-    if (known !== undefined) this.#frequencies[known] = this.#frequencyOf(known) + 1
-    if (known !== undefined || Math.max(this.#words.length, this.#byTrigram.size) >= wordsMax)
+    if (known !== undefined) {
+      this.#frequencies[known] = this.#frequencyOf(known) + 1
       return
+    }
+    const share = this.#sellerShares.get(sellerId) ?? 0
+    const trigramsBefore = this.#byTrigram.size
+    if (share >= sellerShareMax || Math.max(this.#words.length, trigramsBefore) >= wordsMax) return
     const number = this.#words.push(word) - 1
     this.#numbers.set(word, number)
     this.#frequencies.push(1)
@@ -43,6 +50,7 @@ export class Vocabulary {
       if (numbers === undefined) this.#byTrigram.set(trigram, [number])
       else if (numbers.length < wordsPerTrigramMax) numbers.push(number)
     }
+    this.#sellerShares.set(sellerId, share + 1 + this.#byTrigram.size - trigramsBefore)
   }
 
   /**
@@ -59,15 +67,21 @@ export class Vocabulary {
     const mayBeMisspelt = letters > 3 && !this.#numbers.has(term)
     const near = mayBeMisspelt ? this.#sharing(asked, least) : this.#longerForms(term, trigrams)
     const swapped = mayBeMisspelt ? withLettersSwapped(term) : []
+    const forms = singularsAndPlurals(term)
     const words = new Set([
-      ...[...swapped, ...singularsAndPlurals(term)].filter((word) => this.#numbers.has(word)),
+      ...[...swapped, ...forms].filter((word) => this.#numbers.has(word)),
       ...near.map((number) => this.#words[number] as string),
     ])
     words.delete(term)
     const isSlip = (word: string) =>
       swapped.includes(word) || lacksOneLetter(term, word) || lacksOneLetter(word, term)
     const share = (word: string) =>
-      Math.max(similarityOf(asked, word), mayBeMisspelt && isSlip(word) ? slipSimilarity : 0)
+      Math.max(
+        similarityOf(asked, word),
+        mayBeMisspelt && isSlip(word) ? slipSimilarity : 0,
+        // `fly` has few trigrams of `flies`.
+        forms.includes(word) ? least : 0,
+      )
     return [...words]
       .map((word) => ({ word, similarity: Math.round(100 * share(word)) }))
       .filter(({ similarity }) => similarity >= 100 * least)
