@@ -41,12 +41,24 @@ it('names all wrong columns at once, and skips others on request', () => {
   })
 })
 
-it('a line keeps its SKU when others are mended, and equal lines get different ones', () => {
+it('a line keeps its SKU when it is moved, gets another price, or its keywords are reordered', () => {
   const skus = (...lines: string[]) =>
-    read('name,category,price', ...lines).lines.map(({ item }) => item.sku)
-  const mended = skus('Cup,1,1', 'Mug,1,2', 'Mug,1,2')
-  expect(skus('Mug,1,x', 'Mug,1,2')).toEqual([mended[2]])
-  expect(new Set(mended).size).toBe(3)
+    read('name,category,price,keywords', ...lines).lines.map(({ item }) => item.sku)
+  expect(skus('Cup,1,1,', 'Mug,1,3,Tea blue')[1]).toBe(skus('Mug,1,2,blue tea')[0])
+})
+
+it('refuses a second line for the same item, which the next import could not tell apart', () => {
+  const { problems } = read('name,category,price,sku', 'Mug,1,9,', 'Mug,1,2,', 'Mug,1,2,M2')
+  expect(problems).toEqual([{ line: 3, message: expect.stringContaining('same item as line 2') }])
+})
+
+it('does not take the cents for the quantity', () => {
+  const head = 'name,category,price,quantity,condition'
+  const { lines, problems } = read(head, 'A,2,19,90', 'B,2,19,90,,', 'C,2,19,90,', 'D,2,19.90,5')
+  expect([lines, problems].map((all) => all.map(({ line }) => line))).toEqual([
+    [4, 5],
+    [2, 3],
+  ])
 })
 
 it('does not take a part of a price for the price, nor several lines for one', () => {

@@ -25,12 +25,12 @@ export function readItems(
   text: string,
   { currency, skipOtherColumns = false }: ReadOptions,
 ): { lines: Line[]; problems: Problem[] } {
-  const [head, ...rows] = readRows(text)
+  const delimiter = /[,;\t]/.exec(text)?.[0] ?? ','
+  const [head, ...rows] = readRows(text, delimiter)
   const names = head?.record.map((name) => name.trim().toLowerCase()) ?? []
   requireColumns(skipOtherColumns ? names.filter(isColumn) : names)
   const lines: Line[] = []
   const problems: Problem[] = []
-  const deriveSku = skuDeriver()
   const lineOfSku = new Map<string, number>()
   for (const { record, info } of rows) {
     const line = info.lines - (record.join('').split('\n').length - 1)
@@ -39,16 +39,18 @@ export function readItems(
     // Spreadsheets write 19,90 as 19,9.
     const amount = parseAmount(cells.price.replace(/,(?=\d$)/, '.'), currency)
     const described = itemOf(cells, { amount: amount ?? 0, currency })
-    const sku = cells.sku || deriveSku(described)
+    const sku = cells.sku || derivedSku(described)
+    const earlier = lineOfSku.get(sku)
+    const misread = whyMisread(record, names, delimiter)
     const refuse = (message: string) => problems.push({ line, message })
-    if (record.some((cell, place) => cell !== '' && !names[place])) {
-      refuse('has a value that belongs to no column. Is a pair of quotes missing?')
-    } else if (line < info.lines) refuse(`has a quote that does not end before line ${info.lines}`)
+    if (misread !== undefined) refuse(misread)
+    else if (line < info.lines) refuse(`has a quote that does not end before line ${info.lines}`)
     else if (Object.values(cells).join('').length > lineLengthMax) refuse('is too long')
     else if (!amount) refuse(`price must be ${priceRule(currency)}`)
-    else if (lineOfSku.has(sku)) refuse(`sku is the same as in line ${lineOfSku.get(sku)}`)
-    else lines.push({ line, item: { ...described, sku } })
-    if (!lineOfSku.has(sku)) lineOfSku.set(sku, line)
+    else if (earlier === undefined) lines.push({ line, item: { ...described, sku } })
+    else if (cells.sku !== '') refuse(`sku is the same as in line ${earlier}`)
+    else refuse(`describes the same item as line ${earlier}. To put up both, give this one an sku`)
+    if (earlier === undefined) lineOfSku.set(sku, line)
   }
   return { lines, problems }
 }
@@ -58,10 +60,24 @@ const priceRule = (currency: string): string =>
 
 const isColumn = (name: string): boolean => columns.some((one) => one === name)
 
-function readRows(text: string): { readonly record: string[]; readonly info: Info }[] {
+/** Finds values that have slipped into another column. */
+function whyMisread(record: readonly string[], names: readonly string[], delimiter: string) {
+  if (record.some((cell, place) => cell !== '' && !names[place])) {
+    return 'has a value that belongs to no column. Is a pair of quotes missing?'
+  }
+  const at = names.indexOf('price')
+  const price = record.slice(at, at + 2).join(delimiter)
+  if (record.length === names.length || !/^\d+,\d{1,3}(\.\d+)?$/.test(price)) return undefined
+  return `has ${record.length} values for ${names.length} columns. If ${price} is the price, write it without a comma`
+}
+
+function readRows(
+  text: string,
+  delimiter: string,
+): { readonly record: string[]; readonly info: Info }[] {
   try {
     return parse(text, {
-      delimiter: /[,;\t]/.exec(text)?.[0] ?? ',',
+      delimiter,
       info: true,
       // Excel may begin with a line like: sep=;
       from_line: /^sep=.\n/.test(text) ? 2 : 1,
@@ -110,14 +126,10 @@ function itemOf(cells: Cells, price: BatchItem['price']): BatchItem {
 
 /**
  * For lines without an SKU. It follows from what never changes in an item, so it stays the same when
- * a line is moved or gets another price. Lines that describe the same item are numbered.
+ * a line is moved or gets another price.
  */
-function skuDeriver(): (item: BatchItem) => string {
-  const counts = new Map<string, number>()
-  return ({ name, category, keywords, condition }) => {
-    const described = JSON.stringify([name, category, keywords, condition])
-    const hash = createHash('sha256').update(described).digest('base64url').slice(0, 16)
-    counts.set(hash, (counts.get(hash) ?? 0) + 1)
-    return `${hash}/${counts.get(hash)}`
-  }
+function derivedSku({ name, category, keywords = [], condition }: BatchItem): string {
+  const words = keywords.map((word) => word.toLowerCase()).sort()
+  const described = JSON.stringify([name, category, words, condition])
+  return createHash('sha256').update(described).digest('base64url').slice(0, 16)
 }
