@@ -45,6 +45,9 @@ export function clientConfig(
     synchronous_commit: options.synchronousCommit ?? 'on',
     timezone: 'UTC',
     datestyle: 'ISO',
+    // With enable_seqscan off, reading a table of one row looks so costly that PostgreSQL would
+    // compile the statement to machine code, each time.
+    jit: 'off',
     client_connection_check_interval: '1s',
     // Over TCP these detect within seconds that a machine is gone. Unix sockets ignore them.
     tcp_keepalives_idle: '4',

@@ -32,8 +32,7 @@ export const planningSql = `
   SET plan_cache_mode = force_generic_plan;
   SET enable_seqscan = off;
   SET enable_hashjoin = off;
-  SET enable_mergejoin = off;
-  SET jit = off;`
+  SET enable_mergejoin = off;`
 
 export class SqlStateMachine<Body extends { readonly type: string }>
   implements StateMachine<Command<Body | GroupBody>, AppliedResult>

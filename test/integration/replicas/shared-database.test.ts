@@ -110,3 +110,11 @@ it('commit durably, whatever options DATABASE_URL has', async () => {
   const { rows } = await client.query(sql).finally(() => client.end())
   expect(rows).toEqual([{ ours: 'on', theirs: '7MB' }])
 })
+
+it('do not let the server compile their statements, which takes longer than running them', async () => {
+  const url = `${(await startServer('postgres')).url}&options=${encodeURIComponent('-c jit=on')}`
+  const client = new pg.Client(clientConfig({ kind: 'url', url }, 'test'))
+  await client.connect()
+  const { rows } = await client.query('SHOW jit').finally(() => client.end())
+  expect(rows).toEqual([{ jit: 'off' }])
+})
