@@ -34,9 +34,9 @@ it('names all wrong columns at once, and skips others on request', () => {
   expect(() => read('title,category,price,supplier')).toThrow(
     /"name" is missing.*"title".*"supplier".*--skip-other-columns/,
   )
-  const text = 'name,supplier,category,price\nLamp,Acme,1,5'
+  const text = '"Size, text";name;category;price\n"Tall,\nand blue";Lamp;1;5'
   expect(readItems(text, { currency: 'EUR', skipOtherColumns: true })).toMatchObject({
-    lines: [{ item: { name: 'Lamp', category: 1 } }],
+    lines: [{ line: 2, item: { name: 'Lamp', category: 1 } }],
     problems: [],
   })
 })

@@ -11,7 +11,7 @@ type Cells = Readonly<Record<(typeof columns)[number], string>>
 
 /** A valid line is much shorter. */
 const lineLengthMax = 2_000
-/** Of the first line. */
+/** How many problems of the header are reported. */
 const problemsNamedMax = 10
 
 export type Problem = { readonly line: number; readonly message: string }
@@ -25,7 +25,7 @@ export function readItems(
   text: string,
   { currency, skipOtherColumns = false }: ReadOptions,
 ): { lines: Line[]; problems: Problem[] } {
-  const delimiter = /[,;\t]/.exec(text)?.[0] ?? ','
+  const delimiter = /[,;\t]/.exec(text.replace(/^"[^"]*"/, ''))?.[0] ?? ','
   const [head, ...rows] = readRows(text, delimiter)
   const names = head?.record.map((name) => name.trim().toLowerCase()) ?? []
   requireColumns(skipOtherColumns ? names.filter(isColumn) : names)
@@ -42,10 +42,12 @@ export function readItems(
     const sku = cells.sku || derivedSku(described)
     const earlier = lineOfSku.get(sku)
     const misread = whyMisread(record, names, delimiter)
+    // Columns that are skipped, such as a description, may be long and have several lines.
+    const used = Object.values(cells).join('')
     const refuse = (message: string) => problems.push({ line, message })
     if (misread !== undefined) refuse(misread)
-    else if (line < info.lines) refuse(`has a quote that does not end before line ${info.lines}`)
-    else if (Object.values(cells).join('').length > lineLengthMax) refuse('is too long')
+    else if (used.includes('\n')) refuse(`has a quote that does not end before line ${info.lines}`)
+    else if (used.length > lineLengthMax) refuse('is too long')
     else if (!amount) refuse(`price must be ${priceRule(currency)}`)
     else if (earlier === undefined) lines.push({ line, item: { ...described, sku } })
     else if (cells.sku !== '') refuse(`sku is the same as in line ${earlier}`)
