@@ -56,7 +56,7 @@ export class Vocabulary {
   /**
    * The other words that a search for this term uses, the most similar first: its longer forms, and its singular
    * or plural. If no item has the term, also words that resemble it. So a word that is spelt right
-   * brings no unrelated items.
+   * brings few unrelated items.
    */
   similarTo(term: string): Similar[] {
     const trigrams = trigramsOf(term)

@@ -1,7 +1,7 @@
 /**
  * Lets writes that come while others are under way wait for them, and then go together, as TCP does
  * with small packets (Nagle's algorithm). They share every message, disk write and transaction at
- * every replica. A caller who is the only one to write never waits.
+ * every replica. A write waits only if others are under way, or have just ended.
  */
 import type { Clock } from '../ports.ts'
 
@@ -11,8 +11,8 @@ const batchMax = 32
 const waitMaxMs = 50
 /**
  * With several writers, the next batch begins a little later, so that those who were just answered
- * can join it. PostgreSQL's commit_delay does the same. This is the share of the time that the batch
- * before has taken, so the delay is short where the group is fast.
+ * can join it. PostgreSQL's commit_delay does the same. The delay is this fraction of the previous
+ * batch's duration, so it is short where the group is fast.
  */
 const delayShare = 0.5
 const delayMaxMs = 25
