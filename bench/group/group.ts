@@ -118,7 +118,7 @@ export class Group {
   async serves(member: GroupMember): Promise<void> {
     await this.until(`member ${member.address.id} serves`, async () => {
       if (member.pid === undefined) throw new Error(`A member has ended.\n${member.logTail()}`)
-      // It uses another connection than reads, which may still wait before it connects again.
+      // Status calls have their own connection, which may still be waiting to reconnect.
       if ((await this.status(member)) === undefined) return undefined
       return await member.client.read().catch(unlessUnreachable)
     })

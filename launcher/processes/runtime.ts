@@ -5,7 +5,7 @@ import { readText } from '../../platform/text-file.ts'
 /**
  * V8's defaults suit one large process on many cores. Here many small ones share a few.
  *
- * With most other flags, V8 rejects the compiled code that Node.js brings for its own modules, and
+ * With some other flags, V8 rejects the compiled code that Node.js brings for its own modules, and
  * each process compiles them again. A test checks that these do not.
  */
 export const nodeFlags = [

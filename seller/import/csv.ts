@@ -70,7 +70,7 @@ function whyMisread(record: readonly string[], names: readonly string[], delimit
   const at = names.indexOf('price')
   const price = record.slice(at, at + 2).join(delimiter)
   if (record.length === names.length || !/^\d+,\d{1,3}(\.\d+)?$/.test(price)) return undefined
-  return `has ${record.length} values for ${names.length} columns. If ${price} is the price, write it without a comma`
+  return `has ${record.length} values for ${names.length} columns. If ${price} is the price, write it like 1299.50`
 }
 
 function readRows(
