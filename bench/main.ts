@@ -6,6 +6,7 @@ import { Command } from 'commander'
 import { broadcastBench } from './broadcast.ts'
 import { positive, positives, someOf, untilInterrupted, writeReport } from './command-line.ts'
 import { datagramsBench } from './datagrams/command.ts'
+import { feedBench } from './marketplace/feed.ts'
 import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
@@ -57,6 +58,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
       process.exitCode = await untilInterrupted((signal) => measureMarketplace(flags, signal))
     })
     .addCommand(idleBench())
+    .addCommand(feedBench())
     .addCommand(raftBench())
     .addCommand(broadcastBench())
     .addCommand(datagramsBench())

@@ -79,7 +79,7 @@ const purchaseLine = z
     itemId,
     sellerId: z
       .int()
-      .min(1)
+      .min(0)
       .nullable()
       .meta({ description: 'Seller and name are known from `reserved` on.', examples: [7] }),
     name: z

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { assert } from '../common/assert.ts'
 import { AppError } from '../common/errors.ts'
+import { HOUSE_SELLER } from '../common/ids.ts'
 import type { Api } from '../platform/http/api.ts'
 import { idempotencyOf } from '../platform/http/idempotency.ts'
 import { clientAddressOf } from '../platform/http/rate-limit.ts'
@@ -145,7 +146,7 @@ function addSellerRating(api: Api, { groups, sessions }: BuyerOptions): void {
       tag: 'Feedback',
       summary: 'Show a seller’s rating and number of items sold',
       session: true,
-      params: z.strictObject({ id: field.accountId }),
+      params: z.strictObject({ id: field.sellerId }),
       replies: {
         200: {
           description: 'The rating. Zeros for a seller without votes and sales',
@@ -159,7 +160,7 @@ function addSellerRating(api: Api, { groups, sessions }: BuyerOptions): void {
       const [, rating] = await sessions.checkAndRead(request, deadline, () =>
         Promise.all([
           // A seller who does not exist gets 404, not zeros.
-          groups.customers.getAccount(seller, { deadline }),
+          params.id === HOUSE_SELLER || groups.customers.getAccount(seller, { deadline }),
           groups.products.getSellerRating({ context: {}, sellerId: params.id }, { deadline }),
         ]),
       )

@@ -97,7 +97,7 @@ function addLookingCommands(program: Command, context: () => Context): void {
 
   program
     .command('rating')
-    .argument('<seller>', 'the number shown by search', wholeNumber(1))
+    .argument('<seller>', 'the number shown by search; 0 is the marketplace itself', wholeNumber(0))
     .description("show a seller's votes and units sold")
     .addHelpText('after', examples('rating 7'))
     .action(async (seller: number) => {

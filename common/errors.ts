@@ -73,6 +73,9 @@ export const errorTable = {
   SESSION_NOT_FOUND: row('notFound', 404, 'You have no such session'),
   ITEM_NOT_FOUND: row('notFound', 404, 'There is no such item'),
   PURCHASE_NOT_FOUND: row('notFound', 404, 'There is no such purchase'),
+  CLIENT_NOT_FOUND: row('notFound', 404, 'There is no such client'),
+  ORDER_NOT_FOUND: row('notFound', 404, 'There is no such order'),
+  ID_TAKEN: row('alreadyExists', 409, 'This id is taken'),
   MEMBERSHIP_REFUSED: row('failedPrecondition', 409, 'The group cannot make this change now'),
   NOT_IN_CART: row('notFound', 404, 'This item is not in the cart'),
   USERNAME_TAKEN: row('alreadyExists', 409, 'This username is taken'),
@@ -95,6 +98,7 @@ export const errorTable = {
     422,
     'This idempotency key was used with another request',
   ),
+  CURSOR_EXPIRED: row('failedPrecondition', 410, 'The feed cannot go on from this cursor'),
   TOO_BROAD: row('failedPrecondition', 422, 'Finding this takes too long'),
   REQUEST_TOO_OLD: row('failedPrecondition', 503, 'The request arrived too late', 'elsewhere'),
 

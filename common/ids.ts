@@ -1,4 +1,5 @@
 /** Ids as branded types, and the ids of the marketplace. */
+import { textProblem } from './unicode.ts'
 
 /** A number or string that TypeScript does not accept as another kind of number or string. */
 export type Brand<T, Name extends string> = T & { readonly __brand: Name }
@@ -52,3 +53,14 @@ export function isRequestId(text: string): boolean {
 
 /** A stock keeping unit: the name that a seller has for an item. */
 export const skuPattern = /^[\x20-\x7e]{1,64}$/
+
+/** The marketplace itself, which sells the products of the portals. No account has this id. */
+export const HOUSE_SELLER = 0
+
+/** At the portals, the item `3-1042` of a seller is the product `item:3-1042`. */
+export const ITEM_PREFIX = 'item:'
+
+/** What is wrong with an id that a partner has chosen. Undefined: nothing. */
+export function partnerIdProblem(id: string): string | undefined {
+  return textProblem(id, 1, 64)
+}

@@ -3,6 +3,7 @@
  * replica answers; errors are AppErrors.
  */
 import { loadService } from '../platform/rpc/proto.ts'
+import { createFeedClient, type FeedClient } from '../replication/feed/client.ts'
 import {
   createGroupClient,
   type GroupClient,
@@ -23,4 +24,8 @@ export function createCustomersClient(options: GroupClientOptions): CustomersCli
 
 export function customersDefinition(): CustomersDefinition {
   return loadService<CustomersDefinition>(customersProto, 'agora.customers.v1.Customers')
+}
+
+export function createCustomersFeed(options: GroupClientOptions): FeedClient {
+  return createFeedClient('customers', options)
 }

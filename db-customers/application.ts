@@ -21,6 +21,7 @@ import {
 } from './apply/sessions.ts'
 import { postpone, sweep } from './apply/sweep.ts'
 import type { CustomersCommand } from './commands/command.ts'
+import { customersFeed } from './feed.ts'
 import { inVersionBefore, migrations } from './upgrade.ts'
 
 const handlers = {
@@ -59,5 +60,6 @@ export function customersApplication(): Application<CustomersCommand> {
     apply,
     groupTimeMoved: sweep,
     groupTimeCorrected: postpone,
+    feed: customersFeed,
   }
 }

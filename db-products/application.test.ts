@@ -5,7 +5,7 @@ import { MemoryTables } from '../replication/state-machine/memory-tables.fixture
 import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './commands/command.ts'
 
-const application = productsApplication()
+const application = productsApplication('USD')
 
 /** Records every row that a command reads before it was loaded or written. */
 function watched(tables: MemoryTables): { session: TableSession; unloaded: string[] } {

@@ -12,7 +12,12 @@ import { prefetch } from './apply/prefetch.ts'
 import { confirm, release, reserve } from './apply/reservations.ts'
 import { vote } from './apply/votes.ts'
 import type { ProductsCommand } from './commands/command.ts'
-import { beginEpoch, keepProgressInMemory } from './search/changes.ts'
+import { productsFeed } from './feed.ts'
+import { keepBookmark } from './partners/bookmarks.ts'
+import { deleteClient, putClient } from './partners/clients.ts'
+import { deleteOrder, putOrder } from './partners/orders.ts'
+import { deleteProduct, putProduct } from './partners/products.ts'
+import { keepCounterInMemory } from './search/follower.ts'
 import { inVersionBefore, migrations } from './upgrade.ts'
 
 const handlers = {
@@ -24,6 +29,13 @@ const handlers = {
   reserve,
   confirm,
   release,
+  putClient,
+  deleteClient,
+  putProduct,
+  deleteProduct,
+  putOrder,
+  deleteOrder,
+  keepBookmark,
 } satisfies Handlers<ProductsCommand>
 
 /** The value that a command returns when it succeeds. */
@@ -31,8 +43,8 @@ export type ValueOf<Command extends ProductsCommand> = ValueFrom<(typeof handler
 
 export const apply = applyWith<ProductsCommand>(handlers)
 
-/** Reads schema.sql. */
-export function productsApplication(): Application<ProductsCommand> {
+/** Reads schema.sql. `currency`: of the prices in the feed. */
+export function productsApplication(currency: string): Application<ProductsCommand> {
   return {
     schemaSql: readFileSync(assetPath('db-products/schema.sql'), 'utf8'),
     migrations,
@@ -40,8 +52,8 @@ export function productsApplication(): Application<ProductsCommand> {
     prefetch,
     apply,
     // Nothing expires here. Reservations wait for a confirm or a release, and are never deleted.
-    groupTimeMoved: keepProgressInMemory,
+    groupTimeMoved: keepCounterInMemory,
     groupTimeCorrected: async () => {},
-    stateReplaced: beginEpoch,
+    feed: productsFeed(currency),
   }
 }

@@ -1,6 +1,6 @@
 /** The shapes of read requests. Those of writes are in commands/. */
 import { z } from 'zod'
-import { parseItemId } from '../common/ids.ts'
+import { HOUSE_SELLER, parseItemId } from '../common/ids.ts'
 import { AMOUNT_MAX } from '../common/money.ts'
 import { integer, pageLimit } from '../replication/replica/requests.ts'
 import * as field from './commands/fields.ts'
@@ -52,7 +52,9 @@ export const listSales = z
   })
 export type ListSales = z.output<typeof listSales>
 
-export const getSellerRating = z.object({ sellerId: field.accountId })
+export const getSellerRating = z.object({
+  sellerId: integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER),
+})
 
 const priceLimit = integer(0, AMOUNT_MAX).optional()
 

@@ -3,7 +3,7 @@ import type { Member } from '../common/host-port.ts'
 import type { RaftMessage } from '../replication/raft/types.ts'
 import type { ReplicaPlan } from '../replication/replica/plan.ts'
 import { openRaft } from '../replication/transport/grpc-raft.ts'
-import { productsProto } from './api.ts'
+import { partnersProto, productsProto } from './api.ts'
 import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './commands/command.ts'
 import type { ProductsReplicaConfig } from './config.ts'
@@ -22,10 +22,10 @@ export function productsReplica(
     members: config.productDbs,
     config,
     madeWith: { currency: config.currency },
-    application: productsApplication(),
+    application: productsApplication(config.currency),
     openProtocol: (seat) => openRaft(group, seat, config),
     service: (parts) => productsService(parts, config.currency),
     readSettings,
-    protoFiles: [productsProto],
+    protoFiles: [productsProto, partnersProto],
   }
 }

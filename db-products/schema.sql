@@ -14,7 +14,8 @@ CREATE TABLE IF NOT EXISTS state.counters (
 );
 
 -- quantity: units for sale. held: reserved units, which are not part of `quantity` and may come
--- back. version: incremented by the seller's edits, not by sales.
+-- back. version: incremented by the seller's edits, not by sales. product: {id, fields, isDeleted}
+-- if a portal has put it up.
 CREATE TABLE IF NOT EXISTS state.items (
   serial        bigint PRIMARY KEY,
   category      integer NOT NULL,
@@ -28,7 +29,8 @@ CREATE TABLE IF NOT EXISTS state.items (
   up            bigint NOT NULL,
   down          bigint NOT NULL,
   version       bigint NOT NULL,
-  created_at_ms bigint NOT NULL
+  created_at_ms bigint NOT NULL,
+  product       jsonb
 ) WITH (fillfactor = 80);
 -- No index contains quantity, held, price, up or down, not even in a predicate. So sales and votes
 -- are heap-only updates.
@@ -69,7 +71,7 @@ CREATE TABLE IF NOT EXISTS state.sales (
   serial      bigint NOT NULL,
   category    integer NOT NULL,
   seller_id   bigint NOT NULL,
-  buyer_id    bigint NOT NULL,
+  buyer_id    bigint,
   name        text COLLATE "C" NOT NULL,
   quantity    bigint NOT NULL,
   price       bigint NOT NULL,
@@ -85,15 +87,27 @@ CREATE TABLE IF NOT EXISTS state.bought (
   PRIMARY KEY (buyer_id, serial)
 );
 
--- What the search index has to read again (search/changes.ts). Not part of the replicated state.
-CREATE SCHEMA IF NOT EXISTS search;
-CREATE TABLE IF NOT EXISTS search.progress (
-  one     boolean PRIMARY KEY CHECK (one),
-  epoch   bigint NOT NULL,
-  changes bigint NOT NULL
-) WITH (fillfactor = 10);
-CREATE TABLE IF NOT EXISTS search.changes (
-  slot   integer PRIMARY KEY,
-  number bigint NOT NULL,
-  serial bigint NOT NULL
+-- The clients of partners. fields: a JSON object.
+CREATE TABLE IF NOT EXISTS state.clients (
+  id     text COLLATE "C" PRIMARY KEY,
+  fields text COLLATE "C" NOT NULL
+);
+
+-- purchase_id: the reservation that holds its units. lines: as there, each with its productId.
+CREATE TABLE IF NOT EXISTS state.orders (
+  id          text COLLATE "C" PRIMARY KEY,
+  client_id   text COLLATE "C" NOT NULL,
+  state       text COLLATE "C" NOT NULL,
+  purchase_id text COLLATE "C" NOT NULL,
+  lines       jsonb NOT NULL,
+  fields      text COLLATE "C" NOT NULL
 ) WITH (fillfactor = 80);
+CREATE INDEX IF NOT EXISTS orders_by_client ON state.orders (client_id, id);
+
+-- How far the portals have passed the feed on, and which of them does it.
+CREATE TABLE IF NOT EXISTS state.bookmarks (
+  name             text COLLATE "C" PRIMARY KEY,
+  cursor           text COLLATE "C" NOT NULL,
+  holder           text COLLATE "C" NOT NULL,
+  claimed_until_ms bigint NOT NULL
+) WITH (fillfactor = 50);

@@ -18,6 +18,7 @@ import type { ProductsCommand } from './commands/command.ts'
 import * as items from './commands/items.ts'
 import * as purchases from './commands/purchases.ts'
 import type { ProductsHandlers } from './gen/index.ts'
+import { partnersService } from './partners/service.ts'
 import * as queries from './queries.ts'
 import * as reads from './read-requests.ts'
 import { IndexFollower } from './search/follower.ts'
@@ -90,6 +91,7 @@ export function productsService(
     implementation,
     callers: ['sellers', 'buyers'],
     openMethods: ['GetStatus'],
+    others: [partnersService(context, currency)],
     upkeep: { run: () => follower.catchUp(), isReady: () => follower.isBuilt },
   }
 }

@@ -21,7 +21,12 @@ export type ItemRow = {
   /** Starts at 1 and is incremented by every edit of the seller. */
   version: number
   created_at_ms: number
+  /** Null unless it is a product of the portals. */
+  product: Product | null
 }
+
+/** `id`: as the partner has chosen it. `fields`: a JSON object, as text. */
+export type Product = { readonly id: string; readonly fields: string; readonly isDeleted: boolean }
 
 export const items = defineTable<ItemRow>()({
   name: 'state.items',
@@ -40,6 +45,7 @@ export const items = defineTable<ItemRow>()({
     down: 'bigint',
     version: 'bigint',
     created_at_ms: 'bigint',
+    product: 'jsonb',
   },
 })
 
@@ -85,9 +91,9 @@ export type ReservationLine = {
 export type ReservationRow = {
   purchase_id: string
   state: 'held' | 'confirmed' | 'released'
-  /** Null when it was released before anything was reserved. */
+  /** Null for the order of a partner, and when it was released before anything was reserved. */
   buyer_id: number | null
-  /** Sorted by serial. */
+  /** Those of a purchase are sorted by serial. */
   lines: readonly ReservationLine[]
   changed_at_ms: number
 }
@@ -111,7 +117,8 @@ export type SaleRow = {
   serial: number
   category: number
   seller_id: number
-  buyer_id: number
+  /** Null for the order of a partner. */
+  buyer_id: number | null
   name: string
   quantity: number
   /** Per unit, as paid. */

@@ -50,9 +50,22 @@ export const migrations: readonly Migration[] = [
     // The search index is in memory.
     sql: 'DROP SCHEMA IF EXISTS search CASCADE; DROP INDEX state.items_by_category',
   },
+  {
+    to: 5,
+    // The portals have products and sales. The search index follows the feed.
+    sql: `
+      ALTER TABLE state.items ADD COLUMN product jsonb;
+      ALTER TABLE state.sales ALTER COLUMN buyer_id DROP NOT NULL;
+      DROP SCHEMA IF EXISTS search CASCADE`,
+  },
 ]
 
-/** Version 3 puts items up one at a time. */
+const ofPortals: ReadonlySet<ProductsCommand['type']> = new Set([
+  ...(['putClient', 'putProduct', 'putOrder', 'keepBookmark'] as const),
+  ...(['deleteClient', 'deleteProduct', 'deleteOrder'] as const),
+])
+
+/** Version 4 has no portals. */
 export function inVersionBefore(command: ProductsCommand): ProductsCommand | undefined {
-  return command.type === 'createItems' ? undefined : command
+  return ofPortals.has(command.type) ? undefined : command
 }

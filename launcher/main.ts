@@ -10,7 +10,6 @@ import { PartialSecretError } from '../platform/cluster-key.ts'
 import { secretFor } from '../platform/cluster-secret.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { allowClosedOutput, exitAfterOutput } from '../platform/terminal/output-end.ts'
-import { stateFolder } from '../platform/terminal/state-folder.ts'
 import { write } from '../platform/terminal/style.ts'
 import { EncodingError, readText } from '../platform/text-file.ts'
 import type { ServerAddresses } from '../shop/cli/context.ts'
@@ -30,6 +29,7 @@ import { ownDirectory, openDirectory } from './cluster/directory.ts'
 import { type Group, programs, serverUrls } from './cluster/plan.ts'
 import { findServers } from './cluster/servers.ts'
 import { addBackupCommands } from './backup/command-line.ts'
+import { addFeedCommand, addPromptCommands } from './clients.ts'
 import { addCompletionCommand } from './completion/command-line.ts'
 import { addMembersCommands } from './members/command-line.ts'
 import type { ProcessCommand } from './processes/control.ts'
@@ -60,6 +60,10 @@ function parseCount(text: string): number {
   return count
 }
 
+function parsePortals(text: string): number {
+  return text === '0' ? 0 : parseCount(text)
+}
+
 function parseAddress(text: string): HostPort {
   const address = parseHostPort(text)
   if (address !== undefined) return address
@@ -76,6 +80,7 @@ addClusterCommand('up', 'start a whole cluster on this machine, and run it until
   .option('--products <n>', 'replicas of the products group: 1, 3, 5 or 7', parseGroupSize)
   .option('--sellers <n>', 'seller servers', parseCount)
   .option('--buyers <n>', 'buyer servers', parseCount)
+  .option('--partners [n]', 'portals for partners: 2 of each kind, or n; 0: none', parsePortals)
   .option('--base-port <port>', 'first port; up to 1,210 ports above it are used', parseCount)
   .option('--seed', 'add demo sellers and items')
   .option('--json', 'when everything is ready, print the addresses as JSON')
@@ -83,7 +88,8 @@ addClusterCommand('up', 'start a whole cluster on this machine, and run it until
   .option('--ready-timeout <seconds>', 'how long to wait until it is ready', parseCount, 120)
   .action(async (flags) => {
     const { customers, products, sellers, buyers, basePort } = flags
-    const shape = { customers, products, sellers, buyers, basePort }
+    const partners = flags.partners === true ? 2 : flags.partners
+    const shape = { customers, products, sellers, buyers, partners, basePort }
     const given = Object.entries(shape).filter(([, value]) => value !== undefined)
     const cluster = newCluster(flags.dataDir, Object.fromEntries(given))
     const { sellers: servers } = serverUrls(cluster.config)
@@ -121,8 +127,8 @@ addClusterCommand('status', 'show the state of all processes')
   .addHelpText(
     'after',
     '\nExit code: 0, or the sum of: 1 a database group takes no writes, 2 a buyer server is down,\n' +
-      '4 a seller server is down, 8 the payment service is down, 16 --wait has waited in vain.\n' +
-      'Without a cluster: 15.',
+      '4 a seller server is down, 8 the payment service is down, 16 --wait has waited in vain,\n' +
+      '32 a portal is down. Without a cluster: 15.',
   )
   .action(async ({ dataDir, output, watch, wait }) => {
     const { nothingWorks, readStatus, statusExitCode } = await import('./status/status.ts')
@@ -168,8 +174,10 @@ addClusterCommand('metrics', 'let Prometheus read the metrics of all processes, 
   })
 
 addClusterCommand('secret', 'print the part of the secret that the processes of a group need')
-  .argument('<group>', 'seller, buyer, customers, products, payment or monitoring', (text) =>
-    text === 'monitoring' ? text : parseGroup(text),
+  .argument(
+    '<group>',
+    'seller, buyer, customers, products, payment, partners or monitoring',
+    (text) => (text === 'monitoring' ? text : parseGroup(text)),
   )
   .addHelpText(
     'after',
@@ -264,7 +272,7 @@ addClusterCommand(
   'start-server-group',
   'start the processes of one group that belong to this machine',
 )
-  .argument('<group>', 'seller, buyer, customers, products or payment', parseGroup)
+  .argument('<group>', 'seller, buyer, customers, products, payment or partners', parseGroup)
   .action(async (group: Group, { dataDir }) => {
     const { startServerGroup } = await import('./processes/start-server-group.ts')
     process.exitCode = await startServerGroup(joinedCluster(dataDir), group)
@@ -274,7 +282,9 @@ addClusterCommand(
 function parseGroup(text: string): Group {
   const group = Object.keys(programs).find((name) => name === text || name === `${text}s`)
   if (group !== undefined) return group as Group
-  throw new InvalidArgumentError('Expected seller, buyer, customers, products or payment.')
+  throw new InvalidArgumentError(
+    'Expected seller, buyer, customers, products, payment or partners.',
+  )
 }
 
 /** A client of the servers, which may be on other machines. */
@@ -296,21 +306,8 @@ async function addDemoItems(sellers: ServerAddresses, count?: number): Promise<n
   return await runSeed(sellers, count)
 }
 
-for (const role of ['seller', 'buyer'] as const) {
-  program
-    .command(role)
-    .description(`open the ${role}'s prompt, or run one of its commands`)
-    .helpOption(false)
-    .allowUnknownOption()
-    .passThroughOptions()
-    .argument('[words...]')
-    .action(async (words: string[]) => {
-      const { runCli } =
-        role === 'seller' ? await import('../seller/cli.ts') : await import('../buyer/cli.ts')
-      const locate = (flags: ServerFlags): ServerAddresses => findServers(role, flags)
-      process.exitCode = await runCli(words, { locate, stateDir: stateFolder() })
-    })
-}
+addPromptCommands(program)
+addFeedCommand(addClusterCommand)
 
 addClientCommand(
   'start-clients',

@@ -23,6 +23,7 @@ export const roles = [
   'payment',
   'sellers',
   'buyers',
+  'partners',
   'monitoring',
   'operator',
 ] as const
@@ -44,6 +45,7 @@ const rights: Readonly<Record<Exclude<Role, 'operator'>, Rights>> = {
   payment: { serves: [paymentName, 'localhost', '127.0.0.1', '::1'], keys: ['payment'] },
   sellers: { serves: [], keys: ['fingerprint', 'request-id'] },
   buyers: { serves: [], keys: ['fingerprint', 'request-id', 'payment'] },
+  partners: { serves: [], keys: [] },
   monitoring: { serves: [], keys: [] },
 }
 

@@ -158,7 +158,8 @@ function readTls(read: ConfigReader): TlsFiles | undefined {
 /** Warns of connections that others on the network can read. Those to replicas are encrypted. */
 function unencrypted(read: ConfigReader, tls: TlsFiles | undefined): string[] {
   const warnings: string[] = []
-  const servers = tls === undefined ? exposed(read, ['SELLER_SERVERS', 'BUYER_SERVERS']) : []
+  const open = ['SELLER_SERVERS', 'BUYER_SERVERS', 'ADMIN_PORTALS', 'ORDER_PORTALS']
+  const servers = tls === undefined ? exposed(read, open) : []
   if (servers.length > 0) {
     warnings.push(
       `Connections to ${servers.join(', ')} are not encrypted: others on the network can read ` +

@@ -53,6 +53,7 @@ const { outputFiles } = await build({
     'payment-soap/server.ts',
     'seller/server.ts',
     'buyer/server.ts',
+    'partners/server.ts',
   ],
   outdir: 'dist',
   bundle: true,

@@ -14,7 +14,11 @@ const protos = [
   'platform/rpc/calls.proto',
   'db-customers/customers.proto',
   'db-products/products.proto',
+  'db-products/partners/partners.proto',
+  'partners/portals.proto',
+  'partners/feed/watch.proto',
   'replication/backup/backup.proto',
+  'replication/feed/feed.proto',
   'replication/operator/group.proto',
   'replication/transfer/transfer.proto',
 ]

@@ -17,6 +17,7 @@ import {
   pathWithQuery,
 } from '../shop/http-client.ts'
 import type { BatchItem, BatchResult, ItemRequest, SaleBody, SellerBody } from './bodies.ts'
+import type { ChangePageBody } from './changes/bodies.ts'
 
 export type { ItemRequest, SaleBody, SellerBody } from './bodies.ts'
 
@@ -27,6 +28,13 @@ export type EditOptions = WriteOptions & { readonly ifMatch?: string | undefined
 
 /** An item and the ETag of its version. */
 export type ItemVersion = { readonly item: ItemBody; readonly etag: string }
+
+/** `wait`: up to two seconds, if there is nothing new. */
+export type ChangesQuery = {
+  readonly cursor?: string | undefined
+  readonly limit?: number
+  readonly wait?: boolean
+}
 
 export type SellerClient = AccountClient<SellerBody> & {
   rating(): Promise<RatingBody>
@@ -44,6 +52,8 @@ export type SellerClient = AccountClient<SellerBody> & {
   changeUnits(itemId: string, change: number, options?: EditOptions): Promise<ItemVersion>
   /** Newest first. */
   listSales(query?: PageQuery): Promise<PageBody<SaleBody>>
+  /** Without a cursor, the present state first. CURSOR_EXPIRED: begin again without one. */
+  listChanges(query?: ChangesQuery): Promise<ChangePageBody>
 }
 
 export function createSellerClient(options: ClientOptions): SellerClient {
@@ -81,6 +91,10 @@ export function createSellerClient(options: ClientOptions): SellerClient {
       return itemVersion(
         await api.request<ItemBody>({ method: 'post', path, body, ...conditions(edit) }),
       )
+    },
+    async listChanges({ wait = false, ...query }: ChangesQuery = {}) {
+      const path = pathWithQuery('/v1/changes', { ...query, wait: String(wait) })
+      return (await api.request<ChangePageBody>({ method: 'get', path, isPatient: wait })).body
     },
     async listSales(query: PageQuery = {}) {
       const path = pathWithQuery('/v1/sales', query)

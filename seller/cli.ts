@@ -11,6 +11,7 @@ import { commandsOf, examples } from '../shop/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../shop/cli/run.ts'
 import { problemOf } from '../platform/terminal/secrets.ts'
 import { createSellerClient, type SaleBody, type SellerClient } from './api.ts'
+import { addWatchCommand } from './changes/command.ts'
 import { addImportCommand } from './import/command.ts'
 
 type Context = CliContext<SellerClient>
@@ -54,6 +55,7 @@ function addCommands(program: Command, context: () => Context): void {
   addStockCommands(program, context)
   addImportCommand(program, context)
   addReadingCommands(program, context)
+  addWatchCommand(program, context)
 }
 
 function addStockCommands(program: Command, context: () => Context): void {

@@ -6,6 +6,7 @@ import { createPasswords } from '../shop/passwords.ts'
 import { createShopApp, openShopProcess, serveShop } from '../shop/server.ts'
 import { createSessions } from '../shop/sessions.ts'
 import { accountBody } from '../shop/wire.ts'
+import { addChanges } from './changes/operation.ts'
 import { sellerConfig } from './config.ts'
 import { addSellerOperations } from './operations.ts'
 
@@ -19,6 +20,7 @@ const app = createShopApp(shop, (api) => {
   const accounts = { customers: groups.customers, sessions, passwords, config }
   addAccountOperations(api, { ...accounts, role: 'SELLER', body: accountBody, schema: account })
   addSellerOperations(api, { groups, sessions, config })
+  addChanges(api, { feed: shop.feed, sessions })
 })
 
 await serveShop(shop, app)

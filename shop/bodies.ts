@@ -86,13 +86,15 @@ export const sessionsEnded = z
   .object({ sessionsEnded: count.meta({ description: 'How many other sessions were ended.' }) })
   .meta({ id: 'SessionsEnded' })
 
+const sellerId = z
+  .int()
+  .min(0)
+  .meta({ description: '0: the marketplace itself.', examples: [7] })
+
 export const item = z
   .object({
     id: z.string().meta({ examples: ['3-1042'] }),
-    sellerId: z
-      .int()
-      .min(1)
-      .meta({ examples: [7] }),
+    sellerId,
     name: z.string().meta({ examples: ['Red shoe'] }),
     category: z
       .int()
@@ -110,10 +112,7 @@ export const item = z
 
 export const rating = z
   .object({
-    sellerId: z
-      .int()
-      .min(1)
-      .meta({ examples: [7] }),
+    sellerId,
     up: count,
     down: count,
     itemsSold: count,

@@ -3,7 +3,7 @@
  * (`meta` repeats what it cannot derive). What text may contain is decided in common/unicode.ts.
  */
 import { z } from 'zod'
-import { CATEGORY_MAX, parseItemId, parsePurchaseId } from '../common/ids.ts'
+import { CATEGORY_MAX, HOUSE_SELLER, parseItemId, parsePurchaseId } from '../common/ids.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../common/money.ts'
 import {
   codePointLength,
@@ -146,7 +146,7 @@ export const sessionId = z
   .regex(/^[0-9a-f]{16}$/, { error: 'must be a session id' })
   .meta({ examples: ['5f2b9c0de1a47386'] })
 
-export const accountId = integerText(1, Number.MAX_SAFE_INTEGER).meta({ examples: [7] })
+export const sellerId = integerText(HOUSE_SELLER, Number.MAX_SAFE_INTEGER).meta({ examples: [7] })
 
 export const categoryText = integerText(0, CATEGORY_MAX)
 export const amountText = integerText(0, AMOUNT_MAX)

@@ -40,6 +40,8 @@ export type ApiRequest = {
   readonly headers?: Readonly<Record<string, string>>
   /** For one attempt at one server. Default: 8,000. */
   readonly attemptTimeoutMs?: number
+  /** The server may wait for news before it answers, so `onCall` is not told. */
+  readonly isPatient?: boolean
   /** For writes. Default: a new one. */
   readonly idempotencyKey?: string | undefined
 }
@@ -137,7 +139,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
       return serverAt(current)
     },
     async request<Body>(request: ApiRequest): Promise<ApiAnswer<Body>> {
-      const ended = options.onCall?.()
+      const ended = request.isPatient ? undefined : options.onCall?.()
       try {
         return await ask<Body>(request)
       } finally {

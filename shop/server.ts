@@ -5,7 +5,7 @@ import type { Deadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
 import { formatHostPort, type HostPort } from '../common/host-port.ts'
 import { createCustomersClient } from '../db-customers/api.ts'
-import { createProductsClient } from '../db-products/api.ts'
+import { createProductsClient, createProductsFeed, type FeedClient } from '../db-products/api.ts'
 import { type Api, createApi } from '../platform/http/api.ts'
 import { readCredentials } from '../platform/config.ts'
 import { createHttpApp } from '../platform/http/app.ts'
@@ -41,6 +41,8 @@ export type ShopProcess = ShopAppOptions & {
   readonly address: HostPort
   readonly config: ShopConfig
   readonly groups: Groups
+  /** Of the products group. It connects when it is first read. */
+  readonly feed: FeedClient
   closeGroups(): void
 }
 
@@ -71,6 +73,7 @@ export async function openShopProcess(
   const shared = { secret: config.clusterSecret, logger }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const products = createProductsClient({ members: config.productDbs, ...shared })
+  const feed = createProductsFeed({ members: config.productDbs, ...shared })
   return {
     role,
     name,
@@ -79,10 +82,12 @@ export async function openShopProcess(
     logger,
     metrics: createMetrics({ process: name }),
     groups: { customers, products },
+    feed,
     readiness: groupsReadiness({ customers, products }, config),
     closeGroups() {
       customers.close()
       products.close()
+      feed.close()
     },
   }
 }

@@ -10,7 +10,7 @@ import { down } from '../../launcher/processes/down.ts'
 import { sendSignal } from '../../launcher/processes/running.ts'
 import { type Cluster, existingCluster } from '../../launcher/cluster/cluster.ts'
 import { clusterConfig } from '../../launcher/cluster/config.ts'
-import { planCluster, serverUrls } from '../../launcher/cluster/plan.ts'
+import { planCluster, portalAddresses, serverUrls } from '../../launcher/cluster/plan.ts'
 import { readStatus } from '../../launcher/status/status.ts'
 import { loadConfig, processEnvironment } from '../../platform/config.ts'
 import type { Environment } from '../../platform/config-reader.ts'
@@ -26,6 +26,7 @@ const dropTimeoutMs = 30_000
 export type Target = {
   readonly sellers: readonly string[]
   readonly buyers: readonly string[]
+  readonly portals: readonly string[]
   /** The authority of their certificates (PEM), if they use TLS. */
   readonly ca: string | undefined
   readonly currency: string
@@ -44,6 +45,8 @@ export type Setup = {
   readonly node: string
   /** In addition to those of this process. */
   readonly settings: Environment
+  /** Further flags of `./agora up`. */
+  readonly flags?: readonly string[]
   /** How many generated items it has. Undefined: it has the demo items. */
   readonly items: number | undefined
 }
@@ -77,13 +80,17 @@ export class NewCluster {
     const readyFile = join(path, 'ready.json')
     const flags = ['--data-dir', path, '--base-port', String(basePort), '--ready-file', readyFile]
     const timeout = ['--ready-timeout', String(readyTimeoutMs / 1_000)]
-    const child = spawn('npm', ['start', '--', ...flags, ...timeout], {
-      cwd: this.#setup.folder,
-      env: this.#settings,
-      stdio: ['ignore', 'ignore', 'pipe'],
-      // Ctrl-C must end the bench, which then stops the cluster.
-      detached: true,
-    })
+    const child = spawn(
+      'npm',
+      ['start', '--', ...flags, ...timeout, ...(this.#setup.flags ?? [])],
+      {
+        cwd: this.#setup.folder,
+        env: this.#settings,
+        stdio: ['ignore', 'ignore', 'pipe'],
+        // Ctrl-C must end the bench, which then stops the cluster.
+        detached: true,
+      },
+    )
     await once(child, 'spawn')
     let said = ''
     child.stderr.on('data', (text) => {
@@ -152,6 +159,7 @@ function targetOf(cluster: Cluster): Target {
     !Object.values(config.engines).includes('postgres')
   return {
     ...serverUrls(config),
+    portals: portalAddresses(config).adminPortals,
     ca: config.tls && readText(config.tls.caPath),
     currency: config.currency,
     elections: () => countElections(cluster),

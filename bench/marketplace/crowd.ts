@@ -28,7 +28,8 @@ export type Measured = {
 
 type RunOptions = {
   readonly warmUpMs: number
-  readonly measuredMs: number
+  /** Or what to do meanwhile: the time ends when that is done. */
+  readonly measuredMs: number | (() => Promise<unknown>)
   readonly signal: AbortSignal
 }
 
@@ -70,7 +71,7 @@ export class Crowd {
     this.#recorder.restart()
     const switchesBefore = readContextSwitches()
     const usedBefore = readProcessorUse(processes)
-    await wait(measuredMs)
+    await (typeof measuredMs === 'number' ? wait(measuredMs) : measuredMs())
     const contextSwitches = readContextSwitches() - switchesBefore
     const summary = this.#recorder.summary()
     const processorUse = usedBetween(usedBefore, readProcessorUse(processes))

@@ -1,5 +1,6 @@
 /** Commands about purchases: open one, record a step, claim one that has stalled. */
 import { z } from 'zod'
+import { HOUSE_SELLER } from '../../common/ids.ts'
 import { type ErrorCode, isErrorCode } from '../../common/errors.ts'
 import type { PurchaseState } from '../../common/purchase-states.ts'
 import { command, integer } from '../../replication/replica/requests.ts'
@@ -20,7 +21,7 @@ export const openPurchase = command(
 /** A line as the products group reserved it. `price` is what the buyer will pay. */
 const reservedLine = z.object({
   itemId: field.itemId,
-  sellerId: field.accountId,
+  sellerId: z.union([field.accountId, z.literal(HOUSE_SELLER)]),
   price: field.money,
   name: field.itemName,
 })

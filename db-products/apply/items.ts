@@ -6,8 +6,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import type { ChangePrice, ChangeUnits, CreateItem, CreateItems } from '../commands/command.ts'
 import type { ItemReference } from '../commands/fields.ts'
-import { updateItem } from '../search/changes.ts'
-import { type ItemRow, items, skus } from '../tables.ts'
+import { type ItemRow, items, type Product, skus } from '../tables.ts'
 import { type CreatedItems, type ItemView, itemView } from './outcomes.ts'
 import { countForSeller, findSeller } from './sellers.ts'
 
@@ -17,11 +16,22 @@ export async function createItem(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ItemView>> {
-  const serial = await countNewItems(1, command, tables)
+  const added = await addItem(command, null, tables, groupTimeMs)
+  return added.ok ? succeed(itemView(added.value)) : added
+}
+
+export async function addItem(
+  offer: Omit<CreateItem, 'type'>,
+  product: Product | null,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<ItemRow>> {
+  const serial = await countNewItems(1, offer, tables)
   if (!serial.ok) return serial
-  const item = newRow(command, { serial: serial.value, sellerId: command.sellerId, groupTimeMs })
+  const { sellerId } = offer
+  const item = { ...newRow(offer, { serial: serial.value, sellerId, groupTimeMs }), product }
   tables.put(items, item)
-  return succeed(itemView(item))
+  return succeed(item)
 }
 
 /**
@@ -57,7 +67,7 @@ export async function createItems(
 /** Counts new items, for their seller and for the group. Returns the serial of the last one. */
 async function countNewItems(
   count: number,
-  { sellerId, itemsMax = 0 }: CreateItem | CreateItems,
+  { sellerId, itemsMax = 0 }: Pick<CreateItem, 'sellerId' | 'itemsMax'>,
   tables: TableSession,
 ): Promise<Outcome<number>> {
   const has = (await findSeller(sellerId, tables)).items
@@ -86,6 +96,7 @@ function newRow(
     down: 0,
     version: 1,
     created_at_ms: groupTimeMs,
+    product: null,
   }
 }
 
@@ -102,19 +113,21 @@ export async function changeUnits(
   command: ChangeUnits,
   tables: TableSession,
 ): Promise<Outcome<ItemView>> {
-  return editItem(command, tables, (item) => {
-    const quantity = item.quantity + command.change
-    if (quantity < 0) {
-      const message = `Only ${item.quantity} units can be taken away`
-      return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
-    }
-    // Reserved units may come back, and the item must stay within the limit then, too.
-    if (quantity + item.held > QUANTITY_MAX) {
-      const message = `An item can have at most ${QUANTITY_MAX} units, including reserved ones`
-      return refuse('QUANTITY_LIMIT', { message, details: { available: item.quantity } })
-    }
-    return succeed({ ...item, quantity })
-  })
+  return editItem(command, tables, (item) => withUnits(item, item.quantity + command.change))
+}
+
+/** The item with so many units for sale. TOO_FEW_UNITS, QUANTITY_LIMIT. */
+export function withUnits(item: ItemRow, quantity: number): Outcome<ItemRow> {
+  if (quantity < 0) {
+    const message = `Only ${item.quantity} units can be taken away`
+    return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
+  }
+  // Reserved units may come back, and the item must stay within the limit then, too.
+  if (quantity + item.held > QUANTITY_MAX) {
+    const message = `An item can have at most ${QUANTITY_MAX} units, including reserved ones`
+    return refuse('QUANTITY_LIMIT', { message, details: { available: item.quantity } })
+  }
+  return succeed({ ...item, quantity })
 }
 
 /** Every edit increments the version, even one that changes nothing. */
@@ -132,14 +145,14 @@ async function editItem(
   const changed = change(item)
   if (!changed.ok) return changed
   const edited = { ...changed.value, version: item.version + 1 }
-  await updateItem(edited, tables)
+  tables.put(items, edited)
   return succeed(itemView(edited))
 }
 
 /** Undefined also when the item has another category. */
 export async function findItem(
   { category, serial }: ItemReference,
-  tables: TableSession,
+  tables: Pick<TableSession, 'get'>,
 ): Promise<ItemRow | undefined> {
   const item = await tables.get(items, { serial })
   return item?.category === category ? item : undefined

@@ -4,10 +4,10 @@
  */
 import type { ItemRow, ReservationRow } from '../tables.ts'
 
-export type ItemView = Omit<ItemRow, 'held'>
+export type ItemView = Omit<ItemRow, 'held' | 'product'>
 
 export function itemView(item: ItemRow): ItemView {
-  const { held: _held, ...view } = item
+  const { held: _held, product: _product, ...view } = item
   return view
 }
 

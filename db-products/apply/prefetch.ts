@@ -3,13 +3,13 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { prefetchWith, type RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { ProductsCommand } from '../commands/command.ts'
-import { progress } from '../search/changes.ts'
+import { skuOf } from '../partners/products.ts'
+import { clients, orders } from '../partners/tables.ts'
 import { bought, items, reservations, sellers, skus } from '../tables.ts'
 
 export const prefetch = prefetchWith<ProductsCommand>({ addNamed, addFound })
 
 function addNamed(command: ProductsCommand, keys: RowKeys): void {
-  keys.add(progress, { one: true })
   if ('purchaseId' in command) keys.add(reservations, { purchase_id: command.purchaseId })
   if ('item' in command) keys.add(items, { serial: command.item.serial })
   switch (command.type) {
@@ -30,6 +30,11 @@ function addNamed(command: ProductsCommand, keys: RowKeys): void {
       break
     case 'confirm':
       keys.add(counters, { name: 'sale_serial' })
+      break
+    case 'putOrder':
+      keys.add(orders, { id: command.id })
+      keys.add(clients, { id: command.clientId })
+      keys.add(skus, ...command.lines.map(({ productId }) => skuOf(productId)))
       break
     default:
   }

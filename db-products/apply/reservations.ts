@@ -1,7 +1,7 @@
 /**
- * The units of a purchase: held, then confirmed or released. Every step is idempotent by purchase
- * id. Reserving takes the units out of `quantity`, so none is promised twice. Reservations do not
- * expire: only confirm or release ends them.
+ * The units of a purchase or of a partner's order: held, then confirmed or released. Every step is
+ * idempotent by purchase id. Holding takes the units out of `quantity`, so none is promised twice.
+ * Reservations do not expire: only confirm or release ends them.
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
@@ -10,10 +10,10 @@ import type { Money } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { Confirm, Release, Reserve, ReserveLine } from '../commands/command.ts'
-import { updateItem } from '../search/changes.ts'
 import {
   bought,
   type ItemRow,
+  items,
   type ReservationLine,
   type ReservationRow,
   reservations,
@@ -50,19 +50,36 @@ export async function reserve(
   const refusal = refusalOf(wanted, command.currency)
   if (refusal !== undefined) return refusal
 
-  for (const { line, item } of wanted) {
-    const quantity = item.quantity - line.quantity
-    await updateItem({ ...item, quantity, held: item.held + line.quantity }, tables)
+  const lines = wanted.map(({ line, item }) => reservedLine(item, line.quantity))
+  await hold(
+    { purchase_id: command.purchaseId, buyer_id: command.buyerId, lines },
+    tables,
+    groupTimeMs,
+  )
+  return succeed({ state: 'held', lines })
+}
+
+type Reservation = Pick<ReservationRow, 'purchase_id' | 'buyer_id' | 'lines'>
+
+/**
+ * From now on the reservation holds exactly these lines, whatever it has held before. The caller has
+ * checked that the units are there.
+ */
+export async function hold(
+  reservation: Reservation,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<void> {
+  const before = await tables.get(reservations, { purchase_id: reservation.purchase_id })
+  assert(before === undefined || before.state === 'held', 'a reservation that has ended stays so')
+  const more = new Map(before?.lines.map(({ serial, quantity }) => [serial, -quantity]))
+  for (const { serial, quantity } of reservation.lines) {
+    more.set(serial, (more.get(serial) ?? 0) + quantity)
   }
-  const reservation: ReservationRow = {
-    purchase_id: command.purchaseId,
-    state: 'held',
-    buyer_id: command.buyerId,
-    lines: wanted.map(reservedLine),
-    changed_at_ms: groupTimeMs,
+  for (const [serial, units] of more) {
+    if (units !== 0) await moveUnits(serial, { held: units, forSale: -units }, tables)
   }
-  tables.put(reservations, reservation)
-  return succeed(viewOf(reservation))
+  tables.put(reservations, { ...reservation, state: 'held', changed_at_ms: groupTimeMs })
 }
 
 /** OUT_OF_STOCK comes first: accepting the new price would not help the buyer then. */
@@ -90,20 +107,20 @@ function currentOffer(item: ItemRow, currency: string): CurrentOffer {
   }
 }
 
-function reservedLine({ line, item }: Wanted): ReservationLine {
+export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
   return {
     serial: item.serial,
     category: item.category,
     sellerId: item.seller_id,
     name: item.name,
-    quantity: line.quantity,
+    quantity,
     price: item.price,
   }
 }
 
 /** Records the sales, what is counted for the sellers, and who has bought what. */
 export async function confirm(
-  command: Confirm,
+  command: Pick<Confirm, 'purchaseId'>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ReservationView>> {
@@ -113,7 +130,7 @@ export async function confirm(
   if (reservation.state === 'released') return illegalTransition(reservation)
 
   for (const line of reservation.lines) {
-    await settleUnits(line, 'sold', tables)
+    await moveUnits(line.serial, { held: -line.quantity, forSale: 0 }, tables)
     await recordSale(reservation, line, tables, groupTimeMs)
   }
   return end(reservation, 'confirmed', tables, groupTimeMs)
@@ -125,7 +142,6 @@ async function recordSale(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
-  assert(buyer_id !== null, 'a reservation with lines has a buyer')
   tables.put(sales, {
     sale_serial: await nextNumber('sale_serial', tables),
     purchase_id,
@@ -138,15 +154,16 @@ async function recordSale(
     price,
     sold_at_ms: groupTimeMs,
   })
+  await countForSeller(sellerId, { items_sold: quantity }, tables)
+  if (buyer_id === null) return
   // A buyer has one vote per item, however often it is bought.
   const known = await tables.get(bought, { buyer_id, serial })
   if (known === undefined) tables.put(bought, { buyer_id, serial, vote: null })
-  await countForSeller(sellerId, { items_sold: quantity }, tables)
 }
 
 /** Puts the units back on sale. If nothing is reserved yet, a later reserve is refused. */
 export async function release(
-  command: Release,
+  command: Pick<Release, 'purchaseId'>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ReservationView>> {
@@ -158,24 +175,29 @@ export async function release(
   if (reservation.state === 'released') return succeed(viewOf(reservation))
   if (reservation.state === 'confirmed') return illegalTransition(reservation)
 
-  for (const line of reservation.lines) await settleUnits(line, 'returned', tables)
+  for (const { serial, quantity } of reservation.lines) {
+    await moveUnits(serial, { held: -quantity, forSale: quantity }, tables)
+  }
   return end(reservation, 'released', tables, groupTimeMs)
 }
 
-async function settleUnits(
-  line: ReservationLine,
-  fate: 'sold' | 'returned',
+/** `added`: units to add, or to take away when negative. */
+async function moveUnits(
+  serial: number,
+  added: { readonly held: number; readonly forSale: number },
   tables: TableSession,
 ): Promise<void> {
-  const item = await findItem(line, tables)
+  const item = await tables.get(items, { serial })
   assert(item !== undefined, 'a reserved item exists')
-  assert(item.held >= line.quantity, 'an item holds at least the units of each reservation')
-  const quantity = fate === 'returned' ? item.quantity + line.quantity : item.quantity
-  await updateItem({ ...item, quantity, held: item.held - line.quantity }, tables)
+  const held = item.held + added.held
+  // Units that come back to a deleted product leave the marketplace with it.
+  const quantity = item.product?.isDeleted ? 0 : item.quantity + added.forSale
+  assert(held >= 0 && quantity >= 0, 'only units that are there are moved')
+  tables.put(items, { ...item, quantity, held })
 }
 
 function end(
-  reservation: Pick<ReservationRow, 'purchase_id' | 'buyer_id' | 'lines'>,
+  reservation: Reservation,
   state: 'confirmed' | 'released',
   tables: TableSession,
   groupTimeMs: number,

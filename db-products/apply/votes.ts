@@ -5,8 +5,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Vote } from '../commands/command.ts'
-import { updateItem } from '../search/changes.ts'
-import { bought } from '../tables.ts'
+import { bought, items } from '../tables.ts'
 import { findItem, itemNotFound } from './items.ts'
 import { type ItemView, itemView } from './outcomes.ts'
 import { countForSeller } from './sellers.ts'
@@ -24,7 +23,7 @@ export async function vote(command: Vote, tables: TableSession): Promise<Outcome
   const down = 1 - up
   const voted = { ...item, up: item.up + up, down: item.down + down }
   tables.put(bought, { ...purchase, vote: command.vote })
-  await updateItem(voted, tables)
+  tables.put(items, voted)
   await countForSeller(item.seller_id, { up, down }, tables)
   return succeed(itemView(voted))
 }

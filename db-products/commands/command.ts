@@ -1,5 +1,6 @@
 /** Every command of the products group. Commands are sent and stored as JSON. */
 import type { z } from 'zod'
+import type { PartnerCommand } from '../partners/commands.ts'
 import type * as items from './items.ts'
 import type * as purchases from './purchases.ts'
 
@@ -22,3 +23,4 @@ export type ProductsCommand =
   | Reserve
   | Confirm
   | Release
+  | PartnerCommand

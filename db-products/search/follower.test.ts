@@ -2,13 +2,17 @@ import type { Pool } from 'pg'
 import { expect, it } from 'vitest'
 import { RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { type AnyRow, type AnyTable, keyText } from '../../platform/postgres/tables/table-sql.ts'
+import { changes, extent, theOne } from '../../replication/feed/feed.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { items } from '../tables.ts'
-import { changes, changesKept, progress } from './changes.ts'
 import { IndexFollower } from './follower.ts'
 
-/** A database with one lamp, and an index that has read it. */
-async function following() {
+const feed = { ...theOne, epoch: 1, first: 1, last: 5 }
+const shared = { keywords: [], category: 1, condition: 'new', up: 0, down: 0 }
+const lamp = { ...shared, serial: 1, name: 'lamp', price: 100, quantity: 1 }
+
+/** A database with a lamp and other items, and an index that has read them. */
+async function following({ hasFeed = true, count = 1 } = {}) {
   const rows = new RowCache()
   const put = (table: AnyTable, row: AnyRow) => rows.set(table, keyText(table, row), row)
   const follower = new IndexFollower({ rows, pool: {} as Pool })
@@ -16,34 +20,55 @@ async function following() {
     const index = await follower.catchUp()
     return index.best([word], { filters: {}, after: undefined, count: 5 }).ranks.length > 0
   }
-  const shared = { serial: 1, keywords: [], category: 1, condition: 'new', up: 0, down: 0 }
-  const lamp = { ...shared, name: 'lamp', price: 100, quantity: 1 }
   put(items, lamp)
-  put(counters, { name: 'item_serial', value: 1 })
-  put(progress, { one: true, epoch: 1, changes: 5 })
+  for (let serial = 2; serial <= count; serial += 1) put(items, { ...lamp, serial, name: 'desk' })
+  put(counters, { name: 'item_serial', value: count })
+  rows.set(extent, keyText(extent, theOne), hasFeed ? feed : undefined)
   expect(await finds('lamp')).toBe(true)
-  return { put, finds, lamp }
+  const change = (item: AnyRow, number: number): void => {
+    put(items, item)
+    put(changes, { number, kind: 'item', op: 'UPDATE', key: '1-1' })
+    put(extent, { ...feed, last: number })
+  }
+  return { put, change, finds }
 }
 
-it.each([
-  ['is noted', { number: 6, serial: 1 }],
-  ['was noted, and overwritten before it was read', { number: 6 + changesKept, serial: 2 }],
-])('sees a change that %s', async (_, change) => {
-  const { put, finds, lamp } = await following()
-  put(items, { ...lamp, quantity: 0 })
-  for (let later = 0; later < 500; later += 1) {
-    put(changes, { ...change, slot: 6 + later, number: change.number + later })
-  }
-  put(progress, { one: true, epoch: 1, changes: change.number + 499 })
+it('sees a change that the feed names', async () => {
+  const { change, finds } = await following()
+  change({ ...lamp, quantity: 0 }, 6)
   expect(await finds('lamp')).toBe(false)
 })
 
+it.each([1, 600])('finds an item among %d only by its latest name', async (count) => {
+  const { change, finds } = await following({ count })
+  const found = async () => [await finds('lamp'), await finds('shoe'), await finds('kettle')]
+  change({ ...lamp, name: 'shoe' }, 6)
+  expect(await found()).toEqual([false, true, false])
+  change({ ...lamp, name: 'kettle lamp' }, 7)
+  expect(await found()).toEqual([true, false, true])
+})
+
 it.each([
-  ['all rows were replaced', { epoch: 2, changes: 5 }],
-  ['a shared database has gone backwards', { epoch: 1, changes: 4 }],
+  ['changes were trimmed before it has read them', { first: 7, last: 9 }],
+  ['all rows were replaced', { epoch: 2 }],
+  ['a shared database has gone backwards', { last: 4 }],
 ])('reads all items again when %s', async (_, now) => {
-  const { put, finds, lamp } = await following()
+  const { put, finds } = await following()
   put(items, { ...lamp, name: 'shoe' })
-  put(progress, { one: true, ...now })
+  put(extent, { ...feed, ...now })
   expect([await finds('lamp'), await finds('shoe')]).toEqual([false, true])
+})
+
+it('sees a change while the group has no feed yet', async () => {
+  const { put, finds } = await following({ hasFeed: false })
+  put(items, { ...lamp, quantity: 0 })
+  expect(await finds('lamp')).toBe(false)
+})
+
+it('sees a change from just before the feed began, after a few rounds', async () => {
+  const { put, finds } = await following({ hasFeed: false, count: 1_200 })
+  put(items, { ...lamp, quantity: 0 })
+  put(extent, feed)
+  const rounds = [await finds('lamp'), await finds('lamp'), await finds('lamp')]
+  expect(rounds).toEqual([true, true, false])
 })

@@ -1,19 +1,22 @@
 /**
  * Keeps the search index in step with the database. It reads all items once, and from then on the
- * new and the changed ones (changes.ts). Usually these rows are still in memory.
+ * new ones, and those that the feed names. Usually these rows are still in memory.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
+import { parseItemId } from '../../common/ids.ts'
 import {
   findRows,
   noCommittedRows,
   type ReadSource,
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type Extent, extent, theOne } from '../../replication/feed/feed.ts'
+import { goesOnFrom, readChanges } from '../../replication/feed/read.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { items } from '../tables.ts'
-import { changes, changesKept, progress } from './changes.ts'
 import { SearchIndex } from './search-index.ts'
 
 const rowsAtOnce = 500
@@ -23,8 +26,8 @@ const waitMaxMs = 1_000
 
 /** How far the database is, and a source whose rows are at least that new. */
 type Target = {
-  readonly epoch: number
-  readonly changes: number
+  /** Undefined: the feed has not begun. */
+  readonly feed: Extent | undefined
   readonly items: number
   readonly source: ReadSource
 }
@@ -32,9 +35,12 @@ type Target = {
 export class IndexFollower {
   readonly #source: ReadSource
   #index = new SearchIndex()
-  /** Undefined: the index must be built anew. */
-  #epoch: number | undefined
-  #changes = 0
+  /** Undefined: the feed had not begun in the last round. */
+  #position: { readonly epoch: number; readonly number: number } | undefined
+  /** The items up to this serial may have changed while there was no feed. */
+  #unsure = 0
+  /** Where the next round goes on reading them again, downwards. */
+  #nextUnsure = 0
   #isBuilt = false
   #running: Promise<unknown> = Promise.resolve()
   /** The round that has not begun yet. All who ask meanwhile share it. */
@@ -73,21 +79,32 @@ export class IndexFollower {
 
   async #round(): Promise<SearchIndex> {
     const target = await readTarget(this.#source)
+    const { feed } = target
+    const isLost = this.#position !== undefined && !goesOnFrom(this.#position, feed)
     // A shared database goes backwards if its new primary lacks writes.
-    const isAhead = this.#changes > target.changes || this.#index.size > target.items
-    if (target.epoch !== this.#epoch || isAhead) {
-      this.#index = new SearchIndex()
-      this.#epoch = target.epoch
-      this.#changes = target.changes
-      this.#isBuilt = false
+    if (isLost || this.#index.size > target.items) this.#beginAnew()
+    if (this.#position === undefined) {
+      this.#unsure = this.#index.size
+      this.#position = feed && { epoch: feed.epoch, number: feed.last }
     }
     await this.#addNew(target)
-    if (!(await this.#updateChanged(target))) {
-      this.#epoch = undefined
+    try {
+      await this.#updateChanged(target)
+    } catch (error) {
+      if (!(error instanceof AppError && error.code === 'CURSOR_EXPIRED')) throw error
+      this.#beginAnew()
       return await this.#round()
     }
+    await this.#updateUnsure(target)
     this.#isBuilt = true
     return this.#index
+  }
+
+  #beginAnew(): void {
+    this.#index = new SearchIndex()
+    this.#position = undefined
+    this.#nextUnsure = 0
+    this.#isBuilt = false
   }
 
   async #addNew(target: Target): Promise<void> {
@@ -104,39 +121,59 @@ export class IndexFollower {
     }
   }
 
-  /** False if changes were overwritten before they were read. */
-  async #updateChanged(target: Target): Promise<boolean> {
-    while (this.#changes < target.changes) {
-      const numbers = numbersAfter(this.#changes, target.changes)
-      const slots = numbers.map((number) => ({ slot: number % changesKept }))
-      const found = await findRows(target.source, changes, slots)
-      const kept = found.flatMap((one, place) => (one && one.number === numbers[place] ? one : []))
-      if (kept.length < numbers.length) return false
-      for (const item of await findRows(target.source, items, kept)) {
-        if (item !== undefined) this.#index.update(item)
-      }
-      this.#changes += numbers.length
+  async #updateChanged({ source, feed }: Target): Promise<void> {
+    while (this.#position !== undefined && feed && this.#position.number < feed.last) {
+      const range = { after: this.#position, upTo: feed.last, limit: rowsAtOnce }
+      const { found, reached } = await readChanges(source, allItems, range)
+      const changed = found.flatMap(({ op, key }) => (op === 'ADD' ? [] : (parseItemId(key) ?? [])))
+      await this.#update(source, changed)
+      this.#position = { ...this.#position, number: reached }
     }
-    return true
+  }
+
+  /**
+   * While a group is upgraded from a version without a feed, nothing says which items change. So each
+   * round reads the next ones again, until all were read once after the feed has begun.
+   */
+  async #updateUnsure({ source }: Target): Promise<void> {
+    if (this.#nextUnsure === 0) [this.#nextUnsure, this.#unsure] = [this.#unsure, 0]
+    const rest = Math.max(0, this.#nextUnsure - rowsAtOnce)
+    const keys = numbersAfter(rest, this.#nextUnsure).map((serial) => ({ serial }))
+    await this.#update(source, keys)
+    this.#nextUnsure = rest
+  }
+
+  async #update(source: ReadSource, keys: readonly { readonly serial: number }[]): Promise<void> {
+    for (const item of await findRows(source, items, keys)) {
+      if (item !== undefined) this.#index.update(item)
+    }
   }
 }
+
+const allItems = { kinds: ['item'], owner: undefined }
 
 function numbersAfter(done: number, last: number): number[] {
   return Array.from({ length: Math.min(rowsAtOnce, last - done) }, (_, place) => done + 1 + place)
 }
 
 const targetSql = `
-  SELECT epoch, changes,
-         coalesce((SELECT value FROM state.counters WHERE name = 'item_serial'), 0) AS items
-  FROM search.progress`
+  SELECT (SELECT to_jsonb(feed) FROM state.feed) AS feed,
+         coalesce((SELECT value FROM state.counters WHERE name = 'item_serial'), 0) AS items`
 
 async function readTarget(source: ReadSource): Promise<Target> {
   const { pool, rows } = source
-  const known = rows.find(progress, { one: true })?.row
+  const known = rows.find(extent, theOne)
   const counted = rows.find(counters, { name: 'item_serial' })
-  if (known && counted) return { ...known, items: counted.row?.value ?? 0, source }
-  const [found] = await selectRows<Omit<Target, 'source'>>(pool, 'search target', targetSql, [])
-  assert(found !== undefined, 'an epoch begins at every start')
+  if (known && counted) return { feed: known.row, items: counted.row?.value ?? 0, source }
+  type Found = { readonly feed: Extent | null; readonly items: number }
+  const [found] = await selectRows<Found>(pool, 'search target', targetSql, [])
+  assert(found !== undefined, 'the statement returns one row')
   // A commit reaches the rows in memory a moment after it reaches the database.
-  return { ...found, source: { pool, rows: noCommittedRows } }
+  const fresh = { pool, rows: noCommittedRows }
+  return { feed: found.feed ?? undefined, items: found.items, source: fresh }
+}
+
+/** With this row in memory, the index sees without SQL that nothing has changed. */
+export async function keepCounterInMemory(tables: TableSession): Promise<void> {
+  await tables.get(counters, { name: 'item_serial' })
 }

@@ -50,13 +50,20 @@ export class SearchIndex {
   add(item: IndexedItem): void {
     if (!this.#segments.at(-1)?.hasRoom) this.#segments.push(new Segment(this.size + 1))
     this.#segments.at(-1)?.add(item, termsOfItem(item.name, item.keywords))
-    for (const word of wordsOfItem(item.name, item.keywords))
-      this.#vocabulary.add(word, item.seller_id)
+    this.#learnWords(item)
     this.size += 1
   }
 
   update(item: IndexedItem): void {
-    this.#segments.findLast(({ firstSerial }) => firstSerial <= item.serial)?.update(item)
+    const segment = this.#segments.findLast(({ firstSerial }) => firstSerial <= item.serial)
+    segment?.update(item)
+    if (!segment?.hasOtherName(item)) return
+    segment.rename(item, termsOfItem(item.name, item.keywords))
+    this.#learnWords(item)
+  }
+
+  #learnWords({ name, keywords, seller_id }: IndexedItem): void {
+    for (const word of wordsOfItem(name, keywords)) this.#vocabulary.add(word, seller_id)
   }
 
   newest({ filters, after, count }: Query): Found {

@@ -61,6 +61,13 @@ export class Segment {
   /** For the frequent terms of a full segment. */
   readonly #bitmaps = new Map<number, Int32Array>()
 
+  /** The lower bits of hashOf(name), to notice a new name. */
+  readonly #names = new Uint32Array(segmentItems)
+  /** By place: the terms of a renamed item. What `#terms` has for this place no longer counts. */
+  readonly #renamed = new Map<number, readonly number[]>()
+  /** The same the other way round: by term, the places. */
+  readonly #renamedPlaces = new Map<number, Set<number>>()
+
   constructor(firstSerial: number) {
     this.firstSerial = firstSerial
   }
@@ -78,6 +85,7 @@ export class Segment {
       if (places === undefined) this.#terms.set(hash, [place])
       else places.push(place)
     }
+    this.#names[place] = hashOf(item.name)
     this.#categories[place] = item.category
     this.#areNew[place] = Number(item.condition === 'new')
     this.update(item)
@@ -89,7 +97,26 @@ export class Segment {
     this.#terms = pack(this.#terms)
   }
 
-  /** Only price, units and votes ever change. */
+  hasOtherName({ serial, name }: IndexedItem): boolean {
+    return this.#names[serial - this.firstSerial] !== hashOf(name) >>> 0
+  }
+
+  /** Few items are ever renamed, so the packed terms stay as they are. */
+  rename({ serial, name }: IndexedItem, terms: readonly string[]): void {
+    const place = serial - this.firstSerial
+    for (const hash of this.#renamed.get(place) ?? []) {
+      const places = this.#renamedPlaces.get(hash)
+      if (places?.delete(place) && places.size === 0) this.#renamedPlaces.delete(hash)
+    }
+    const hashes = terms.map(hashOf)
+    for (const hash of hashes) {
+      this.#renamedPlaces.set(hash, (this.#renamedPlaces.get(hash) ?? new Set<number>()).add(place))
+    }
+    this.#renamed.set(place, hashes)
+    this.#names[place] = hashOf(name)
+  }
+
+  /** Besides the name, only price, units and votes ever change. */
   update({ serial, price, quantity, up, down }: IndexedItem): void {
     this.#prices[serial - this.firstSerial] = quantity > 0 ? price : soldOut
     this.votes[serial - this.firstSerial] = up - down
@@ -106,11 +133,20 @@ export class Segment {
 
   /** For a frequent term, one bit for each place: set if that item has the term. Else undefined. */
   bitmapOf(hash: number): Int32Array | undefined {
-    return this.#bitmaps.get(hash)
+    return this.#renamed.size > 0 ? undefined : this.#bitmaps.get(hash)
   }
 
   /** Of the items that have the term with this hash, ascending. */
   placesOf(hash: number): Uint16Array {
+    const first = this.#firstPlacesOf(hash)
+    if (this.#renamed.size === 0) return first
+    const kept = first.filter((place) => !this.#renamed.has(place))
+    const added = this.#renamedPlaces.get(hash)
+    return added === undefined ? kept : Uint16Array.from([...kept, ...added]).sort()
+  }
+
+  /** By the names that the items had when they were added. */
+  #firstPlacesOf(hash: number): Uint16Array {
     if (this.#terms instanceof Map) return new Uint16Array(this.#terms.get(hash) ?? nowhere)
     const { hashes, starts, places } = this.#terms
     let low = 0

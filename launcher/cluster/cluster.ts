@@ -48,8 +48,13 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
   const complete = { ...defaultShape, ...made?.shape, ...shape }
   const addresses = localAddresses(complete)
   const settings = { ...addresses, CURRENCY: made?.currency ?? '' }
-  const environmentWins = Object.keys(shape).length === 0
-  return loadCluster(directory, settings, { environmentWins, secret: () => directory.secret() })
+  const { partners, ...others } = shape
+  const isPortals = (name: string): boolean => name.endsWith('_PORTALS')
+  // Adding portals moves nothing else.
+  const isOpen = (name: string): boolean =>
+    Object.keys(others).length === 0 && !(isPortals(name) && partners !== undefined)
+  const fromEnvironment = addressVariables.filter(isOpen)
+  return loadCluster(directory, settings, { fromEnvironment, secret: () => directory.secret() })
 }
 
 /**
@@ -117,13 +122,15 @@ function knownCluster(directory: ClusterDirectory, secret: () => string): Cluste
   for (const name of [...addressVariables, ...engineVariables, 'CURRENCY']) {
     settings[name] = recorded[name] ?? settings[name] ?? ''
   }
-  return loadCluster(directory, settings, { environmentWins: true, secret })
+  return loadCluster(directory, settings, { fromEnvironment: addressVariables, secret })
 }
 
 const addressVariables = [
   'SELLER_SERVERS',
   'BUYER_SERVERS',
   'PAYMENT_URL',
+  'ADMIN_PORTALS',
+  'ORDER_PORTALS',
   'CUSTOMER_DBS',
   'PRODUCT_DBS',
 ] as const
@@ -131,7 +138,8 @@ const addressVariables = [
 const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
 
 type LoadOptions = {
-  readonly environmentWins: boolean
+  /** The addresses that the environment may set. */
+  readonly fromEnvironment: readonly string[]
   /** Called if the environment has none. */
   readonly secret: () => string
 }
@@ -139,12 +147,11 @@ type LoadOptions = {
 function loadCluster(
   directory: ClusterDirectory,
   settings: Readonly<Record<string, string>>,
-  { environmentWins, secret }: LoadOptions,
+  { fromEnvironment, secret }: LoadOptions,
 ): Cluster {
   const given = processEnvironment()
   const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
-  const settled = environmentWins ? addressVariables : []
-  for (const name of [...settled, ...engineVariables, 'CURRENCY']) {
+  for (const name of [...fromEnvironment, ...engineVariables, 'CURRENCY']) {
     environment[name] = given[name] || (environment[name] ?? '')
   }
   environment.CLUSTER_SECRET = given.CLUSTER_SECRET || secret()

@@ -68,11 +68,12 @@ function fixedGroup(folders: readonly number[]): MemberId[] {
 
 /** Empty if `up` has not chosen the addresses itself. */
 function serversIn(recorded: Readonly<Record<string, string>>): Partial<ClusterShape> {
-  const { SELLER_SERVERS = '', BUYER_SERVERS = '' } = recorded
+  const { SELLER_SERVERS = '', BUYER_SERVERS = '', ADMIN_PORTALS = '' } = recorded
   const [sellers, buyers] = [SELLER_SERVERS, BUYER_SERVERS].map((list) => list.split(',').length)
   const basePort = Number(/^127\.0\.0\.1:(\d+)/.exec(SELLER_SERVERS)?.[1])
   if (sellers === undefined || buyers === undefined || Number.isNaN(basePort)) return {}
-  const shape = { sellers, buyers, basePort }
+  const portals = ADMIN_PORTALS === '' ? {} : { partners: ADMIN_PORTALS.split(',').length }
+  const shape = { sellers, buyers, basePort, ...portals }
   const chosen = localAddresses({ ...shape, customers: 1, products: 1 })
   const isSame = chosen.SELLER_SERVERS === SELLER_SERVERS && chosen.BUYER_SERVERS === BUYER_SERVERS
   return isSame ? shape : {}

@@ -3,6 +3,7 @@
  * are ready.
  */
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
+import { type PortalKind, portalName, portsOf } from '../../partners/config.ts'
 import { paymentAddress } from '../../payment-soap/config.ts'
 import { assetPath } from '../../platform/assets.ts'
 import type { TlsFiles } from '../../platform/config.ts'
@@ -15,6 +16,7 @@ export const programs = {
   payment: 'payment-soap/server.js',
   sellers: 'seller/server.js',
   buyers: 'buyer/server.js',
+  partners: 'partners/server.js',
 } as const
 
 export type Group = keyof typeof programs
@@ -31,6 +33,8 @@ export type PlannedProcess = {
   readonly host: string
   readonly port: number
   readonly udpPort?: number
+  /** Further TCP ports. */
+  readonly morePorts?: readonly number[]
   /** Program and arguments for `node`. */
   readonly argv: readonly string[]
   /** Answers 200 when the process is ready. Replicas have none: they answer gRPC health checks. */
@@ -58,6 +62,8 @@ export function planCluster(config: ClusterConfig): PlannedProcess[] {
     },
     ...planServers(config, 'sellers'),
     ...planServers(config, 'buyers'),
+    ...planPortals(config, 'admin'),
+    ...planPortals(config, 'order'),
   ]
 }
 
@@ -91,6 +97,24 @@ function planServers(config: ClusterConfig, group: 'sellers' | 'buyers'): Planne
   }))
 }
 
+function planPortals(config: ClusterConfig, kind: PortalKind): PlannedProcess[] {
+  const { tls, clusterSecret: secret } = config
+  return config.portals[kind].map((address, index) => {
+    const { http, mqtt } = portsOf(address)
+    const probes = formatHostPort({ ...address, port: http })
+    return {
+      name: portalName(kind, index),
+      group: 'partners',
+      ...address,
+      morePorts: kind === 'admin' ? [http, mqtt] : [http],
+      argv: [programPath('partners'), '--kind', kind, '--index', String(index)],
+      readyUrl: `${tls === undefined ? 'http' : 'https'}://${probes}/readyz`,
+      tls,
+      secret,
+    }
+  })
+}
+
 function programPath(group: Group): string {
   return assetPath(`dist/${programs[group]}`)
 }
@@ -105,10 +129,21 @@ export function serverUrls({ sellerServers, buyerServers, tls }: ClusterConfig):
   return { sellers: sellerServers.map(url), buyers: buyerServers.map(url) }
 }
 
+/** As `host:port`. */
+export function portalAddresses({ portals: { admin, order } }: ClusterConfig) {
+  return {
+    adminPortals: admin.map(formatHostPort),
+    orderPortals: order.map(formatHostPort),
+    brokers: admin.map((address) => formatHostPort({ ...address, port: portsOf(address).mqtt })),
+  }
+}
+
 /** How many processes of each group run on this machine, and from which port on. */
 export type ClusterShape = {
   readonly sellers: number
   readonly buyers: number
+  /** Portals of each kind. Default: none. */
+  readonly partners?: number
   /** For the database groups: how many, or their ids. */
   readonly customers: number | readonly number[]
   readonly products: number | readonly number[]
@@ -153,11 +188,15 @@ export function localAddresses({ basePort, ...shape }: ClusterShape): Record<str
   const sellers = webPorts(basePort, shape.sellers)
   const buyers = webPorts(Math.max(basePort + 20, sellers.next), shape.buyers)
   const payment = webPorts(Math.max(basePort + 90, buyers.next), 1)
+  const admin = webPorts(Math.max(basePort + 100, payment.next), shape.partners ?? 0)
+  const order = webPorts(admin.next, shape.partners ?? 0)
   const servers = ({ ports }: WebPorts) => ports.map((port) => `127.0.0.1:${port}`).join(',')
   return {
     SELLER_SERVERS: servers(sellers),
     BUYER_SERVERS: servers(buyers),
     PAYMENT_URL: `https://${servers(payment)}/payment`,
+    ADMIN_PORTALS: servers(admin),
+    ORDER_PORTALS: servers(order),
     CUSTOMER_DBS: members(shape.customers, 1080),
     PRODUCT_DBS: members(shape.products, 1180),
   }

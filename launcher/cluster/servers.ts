@@ -1,7 +1,9 @@
 /**
- * Finds the servers for `./agora buyer` and `./agora seller`. They may be on other machines: a
- * client reads no secret, and creates nothing.
+ * Finds the servers for `./agora buyer`, `./agora seller` and `./agora partner`. They may be on other
+ * machines: a client reads no secret of the cluster, and creates nothing.
  */
+import { parseHostPort } from '../../common/host-port.ts'
+import type { PortalClientOptions } from '../../partners/client.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { readText } from '../../platform/text-file.ts'
 import type { Role, ServerAddresses } from '../../shop/cli/context.ts'
@@ -32,6 +34,28 @@ export function findServers(role: Role, flags: ServerFlags): ServerAddresses {
     .map((address) => baseUrl(address, scheme, name))
   if (servers.length === 0) throw new UsageError(`${name} is empty. Expected http://host:port.`)
   return { servers: [...new Set(servers)], ca }
+}
+
+/** In the same order as findServers(), but a cluster has no portals by default. Throws UsageError. */
+export function findPortals(flags: ServerFlags): PortalClientOptions {
+  const environment = flags.server === undefined ? processEnvironment() : process.env
+  const listedIn = ({ ADMIN_PORTALS = '', ORDER_PORTALS = '' }: typeof environment): string =>
+    `${ADMIN_PORTALS} ${ORDER_PORTALS}`.trim()
+  const addresses =
+    flags.server ??
+    (listedIn(environment) || listedIn(existingDirectory(flags.dataDir).recordedEnvironment()))
+  const portals = addresses.split(/[\s,]+/).filter((address) => address !== '')
+  if (portals.length === 0) {
+    throw new UsageError(
+      'There are no portals. Start them: npm start -- --partners. Or name one: --server',
+    )
+  }
+  const wrong = portals.find((address) => parseHostPort(address) === undefined)
+  if (wrong) throw new UsageError(`${wrong} is not the address of a portal. Expected host:port.`)
+  const caPath = flags.ca ?? environment.TLS_CA
+  const key = environment.PARTNER_KEY || undefined
+  if (key && !/^[\x21-\x7e]+$/.test(key)) throw new UsageError('PARTNER_KEY is not a key.')
+  return { portals, key, ca: caPath ? readText(caPath) : undefined }
 }
 
 function recordedServers(role: Role, dataDir: string | undefined): string {

@@ -97,11 +97,11 @@ export async function stopLeftovers(directory: ClusterDirectory): Promise<Leftov
   return { stopped, elsewhere }
 }
 
-const processName = '((customers|products|seller|buyer)-\\d+|payment)'
+const processName = '((customers|products|seller|buyer|(admin|order)-portal)-\\d+|payment)'
 /** What a cluster writes, beside its databases. The same folders may have files of others. */
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
-    'members\\.json|cluster(-(customers|products|payment|sellers|buyers))?\\.json|cluster-secret)$',
+    'members\\.json|cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|cluster-secret)$',
 )
 
 async function deleteData(directory: ClusterDirectory): Promise<void> {

@@ -21,8 +21,10 @@ export async function portProblems(plans: readonly PlannedProcess[]): Promise<st
       return [`${port} ${isUsed ? 'is used by another program' : `cannot be used: ${message}`}.`]
     }
   }
-  const checks = plans.flatMap(({ name, host, port, udpPort }) => [
-    check(`TCP port ${port} on ${host}, for ${name},`, listen(host, port)),
+  const checks = plans.flatMap(({ name, host, port, udpPort, morePorts = [] }) => [
+    ...[port, ...morePorts].map((one) =>
+      check(`TCP port ${one} on ${host}, for ${name},`, listen(host, one)),
+    ),
     ...(udpPort === undefined
       ? []
       : [check(`UDP port ${udpPort} on ${host}, for ${name},`, bind(host, udpPort))]),

@@ -20,7 +20,14 @@ export type RollingOptions = {
 }
 
 /** As in an upgrade: servers may call what only new replicas know. */
-const order: readonly Group[] = ['customers', 'products', 'sellers', 'buyers', 'payment']
+const order: readonly Group[] = [
+  'customers',
+  'products',
+  'sellers',
+  'buyers',
+  'partners',
+  'payment',
+]
 
 /** Resolves with the exit code. */
 export async function restartRolling(

@@ -22,7 +22,7 @@ const tendLogsEveryMs = 2_000
 /** Longer than a server waits for its requests. */
 const stopTimeoutMs = 15_000
 const stopOrder: readonly (readonly Group[])[] = [
-  ['sellers', 'buyers'],
+  ['sellers', 'buyers', 'partners'],
   ['payment'],
   ['customers', 'products'],
 ]

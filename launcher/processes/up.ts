@@ -10,7 +10,7 @@ import { say } from '../../shop/cli/output.ts'
 import { type Cluster, environmentOf } from '../cluster/cluster.ts'
 import type { ProcessRecord } from '../cluster/directory.ts'
 import { dataProblems } from '../cluster/made-with.ts'
-import { type PlannedProcess, planCluster, serverUrls } from '../cluster/plan.ts'
+import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../cluster/plan.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
 import { stopLeftovers } from './down.ts'
 import { watchGroups } from './group-problems.ts'
@@ -25,6 +25,10 @@ export type ReadyReport = {
   readonly sellers: readonly string[]
   readonly buyers: readonly string[]
   readonly payment: string
+  /** As `host:port`. Empty without --partners. */
+  readonly adminPortals: readonly string[]
+  readonly orderPortals: readonly string[]
+  readonly brokers: readonly string[]
   readonly customers: readonly string[]
   readonly products: readonly string[]
   readonly processes: readonly { name: string; pid: number; port: number }[]
@@ -166,6 +170,7 @@ function readyReport(
   return {
     ...serverUrls(config),
     payment: config.paymentUrl,
+    ...portalAddresses(config),
     customers: config.customerDbs.map(formatHostPort),
     products: config.productDbs.map(formatHostPort),
     processes: processes.flatMap(({ name, pid, port }) =>
@@ -180,7 +185,7 @@ function announce(report: ReadyReport, tookMs: number): void {
 Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
   seller servers   ${shortUrls(report.sellers)}   (REST API: /docs)
   buyer servers    ${shortUrls(report.buyers)}   (REST API: /docs)
-  payment          ${report.payment}   (SOAP)
+  payment          ${report.payment}   (SOAP)${portalLines(report)}
 
 Try, in another terminal:
   ./agora seed                  add demo items, if you have not used --seed
@@ -192,6 +197,18 @@ Try, in another terminal:
   ./agora members products      show the members of a database group
 
 Ctrl-C stops everything. The data is kept for the next start.`)
+}
+
+function portalLines({ adminPortals, orderPortals, brokers }: ReadyReport): string {
+  const lines = [
+    ['admin portals', adminPortals, 'gRPC; try ./agora partner'],
+    ['order portals', orderPortals, 'gRPC'],
+    ['brokers', brokers, 'MQTT'],
+  ] as const
+  return lines
+    .filter(([, addresses]) => addresses.length > 0)
+    .map(([name, addresses, hint]) => `\n  ${name.padEnd(17)}${shortUrls(addresses)}   (${hint})`)
+    .join('')
 }
 
 /** `http://127.0.0.1:5000 :5005`: the host is printed once. */

@@ -107,6 +107,7 @@ const exitBits: Readonly<Record<Group, number>> = {
   buyers: 2,
   sellers: 4,
   payment: 8,
+  partners: 32,
 }
 
 export const nothingWorks = 15

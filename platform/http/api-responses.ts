@@ -8,6 +8,8 @@ import { type ErrorCode, errorTable } from '../../common/errors.ts'
 export type ApiReply = {
   readonly description: string
   readonly schema?: ZodType
+  /** A media type that clients can ask for instead of JSON. */
+  readonly otherType?: string
   /** Header names with their descriptions. The reply always has these headers. */
   readonly headers?: Readonly<Record<string, string>>
 }
@@ -119,8 +121,10 @@ function replies(
   shared: readonly SharedHeader[],
 ): Record<string, ResponseConfig> {
   const entries = Object.entries(declared).map(
-    ([status, { description, schema, headers = {} }]) => {
-      const content = schema === undefined ? {} : { content: { 'application/json': { schema } } }
+    ([status, { description, schema, otherType, headers = {} }]) => {
+      const other = otherType && { [otherType]: { schema: z.string() } }
+      const content =
+        schema === undefined ? {} : { content: { 'application/json': { schema }, ...other } }
       const own = Object.entries(headers).map(([name, says]) => [
         name,
         { description: says, required: true, schema: { type: 'string' } },

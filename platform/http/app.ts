@@ -16,7 +16,7 @@ import type { RequestLog } from '../request-log.ts'
 import { hasTraces } from '../traces.ts'
 import { type BodyKind, readBodies } from './body.ts'
 import { allowOrigins } from './cors.ts'
-import { limitRate, limitWork, workMsOf } from './limits.ts'
+import { hasWaited, limitRate, limitWork, workMsOf } from './limits.ts'
 import { type ProbeOptions, serveProbes } from './probes.ts'
 import { appErrorFrom, publicMessage, sendProblem } from './problem.ts'
 import { trustProxies } from './rate-limit.ts'
@@ -157,7 +157,8 @@ function measure(requestLog: RequestLog, metrics: Metrics): RequestHandler {
       const status = response.writableFinished ? response.statusCode : 499
       const route: string = request.route?.path ?? 'none'
       const method = usualMethods.has(request.method) ? request.method : 'other'
-      durations.observe({ method, route, status }, durationMs / 1_000)
+      // Waiting for news is not slowness.
+      if (!hasWaited(response)) durations.observe({ method, route, status }, durationMs / 1_000)
       // Clients can cause refusals and slow connections as often as they like.
       const workMs = workMsOf(response)
       const isNews = workMs !== undefined && (status >= 500 || workMs > SLOW_MS)

@@ -60,11 +60,23 @@ export function limitWork(max: number, requestLog: RequestLog): RequestHandler {
     }
     response.once('prefinish', end)
     response.once('close', end)
+    response.once(WAITING, end)
     next()
   }
 }
 
 const WORK_MS = 'workMs'
+const WAITING = 'waiting'
+
+/** From now on this request only waits for news. The caller must bound how many do. */
+export function beginWaiting(response: Response): void {
+  response.locals[WAITING] = true
+  response.emit(WAITING)
+}
+
+export function hasWaited(response: Response): boolean {
+  return response.locals[WAITING] === true
+}
 
 /** How long the server worked on a request. Undefined if it was refused before. */
 export function workMsOf(response: Response): number | undefined {

@@ -90,7 +90,8 @@ export async function listenHttp(
   const answering = new Set<ServerResponse>()
   const answer: RequestListener = (request, response) => {
     answering.add(response)
-    const giveUp = setTimeout(() => response.destroy(), responseTimeoutMs).unref()
+    const giveUp = setTimeout(() => isEndless(response) || response.destroy(), responseTimeoutMs)
+    giveUp.unref()
     response.once('close', () => {
       clearTimeout(giveUp)
       answering.delete(response)
@@ -156,6 +157,12 @@ async function close(server: Server, graceMs: number): Promise<void> {
 /** Tells the client to send its next request over a new connection. */
 function closeAfter(response: ServerResponse): void {
   if (!response.headersSent) response.setHeader('Connection', 'close')
+  else if (isEndless(response)) response.end(() => response.req.socket.end())
+}
+
+/** Server-sent events. Whoever sends them must deal with a client that does not read. */
+function isEndless(response: ServerResponse): boolean {
+  return response.getHeader('Content-Type') === 'text/event-stream'
 }
 
 /**

@@ -5,8 +5,8 @@ import { type Role, roles } from '../cluster-secret.ts'
 /** The operator may call everything. */
 export type Callers = {
   readonly callers: readonly Role[]
-  /** Methods that only the operator may call. */
-  readonly operatorMethods?: readonly string[]
+  /** For methods that have other callers than `callers`, by name. */
+  readonly callersOf?: Readonly<Record<string, readonly Role[]>>
   /** Methods that whoever has a part of the secret may call. */
   readonly openMethods?: readonly string[]
 }
@@ -25,15 +25,14 @@ export type MayCall = (caller: Role | undefined, path: string) => boolean
 export function rightsOf(
   services: readonly (Callers & { readonly definition: ServiceDefinition })[],
 ): MayCall {
-  const callersOf = new Map<string, readonly Role[]>()
-  for (const { definition, callers, operatorMethods = [], openMethods = [] } of services) {
+  const byPath = new Map<string, readonly Role[]>()
+  for (const { definition, callers, callersOf = {}, openMethods = [] } of services) {
     for (const [name, { path }] of Object.entries(definition)) {
-      const some = operatorMethods.includes(name) ? [] : callers
-      callersOf.set(path, openMethods.includes(name) ? roles : some)
+      byPath.set(path, openMethods.includes(name) ? roles : (callersOf[name] ?? callers))
     }
   }
   return (caller, path) => {
-    const allowed = callersOf.get(path) ?? []
+    const allowed = byPath.get(path) ?? []
     return caller !== undefined && (caller === 'operator' || allowed.includes(caller))
   }
 }

@@ -57,7 +57,9 @@ type OpenStream = {
   lastAnswerAtMs: number
 }
 
-export type StreamEvents = {
+export type StreamOptions = {
+  /** Silence is normal for this much longer. */
+  readonly longPollMs?: number
   /** An answer has named the member that leads the group. */
   readonly onLeader?: (id: number) => void
   /** Calls wait, and nothing has arrived since `sinceMs` (of performance.now()). */
@@ -65,14 +67,14 @@ export type StreamEvents = {
 }
 
 export class CallStream {
-  readonly #events: StreamEvents
+  readonly #options: StreamOptions
   readonly #client: Client
   #open: OpenStream | undefined
   #lastId = 0
   #isWatching = false
 
-  constructor(client: Client, events: StreamEvents = {}) {
-    this.#events = events
+  constructor(client: Client, options: StreamOptions = {}) {
+    this.#options = options
     this.#client = client
   }
 
@@ -146,10 +148,10 @@ export class CallStream {
     const look = (): void => {
       this.#isWatching = false
       if (this.#open === undefined || this.#open.calls.size === 0) return
-      if (this.#open.lastAnswerAtMs < sinceMs) this.#events.onSilent?.(sinceMs)
+      if (this.#open.lastAnswerAtMs < sinceMs) this.#options.onSilent?.(sinceMs)
       this.#watchSilence()
     }
-    setTimeout(look, SILENT_MS).unref()
+    setTimeout(look, SILENT_MS + (this.#options.longPollMs ?? 0)).unref()
   }
 
   /** `requestId` appears in the replica's log if it refuses the stream. */
@@ -169,7 +171,7 @@ export class CallStream {
     })
     const open: OpenStream = { stream, packer, calls: new Map(), openedAtMs, lastAnswerAtMs: 0 }
     stream.on('data', (answer: Answer__Output) => {
-      if (answer.leader !== undefined) this.#events.onLeader?.(answer.leader)
+      if (answer.leader !== undefined) this.#options.onLeader?.(answer.leader)
       packer.isUnderstood = answer.readsMore
       for (const one of [answer, ...answer.more]) settle(open, one)
     })

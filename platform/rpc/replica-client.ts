@@ -62,6 +62,8 @@ export type ReplicaClientOptions<Definition extends ServiceDefinition> = RpcClie
   readonly logger: Logger
   /** How long to wait for one replica. Default: 3 s. */
   readonly attemptTimeoutMs?: number
+  /** Replicas may hold an answer back this long on purpose. That is no sign of trouble. */
+  readonly longPollMs?: number
   readonly checkIntervalMs?: number
   readonly random?: Random
 }
@@ -88,12 +90,14 @@ const ATTEMPT_MIN_MS = 2
 export function createReplicaClient<Definition extends ServiceDefinition>(
   options: ReplicaClientOptions<Definition>,
 ): ReplicaClient<Definition> {
-  const { members, serviceDefinition, logger, attemptTimeoutMs = 3_000 } = options
+  const { members, serviceDefinition, logger, longPollMs = 0 } = options
+  const attemptTimeoutMs = (options.attemptTimeoutMs ?? 3_000) + longPollMs
   assert(members.length > 0, 'a group has members')
   const random = options.random ?? seededRandom(Math.floor(Math.random() * 2 ** 32))
   const connections = members.map((member, index): Connection => {
     const client = createClient(member, options)
     const stream = new CallStream(client, {
+      longPollMs,
       onLeader: (leader) => replicas.follow(members.findIndex(({ id }) => id === leader)),
       // If its machine has died, the calls move on long before their attempts time out.
       onSilent: async (sinceMs) => {
@@ -136,7 +140,8 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
     const outcome = await stream.call(method, request, span.deadline).finally(() => {
       replica.openCalls -= 1
     })
-    replicas.noteDuration(replica, { tookMs: performance.now() - startedAtMs, callsBefore })
+    const tookMs = performance.now() - startedAtMs - longPollMs
+    replicas.noteDuration(replica, { tookMs, callsBefore })
     span.end({ code: codeOf(outcome) })
     switch (outcome.kind) {
       case 'reply':

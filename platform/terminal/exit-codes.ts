@@ -41,6 +41,7 @@ export function exitCodeOfStatus(status: number | undefined): ExitCode {
     // 403 is a conflict, too: a vote without a purchase.
     case 403:
     case 409:
+    case 410:
     case 412:
       return exitCodes.conflict
     default:

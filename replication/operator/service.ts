@@ -51,7 +51,7 @@ export function groupService({
     implementation,
     // A replica that starts for the first time compares its settings with those of the others.
     callers: ['customers', 'products'],
-    operatorMethods: ['Administer', 'CheckConnections'],
+    callersOf: { Administer: [], CheckConnections: [] },
   }
 }
 

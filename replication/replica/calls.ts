@@ -20,7 +20,7 @@ import { contextOfCommand, parseRequest, resultOf, type WriteContext } from './r
 export type WriteRequest = { readonly context: WriteContext | null }
 /** `context` is the `ReadContext` of both proto files. */
 export type ReadRequest = {
-  readonly context: ({ readonly local: boolean } & Partial<Client>) | null
+  readonly context?: ({ readonly local: boolean } & Partial<Client>) | null
 }
 
 /** `shape` turns the request into a command, and `reply` gets the command's value. */
@@ -46,7 +46,10 @@ export function writeCall<
   )
 }
 
-type ReadContext = Pick<ServiceContext<never>, 'log' | 'reads' | 'databaseWatch' | 'requestLog'>
+export type ReadContext = Pick<
+  ServiceContext<never>,
+  'log' | 'reads' | 'databaseWatch' | 'requestLog'
+>
 
 /**
  * `shape` turns the request into a query, and `answer` looks it up: in the rows that are in memory,

@@ -40,7 +40,7 @@ export type GroupClientOptions = Pick<
 
 export function createGroupClient<Definition extends ServiceDefinition>(
   serviceDefinition: Definition,
-  options: GroupClientOptions & { readonly group: string },
+  options: GroupClientOptions & { readonly group: string; readonly longPollMs?: number },
 ): GroupClient<Definition> {
   const client = createReplicaClient<ServiceDefinition>({ ...options, serviceDefinition })
   const rpcs = Object.keys(serviceDefinition).map((name) => [

@@ -51,6 +51,8 @@ export type ReplicaPlan<Body extends { readonly type: string }, M> = {
 }
 
 export type ReplicaService = RpcService & {
+  /** Further services of the group, for other callers. */
+  readonly others?: readonly RpcService[]
   /** For a service that keeps something in memory, such as an index. */
   readonly upkeep?: {
     /** Called at the start, and then every second. */

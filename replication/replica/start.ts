@@ -4,6 +4,8 @@ import { createRequestLog } from '../../platform/request-log.ts'
 import { startGrpcServer } from '../../platform/rpc/server.ts'
 import { Warnings } from '../../platform/warnings.ts'
 import { pollClock, systemClock } from '../driver/timers.ts'
+import { feedProto } from '../feed/client.ts'
+import { feedService } from '../feed/service.ts'
 import { openSharedDatabase } from '../shared-database/engine.ts'
 import { groupProto, groupService } from '../operator/service.ts'
 import { startGroupClock } from '../state-machine/group-clock.ts'
@@ -93,14 +95,16 @@ async function serve<Body extends { readonly type: string }, M>(
     lastCheck: () => engine.lastCheck(),
   }
   const service = plan.service(context)
+  const { feed } = plan.application
+  const others = [...(service.others ?? []), ...(feed ? [feedService(context, feed)] : [])]
   const server = await startGrpcServer({
     host: self.host,
     port: self.port,
-    services: [service, groupService(context), ...engine.peerServices],
+    services: [service, ...others, groupService(context), ...engine.peerServices],
     secret: config.clusterSecret,
     logger,
     leader: engine.leader,
-    reflectionProtos: [...plan.protoFiles, groupProto],
+    reflectionProtos: [...plan.protoFiles, ...(feed ? [feedProto] : []), groupProto],
   })
   stops.add(() => server.close())
   // The server still listens during the handover, which needs messages from the other members.

@@ -5,6 +5,7 @@
 import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Feed } from '../feed/feed.ts'
 import type { Migration } from './migrations.ts'
 
 /**
@@ -74,11 +75,8 @@ export interface Application<Body extends { readonly type: string }> {
    * group time must end that much later. Must be deterministic.
    */
   groupTimeCorrected(tables: TableSession, byMs: number): Promise<void>
-  /**
-   * Optional, for tables that follow from `state` and are not replicated. Called when the replica
-   * starts, and after another member's state or a backup has replaced its rows.
-   */
-  stateReplaced?(tables: TableSession): Promise<void>
+  /** Which rows readers hear of when they change. Default: there is no feed. */
+  readonly feed?: Feed
 }
 
 /** For each type of command, the function that applies it. */

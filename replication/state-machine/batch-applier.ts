@@ -1,7 +1,12 @@
-/** Applies the commands of one batch in order: each request id once, and clocks to group time. */
+/**
+ * Applies the commands of one batch in order: each request id once, and clocks to group time. What
+ * they change goes into the feed.
+ */
 import { assert } from '../../common/assert.ts'
 import { refuse, succeed } from '../../common/errors.ts'
 import type { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
+import { extent, theOne } from '../feed/feed.ts'
+import { beginFeed, Recorder, restartFeed, trimFeed } from '../feed/record.ts'
 import type { LogIndex, Ordered, Position } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
 import {
@@ -45,6 +50,8 @@ export type Applied = {
 
 const forgetEveryMs = 10_000
 const expiryRunsMax = 5
+/** Replicas of older versions write no feed, so it begins when the group has left them behind. */
+const feedSinceVersion = 5
 
 export class BatchApplier<Body extends { readonly type: string }> {
   /** As of the command under way. */
@@ -104,6 +111,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
     const bodies = commands.map(({ body }) => body).filter((body) => !isRestoreBody(body))
     await Promise.all([
       this.#session.prefetch(resultsTable, keys),
+      this.#session.prefetch(extent, this.#application.feed ? [theOne] : []),
       this.#application.prefetch(bodies, this.#session),
     ])
     return end
@@ -138,13 +146,16 @@ export class BatchApplier<Body extends { readonly type: string }> {
   async #apply(request: Command<Body>['request'], body: Body): Promise<AppliedResult> {
     const { time } = this.applied
     const session = this.#session
+    const tables = new Recorder(session, this.#application.feed)
     session.beginCommand()
     const outcome = isRestoreBody(body)
       ? await applyRestore(body, session)
-      : await this.#application.apply(body, session, time.unixMs)
+      : await this.#application.apply(body, tables, time.unixMs)
     // A refusal must change nothing, even if the application did before it refused.
     if (outcome.ok) session.keepCommand()
     else await session.undoCommand()
+    if (outcome.ok)
+      await (body.type === 'restore' ? restartFeed(session) : tables.record(time.unixMs))
     session.put(resultsTable, {
       request_id: request.requestId,
       fingerprint: request.fingerprint,
@@ -172,6 +183,8 @@ export class BatchApplier<Body extends { readonly type: string }> {
       const present = [...this.applied.readings].filter(([id]) => members?.includes(id) ?? true)
       const reading = withCorrections({ unixMs, aheadMs }, correctedMs, time)
       await this.#moveGroupTime(new Map(present).set(member, reading), members?.length)
+      if (this.#application.feed && group >= feedSinceVersion)
+        await beginFeed(this.#session, unixMs)
     }
     const groupTimeMs = this.applied.time.unixMs
     return { outcome: succeed({ groupTimeMs }), replayed: false }
@@ -229,9 +242,13 @@ export class BatchApplier<Body extends { readonly type: string }> {
     const isOldGroup = versions.group < 4
     const isNewSecond = Math.floor(time.unixMs / 1_000) !== Math.floor(before.unixMs / 1_000)
     if (!isNewSecond && !isOldGroup) return
+    const { feed } = this.#application
+    if (feed) await trimFeed(this.#session, feed.kept, time.unixMs)
+    const tables = new Recorder(this.#session, feed)
     for (let left = isOldGroup ? 1 : expiryRunsMax; left > 0; left -= 1) {
-      if ((await this.#application.groupTimeMoved(this.#session, time.unixMs)) !== 'more') return
+      if ((await this.#application.groupTimeMoved(tables, time.unixMs)) !== 'more') break
     }
+    await tables.record(time.unixMs)
   }
 }
 

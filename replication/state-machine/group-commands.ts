@@ -103,12 +103,9 @@ export function isCheckCommand(command: AnyCommand): command is Command<HashBody
   return command.body.type === 'hash' || command.body.type === 'hashed'
 }
 
-/**
- * These must be the last of their batch. After a `hash`, the rows would hold effects of later
- * commands. After a `restore`, a search index would: it adds what comes after its last item.
- */
+/** A `hash` must be the last of its batch, or the rows would hold effects of later commands. */
 export function endsBatch({ body }: AnyCommand): boolean {
-  return body.type === 'hash' || body.type === 'restore'
+  return body.type === 'hash'
 }
 
 /**

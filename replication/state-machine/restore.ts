@@ -37,8 +37,14 @@ export type RestoreBody = z.infer<typeof restoreCommandSchema>
 type Restore = Extract<RestoreBody, { readonly type: 'restore' }>
 type RestoredTable = Restore['tables'][number]
 
-/** The group keeps its own: they belong to its members and its program. */
-const ownTables: ReadonlySet<string> = new Set(['clock', 'group_time', 'group_version'])
+/** The group keeps its own: they belong to its members, its program and its readers. */
+const ownTables: ReadonlySet<string> = new Set([
+  'clock',
+  'group_time',
+  'group_version',
+  'changes',
+  'feed',
+])
 
 export function isRestored(table: { readonly name: string }): boolean {
   return !ownTables.has(table.name)

@@ -11,6 +11,7 @@ import { memberId } from '../../common/member.ts'
 import { type CommittedRows, RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
 import type { Statement } from '../../platform/postgres/tables/table-sql.ts'
+import { feedSchemaSql } from '../feed/feed.ts'
 import type { LogIndex, Ordered, Position, StateMachine } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command } from './application.ts'
 import { type Applied, BatchApplier } from './batch-applier.ts'
@@ -84,7 +85,6 @@ export class SqlStateMachine<Body extends { readonly type: string }>
     this.#committed.clear()
     try {
       this.#applied = await readApplied(this.#client)
-      await reportReplaced(this.#client, this.#application, this.#committed)
       return this.#applied.position
     } catch (error) {
       this.#failure = error
@@ -128,9 +128,6 @@ export class SqlStateMachine<Body extends { readonly type: string }>
       await session.commit(positionStatement(upTo))
       const before = this.#applied.position.index
       this.#applied = { ...applier.applied, position: upTo }
-      if (batch.some(({ command }) => command.body.type === 'restore')) {
-        await reportReplaced(this.#client, this.#application, this.#committed)
-      }
       await this.#tellObserver(batch, before)
       return results
     } catch (error) {
@@ -164,19 +161,7 @@ export async function prepareTables<Body extends { readonly type: string }>(
 ): Promise<void> {
   const { schemaSql, migrations } = application
   const allMigrations = [...groupMigrations, ...migrations]
-  await updateTables(client, `${stateSchemaSql} ${schemaSql}`, allMigrations)
-  await reportReplaced(client, application)
-}
-
-async function reportReplaced<Body extends { readonly type: string }>(
-  client: Client,
-  application: Application<Body>,
-  committed = new RowCache(),
-): Promise<void> {
-  if (application.stateReplaced === undefined) return
-  const session = new SqlTableSession(client, committed)
-  await application.stateReplaced(session)
-  await session.commit({ text: 'SELECT', values: [] })
+  await updateTables(client, `${stateSchemaSql} ${feedSchemaSql} ${schemaSql}`, allMigrations)
 }
 
 export function positionStatement({ index, context }: Position): Statement {

@@ -14,6 +14,7 @@ export type ServerAddresses = {
 export type Role = 'seller' | 'buyer'
 
 export type CliContext<Client extends AccountClient<unknown>> = TypedContext & {
+  readonly role: Role
   readonly client: Client
   /** Of all prices. Servers tell it at the login. */
   currency: string | undefined
@@ -33,7 +34,7 @@ export type CliContext<Client extends AccountClient<unknown>> = TypedContext & {
 }
 
 export type TypedContext = {
-  readonly role: Role
+  readonly role: Role | 'partner'
   /**
    * Whether the command was typed at our prompt. If so, it cannot read secrets from standard input.
    */

@@ -85,6 +85,8 @@ export function hintFor(
       return `See the new prices: ${typed('cart')}   Accept them: ${typed('accept-prices')}`
     case 'PAYMENT_DECLINED':
       return `Your cart has not changed. Try another card: ${typed('buy')}`
+    case 'CURSOR_EXPIRED':
+      return `Begin again: ${typed('watch')}`
     case 'NOT_IN_CART':
       return `See your cart: ${typed('cart')}`
     case 'PURCHASE_IN_PROGRESS':

@@ -3,31 +3,25 @@ import { Command, Help, Option } from 'commander'
 import { type CommandNode, commandTree } from '../../platform/terminal/command-tree.ts'
 import { exitCodesHelp } from '../../platform/terminal/exit-codes.ts'
 import { styled, write } from '../../platform/terminal/style.ts'
-import type { AccountClient } from '../account-client.ts'
-import { asTyped, type CliContext, type Role } from './context.ts'
+import { asTyped, type TypedContext } from './context.ts'
 
-export type AddCommands<Client extends AccountClient<unknown>> = (
-  program: Command,
-  context: () => CliContext<Client>,
-) => void
+export type AddCommands<Context> = (program: Command, context: () => Context) => void
 
-export type ProgramOptions<Client extends AccountClient<unknown>> = {
-  readonly role: Role
-  readonly inPrompt: boolean
-  readonly addCommands: AddCommands<Client>
+export type ProgramOptions<Context> = Pick<TypedContext, 'role' | 'inPrompt'> & {
+  readonly addCommands: AddCommands<Context>
+  /** Those that a line at the prompt cannot have. Default: for a session and for REST servers. */
+  readonly flags?: () => Option[]
   /** Example commands for beginners, below the help. */
   readonly firstSteps: readonly string[]
-  readonly context: () => CliContext<Client>
+  readonly context: () => Context
 }
 
 /** commander needs a name for the program of our prompt. People do not see it. */
 const PROMPT_NAME = 'prompt'
 
 /** Create a new program for each line, because commander keeps the values of options. */
-export function createProgram<Client extends AccountClient<unknown>>(
-  options: ProgramOptions<Client>,
-): Command {
-  const { role, inPrompt, addCommands, context } = options
+export function createProgram<Context>(options: ProgramOptions<Context>): Command {
+  const { role, inPrompt, addCommands, context, flags = sessionFlags } = options
   const program = new Command(inPrompt ? PROMPT_NAME : `./agora ${role}`)
     .exitOverride()
     .configureHelp(helpStyle())
@@ -43,10 +37,8 @@ export function createProgram<Client extends AccountClient<unknown>>(
   if (inPrompt) {
     program.addHelpOption(hiddenHelp()).usage('COMMAND ...')
   } else {
-    program
-      .description(`Commands for ${role}s. Without a command, it opens a prompt.`)
-      .option('--profile <name>', 'use a separate session with this name', 'default')
-    for (const option of serverOptions()) program.addOption(option)
+    program.description(`Commands for ${role}s. Without a command, it opens a prompt.`)
+    for (const option of flags()) program.addOption(option)
   }
   addCommands(program, context)
   program.hook('preAction', (_program, command) => refuseEmptyOperand(command))
@@ -69,6 +61,11 @@ function refuseEmptyOperand(command: Command): void {
     ({ required }, index) => required && command.args[index] === '',
   )
   if (empty !== undefined) command.error(`error: ${empty.name()} is empty.`)
+}
+
+function sessionFlags(): Option[] {
+  const profile = new Option('--profile <name>', 'use a separate session with this name')
+  return [profile.default('default'), ...serverOptions()]
 }
 
 /** The flags that say where the servers are, as ServerFlags has them. */
@@ -95,16 +92,14 @@ function plainer(text: string): string {
 }
 
 /** The commands as data, for completion in shells. */
-export function commandsOf<Client extends AccountClient<unknown>>({
-  role,
-  addCommands,
-}: Pick<ProgramOptions<Client>, 'role' | 'addCommands'>): CommandNode {
+export function commandsOf<Context>(
+  definition: Omit<ProgramOptions<Context>, 'inPrompt' | 'context'>,
+): CommandNode {
   const context = (): never => {
     throw new Error('no command runs here')
   }
-  const firstSteps: readonly string[] = []
-  const program = createProgram({ role, addCommands, firstSteps, inPrompt: false, context })
-  return { ...commandTree(program, { flagsPassDown: true }), name: role }
+  const program = createProgram({ ...definition, inPrompt: false, context })
+  return { ...commandTree(program, { flagsPassDown: true }), name: definition.role }
 }
 
 /** Examples below the help of a command. */
@@ -116,9 +111,7 @@ export function examples(...lines: readonly string[]) {
   }
 }
 
-function firstSteps<Client extends AccountClient<unknown>>(
-  options: ProgramOptions<Client>,
-): string {
+function firstSteps<Context>(options: ProgramOptions<Context>): string {
   const { firstSteps: steps, inPrompt } = options
   const more = inPrompt
     ? 'help COMMAND explains a command. Tab completes words, the arrow keys bring back\nearlier lines, Ctrl-D exits.'

@@ -15,22 +15,41 @@ import { completeLine, filesLike, shellWords } from './typed-line.ts'
 
 const SESSION_WITHIN_MS = 500
 
-export type PromptParts = {
-  readonly context: CliContext<AccountClient<unknown>>
+type Commands = {
   readonly history: HistoryFile
   readonly program: () => Command
   readonly runOne: (words: readonly string[]) => Promise<{ code: ExitCode; understood: boolean }>
+}
+
+export type PromptParts = Commands & {
+  readonly context: CliContext<AccountClient<unknown>>
   readonly beforePrompt: () => Promise<void>
 }
 
-/** Returns 0 at a terminal. For a script on standard input: the exit code of its last command. */
-export async function runPrompt(parts: PromptParts): Promise<ExitCode> {
-  const { context, history, runOne } = parts
-  const isTerminal = process.stdin.isTTY === true
-  if (isTerminal) {
+/** The prompt of a seller or a buyer. Resolves as readCommands() does. */
+export async function runPrompt({ context, beforePrompt, ...commands }: PromptParts) {
+  if (process.stdin.isTTY) {
     await forgetEndedSession(context)
     say(greeting(context))
   }
+  const text = async (): Promise<string> => {
+    await beforePrompt()
+    return promptText(context)
+  }
+  return await readCommands({ ...commands, text, valuesOf: (name) => context.seen.of(name) })
+}
+
+export type CommandReader = Commands & {
+  /** What stands before the cursor. */
+  readonly text: () => string | Promise<string>
+  /** The ids that Tab offers for an operand of this name. */
+  readonly valuesOf: (name: string) => readonly string[]
+}
+
+/** Returns 0 at a terminal. For a script on standard input: the exit code of its last command. */
+export async function readCommands(parts: CommandReader): Promise<ExitCode> {
+  const { history, runOne } = parts
+  const isTerminal = process.stdin.isTTY === true
   let last: ExitCode = exitCodes.ok
   for await (const line of isTerminal ? typedLines(parts) : inputLines()) {
     const words = shellWords(line)
@@ -68,17 +87,14 @@ function keep(history: HistoryFile, line: string): void {
   }
 }
 
-function typedLines({ context, history, program, beforePrompt }: PromptParts) {
+function typedLines({ history, program, text, valuesOf }: CommandReader) {
   const tree = withExit(commandTree(program(), { flagsPassDown: true }))
   return promptLines({
-    text: async () => {
-      await beforePrompt()
-      return shown(promptText(context))
-    },
+    text: async () => shown(await text()),
     history: history.read(),
     complete: (line) =>
       completeLine(tree, line, (name, partial) =>
-        name === 'file' ? filesLike(partial) : context.seen.of(name),
+        name === 'file' ? filesLike(partial) : valuesOf(name),
       ),
   })
 }

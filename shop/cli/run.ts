@@ -19,7 +19,7 @@ import { dropTypedAhead } from './lines.ts'
 export type CliDefinition<Client extends AccountClient<unknown>> = {
   readonly role: Role
   readonly createClient: (options: ClientOptions) => Client
-  readonly addCommands: AddCommands<Client>
+  readonly addCommands: AddCommands<CliContext<Client>>
   /** Example commands for beginners. */
   readonly firstSteps: readonly string[]
   /** Called before each prompt, to find out what it shows. */

@@ -5,7 +5,12 @@ import type { Namespaces } from '../../bench/corosync/namespaces.ts'
 import { clusterSettings, parseHosts } from '../../deploy/cloudlab/hosts-file.ts'
 import { clusterConfig } from '../../launcher/cluster/config.ts'
 import { ClusterDirectory } from '../../launcher/cluster/directory.ts'
-import { isDatabaseGroup, planCluster, serverUrls } from '../../launcher/cluster/plan.ts'
+import {
+  isDatabaseGroup,
+  planCluster,
+  portalAddresses,
+  serverUrls,
+} from '../../launcher/cluster/plan.ts'
 import { loadConfig, processEnvironment } from '../../platform/config.ts'
 import { type DrillCluster, readyOrThrow } from './cluster.ts'
 import { hostsFile, type Layout } from './layout.ts'
@@ -47,6 +52,7 @@ export async function startMachines(
   return {
     report: {
       ...serverUrls(config),
+      ...portalAddresses(config),
       payment: config.paymentUrl,
       customers: config.customerDbs.map(at),
       products: config.productDbs.map(at),

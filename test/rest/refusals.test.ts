@@ -12,6 +12,7 @@ import { exampleCall, openStage, type Stage } from './stage.ts'
 import {
   amongDrivers,
   customersRefusals,
+  forPortals,
   neverToClients,
   productsRefusals,
   purchaseFailures,
@@ -93,7 +94,11 @@ function codesInSources(folder: string): Set<string> {
 describe('the table of refusals', () => {
   it.each([
     ['db-customers', [customersRefusals], [...purchaseFailures]],
-    ['db-products', [productsRefusals, { reserve: purchaseFailures }], ['PURCHASE_NOT_FOUND']],
+    [
+      'db-products',
+      [productsRefusals, { reserve: purchaseFailures }],
+      ['PURCHASE_NOT_FOUND', ...forPortals],
+    ],
   ] as const)('has all error codes in the sources of %s', (folder, tables, alsoInside) => {
     const inSources = codesInSources(folder)
     const inTables = new Set<string>([

@@ -53,6 +53,7 @@ export const productsRefusals: Refusals = {
   search: ['OVERLOADED'],
   listSellerItems: ['TOO_BROAD'],
   listSales: [],
+  readFeed: ['CURSOR_EXPIRED'],
   getSellerRating: [],
   vote: ['ITEM_NOT_FOUND', 'NOT_PURCHASED', 'ALREADY_VOTED', 'IDEMPOTENCY_MISMATCH'],
 }
@@ -69,12 +70,16 @@ export const purchaseFailures: readonly ErrorCode[] = [
 /** Codes that only the servers see while they process a purchase. */
 export const amongDrivers: readonly ErrorCode[] = ['STALE_CLAIM', 'ILLEGAL_TRANSITION']
 
+/** Codes that only the portals get. */
+export const forPortals: readonly ErrorCode[] = ['CLIENT_NOT_FOUND', 'ORDER_NOT_FOUND', 'ID_TAKEN']
+
 /** Codes that no REST operation returns, and why. */
 export const neverToClients: Readonly<Partial<Record<ErrorCode, string>>> = {
   STALE_CLAIM: 'only between the servers that process a purchase',
   ILLEGAL_TRANSITION: 'only between the servers that process a purchase',
   REQUEST_TOO_OLD: 'the client of a group retries, or reports UNAVAILABLE',
   MEMBERSHIP_REFUSED: 'only for operators, over gRPC',
+  ...Object.fromEntries(forPortals.map((code) => [code, 'only for partners, over gRPC'])),
   FORBIDDEN: 'only from the payment service',
   PAYMENT_UNAVAILABLE: 'the purchase continues in the background: 202',
   INTERNAL: 'a bug',

@@ -5,6 +5,7 @@ import { addBuyerOperations, buyerBody } from '../../buyer/operations.ts'
 import type { Checkout } from '../../buyer/purchase/checkout.ts'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import type { AppError, ErrorCode } from '../../common/errors.ts'
+import { addChanges } from '../../seller/changes/operation.ts'
 import { addSellerOperations } from '../../seller/operations.ts'
 import { addAccountOperations } from '../../shop/account-operations.ts'
 import { account as accountSchema } from '../../shop/bodies.ts'
@@ -123,6 +124,8 @@ async function openRole(role: Role) {
     if (role === 'seller') {
       addAccountOperations(api, { ...accounts, body: accountBody, schema: accountSchema })
       addSellerOperations(api, { groups, sessions, config })
+      // Like an rpc of the group, so that it is counted and can fail.
+      addChanges(api, { feed: { read: Reflect.get(groups.products, 'readFeed') }, sessions })
     } else {
       addAccountOperations(api, { ...accounts, body: buyerBody, schema: buyerSchema })
       addBuyerOperations(api, { groups, sessions, config, checkout, serverName: 'buyer-0' })
@@ -176,6 +179,9 @@ function replyTo(role: Role, nothingFound: boolean) {
     ids: ['3-1'],
     existing: [],
     nextCursor: '',
+    changes: [],
+    cursor: 'a.1',
+    phase: 'CAUGHT_UP',
     sales: [],
     purchases: [],
     sellerId: 7,

@@ -49,7 +49,7 @@ export async function startEcho(
         definition: echoDefinition,
         implementation,
         callers: ['buyers'],
-        operatorMethods: ['Stop'],
+        callersOf: { Stop: [] },
       },
     ],
     secret: SECRET,

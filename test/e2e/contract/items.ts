@@ -69,5 +69,7 @@ export function itemContract(market: () => Market): void {
     expect(await statusOf(buy('searchItems', { query: elsewhere }))).toBe(400)
     expect(await statusOf(sell('listSales', { token }))).toBe(200)
     expect(await statusOf(sell('showRating', { token }))).toBe(200)
+    expect((await sell('listChanges', { token })).body.items).toHaveLength(10)
+    expect(await statusOf(sell('listChanges', { token, query: 'cursor=abc.1' }))).toBe(410)
   })
 }

@@ -114,7 +114,7 @@ it('refuses rows that do not fit, and goes on', async () => {
 it('a replica that was down finds the restored items in searches, too', async () => {
   type Any = ProductsCommand | RestoreBody
   const database = await freshDatabase(postgres)
-  const products = productsApplication() as Application<Any>
+  const products = productsApplication('USD') as Application<Any>
   const stateMachine = await SqlStateMachine.open(database, products)
   const follower = new IndexFollower({ pool: database as never, rows: stateMachine.committedRows })
   expect((await follower.catchUp()).size).toBe(0)

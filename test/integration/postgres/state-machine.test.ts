@@ -407,7 +407,9 @@ describe('replicas', () => {
     expect(await other.hash()).toEqual(before)
     expect(Object.keys(before)).toEqual([
       'accounts',
+      'changes',
       'clock',
+      'feed',
       'group_time',
       'group_version',
       'results',

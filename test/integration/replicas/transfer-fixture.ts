@@ -70,7 +70,7 @@ export class TransferReplica {
     addresses: Map<MemberId, HostPort>,
   ): Promise<TransferReplica> {
     const dataDir = await places.dataDir()
-    const application = productsApplication()
+    const application = productsApplication('USD')
     const config = { databaseUrl: await newDatabase(server) }
     const database = await openDatabase({ name: `r-${id}`, dataDir, config, application, logger })
     const admin = await database.postgres.connect('admin')

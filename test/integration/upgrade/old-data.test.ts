@@ -43,7 +43,7 @@ async function shape(client: Client): Promise<unknown[]> {
 
 const applications: readonly (readonly [Group, () => Application<never>])[] = [
   ['customers', () => customersApplication() as unknown as Application<never>],
-  ['products', () => productsApplication() as unknown as Application<never>],
+  ['products', () => productsApplication('USD') as unknown as Application<never>],
 ]
 
 const cases = oldVersions.flatMap((version) =>
@@ -86,7 +86,7 @@ it('sales without numbers, from the first databases, are numbered', async () => 
     ALTER TABLE state.sales DROP COLUMN sale_serial, ADD PRIMARY KEY (purchase_id, serial);
     CREATE INDEX sales_by_seller ON state.sales (seller_id, sold_at_ms, purchase_id, serial);
     DELETE FROM state.counters WHERE name = 'sale_serial'`)
-  await SqlStateMachine.open(client, productsApplication())
+  await SqlStateMachine.open(client, productsApplication('USD'))
   const { rows } = await client.query('SELECT * FROM state.sales ORDER BY sale_serial')
   expect(rows).toEqual(before.rows)
   const counted = await client.query("SELECT value FROM state.counters WHERE name = 'sale_serial'")

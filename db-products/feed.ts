@@ -1,0 +1,92 @@
+/** What readers of the feed see of the products group. docs/feed.md describes it for them. */
+import { itemId } from '../common/ids.ts'
+import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
+import { totalOfOrder } from './partners/orders.ts'
+import { type ClientRow, clients, type OrderRow, orders } from './partners/tables.ts'
+import { type ItemRow, items, type SaleRow, sales } from './tables.ts'
+
+export function productsFeed(currency: string): Feed {
+  const kinds = [
+    defineKind(clients, { name: 'client', keyOf: ({ id }) => id, show: showClient }),
+    defineKind(items, {
+      name: 'item',
+      keyOf: ({ category, serial }) => itemId(category, serial),
+      show: (item) => showItem(item, currency),
+      owner: 'seller_id',
+    }),
+    defineKind(orders, {
+      name: 'order',
+      keyOf: ({ id }) => id,
+      show: (order) => showOrder(order, currency),
+    }),
+    defineKind(sales, {
+      name: 'sale',
+      keyOf: ({ sale_serial }) => String(sale_serial),
+      show: (sale) => showSale(sale, currency),
+      owner: 'seller_id',
+    }),
+  ]
+  return { kinds, ownerCallers: ['sellers'], kept: usuallyKept }
+}
+
+export type ShownItem = NonNullable<ReturnType<typeof showItem>>
+export type ShownClient = ReturnType<typeof showClient>
+export type ShownOrder = ReturnType<typeof showOrder>
+
+/** As in the REST API, and more. Undefined: a product that was deleted. */
+export function showItem(item: ItemRow, currency: string) {
+  const { product } = item
+  if (product?.isDeleted) return undefined
+  return {
+    id: itemId(item.category, item.serial),
+    sellerId: item.seller_id,
+    name: item.name,
+    category: item.category,
+    keywords: item.keywords,
+    condition: item.condition,
+    price: { amount: item.price, currency },
+    quantity: item.quantity,
+    held: item.held,
+    feedback: { up: item.up, down: item.down },
+    createdAt: new Date(item.created_at_ms).toISOString(),
+    product: product ? { id: product.id, fields: fieldsIn(product.fields) } : undefined,
+  }
+}
+
+/** As in the REST API. Sellers read it, so it does not say who has bought. */
+function showSale(sale: SaleRow, currency: string) {
+  return {
+    purchaseId: sale.purchase_id,
+    itemId: itemId(sale.category, sale.serial),
+    name: sale.name,
+    quantity: sale.quantity,
+    price: { amount: sale.price, currency },
+    soldAt: new Date(sale.sold_at_ms).toISOString(),
+  }
+}
+
+export function showClient({ id, fields }: ClientRow) {
+  return { id, fields: fieldsIn(fields) }
+}
+
+export function showOrder(order: OrderRow, currency: string) {
+  return {
+    id: order.id,
+    clientId: order.client_id,
+    state: order.state,
+    purchaseId: order.purchase_id,
+    lines: order.lines.map(({ productId, category, serial, name, quantity, price }) => ({
+      productId,
+      itemId: itemId(category, serial),
+      name,
+      quantity,
+      price: { amount: price, currency },
+    })),
+    total: { amount: totalOfOrder(order.lines), currency },
+    fields: fieldsIn(order.fields),
+  }
+}
+
+function fieldsIn(json: string): Readonly<Record<string, unknown>> {
+  return JSON.parse(json)
+}

@@ -1,0 +1,72 @@
+/**
+ * The products of the portals. Each is an ordinary item that the marketplace sells itself. The id
+ * that a partner has chosen for it is its SKU.
+ */
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { HOUSE_SELLER, ITEM_PREFIX, itemId, parseItemId } from '../../common/ids.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { addItem, findItem, withUnits } from '../apply/items.ts'
+import { type ItemRow, items, skus } from '../tables.ts'
+import type { DeleteProduct, PutProduct } from './commands.ts'
+
+export const skuOf = (productId: string) => ({ seller_id: HOUSE_SELLER, sku: productId })
+
+/** `id`: that of a product, or the item of a seller, as in `item:3-1042`. */
+export async function findProduct(
+  id: string,
+  tables: Pick<TableSession, 'get'>,
+): Promise<ItemRow | undefined> {
+  const isOfSeller = id.startsWith(ITEM_PREFIX)
+  const text = isOfSeller
+    ? id.slice(ITEM_PREFIX.length)
+    : (await tables.get(skus, skuOf(id)))?.item_id
+  const reference = parseItemId(text ?? '')
+  const item = reference && (await findItem(reference, tables))
+  // A product has only its own id, so that an order cannot have it in two lines.
+  return isOfSeller && item?.product !== null ? undefined : item
+}
+
+/** ID_TAKEN, ITEM_NOT_FOUND, QUANTITY_LIMIT. */
+export async function putProduct(
+  command: PutProduct,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  const { id, isNew, fields, name, price, category } = command
+  const item = await findProduct(id, tables)
+  if (isNew && item) return refuse('ID_TAKEN', { message: `The product ${id} exists already` })
+  if (!isNew && !item) return productNotFound(id)
+  const product = { id, fields, isDeleted: false }
+  const quantity = command.quantity ?? item?.quantity ?? 0
+  if (item === undefined) {
+    const offer = { name, category, keywords: [], condition: 'new' as const, price, quantity }
+    const added = await addItem({ ...offer, sellerId: HOUSE_SELLER }, product, tables, groupTimeMs)
+    if (!added.ok) return added
+    tables.put(skus, { ...skuOf(id), item_id: itemId(category, added.value.serial) })
+    return succeed({})
+  }
+  const changed = withUnits(item, quantity)
+  if (!changed.ok) return changed
+  tables.put(items, { ...changed.value, name, price, product, version: item.version + 1 })
+  return succeed({})
+}
+
+/**
+ * The item stays, sold out for good, because carts, orders and sales refer to it. Its id is free
+ * again. ITEM_NOT_FOUND.
+ */
+export async function deleteProduct(
+  { id }: DeleteProduct,
+  tables: TableSession,
+): Promise<Outcome<object>> {
+  const item = await findProduct(id, tables)
+  if (item === undefined) return productNotFound(id)
+  const product = { id, fields: '{}', isDeleted: true }
+  tables.put(items, { ...item, quantity: 0, product, version: item.version + 1 })
+  tables.remove(skus, skuOf(id))
+  return succeed({})
+}
+
+export function productNotFound(id: string): Outcome<never> {
+  return refuse('ITEM_NOT_FOUND', { message: `There is no product ${id}` })
+}

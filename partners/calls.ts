@@ -1,0 +1,167 @@
+/**
+ * How a portal answers a call: who may make it, how long it may take, and how errors are told. A
+ * write has its error in the Reply. Other calls have no place for one, and end with a gRPC status.
+ */
+import { createHash, randomUUID } from 'node:crypto'
+import { once } from 'node:events'
+import type {
+  handleServerStreamingCall,
+  handleUnaryCall,
+  ServerUnaryCall,
+  ServerWritableStream,
+} from '@grpc/grpc-js'
+import { Counter } from 'prom-client'
+import type { RequestDeadline } from '../common/deadline.ts'
+import { AppError, type ErrorCode, errorTable } from '../common/errors.ts'
+import { publicMessage } from '../platform/http/problem.ts'
+import type { Metrics } from '../platform/metrics.ts'
+import type { RequestLog } from '../platform/request-log.ts'
+import { statusOf } from '../platform/rpc/errors.ts'
+import { requestIdIn, shortName } from '../platform/rpc/unary.ts'
+import { type Admit, callerOf } from './access.ts'
+import type { Reply } from './gen/index.ts'
+import { IDEMPOTENCY_METADATA } from './protos.ts'
+
+type Call = Pick<ServerUnaryCall<unknown, unknown>, 'metadata' | 'getPeer' | 'getPath' | 'request'>
+
+export type CallOptions = { readonly deadline: RequestDeadline }
+export type WriteContext = ReturnType<typeof contextOf>
+
+export type StreamOptions = {
+  /** For one call to a group. */
+  readonly options: () => CallOptions
+  /** Aborted when the caller leaves, or the portal stops. */
+  readonly signal: AbortSignal
+}
+
+/** Long enough for a group to elect a leader several times. */
+const timeoutMs = 8_000
+const streamsMax = 200
+
+export class Calls {
+  readonly #requestLog: RequestLog
+  readonly #stopping: AbortSignal
+  readonly #answered: Counter<'method' | 'code'>
+  #streams = 0
+
+  constructor(requestLog: RequestLog, metrics: Metrics, stopping: AbortSignal) {
+    this.#requestLog = requestLog
+    this.#stopping = stopping
+    this.#answered = new Counter({
+      name: 'agora_portal_calls_total',
+      help: 'Calls that this portal has answered, by method and error code.',
+      labelNames: ['method', 'code'],
+      registers: [metrics],
+    })
+  }
+
+  write<Request>(
+    admit: Admit,
+    work: (request: Request, context: WriteContext, options: CallOptions) => Promise<unknown>,
+  ): handleUnaryCall<Request, Reply> {
+    return (call, answer) =>
+      void this.#run(admit, call, (options) => work(call.request, contextOf(call), options())).then(
+        () => answer(null, { error: 0 }),
+        (error: AppError) => answer(null, { error: replyCode(error), description: error.message }),
+      )
+  }
+
+  read<Request, Found>(
+    admit: Admit,
+    work: (request: Request, options: CallOptions) => Promise<Found>,
+  ): handleUnaryCall<Request, Found> {
+    return (call, answer) =>
+      void this.#run(admit, call, (options) => work(call.request, options())).then(
+        (found) => answer(null, found),
+        (error: AppError) => answer(statusOf(error)),
+      )
+  }
+
+  /** Takes the next message from `work` only when the caller has room for it. */
+  stream<Request, Message>(
+    admit: Admit,
+    work: (request: Request, options: StreamOptions) => AsyncIterable<Message>,
+  ): handleServerStreamingCall<Request, Message> {
+    return (call) =>
+      void this.#run(admit, call, (options) =>
+        this.#send(call, (signal) => work(call.request, { options, signal })),
+      ).then(
+        () => call.end(),
+        (error: AppError) => call.emit('error', statusOf(error)),
+      )
+  }
+
+  async #send<Message>(
+    call: ServerWritableStream<unknown, Message>,
+    messages: (signal: AbortSignal) => AsyncIterable<Message>,
+  ): Promise<void> {
+    if (this.#streams >= streamsMax) throw new AppError('OVERLOADED')
+    const ended = new AbortController()
+    const end = (): void => ended.abort()
+    call.once('cancelled', end)
+    this.#stopping.addEventListener('abort', end)
+    this.#streams += 1
+    try {
+      for await (const message of messages(ended.signal)) {
+        if (!call.write(message)) await once(call, 'drain', ended).catch(end)
+        if (ended.signal.aborted) break
+      }
+    } finally {
+      this.#streams -= 1
+      this.#stopping.removeEventListener('abort', end)
+    }
+    if (!this.#stopping.aborted) return
+    throw new AppError('UNAVAILABLE', { message: 'This portal is stopping. Use another one' })
+  }
+
+  /** Rejects only with an AppError whose message a partner may read. */
+  async #run<T>(admit: Admit, call: Call, work: (options: () => CallOptions) => Promise<T>) {
+    const method = methodOf(call)
+    const requestId = requestIdIn(call.metadata)
+    try {
+      admit(callerOf(call))
+      const result = await work(() => ({
+        deadline: { atUnixMs: Date.now() + timeoutMs, requestId },
+      }))
+      this.#answered.inc({ method, code: 'OK' })
+      return result
+    } catch (thrown) {
+      const error =
+        thrown instanceof AppError ? thrown : new AppError('INTERNAL', { definite: false })
+      const { code, definite } = error
+      this.#answered.inc({ method, code })
+      if (error !== thrown) {
+        this.#requestLog.of(requestId).error({ err: thrown, method }, 'a call failed unexpectedly')
+      } else if (code === 'UNAUTHENTICATED' || errorTable[code].http >= 500) {
+        const { address } = callerOf(call)
+        const line = { requestId, method, address, reason: error.message }
+        this.#requestLog.warnings.warn(address, line, 'a call has failed')
+      }
+      throw new AppError(code, { message: publicMessage(error), definite })
+    }
+  }
+}
+
+/** `CreateOrder`, under whichever path it was called. */
+function methodOf(call: Call): string {
+  return shortName(call.getPath()).split('/').at(-1) ?? ''
+}
+
+/** With an idempotency key, a repeat at any portal gets the first answer. */
+function contextOf(call: Call) {
+  const key = call.metadata.get(IDEMPOTENCY_METADATA)[0]
+  if (key === undefined) return { requestId: randomUUID(), fingerprint: '', keepForADay: false }
+  const hash = (value: unknown) => createHash('sha256').update(JSON.stringify(value)).digest('hex')
+  const requestId = hash(['portal', callerOf(call).key, methodOf(call), key])
+  return { requestId, fingerprint: hash(call.request), keepForADay: true }
+}
+
+/** The request is well-formed, but cannot be carried out. */
+const unprocessable: readonly ErrorCode[] = ['OUT_OF_STOCK', 'QUANTITY_LIMIT']
+
+function replyCode({ code }: AppError): number {
+  if (unprocessable.includes(code)) return 422
+  const { http } = errorTable[code]
+  if ([400, 401, 404, 409, 422].includes(http)) return http
+  return http > 500 ? 502 : 500
+}

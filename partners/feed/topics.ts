@@ -1,0 +1,70 @@
+/** The feed as MQTT messages. Their `data` is what the portals answer when it is retrieved. */
+import { AppError } from '../../common/errors.ts'
+import { type Change, type FeedClient, type FollowOptions, follow } from '../../db-products/api.ts'
+import { clientDocument, orderDocument, productDocument } from '../documents.ts'
+
+const kindOf = { clients: 'client', products: 'item', orders: 'order' } as const
+
+export type Topic = keyof typeof kindOf
+export const topics = Object.keys(kindOf) as readonly Topic[]
+
+/** Tells of a topic: RESET before its present state, READY when the subscriber has caught up. */
+export const noticeTopic = 'feed'
+
+export type Message = { readonly topic: Topic | typeof noticeTopic; readonly payload: string }
+
+/** `cursor` follows the messages. */
+export type Messages = { readonly messages: readonly Message[]; readonly cursor: string }
+
+type TopicOptions = Pick<FollowOptions, 'cursor' | 'signal' | 'onProblem'> & {
+  /** Sends the present state once more, without a RESET and without a gap. */
+  readonly withState?: boolean
+}
+
+const startTimeoutMs = 10_000
+
+/**
+ * Goes on after the cursor. Without one, or with one that is too old, it begins anew with a RESET.
+ * The first step has a cursor and nothing of the state, so that the cursor can be stored before it.
+ */
+export async function* followTopics(
+  feed: Pick<FeedClient, 'read'>,
+  wanted: readonly Topic[],
+  { cursor, withState = false, ...options }: TopicOptions,
+): AsyncGenerator<Messages, void> {
+  const kinds = wanted.map((topic) => kindOf[topic])
+  const notices = (op: string): Message[] =>
+    wanted.map((key) => ({ topic: noticeTopic, payload: JSON.stringify({ op, key, data: null }) }))
+  try {
+    const deadline = { atUnixMs: Date.now() + startTimeoutMs }
+    const start = await feed.read({ cursor, kinds, withState, limit: 0 }, deadline)
+    yield { messages: cursor === '' ? notices('RESET') : [], cursor: start.cursor }
+    let isReady = false
+    for await (const page of follow(feed, { ...options, kinds, cursor: start.cursor })) {
+      const becomesReady: boolean = !isReady && page.phase === 'CAUGHT_UP'
+      isReady ||= becomesReady
+      const messages = [...page.changes.map(messageOf), ...(becomesReady ? notices('READY') : [])]
+      yield { messages, cursor: page.cursor }
+    }
+  } catch (error) {
+    if (!isUselessCursor(error)) throw error
+    yield* followTopics(feed, wanted, { ...options, cursor: '' })
+  }
+}
+
+/** Nobody is there to be told, so whoever passes the feed on must begin anew. */
+export function isUselessCursor(error: unknown): boolean {
+  if (!(error instanceof AppError)) return false
+  return error.code === 'CURSOR_EXPIRED' || error.fields[0]?.path === 'cursor'
+}
+
+export function messageOf({ kind, op, key, data }: Omit<Change, 'position'>): Message {
+  const shown = JSON.parse(data)
+  const message = (topic: Topic, key: string, data: object): Message => {
+    return { topic, payload: JSON.stringify({ op, key, data }) }
+  }
+  if (kind === 'client') return message('clients', key, clientDocument(shown))
+  if (kind === 'order') return message('orders', key, orderDocument(shown))
+  const product = productDocument(shown)
+  return message('products', product.PID, product)
+}

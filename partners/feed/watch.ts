@@ -1,0 +1,21 @@
+/** The gRPC stream of all changes (watch.proto). */
+import type { Admit } from '../access.ts'
+import type { Calls } from '../calls.ts'
+import { type Feeds, followEverything } from './everything.ts'
+import type { FeedHandlers } from './gen/index.ts'
+
+export type WatchOptions = { readonly feeds: Feeds; readonly calls: Calls; readonly admit: Admit }
+
+export function watchHandlers({ feeds, calls, admit }: WatchOptions): FeedHandlers {
+  return {
+    Watch: calls.stream(admit, async function* ({ cursor }, { signal }) {
+      // This portal may be the one that is cut off. The reader can try another one.
+      const onProblem = (error: Error): never => {
+        throw error
+      }
+      for await (const batch of followEverything(feeds, { cursor, signal, onProblem })) {
+        yield { changes: [...batch.changes], cursor: batch.cursor, caughtUp: batch.isCaughtUp }
+      }
+    }),
+  }
+}

@@ -1,0 +1,106 @@
+/**
+ * The AdminPortal and the OrderPortal. They keep nothing, not even a cache: each call is one command
+ * or one read of the products group, which decides.
+ */
+import { AppError } from '../common/errors.ts'
+import { partnerIdProblem } from '../common/ids.ts'
+import type { PartnersClient, ShownOrder } from '../db-products/api.ts'
+import type { Admit } from './access.ts'
+import type { Calls } from './calls.ts'
+import * as documents from './documents.ts'
+import type {
+  AdminPortalHandlers,
+  Client__Output,
+  Order,
+  Order__Output,
+  OrderPortalHandlers,
+  Product__Output,
+} from './gen/index.ts'
+
+export type PortalOptions = {
+  readonly group: PartnersClient
+  readonly calls: Calls
+  readonly admit: Admit
+  readonly currency: string
+}
+
+export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
+  const { group, calls, admit, currency } = portal
+  const putClient = (isNew: boolean) =>
+    calls.write(admit, ({ CID, data }: Client__Output, context, options) => {
+      const client = { id: checked('CID', CID), ...documents.readClient(data) }
+      return group.putClient({ ...client, isNew, context }, options)
+    })
+  const putProduct = (isNew: boolean) =>
+    calls.write(admit, ({ PID, data }: Product__Output, context, options) => {
+      const product = {
+        id: checked('PID', PID),
+        ...documents.readProduct(data, { currency, isNew }),
+      }
+      return group.putProduct({ ...product, isNew, context }, options)
+    })
+  return {
+    CreateClient: putClient(true),
+    UpdateClient: putClient(false),
+    DeleteClient: calls.write(admit, ({ ID: id }, context, options) =>
+      group.deleteClient({ id, context }, options),
+    ),
+    RetrieveClient: calls.read(admit, async ({ ID: id }, options) => {
+      const [json] = (await group.getClient({ id }, options)).json
+      if (json === undefined) return { CID: '0', data: '' }
+      return { CID: id, data: JSON.stringify(documents.clientDocument(JSON.parse(json))) }
+    }),
+
+    CreateProduct: putProduct(true),
+    UpdateProduct: putProduct(false),
+    DeleteProduct: calls.write(admit, ({ ID: id }, context, options) =>
+      group.deleteProduct({ id, context }, options),
+    ),
+    RetrieveProduct: calls.read(admit, async ({ ID: id }, options) => {
+      const [json] = (await group.getProduct({ id }, options)).json
+      if (json === undefined) return { PID: '0', data: '' }
+      return { PID: id, data: JSON.stringify(documents.productDocument(JSON.parse(json))) }
+    }),
+  }
+}
+
+export function orderHandlers({ group, calls, admit }: PortalOptions): OrderPortalHandlers {
+  const putOrder = (isNew: boolean) =>
+    calls.write(admit, ({ OID, CID, data }: Order__Output, context, options) => {
+      const clientId = isNew || CID !== '' ? checked('CID', CID) : ''
+      const order = { id: checked('OID', OID), clientId, ...documents.readOrder(data) }
+      return group.putOrder({ ...order, isNew, context }, options)
+    })
+  return {
+    CreateOrder: putOrder(true),
+    UpdateOrder: putOrder(false),
+    DeleteOrder: calls.write(admit, ({ ID: id }, context, options) =>
+      group.deleteOrder({ id, context }, options),
+    ),
+    RetrieveOrder: calls.read(admit, async ({ ID: id }, options) => {
+      const [json] = (await group.getOrder({ id }, options)).json
+      return json === undefined ? { OID: '0', CID: '0', data: '' } : orderMessage(JSON.parse(json))
+    }),
+    RetrieveClientOrders: calls.stream(admit, async function* ({ ID: clientId }, { options }) {
+      let afterId = partnerIdProblem(clientId) === undefined ? '' : undefined
+      while (afterId !== undefined) {
+        const { json } = await group.listOrders({ clientId, afterId }, options())
+        const orders = json.map((text): ShownOrder => JSON.parse(text))
+        yield* orders.map(orderMessage)
+        afterId = orders.at(-1)?.id
+      }
+    }),
+  }
+}
+
+function orderMessage(order: ShownOrder): Order {
+  const data = JSON.stringify(documents.orderDocument(order))
+  return { OID: order.id, CID: order.clientId, data }
+}
+
+/** The group would refuse it, too, but under the name that its own field has. */
+function checked(field: string, id: string): string {
+  const problem = partnerIdProblem(id)
+  if (problem === undefined) return id
+  throw new AppError('INVALID_ARGUMENT', { message: `${field} ${problem}` })
+}

@@ -1,0 +1,27 @@
+/** The gRPC services of a portal, and the metadata that callers send. */
+import type { ServiceDefinition } from '@grpc/grpc-js'
+import { loadService } from '../platform/rpc/proto.ts'
+import type { FeedDefinition } from './feed/gen/index.ts'
+import type { AdminPortalDefinition, OrderPortalDefinition } from './gen/index.ts'
+
+export const portalsProto = 'partners/portals.proto'
+export const watchProto = 'partners/feed/watch.proto'
+
+export const adminPortal = () => loadService<AdminPortalDefinition>(portalsProto, 'AdminPortal')
+export const orderPortal = () => loadService<OrderPortalDefinition>(portalsProto, 'OrderPortal')
+export const feedService = () => loadService<FeedDefinition>(watchProto, 'agora.watch.v1.Feed')
+
+export const KEY_METADATA = 'x-api-key'
+export const IDEMPOTENCY_METADATA = 'idempotency-key'
+
+/** Programs that exist were generated from the same file with different `package` lines. */
+export function underAllPaths(definition: ServiceDefinition): ServiceDefinition[] {
+  return ['', 'project.', 'server.'].map((prefix) =>
+    Object.fromEntries(
+      Object.entries(definition).map(([name, method]) => [
+        name,
+        { ...method, path: `/${prefix}${method.path.slice(1)}` },
+      ]),
+    ),
+  )
+}

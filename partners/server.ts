@@ -1,0 +1,128 @@
+/**
+ * The process of a portal: `node dist/partners/server.js --kind admin --index 0`. Every portal takes
+ * every call. Admin portals also pass the feed on.
+ */
+import { setMaxListeners } from 'node:events'
+import process from 'node:process'
+import { parseArgs, promisify } from 'node:util'
+import { logVerbosity, Server, ServerCredentials, setLogVerbosity } from '@grpc/grpc-js'
+import { AppError } from '../common/errors.ts'
+import { formatHostPort } from '../common/host-port.ts'
+import { createCustomersFeed } from '../db-customers/api.ts'
+import { createPartnersClient, createProductsFeed } from '../db-products/api.ts'
+import { loadConfigOrExit, readCredentials } from '../platform/config.ts'
+import { createHttpApp } from '../platform/http/app.ts'
+import { listenHttp } from '../platform/http/listen.ts'
+import { publicMessage } from '../platform/http/problem.ts'
+import { createLogger } from '../platform/log.ts'
+import { createMetrics } from '../platform/metrics.ts'
+import { createRequestLog } from '../platform/request-log.ts'
+import { addReflection } from '../platform/rpc/reflection.ts'
+import { onShutdown } from '../platform/shutdown.ts'
+import { admitting } from './access.ts'
+import { Calls } from './calls.ts'
+import { partnersConfig, portalName, portsOf } from './config.ts'
+import { startBroker } from './feed/broker.ts'
+import { startOutlets } from './feed/outlets.ts'
+import { watchHandlers } from './feed/watch.ts'
+import { adminHandlers, orderHandlers } from './portals.ts'
+import * as protos from './protos.ts'
+
+/** How long a portal that stops waits for its calls. */
+const GRACE_MS = 8_000
+
+const config = loadConfigOrExit(partnersConfig)
+const { kind, name, address } = whichPortal()
+const { host } = address
+const ports = portsOf(address)
+const tls = readCredentials(config.tls)
+const logger = createLogger({ name, level: config.logLevel })
+for (const warning of config.warnings) logger.warn(warning)
+const requestLog = createRequestLog(logger)
+const metrics = createMetrics({ process: name })
+const stopping = new AbortController()
+setMaxListeners(0, stopping.signal)
+
+const shared = { secret: config.clusterSecret, logger }
+const group = createPartnersClient({ members: config.productDbs, ...shared })
+const feeds = {
+  customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
+  products: createProductsFeed({ members: config.productDbs, ...shared }),
+}
+const admit = admitting(config.partnerKeys, 'PARTNER_KEYS')
+
+try {
+  const stops = [await serveCalls()]
+  if (kind === 'admin') {
+    const parts = { group, feeds, logger }
+    stops.push(await startBroker({ host, port: ports.mqtt }, { ...parts, admit, tls }))
+    stops.push(startOutlets({ ...parts, config, metrics, holder: name }))
+  }
+  const app = createHttpApp({ requestLog, metrics, readiness }, () => {})
+  const http = await listenHttp(app, { host, port: ports.http, tls, logger })
+  logger.info({ address: formatHostPort(address) }, 'serving')
+  onShutdown(async () => {
+    stopping.abort()
+    await Promise.all([http.close(), ...stops.map((stop) => stop())])
+  }, logger)
+} catch (error) {
+  logger.fatal({ err: error, address: formatHostPort(address) }, 'cannot serve')
+  process.exit(1)
+}
+
+/** If the arguments name no portal of the configuration, exits with code 2. */
+function whichPortal() {
+  const options = { kind: { type: 'string' }, index: { type: 'string' } } as const
+  const { values } = parseArgs({ options, strict: false })
+  const kind = (['admin', 'order'] as const).find((one) => one === values.kind)
+  const index = Number(values.index ?? 0)
+  const address = kind && config.portals[kind][index]
+  if (kind && address) return { kind, name: portalName(kind, index), address }
+  process.stderr.write('Expected --kind admin or order, and the --index of one of its addresses\n')
+  process.exit(2)
+}
+
+/** Resolves with how to stop it. */
+async function serveCalls(): Promise<() => Promise<void>> {
+  // grpc-js would write lines to stderr that are not JSON.
+  setLogVerbosity(logVerbosity.NONE)
+  const server = new Server({
+    'grpc.max_receive_message_length': 128 * 1_024,
+    'grpc.max_concurrent_streams': 200,
+    // A reader whose machine has died must not keep its stream for ever.
+    'grpc.keepalive_time_ms': 60_000,
+  })
+  const calls = new Calls(requestLog, metrics, stopping.signal)
+  const portal = { group, calls, admit, currency: config.currency }
+  for (const one of protos.underAllPaths(protos.adminPortal())) {
+    server.addService(one, adminHandlers(portal))
+  }
+  for (const one of protos.underAllPaths(protos.orderPortal())) {
+    server.addService(one, orderHandlers(portal))
+  }
+  const watch = { feeds, calls, admit: admitting(config.feedKeys, 'FEED_KEYS') }
+  server.addService(protos.feedService(), watchHandlers(watch))
+  addReflection(server, [protos.portalsProto, protos.watchProto])
+  const credentials = tls
+    ? ServerCredentials.createSsl(null, [
+        { private_key: Buffer.from(tls.key), cert_chain: Buffer.from(tls.certificate) },
+      ])
+    : ServerCredentials.createInsecure()
+  await promisify(server.bindAsync.bind(server))(formatHostPort(address), credentials)
+  return () =>
+    new Promise((resolve) => {
+      server.tryShutdown(() => resolve())
+      setTimeout(resolve, GRACE_MS)
+    })
+}
+
+/** A portal is ready when the products group answers a linearizable read. */
+async function readiness() {
+  try {
+    await group.getBookmarks({}, { deadline: { atUnixMs: Date.now() + 1_500 } })
+    return { ready: true, checks: { products: { ready: true } } }
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    return { ready: false, checks: { products: { ready: false, detail: publicMessage(error) } } }
+  }
+}

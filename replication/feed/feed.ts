@@ -1,0 +1,106 @@
+/**
+ * The feed of a group: which of its rows it shows, and the two tables that hold it. Both are part of
+ * the replicated state, so a change has the same number on every replica (docs/decisions/0029).
+ */
+import type { Role } from '../../platform/cluster-secret.ts'
+import type { AnyRow, AnyTable } from '../../platform/postgres/tables/table-sql.ts'
+import { defineTable, type Table } from '../../platform/postgres/tables/tables.ts'
+
+/** What an application contributes. */
+export type Feed = {
+  /** In the order in which a new reader gets their present state. */
+  readonly kinds: readonly Kind[]
+  /** Who may read the rows of a single owner. */
+  readonly ownerCallers: readonly Role[]
+  /** Part of the rules of the group: replicas with other values would keep other rows. */
+  readonly kept: { readonly changes: number; readonly forMs: number }
+}
+
+export const usuallyKept: Feed['kept'] = { changes: 250_000, forMs: 7 * 24 * 3_600_000 }
+
+/** One kind of thing that readers hear of: the rows of one table. */
+export type Kind<Row extends object = AnyRow> = {
+  /** Such as `item`. */
+  readonly name: string
+  readonly table: AnyTable
+  /** What readers call the row. It never changes. */
+  readonly keyOf: (row: Row) => string
+  /**
+   * What readers see of the row, as JSON. Undefined: to them it does not exist. It is stored, so a
+   * new version must show the rows of the version before in the same way as that did.
+   */
+  readonly show: (row: Row) => object | undefined
+  /** The column with the account that may read the row. The table needs an index on it and its key. */
+  readonly owner?: keyof Row & string
+}
+
+export function defineKind<Row extends object, Key extends keyof Row & string>(
+  table: Table<Row, Key>,
+  kind: Omit<Kind<Row>, 'table'>,
+): Kind {
+  // The feed only ever passes it rows of `table`.
+  return { ...kind, table } as unknown as Kind
+}
+
+export type Op = 'ADD' | 'UPDATE' | 'DELETE'
+
+export type ChangeRow = {
+  /** 1, 2, 3, … without gaps. */
+  readonly number: number
+  readonly kind: string
+  readonly op: Op
+  readonly key: string
+  /** JSON: the row after the change, or before it was deleted. */
+  readonly data: string
+  readonly owner: number | null
+  /** Group time. */
+  readonly at_ms: number
+}
+
+export const changes = defineTable<ChangeRow>()({
+  name: 'state.changes',
+  key: ['number'],
+  columns: {
+    number: 'bigint',
+    kind: 'text',
+    op: 'text',
+    key: 'text',
+    data: 'text',
+    owner: 'bigint',
+    at_ms: 'bigint',
+  },
+})
+
+/** The changes from `first` to `last` are kept. No row: the feed has not begun. */
+export type Extent = {
+  readonly one: boolean
+  /** Tells this feed from that of another marketplace, and from its own before a restore. */
+  readonly epoch: number
+  readonly first: number
+  readonly last: number
+}
+
+export const extent = defineTable<Extent>()({
+  name: 'state.feed',
+  key: ['one'],
+  columns: { one: 'boolean', epoch: 'bigint', first: 'bigint', last: 'bigint' },
+})
+
+export const theOne = { one: true } as const
+
+export const feedSchemaSql = `
+  CREATE TABLE IF NOT EXISTS state.changes (
+    number bigint PRIMARY KEY,
+    kind   text COLLATE "C" NOT NULL,
+    op     text COLLATE "C" NOT NULL,
+    key    text COLLATE "C" NOT NULL,
+    data   text COLLATE "C" NOT NULL,
+    owner  bigint,
+    at_ms  bigint NOT NULL
+  );
+  CREATE TABLE IF NOT EXISTS state.feed (
+    one   boolean PRIMARY KEY CHECK (one),
+    epoch bigint NOT NULL,
+    first bigint NOT NULL,
+    last  bigint NOT NULL
+  ) WITH (fillfactor = 10);`

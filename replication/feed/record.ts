@@ -1,0 +1,148 @@
+/**
+ * Writes the feed while commands are applied. Its rows go through the same TableSession as the
+ * effects and the position, so they are committed together or not at all.
+ */
+import { assert } from '../../common/assert.ts'
+import { type AnyRow, keyText } from '../../platform/postgres/tables/table-sql.ts'
+import type { Table, TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type ChangeRow, changes, extent, type Feed, type Kind, theOne } from './feed.ts'
+
+/** A row that a command has used. `before` is undefined also if the command has not read it. */
+type Used = { readonly kind: Kind; readonly before: AnyRow | undefined; after: AnyRow | undefined }
+
+/**
+ * The tables for one command. It notes what the command does to the rows of the feed's kinds.
+ *
+ * A command must get() such a row before it replaces or removes it. Otherwise the row counts as new.
+ * SQL is not noticed: execute() must leave alone what readers see.
+ */
+export class Recorder implements TableSession {
+  readonly #tables: TableSession
+  readonly #kinds: readonly Kind[]
+  /** By table and key, in the order of their first use. */
+  readonly #used = new Map<string, Used>()
+
+  constructor(tables: TableSession, feed: Feed | undefined) {
+    this.#tables = tables
+    this.#kinds = feed?.kinds ?? []
+  }
+
+  get<Row extends object, Key extends keyof Row & string>(
+    table: Table<Row, Key>,
+    key: Pick<Row, Key>,
+  ): Promise<Row | undefined> {
+    const found = this.#tables.get(table, key)
+    const kind = this.#kindOf(table)
+    if (kind === undefined) return found
+    return found.then((row) => {
+      this.#use(kind, key, row as AnyRow | undefined)
+      return row
+    })
+  }
+
+  put<Row extends object, Key extends keyof Row & string>(table: Table<Row, Key>, row: Row): void {
+    this.#tables.put(table, row)
+    const kind = this.#kindOf(table)
+    if (kind !== undefined) this.#use(kind, row, undefined).after = row as AnyRow
+  }
+
+  remove<Row extends object, Key extends keyof Row & string>(
+    table: Table<Row, Key>,
+    key: Pick<Row, Key>,
+  ): void {
+    this.#tables.remove(table, key)
+    const kind = this.#kindOf(table)
+    if (kind === undefined) return
+    const used = this.#used.get(nameOf(kind, key))
+    assert(used !== undefined, `a row of ${table.name} is read before it is removed`)
+    used.after = undefined
+  }
+
+  readonly prefetch: TableSession['prefetch'] = (table, keys) => this.#tables.prefetch(table, keys)
+  readonly select: TableSession['select'] = (...given) => this.#tables.select(...given)
+  readonly execute: TableSession['execute'] = (...given) => this.#tables.execute(...given)
+
+  /** Call it after the command has succeeded. Adds one change for each row that looks different. */
+  async record(groupTimeMs: number): Promise<void> {
+    const made = [...this.#used.values()].flatMap(changeOf)
+    if (made.length === 0) return
+    const before = await this.#tables.get(extent, theOne)
+    if (before === undefined) return
+    let { last } = before
+    for (const change of made) {
+      last += 1
+      this.#tables.put(changes, { ...change, number: last, at_ms: groupTimeMs })
+    }
+    this.#tables.put(extent, { ...before, last })
+  }
+
+  #kindOf({ name }: { readonly name: string }): Kind | undefined {
+    return this.#kinds.find(({ table }) => table.name === name)
+  }
+
+  #use(kind: Kind, key: object, before: AnyRow | undefined): Used {
+    const name = nameOf(kind, key)
+    const used = this.#used.get(name) ?? { kind, before, after: before }
+    this.#used.set(name, used)
+    return used
+  }
+}
+
+function nameOf(kind: Kind, key: object): string {
+  return `${kind.name} ${keyText(kind.table, key)}`
+}
+
+function changeOf({ kind, before, after }: Used): Omit<ChangeRow, 'number' | 'at_ms'>[] {
+  const row = after ?? before
+  if (row === undefined || after === before) return []
+  const [was, is] = [before, after].map((one) => one && JSON.stringify(kind.show(one)))
+  const data = is ?? was
+  if (data === undefined || is === was) return []
+  const op = was === undefined ? 'ADD' : is === undefined ? 'DELETE' : 'UPDATE'
+  const owner = kind.owner === undefined ? null : (row[kind.owner] as number)
+  return [{ kind: kind.name, op, key: kind.keyOf(row), data, owner }]
+}
+
+/** Begins the feed, unless it has begun. The time becomes its epoch. */
+export async function beginFeed(tables: TableSession, unixMs: number): Promise<void> {
+  if ((await tables.get(extent, theOne)) !== undefined) return
+  tables.put(extent, { ...theOne, epoch: unixMs, first: 1, last: 0 })
+}
+
+/** After all rows were replaced: no cursor from before is valid any more. */
+export async function restartFeed(tables: TableSession): Promise<void> {
+  const before = await tables.get(extent, theOne)
+  if (before === undefined) return
+  await tables.execute('DELETE FROM state.changes', [], [changes])
+  tables.put(extent, { ...before, epoch: before.epoch + 1, first: before.last + 1 })
+}
+
+/** Bounds the time for which one trim holds up other commands. */
+const trimmedMax = 50_000
+/** A trim waits until this much more than necessary is kept, so that trims are rare. */
+const slack = 1 + 1 / 16
+
+const trimSql = `
+  WITH trimmed AS (
+    DELETE FROM state.changes WHERE number < $1 AND (number <= $2 OR at_ms < $3) RETURNING number
+  )
+  SELECT count(*)::integer AS count FROM trimmed`
+
+/** Deletes the oldest changes. It depends on the rows and on group time, so all replicas agree. */
+export async function trimFeed(
+  tables: TableSession,
+  kept: Feed['kept'],
+  groupTimeMs: number,
+): Promise<void> {
+  const before = await tables.get(extent, theOne)
+  const oldest = before && (await tables.get(changes, { number: before.first }))
+  if (before === undefined || oldest === undefined) return
+  const { first, last } = before
+  const isDue =
+    last - first >= kept.changes * slack || groupTimeMs - oldest.at_ms > kept.forMs * slack
+  if (!isDue) return
+  // Group time never runs backwards, so both conditions pick the oldest changes.
+  const limits = [first + trimmedMax, last - kept.changes, groupTimeMs - kept.forMs]
+  const { rows } = await tables.execute(trimSql, limits, [changes])
+  tables.put(extent, { ...before, first: first + Number(rows[0]?.count) })
+}

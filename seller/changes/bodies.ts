@@ -1,0 +1,45 @@
+/** The changes of items and sales, as sellers get them. */
+import { z } from 'zod'
+import type { Change } from '../../db-products/api.ts'
+import { item, page } from '../../shop/bodies.ts'
+import { sale } from '../bodies.ts'
+
+const op = z.enum(['ADD', 'UPDATE']).meta({ description: 'Either way, `data` is all of it.' })
+
+const held = z
+  .int()
+  .min(0)
+  .meta({ description: 'Units that open purchases and orders hold.', examples: [1] })
+
+const change = z
+  .discriminatedUnion('kind', [
+    z.object({
+      kind: z.literal('item'),
+      op,
+      key: z.string().meta({ examples: ['3-1042'] }),
+      data: z.object({ ...item.shape, held }),
+    }),
+    z.object({
+      kind: z.literal('sale'),
+      op,
+      key: z.string().meta({ examples: ['17'] }),
+      data: sale,
+    }),
+  ])
+  .meta({ id: 'Change' })
+
+export const changePage = z.object({
+  ...page(change).shape,
+  cursor: z.string().meta({
+    description: 'Where to go on, also when `next` is null because you have everything.',
+    examples: ['mjk2f3x0.1042'],
+  }),
+})
+
+export type ChangeBody = z.infer<typeof change>
+export type ChangePageBody = z.infer<typeof changePage>
+
+export function changeBody({ kind, op, key, data }: Change): ChangeBody {
+  // The products group writes `data` in this form (db-products/feed.ts).
+  return { kind, op, key, data: JSON.parse(data) } as ChangeBody
+}

@@ -1,0 +1,83 @@
+/** `./agora seller watch`: prints the seller's items and sales, and then each change. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type Command, Option } from 'commander'
+import { formatMoney } from '../../common/money.ts'
+import { outputClosed } from '../../platform/terminal/output-end.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
+import { ApiProblem } from '../../shop/api-problem.ts'
+import type { CliContext } from '../../shop/cli/context.ts'
+import { Interrupted } from '../../shop/cli/failures.ts'
+import { votesText } from '../../shop/cli/items.ts'
+import { printResult, say, shownTime } from '../../shop/cli/output.ts'
+import { examples } from '../../shop/cli/program.ts'
+import type { SellerClient } from '../api.ts'
+import type { ChangeBody, ChangePageBody } from './bodies.ts'
+
+type Context = CliContext<SellerClient>
+
+/** So that a busy shop's changes come in few requests. */
+const pauseMs = 100
+
+export function addWatchCommand(program: Command, context: () => Context): void {
+  program
+    .command('watch')
+    .description('show your items and sales, and then each change as it happens')
+    .addOption(new Option('--new', 'only what happens from now on').conflicts('cursor'))
+    .option('--cursor <cursor>', 'go on after a cursor that --json has printed')
+    .addHelpText('after', examples('watch --new', 'watch --json'))
+    .action(async (flags: { readonly new?: true; readonly cursor?: string }) => {
+      try {
+        await watch(context(), flags.new ? 'now' : flags.cursor)
+      } catch (error) {
+        if (!(error instanceof Interrupted)) throw error
+      }
+    })
+}
+
+async function watch(context: Context, start: string | undefined): Promise<void> {
+  let cursor = start
+  let hasCaughtUp = false
+  while (!outputClosed.aborted) {
+    const page: ChangePageBody = await nextPage(context, cursor, hasCaughtUp)
+    cursor = page.cursor
+    for (const change of page.items) {
+      // The cursor follows the whole page.
+      const line = change === page.items.at(-1) ? { ...change, cursor } : change
+      printResult(context, line, oneLine(describe(change)))
+    }
+    if (page.next !== null) continue
+    if (!hasCaughtUp) say('Watching for changes. Ctrl-C ends it.')
+    hasCaughtUp = true
+    await sleep(pauseMs)
+  }
+}
+
+/** Once it has a cursor, it outlasts any outage. */
+async function nextPage({ client }: Context, cursor: string | undefined, wait: boolean) {
+  for (let failures = 0; ; failures += 1) {
+    try {
+      const page = await client.listChanges({ cursor, wait })
+      if (failures > 0) say('Going on. Nothing was missed.')
+      return page
+    } catch (error) {
+      const isPassing = error instanceof ApiProblem && (error.status >= 500 || error.status === 429)
+      if (!isPassing || cursor === undefined) throw error
+      if (failures === 0) say(`${error.detail}. Trying again ...`)
+      await sleep(1_000)
+    }
+  }
+}
+
+function describe(change: ChangeBody): string {
+  if (change.kind === 'sale') {
+    const { itemId, name, quantity, price, soldAt } = change.data
+    return `sale  ${itemId}  ${name}: ${quantity} sold at ${formatMoney(price)}, ${shownTime(soldAt)}`
+  }
+  const { id, name, quantity, held, price, feedback } = change.data
+  const details = [
+    `${quantity} for sale at ${formatMoney(price)}`,
+    ...(held > 0 ? [`${held} held`] : []),
+    ...(feedback.up + feedback.down > 0 ? [`votes ${votesText(feedback)}`] : []),
+  ]
+  return `item  ${id}  ${name}: ${details.join(', ')}`
+}

@@ -1,0 +1,247 @@
+/** The rules of the portals. Each call goes to another portal than the one before. */
+import { Client, credentials, Metadata } from '@grpc/grpc-js'
+import { expect, it } from 'vitest'
+import { adminPortal, IDEMPOTENCY_METADATA, KEY_METADATA } from '../../../partners/protos.ts'
+import type { TestCluster } from '../cluster.ts'
+import { buyCart, goodCard, lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
+import { clientOf, codeOf, keys, lines, partnerAt } from './portal.ts'
+
+export function portalRules(cluster: () => TestCluster): void {
+  it.each([
+    ['Client', { name: 'Ann', city: { zip: '4000' } }, { CID: '0' }],
+    ['Product', { name: 'Pen', price: 2.5, quantity: 4, colour: 'blue' }, { PID: '0' }],
+  ] as const)(
+    'a %s is created once, replaced, and deleted [O1, O2, O3]',
+    async (thing, data, missing) => {
+      const partner = partnerAt(cluster())
+      const id = uniqueName('João 1-1')
+      expect(await partner.next().call(`Retrieve${thing}`, { ID: id })).toEqual({
+        ...missing,
+        data: '',
+      })
+      expect([await partner.update(thing, id, data), await partner.remove(thing, id)]).toEqual([
+        404, 404,
+      ])
+      expect([
+        await partner.create(thing, id, data),
+        await partner.create(thing, id, data),
+      ]).toEqual([0, 409])
+      const found = await partner.retrieve(thing, id)
+      expect(found).toMatchObject(data)
+      expect(await partner.update(thing, id, { ...found, name: 'Other' })).toBe(0)
+      expect(await partner.retrieve(thing, id)).toEqual({ ...found, name: 'Other' })
+      expect(await partner.remove(thing, id)).toBe(0)
+      expect(await partner.retrieve(thing, id)).toBeNull()
+      expect(await partner.create(thing, id, data)).toBe(0)
+    },
+  )
+
+  it('what is not valid is refused with 400 [O2, O3]', async () => {
+    const partner = partnerAt(cluster())
+    const pen = { name: 'Pen', price: 1, quantity: 1 }
+    const codes = await Promise.all([
+      ...['', 'x'.repeat(65), 'a\0b'].map((id) => partner.create('Client', id, { name: 'A' })),
+      ...[{}, [], { name: 'A', note: 'x'.repeat(5_000) }].map((data) =>
+        partner.create('Client', 'c', data),
+      ),
+      ...[{ price: 'dear' }, { quantity: -1 }, { name: 'a\0b' }].map((wrong) =>
+        partner.create('Product', 'p', { ...pen, ...wrong }),
+      ),
+      partner.create('Product', 'item:4-1', pen),
+    ])
+    expect(new Set(codes)).toEqual(new Set([400]))
+    expect(await partner.retrieve('Client', 'a\0b')).toBeNull()
+    expect(await partner.next().ordersOf('a\0b')).toEqual([])
+  })
+
+  it('buyers find a product by its latest name, and buy it from the marketplace itself [O8]', async () => {
+    const [partner, buyer] = [partnerAt(cluster()), await newBuyer(cluster().report)]
+    const id = await partner.newProduct(3, 'Harpsichord')
+    const found = async (word: string) => (await buyer.search({ keywords: [word] })).items
+    expect(await found('harpsichord')).toMatchObject([{ sellerId: 0, price: { amount: 250 } }])
+    expect(await partner.update('Product', id, { name: 'Xylophone', price: '3' })).toBe(0)
+    expect(await found('harpsichord')).toEqual([])
+    const [item] = await found('xylophone')
+    await buyer.addToCart(item?.id ?? '', 2)
+    expect(await buyCart(buyer)).toMatchObject({ state: 'completed', total: { amount: 600 } })
+    expect(await partner.stock(id)).toEqual([1, 0])
+    expect((await buyer.sellerRating(0)).itemsSold).toBeGreaterThanOrEqual(2)
+    await partner.remove('Product', id)
+    expect(await found('xylophone')).toEqual([])
+  })
+
+  it('a buyer and a partner never both get the last unit [O8]', async () => {
+    const [partner, buyer] = [partnerAt(cluster()), await newBuyer(cluster().report)]
+    const client = await partner.newClient()
+    for (let round = 0; round < 10; round += 1) {
+      const id = await partner.newProduct(1)
+      await buyer.clearCart()
+      const cart = await buyer.addToCart((await partner.retrieve('Product', id)).itemId, 1)
+      const order = async () => {
+        // A purchase takes more steps. So each of the two is first in some rounds.
+        for (let step = 0; step < round; step += 1) await partner.stock(id)
+        return await partner.create('Order', uniqueName('o'), lines({ [id]: 1 }), client)
+      }
+      const bought = buyer.buy(cart, goodCard).then(
+        ({ state }) => state,
+        ({ code }) => code,
+      )
+      expect(['completed 422', 'OUT_OF_STOCK 0']).toContain(
+        (await Promise.all([bought, order()])).join(' '),
+      )
+    }
+  })
+
+  it('serves only those who show a key of a partner [O9]', async () => {
+    const { adminPortals } = cluster().report
+    for (const [key, code] of [
+      [undefined, 401],
+      ['wrong', 401],
+      [keys.operator, 401],
+      [keys.otherPartner, 0],
+    ] as const) {
+      const client = clientOf(adminPortals, key)
+      const calls = [
+        client.call('CreateClient', { CID: uniqueName('c'), data: '{"name":"A"}' }),
+        client.call('RetrieveOrder', { ID: 'o' }),
+        client.ordersOf('c'),
+      ]
+      expect(await Promise.all(calls.map(codeOf))).toEqual([code, code, code])
+    }
+  })
+
+  it('a write that is repeated with its idempotency key gets the first answer [O10]', async () => {
+    const { path, requestSerialize, responseDeserialize } = adminPortal().CreateClient
+    const metadata = new Metadata()
+    metadata.set(KEY_METADATA, keys.partner)
+    metadata.set(IDEMPOTENCY_METADATA, uniqueName('key'))
+    const CID = uniqueName('c')
+    const create = (portal = '', name: string) => {
+      const client = new Client(portal, credentials.createInsecure())
+      const request = { CID, data: JSON.stringify({ name }) }
+      return new Promise((resolve) =>
+        client.makeUnaryRequest(
+          path,
+          requestSerialize,
+          responseDeserialize,
+          request,
+          metadata,
+          (error, reply) => resolve(error ?? reply?.error),
+        ),
+      ).finally(() => client.close())
+    }
+    const [one, other] = cluster().report.adminPortals
+    expect([await create(one, 'A'), await create(other, 'A'), await create(one, 'B')]).toEqual([
+      0, 0, 422,
+    ])
+  })
+}
+
+export function orderRules(cluster: () => TestCluster): void {
+  const open = async () => {
+    const partner = partnerAt(cluster())
+    const [client, a, b] = [
+      await partner.newClient(),
+      await partner.newProduct(10),
+      await partner.newProduct(5),
+    ]
+    return { partner, client, a, b }
+  }
+
+  it('hold all their lines or none, and lines of one product add up [O4]', async () => {
+    const { partner, client, a, b } = await open()
+    const order = (products: object[]) =>
+      partner.create('Order', `${client}-1`, { products, note: 'soon' }, client)
+    expect(await order([...lines({ [a]: 1, [b]: 3 }), { id: b, quantity: '3' }])).toBe(422)
+    expect(await order(lines({ [a]: 1, unknown: 1 }))).toBe(404)
+    expect(await partner.stock(a)).toEqual([10, 0])
+    expect(await order([...lines({ [a]: 1, [b]: 2 }), { id: b, quantity: '3' }])).toBe(0)
+    expect([await partner.stock(a), await partner.stock(b)]).toEqual([
+      [9, 1],
+      [0, 5],
+    ])
+    const products = lines({ [a]: 1, [b]: 5 }).map((line) => ({ ...line, name: 'Pen', price: 2.5 }))
+    const ids = { OID: `${client}-1`, CID: client }
+    const expected = { ...ids, state: 'open', products, total: 15, currency: 'USD', note: 'soon' }
+    expect(await partner.retrieve('Order', ids.OID)).toEqual(expected)
+  })
+
+  it('change in the lines that an update names; a line that grows gets the present price [O5]', async () => {
+    const { partner, client, a, b } = await open()
+    const id = await partner.newOrder(client, { [a]: 4 })
+    const update = async (units: Record<string, number>) => {
+      const code = await partner.update('Order', id, lines(units), client)
+      const { products, total } = await partner.retrieve('Order', id)
+      return [code, products.map(({ quantity }: { quantity: number }) => quantity), total]
+    }
+    await partner.update('Product', a, { name: 'Pen', price: 10 })
+    expect(await update({ [b]: 2 })).toEqual([0, [4, 2], 15])
+    expect(await update({ [a]: 2 })).toEqual([0, [2, 2], 10])
+    expect(await update({ [a]: 0, [b]: 6 })).toEqual([422, [2, 2], 10])
+    expect(await update({ [a]: 10, [b]: 0 })).toEqual([0, [10], 100])
+    expect([await partner.stock(a), await partner.stock(b)]).toEqual([
+      [0, 10],
+      [5, 0],
+    ])
+    expect(await partner.update('Order', id, lines({ [a]: 1 }), await partner.newClient())).toBe(
+      404,
+    )
+  })
+
+  it('give their units back when deleted, and cannot change once delivered [O6]', async () => {
+    const { partner, client, a } = await open()
+    const [cancelled, delivered] = [
+      await partner.newOrder(client, { [a]: 3 }),
+      await partner.newOrder(client, { [a]: 4 }),
+    ]
+    expect([
+      await partner.remove('Order', cancelled),
+      await partner.remove('Order', cancelled),
+    ]).toEqual([0, 404])
+    expect(await partner.update('Order', delivered, { state: 'delivered' })).toBe(0)
+    expect(await partner.update('Order', delivered, lines({ [a]: 1 }))).toBe(409)
+    expect(await partner.remove('Order', delivered)).toBe(409)
+    expect(await partner.stock(a)).toEqual([6, 0])
+    expect(await partner.create('Order', cancelled, lines({ [a]: 6 }), client)).toBe(0)
+  })
+
+  it('fail for a client that another portal has just deleted; its old ones can be settled [O7]', async () => {
+    const { partner, client, a } = await open()
+    const id = await partner.newOrder(client, { [a]: 3 })
+    await partner.remove('Client', client)
+    expect(await partner.create('Order', uniqueName('o'), lines({ [a]: 1 }), client)).toBe(404)
+    expect(await partner.update('Order', id, lines({ [a]: 4 }))).toBe(404)
+    expect(await partner.update('Order', id, { state: 'delivered' })).toBe(0)
+  })
+
+  it('keep the line of a deleted product, whose units never return to the market [O8]', async () => {
+    const { partner, client, a } = await open()
+    const id = await partner.newOrder(client, { [a]: 3 })
+    const { itemId } = await partner.retrieve('Product', a)
+    await partner.remove('Product', a)
+    await partner.create('Product', a, { name: 'Another', price: 1, quantity: 7 })
+    expect(await partner.update('Order', id, lines({ [a]: 4 }))).toBe(404)
+    expect(await partner.remove('Order', id)).toBe(0)
+    expect(await partner.stock(a)).toEqual([7, 0])
+    expect((await (await newBuyer(cluster().report)).getItem(itemId)).quantity).toBe(0)
+  })
+
+  it('may have the item of a seller, who sees the sale [O8]', async () => {
+    const { partner, client } = await open()
+    const seller = await newSeller(cluster().report)
+    const id = `item:${(await seller.createItem(lamp)).item.id}`
+    const data = { products: lines({ [id]: 2 }), state: 'delivered' }
+    expect(await partner.create('Order', uniqueName('o'), data, client)).toBe(0)
+    expect((await seller.listSales()).items).toMatchObject([{ quantity: 2, price: lamp.price }])
+    expect([
+      await partner.update('Product', id, { name: 'Mine', price: 1 }),
+      await partner.remove('Product', id),
+    ]).toEqual([400, 400])
+  })
+
+  it('of a client are listed, however many there are [O2]', async () => {
+    const { partner, client } = await open()
+    const ids = await Promise.all(Array.from({ length: 60 }, () => partner.newOrder(client, {})))
+    expect((await partner.next().ordersOf(client)).map(({ OID }) => OID)).toEqual(ids.sort())
+  })
+}
