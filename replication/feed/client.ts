@@ -64,7 +64,7 @@ const retryAfterMs = 500
 /** A reader that has caught up gets what has happened in this time as one page. */
 const changesEveryMs = 100
 /** While people write, the present state comes this slowly, so that they hardly notice. */
-const stateEveryMs = 200
+const stateEveryMs = 250
 
 /**
  * Yields page after page until `signal` is aborted, at least one every two seconds while the group
