@@ -13,7 +13,7 @@ import { confirm, release, reserve } from './apply/reservations.ts'
 import { vote } from './apply/votes.ts'
 import type { ProductsCommand } from './commands/command.ts'
 import { productsFeed } from './feed.ts'
-import { keepBookmark } from './partners/bookmarks.ts'
+import { putBookmark } from './partners/bookmarks.ts'
 import { deleteClient, putClient } from './partners/clients.ts'
 import { deleteOrder, putOrder } from './partners/orders.ts'
 import { deleteProduct, putProduct } from './partners/products.ts'
@@ -35,7 +35,7 @@ const handlers = {
   deleteProduct,
   putOrder,
   deleteOrder,
-  keepBookmark,
+  putBookmark,
 } satisfies Handlers<ProductsCommand>
 
 /** The value that a command returns when it succeeds. */

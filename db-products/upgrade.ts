@@ -61,7 +61,7 @@ export const migrations: readonly Migration[] = [
 ]
 
 const ofPortals: ReadonlySet<ProductsCommand['type']> = new Set([
-  ...(['putClient', 'putProduct', 'putOrder', 'keepBookmark'] as const),
+  ...(['putClient', 'putProduct', 'putOrder', 'putBookmark'] as const),
   ...(['deleteClient', 'deleteProduct', 'deleteOrder'] as const),
 ])
 

@@ -18,23 +18,28 @@ export async function printFeed({ config }: Cluster, start: string): Promise<Exi
     customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
     products: createProductsFeed({ members: config.productDbs, ...shared }),
   }
-  const onProblem = ({ message }: AppError): void => say(`${message}. Trying again ...`)
+  let isWaiting = false
+  const onProblem = (): void => {
+    if (!isWaiting) say('A database group does not answer. Trying again; nothing will be missed.')
+    isWaiting = true
+  }
   let hasCaughtUp = false
   try {
     const batches = followEverything(feeds, { cursor: start, signal: outputClosed, onProblem })
     for await (const { changes, cursor, isCaughtUp } of batches) {
-      // The cursor follows the whole batch.
+      // The cursor points after the whole batch.
       const lines = changes.map((one) =>
         changeAsJson(one, one === changes.at(-1) ? { cursor } : {}),
       )
       if (lines.length > 0) write('stdout', `${lines.join('\n')}\n`)
       if (isCaughtUp && !hasCaughtUp) say('Watching for changes. Ctrl-C ends it.')
       hasCaughtUp ||= isCaughtUp
+      isWaiting &&= lines.length === 0
     }
     return exitCodes.ok
   } catch (error) {
     if (!(error instanceof AppError)) throw error
-    say(`${error.message}.${isRetryable(error) ? ' Check the cluster: ./agora status' : ''}`)
+    say(isRetryable(error) ? `${error.message}\nCheck the cluster: ./agora status` : error.message)
     if (error.code === 'CURSOR_EXPIRED') return exitCodes.conflict
     return isRetryable(error) ? exitCodes.unavailable : exitCodes.usage
   }

@@ -3,6 +3,7 @@ import type { Metadata } from '@grpc/grpc-js'
 import { AppError } from '../common/errors.ts'
 import { isLoopback } from '../common/host-port.ts'
 import { equalSecrets } from '../platform/cluster-key.ts'
+import type { PartnersConfig } from './config.ts'
 import { KEY_METADATA } from './protos.ts'
 
 /** `address`: the caller's IP address. */
@@ -11,17 +12,23 @@ export type Caller = { readonly address: string; readonly key: string | undefine
 /** Throws UNAUTHENTICATED. */
 export type Admit = (caller: Caller) => void
 
+const variables = { partnerKeys: 'PARTNER_KEYS', feedKeys: 'FEED_KEYS' } as const
+
 /**
- * `variable` is where the operator sets `keys`. Once there are keys, this machine needs one, too: a
- * proxy on it would otherwise let everybody in.
+ * Admits those who show one of the `wanted` keys. Once there are keys of any kind, this machine needs
+ * one, too: a proxy on it would otherwise let everybody in.
  */
-export function admitting(keys: readonly string[], variable: string): Admit {
+export function admitting(
+  config: Pick<PartnersConfig, keyof typeof variables>,
+  wanted: keyof typeof variables,
+): Admit {
+  const keys = config[wanted]
+  const hasNoKeys = config.partnerKeys.length + config.feedKeys.length === 0
   return ({ address, key }) => {
-    if (keys.length === 0) {
-      if (isLoopback(address.replace(/^::ffff:/, ''))) return
-      throw refusal(`This portal serves only its own machine, until its operator sets ${variable}`)
-    }
-    if (key === undefined) throw refusal(`Send your key as the metadata ${KEY_METADATA}`)
+    if (hasNoKeys && isLoopback(address.replace(/^::ffff:/, ''))) return
+    if (keys.length === 0)
+      throw refusal(`This needs a key, and the operator has set no ${variables[wanted]}`)
+    if (key === undefined) throw refusal(`This portal needs a key (metadata ${KEY_METADATA})`)
     if (!keys.some((known) => equalSecrets(key, known))) throw refusal('This key is not valid')
   }
 }

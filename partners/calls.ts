@@ -36,13 +36,15 @@ export type StreamOptions = {
 
 /** Long enough for a group to elect a leader several times. */
 const timeoutMs = 8_000
+/** For each method, so that partners cannot use up the streams of the operator. */
 const streamsMax = 200
 
 export class Calls {
   readonly #requestLog: RequestLog
   readonly #stopping: AbortSignal
   readonly #answered: Counter<'method' | 'code'>
-  #streams = 0
+  /** How many are open, by method. */
+  readonly #streams = new Map<string, number>()
 
   constructor(requestLog: RequestLog, metrics: Metrics, stopping: AbortSignal) {
     this.#requestLog = requestLog
@@ -95,19 +97,21 @@ export class Calls {
     call: ServerWritableStream<unknown, Message>,
     messages: (signal: AbortSignal) => AsyncIterable<Message>,
   ): Promise<void> {
-    if (this.#streams >= streamsMax) throw new AppError('OVERLOADED')
+    const method = methodOf(call)
+    const open = (): number => this.#streams.get(method) ?? 0
+    if (open() >= streamsMax) throw new AppError('OVERLOADED')
     const ended = new AbortController()
     const end = (): void => ended.abort()
     call.once('cancelled', end)
     this.#stopping.addEventListener('abort', end)
-    this.#streams += 1
+    this.#streams.set(method, open() + 1)
     try {
       for await (const message of messages(ended.signal)) {
         if (!call.write(message)) await once(call, 'drain', ended).catch(end)
         if (ended.signal.aborted) break
       }
     } finally {
-      this.#streams -= 1
+      this.#streams.set(method, open() - 1)
       this.#stopping.removeEventListener('abort', end)
     }
     if (!this.#stopping.aborted) return

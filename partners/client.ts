@@ -5,7 +5,9 @@
 import { randomInt, randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ChannelCredentials, Client, Metadata, type ServiceError, status } from '@grpc/grpc-js'
+import { unlessAborted } from '../platform/abort.ts'
 import { clientOptions } from '../platform/rpc/channel.ts'
+import { reasonIn } from '../platform/rpc/errors.ts'
 import type { Changes__Output } from './feed/gen/index.ts'
 import type {
   AdminPortalDefinition,
@@ -29,6 +31,8 @@ export type PortalClientOptions = {
   readonly ca?: string | undefined
   /** For one call, over all portals. Default: 20,000. */
   readonly giveUpAfterMs?: number
+  /** Aborts a call, which may still take effect. Called once for each call. */
+  readonly signal?: () => AbortSignal
 }
 
 /** `code` is that of a Reply. After 502, nobody knows whether a write has taken effect. */
@@ -148,19 +152,24 @@ export class PortalClient {
 
   async #atAnyPortal<T>(attempt: Attempt<T>): Promise<T> {
     const giveUpAtMs = Date.now() + (this.#options.giveUpAfterMs ?? 20_000)
+    const signal = this.#options.signal?.() ?? new AbortController().signal
     const metadata = this.#metadata()
     metadata.set(IDEMPOTENCY_METADATA, randomUUID())
     for (let attempts = 1; ; attempts += 1) {
       const index = this.#current
       const deadline = Math.min(giveUpAtMs, Date.now() + attemptTimeoutMs)
       try {
-        return await attempt(this.#clients[index] as Client, metadata, { deadline })
+        return await unlessAborted(
+          attempt(this.#clients[index] as Client, metadata, { deadline }),
+          signal,
+        )
       } catch (thrown) {
+        signal.throwIfAborted()
         const error = thrown instanceof PortalError ? thrown : this.#errorOf(thrown as ServiceError)
         if (error.code !== 502 || Date.now() + pauseMs >= giveUpAtMs) throw error
       }
       this.#current = (index + 1) % this.#clients.length
-      if (attempts >= this.#clients.length) await sleep(pauseMs)
+      if (attempts >= this.#clients.length) await unlessAborted(sleep(pauseMs), signal)
     }
   }
 
@@ -175,6 +184,6 @@ export class PortalClient {
     if (code === status.INVALID_ARGUMENT) return new PortalError(400, details)
     if (code === status.FAILED_PRECONDITION) return new PortalError(409, details)
     if (/larger than max/.test(details)) return new PortalError(400, 'The request is too large')
-    return new PortalError(502, `No portal answers. ${this.portal}: ${details}`)
+    return new PortalError(502, `${this.portal} cannot answer: ${reasonIn(details)}`)
   }
 }

@@ -17,9 +17,9 @@ export function partnersConfig(read: ConfigReader) {
     ...customersGroupConfig(read),
     ...productsGroupConfig(read),
     portals: { admin: portals(read, 'admin'), order: portals(read, 'order') },
-    /** For the portals and their brokers. None: only this machine is served. */
+    /** For the portals and their brokers. */
     partnerKeys: keys(read, 'PARTNER_KEYS'),
-    /** The same for the stream of all changes. */
+    /** For the stream of all changes. */
     feedKeys: keys(read, 'FEED_KEYS'),
     /** A broker of the operator's own. */
     mqttUrl: read.url('MQTT_URL', ['mqtt', 'mqtts', 'ws', 'wss']),

@@ -17,19 +17,23 @@ it.each([
   ['100.', 10_000],
   [0.1 + 0.2, 30],
   [19.99, 1_999],
+  [9_999_999_999.99, 999_999_999_999],
 ])('reads the price %j as %d cents', (price, cents) => {
   expect(product({ price }).price).toBe(cents)
 })
 
-it.each([0, -1, '1.234', 'dear', null, true, [1], 1e30, '1e3'])('refuses the price %j', (price) => {
-  expect(() => product({ price })).toThrow(/^price must be/)
-})
+it.each([0, -1, '1.234', 2.500000001, 'dear', null, true, [1], 1e30, '1e3'])(
+  'refuses the price %j',
+  (price) => {
+    expect(() => product({ price })).toThrow(/^price must be/)
+  },
+)
 
 it('reads prices of a currency without decimals', () => {
   expect(product({ price: 500 }, 'JPY').price).toBe(500)
 })
 
-it.each([1.5, -1, '', 'x', 1_000_001])('refuses the quantity %j', (quantity) => {
+it.each([1.5, 1e-9, -1, '', 'x', 1_000_001])('refuses the quantity %j', (quantity) => {
   expect(() => product({ quantity })).toThrow(/^quantity must be/)
 })
 

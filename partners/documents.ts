@@ -9,9 +9,9 @@ import { formatMoney, isAmount, type Money, parseAmount, QUANTITY_MAX } from '..
 import { tidyName } from '../common/unicode.ts'
 import type { ShownClient, ShownItem, ShownOrder } from '../db-products/api.ts'
 
-/** As text, without zeros at the end of a fraction: 2.50 and "2.500" are "2.5". */
+/** As text, without rounding noise or zeros at the end: 0.1 + 0.2 and "0.300" are "0.3". */
 const decimal = z
-  .union([z.number().transform((value) => value.toFixed(8)), z.string().trim()], {
+  .union([z.number().transform((value) => value.toPrecision(15)), z.string().trim()], {
     error: ({ input }) => (input === undefined ? 'is missing' : 'must be a number'),
   })
   .transform((text) => text.replace(/^(\d+)(?:\.0*|(\.\d*[1-9])0*)$/, '$1$2'))
@@ -25,7 +25,7 @@ const units = decimal
 const price = (currency: string) =>
   decimal
     .transform((text) => parseAmount(text, currency) ?? 0)
-    .refine(isAmount, { error: `must be an amount of ${currency} above 0` })
+    .refine(isAmount, { error: `must be above 0, with no more decimals than ${currency} has` })
 
 const name = z
   .string({ error: ({ input }) => (input === undefined ? 'is missing' : 'must be text') })
@@ -68,7 +68,11 @@ const order = z
   .looseObject(
     {
       products: z.array(line, { error: 'must be a list' }).optional(),
-      state: z.enum(['open', 'delivered'], { error: 'must be open or delivered' }).optional(),
+      state: z
+        .enum(['open', 'delivered'], {
+          error: 'must be open or delivered. DeleteOrder cancels an order',
+        })
+        .optional(),
     },
     { error: 'must be a list of products, or an object with one' },
   )

@@ -14,7 +14,7 @@ export const feedService = () => loadService<FeedDefinition>(watchProto, 'agora.
 export const KEY_METADATA = 'x-api-key'
 export const IDEMPOTENCY_METADATA = 'idempotency-key'
 
-/** Programs that exist were generated from the same file with different `package` lines. */
+/** Partners' programs were generated from this file with different package names. */
 export function underAllPaths(definition: ServiceDefinition): ServiceDefinition[] {
   return ['', 'project.', 'server.'].map((prefix) =>
     Object.fromEntries(

@@ -23,7 +23,7 @@ import { admitting } from './access.ts'
 import { Calls } from './calls.ts'
 import { partnersConfig, portalName, portsOf } from './config.ts'
 import { startBroker } from './feed/broker.ts'
-import { startOutlets } from './feed/outlets.ts'
+import { type Outlets, startOutlets } from './feed/outlets.ts'
 import { watchHandlers } from './feed/watch.ts'
 import { adminHandlers, orderHandlers } from './portals.ts'
 import * as protos from './protos.ts'
@@ -49,14 +49,17 @@ const feeds = {
   customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
   products: createProductsFeed({ members: config.productDbs, ...shared }),
 }
-const admit = admitting(config.partnerKeys, 'PARTNER_KEYS')
+const admit = admitting(config, 'partnerKeys')
+
+let outlets: Outlets | undefined
 
 try {
   const stops = [await serveCalls()]
   if (kind === 'admin') {
     const parts = { group, feeds, logger }
     stops.push(await startBroker({ host, port: ports.mqtt }, { ...parts, admit, tls }))
-    stops.push(startOutlets({ ...parts, config, metrics, holder: name }))
+    outlets = startOutlets({ ...parts, config, metrics, holder: name })
+    stops.push(outlets.stop)
   }
   const app = createHttpApp({ requestLog, metrics, readiness }, () => {})
   const http = await listenHttp(app, { host, port: ports.http, tls, logger })
@@ -100,7 +103,7 @@ async function serveCalls(): Promise<() => Promise<void>> {
   for (const one of protos.underAllPaths(protos.orderPortal())) {
     server.addService(one, orderHandlers(portal))
   }
-  const watch = { feeds, calls, admit: admitting(config.feedKeys, 'FEED_KEYS') }
+  const watch = { feeds, calls, admit: admitting(config, 'feedKeys') }
   server.addService(protos.feedService(), watchHandlers(watch))
   addReflection(server, [protos.portalsProto, protos.watchProto])
   const credentials = tls
@@ -120,7 +123,9 @@ async function serveCalls(): Promise<() => Promise<void>> {
 async function readiness() {
   try {
     await group.getBookmarks({}, { deadline: { atUnixMs: Date.now() + 1_500 } })
-    return { ready: true, checks: { products: { ready: true } } }
+    // A receiver that is down is no reason to keep partners away from this portal.
+    const feed = { ready: true, detail: outlets?.describe().join('; ') ?? '' }
+    return { ready: true, checks: { products: { ready: true }, feed } }
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     return { ready: false, checks: { products: { ready: false, detail: publicMessage(error) } } }

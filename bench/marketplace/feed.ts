@@ -42,7 +42,7 @@ export function feedBench(): Command {
 async function measure(flags: FeedFlags, signal: AbortSignal): Promise<number> {
   const own = setupsOf(flags)[0] as Setup
   // The receivers of a real marketplace must not hear of this one.
-  const settings = { FEED_KEYS: '', MQTT_URL: '', WEBHOOK_URLS: '' }
+  const settings = { PARTNER_KEYS: '', FEED_KEYS: '', MQTT_URL: '', WEBHOOK_URLS: '' }
   const cluster = new NewCluster({ ...own, settings, flags: ['--partners', '1'] })
   try {
     const target = await cluster.start(flags.basePort, signal)

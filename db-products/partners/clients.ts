@@ -16,7 +16,7 @@ export async function putClient(
   const exists = (await tables.get(clients, { id })) !== undefined
   if (isNew && exists) return refuse('ID_TAKEN', { message: `The client ${id} exists already` })
   if (!isNew && !exists) return clientNotFound(id)
-  // A group that has counted nothing is taken for empty, and a restore may fill it.
+  // A restore treats a group without counters as empty. It must not overwrite clients.
   if (isNew) await nextNumber('client', tables)
   tables.put(clients, { id, fields })
   return succeed({})

@@ -71,9 +71,15 @@ export const deleteOrder = command('deleteOrder', byId)
 
 export const label = z.string().max(2_048).refine(isPlainText)
 
-export const keepBookmark = command(
-  'keepBookmark',
-  z.object({ name: label, cursor: label.optional(), holder: label, claimMs: integer(0, 600_000) }),
+export const putBookmark = command(
+  'putBookmark',
+  z.object({
+    name: label,
+    cursor: label.optional(),
+    holder: label,
+    claimMs: integer(0, 2 ** 32),
+    takesOver: z.boolean(),
+  }),
 )
 
 export type PutClient = z.output<typeof putClient>
@@ -82,7 +88,7 @@ export type PutProduct = z.output<typeof putProduct>
 export type DeleteProduct = z.output<typeof deleteProduct>
 export type PutOrder = z.output<typeof putOrder>
 export type DeleteOrder = z.output<typeof deleteOrder>
-export type KeepBookmark = z.output<typeof keepBookmark>
+export type PutBookmark = z.output<typeof putBookmark>
 
 export type PartnerCommand =
   | PutClient
@@ -91,4 +97,4 @@ export type PartnerCommand =
   | DeleteProduct
   | PutOrder
   | DeleteOrder
-  | KeepBookmark
+  | PutBookmark

@@ -6,7 +6,7 @@ import { apply } from '../application.ts'
 import type { ProductsCommand } from '../commands/command.ts'
 import { items, reservations, sales } from '../tables.ts'
 import { putClient } from './commands.ts'
-import { bookmarks, orders } from './tables.ts'
+import { orders } from './tables.ts'
 
 const unitsPutUp = 6
 const one = <const T>(...values: T[]) => fc.constantFrom(...values)
@@ -92,12 +92,20 @@ test.each([
 
 test('a bookmark has one holder at a time, and keeps its cursor for the next', async () => {
   const tables = new MemoryTables(() => ({ rows: [] }))
-  const keep = (holder: string, atMs: number, given: { cursor?: string; claimMs?: number } = {}) =>
-    apply({ type: 'keepBookmark', name: 'n', holder, claimMs: 10, ...given }, tables, atMs)
+  const keep = (
+    holder: string,
+    atMs: number,
+    given: { cursor?: string; takesOver?: boolean } = {},
+  ) =>
+    apply(
+      { type: 'putBookmark', name: 'n', holder, claimMs: 10, takesOver: false, ...given },
+      tables,
+      atMs,
+    )
   await keep('a', 100, { cursor: 'x' })
   expect(await keep('b', 109, { cursor: 'y' })).toMatchObject({ code: 'STALE_CLAIM' })
   expect(await keep('b', 110)).toEqual({ ok: true, value: { cursor: 'x' } })
   expect(await keep('a', 111, { cursor: 'old' })).toMatchObject({ code: 'STALE_CLAIM' })
-  await keep('b', 112, { cursor: '', claimMs: 0 })
-  expect(tables.all(bookmarks)).toEqual([])
+  expect(await keep('c', 112, { takesOver: true })).toEqual({ ok: true, value: { cursor: 'x' } })
+  expect(await keep('b', 113)).toMatchObject({ code: 'STALE_CLAIM' })
 })

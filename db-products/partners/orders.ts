@@ -23,15 +23,21 @@ export async function putOrder(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<object>> {
-  const found = await (command.isNew ? newOrder(command, tables) : openOrder(command, tables))
+  const found = await (command.isNew ? newOrder(command, tables) : findOpenOrder(command, tables))
   if (!found.ok) return found
   const order = found.value
-  const isOnlyDelivery = !command.isNew && command.deliver && command.lines.length === 0
+  const named = addedUp(command.lines)
+  const isAsBefore = ({ productId, quantity }: PutOrder['lines'][number]): boolean =>
+    order.lines.some((line) => line.productId === productId && line.quantity === quantity)
+  const isOnlyDelivery = !command.isNew && command.deliver && named.every(isAsBefore)
   if (!isOnlyDelivery && (await tables.get(clients, { id: order.client_id })) === undefined) {
     return clientNotFound(order.client_id)
   }
-  const lines = await changedLines(order.lines, command.lines, tables)
+  const lines = await changedLines(order.lines, named, tables)
   if (!lines.ok) return lines
+  if (command.deliver && lines.value.length === 0) {
+    return refuse('ILLEGAL_TRANSITION', { message: 'An order without lines cannot be delivered' })
+  }
 
   const { purchase_id } = order
   const held = lines.value.map(({ productId: _, ...line }) => line)
@@ -56,7 +62,7 @@ export async function deleteOrder(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<object>> {
-  const order = await openOrder({ id, clientId: '' }, tables)
+  const order = await findOpenOrder({ id, clientId: '' }, tables)
   if (!order.ok) return order
   const released = await release({ purchaseId: order.value.purchase_id }, tables, groupTimeMs)
   assert(released.ok, 'the reservation of an open order is held')
@@ -77,7 +83,7 @@ async function newOrder(
 }
 
 /** An empty `clientId` means any client. */
-async function openOrder(
+async function findOpenOrder(
   { id, clientId }: Pick<PutOrder, 'id' | 'clientId'>,
   tables: TableSession,
 ): Promise<Outcome<OrderRow>> {
@@ -92,22 +98,27 @@ async function openOrder(
   })
 }
 
+/** One line for each product. */
+function addedUp(lines: PutOrder['lines']): PutOrder['lines'] {
+  const sums = new Map<string, number>()
+  for (const { productId, quantity } of lines) {
+    sums.set(productId, (sums.get(productId) ?? 0) + quantity)
+  }
+  return [...sums].map(([productId, quantity]) => ({ productId, quantity }))
+}
+
 async function changedLines(
   before: readonly OrderLine[],
   named: PutOrder['lines'],
   tables: TableSession,
 ): Promise<Outcome<OrderLine[]>> {
-  const wanted = new Map<string, number>()
-  for (const { productId, quantity } of named) {
-    wanted.set(productId, (wanted.get(productId) ?? 0) + quantity)
-  }
   const byProduct = new Map(before.map((line) => [line.productId, line]))
-  for (const [productId, quantity] of wanted) {
+  for (const { productId, quantity } of named) {
     if (quantity === 0) {
       byProduct.delete(productId)
       continue
     }
-    const line = await lineWith({ productId, quantity }, byProduct.get(productId), tables)
+    const line = await resizeLine({ productId, quantity }, byProduct.get(productId), tables)
     if (!line.ok) return line
     byProduct.set(productId, line.value)
   }
@@ -120,13 +131,13 @@ async function changedLines(
 }
 
 /** A line that grows gets the present price. Otherwise one unit could keep an old price for many. */
-async function lineWith(
+async function resizeLine(
   { productId, quantity }: PutOrder['lines'][number],
   before: OrderLine | undefined,
   tables: TableSession,
 ): Promise<Outcome<OrderLine>> {
   if (before !== undefined && quantity <= before.quantity) return succeed({ ...before, quantity })
-  // The id may belong to another product by now.
+  // A line keeps its item, even if a new product has got its id.
   const item = await (before ? findItem(before, tables) : findProduct(productId, tables))
   if (item === undefined) return productNotFound(productId)
   if (item.product?.isDeleted) {
@@ -135,7 +146,7 @@ async function lineWith(
   }
   const available = item.quantity + (before?.quantity ?? 0)
   if (quantity <= available) return succeed({ ...reservedLine(item, quantity), productId })
-  const message = `The order can have at most ${available} of ${productId}, not ${quantity}`
+  const message = `The stock of ${productId} is enough for ${available} units, not for ${quantity}`
   return refuse('OUT_OF_STOCK', { message })
 }
 

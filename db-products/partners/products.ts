@@ -68,5 +68,6 @@ export async function deleteProduct(
 }
 
 export function productNotFound(id: string): Outcome<never> {
-  return refuse('ITEM_NOT_FOUND', { message: `There is no product ${id}` })
+  const hint = parseItemId(id) ? `. The item of a seller would be ${ITEM_PREFIX}${id}` : ''
+  return refuse('ITEM_NOT_FOUND', { message: `There is no product ${id}${hint}` })
 }

@@ -58,7 +58,7 @@ export function partnersService(
       },
     ),
 
-    KeepBookmark: write(commands.keepBookmark),
+    PutBookmark: write(commands.putBookmark),
     GetBookmarks: readCall(
       context,
       z.object({ names: z.array(commands.label).max(100) }),

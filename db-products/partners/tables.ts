@@ -40,6 +40,7 @@ export const orders = defineTable<OrderRow>()({
 
 export type BookmarkRow = {
   name: string
+  /** For a session of MQTT: JSON with its subscriptions and their cursors. */
   cursor: string
   holder: string
   /** Group time. Without a claim: when it was stored. */

@@ -37,10 +37,10 @@ export class IndexFollower {
   #index = new SearchIndex()
   /** Undefined: the feed had not begun in the last round. */
   #position: { readonly epoch: number; readonly number: number } | undefined
-  /** The items up to this serial may have changed while there was no feed. */
-  #unsure = 0
-  /** Where the next round goes on reading them again, downwards. */
-  #nextUnsure = 0
+  /** While there is no feed, items are read again from the newest down. The next serial; 0: none. */
+  #rescanAt = 0
+  /** Another pass must follow the one under way. */
+  #isRescanDue = false
   #isBuilt = false
   #running: Promise<unknown> = Promise.resolve()
   /** The round that has not begun yet. All who ask meanwhile share it. */
@@ -84,7 +84,7 @@ export class IndexFollower {
     // A shared database goes backwards if its new primary lacks writes.
     if (isLost || this.#index.size > target.items) this.#beginAnew()
     if (this.#position === undefined) {
-      this.#unsure = this.#index.size
+      this.#isRescanDue ||= this.#index.size > 0
       this.#position = feed && { epoch: feed.epoch, number: feed.last }
     }
     await this.#addNew(target)
@@ -95,7 +95,7 @@ export class IndexFollower {
       this.#beginAnew()
       return await this.#round()
     }
-    await this.#updateUnsure(target)
+    await this.#rescan(target)
     this.#isBuilt = true
     return this.#index
   }
@@ -103,7 +103,7 @@ export class IndexFollower {
   #beginAnew(): void {
     this.#index = new SearchIndex()
     this.#position = undefined
-    this.#nextUnsure = 0
+    this.#rescanAt = 0
     this.#isBuilt = false
   }
 
@@ -135,12 +135,17 @@ export class IndexFollower {
    * While a group is upgraded from a version without a feed, nothing says which items change. So each
    * round reads the next ones again, until all were read once after the feed has begun.
    */
-  async #updateUnsure({ source }: Target): Promise<void> {
-    if (this.#nextUnsure === 0) [this.#nextUnsure, this.#unsure] = [this.#unsure, 0]
-    const rest = Math.max(0, this.#nextUnsure - rowsAtOnce)
-    const keys = numbersAfter(rest, this.#nextUnsure).map((serial) => ({ serial }))
-    await this.#update(source, keys)
-    this.#nextUnsure = rest
+  async #rescan({ source }: Target): Promise<void> {
+    if (this.#rescanAt === 0 && this.#isRescanDue) {
+      this.#rescanAt = this.#index.size
+      this.#isRescanDue = false
+    }
+    const rest = Math.max(0, this.#rescanAt - rowsAtOnce)
+    await this.#update(
+      source,
+      numbersAfter(rest, this.#rescanAt).map((serial) => ({ serial })),
+    )
+    this.#rescanAt = rest
   }
 
   async #update(source: ReadSource, keys: readonly { readonly serial: number }[]): Promise<void> {

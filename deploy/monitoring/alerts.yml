@@ -97,3 +97,11 @@ groups:
         annotations:
           summary: "{{ $labels.process }} gets datagrams that were made with another secret."
           help: docs/operations.md#a-process-has-another-secret
+
+      - alert: AgoraFeedNotDelivered
+        expr: sum by (receiver) (rate(agora_outlet_failures_total[2m])) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.receiver }} does not take the feed."
+          help: docs/operations.md#a-receiver-does-not-take-the-feed

@@ -7,6 +7,7 @@ import { AppError } from '../../common/errors.ts'
 import type { HostPort } from '../../common/host-port.ts'
 import { paymentTls, type Trusted } from '../../payment-soap/config.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
+import type { ReadinessReport } from '../../platform/http/probes.ts'
 import { createClient } from '../../platform/rpc/channel.ts'
 import { isServing } from '../../platform/rpc/client.ts'
 import { readText } from '../../platform/text-file.ts'
@@ -18,9 +19,11 @@ export type Probe = {
   readonly answered: boolean
   /** Why it is not ready; empty if it is. */
   readonly reason: string
+  /** What a server that is ready says besides. */
+  readonly notes?: readonly string[]
   readonly tookMs: number
 }
-type Answer = Pick<Probe, 'answered' | 'reason'>
+type Answer = Pick<Probe, 'answered' | 'reason' | 'notes'>
 
 const probeTimeoutMs = 2_000
 const silence = `no answer within ${probeTimeoutMs / 1_000} s`
@@ -31,10 +34,10 @@ const slowMs = 10_000
 export async function probe(plan: PlannedProcess): Promise<Probe> {
   const { host, port, readyUrl } = plan
   const startedAtMs = performance.now()
-  const { answered, reason } = await (readyUrl === undefined
+  const answer = await (readyUrl === undefined
     ? probeReplica({ host, port }, plan)
     : probeServer(readyUrl, trustedBy(plan)))
-  return { ready: reason === '', answered, reason, tookMs: performance.now() - startedAtMs }
+  return { ...answer, ready: answer.reason === '', tookMs: performance.now() - startedAtMs }
 }
 
 /** What a client of this server trusts. */
@@ -52,7 +55,9 @@ async function probeServer(url: string, trusted: Trusted | undefined): Promise<A
   const { http, close } = createHttpClient({ ...trusted, anyStatus: true })
   try {
     const { status, data } = await http.get(url, { timeout: probeTimeoutMs })
-    if (status === 200) return { answered: true, reason: '' }
+    const checks: ReadinessReport['checks'] = data?.checks ?? {}
+    const notes = Object.values(checks).flatMap(({ detail }) => detail || [])
+    if (status === 200) return { answered: true, reason: '', notes }
     const details = data === undefined ? '' : `: ${JSON.stringify(data)}`
     return { answered: true, reason: `answers ${status}${details}` }
   } catch (error) {

@@ -55,7 +55,10 @@ export function describeProcess(process: ProcessStatus): Description {
   if (!probe.ready) {
     return { state: 'NOT READY', details: [lastError ?? replication?.reason ?? probe.reason] }
   }
-  return { state: 'ready', details: replication === undefined ? [] : describeReplica(replication) }
+  return {
+    state: 'ready',
+    details: replication === undefined ? (probe.notes ?? []) : describeReplica(replication),
+  }
 }
 
 function describeReplica(status: ReplicaStatus): string[] {

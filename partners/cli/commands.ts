@@ -2,6 +2,7 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
+import { UsageError } from '../../shop/cli/failures.ts'
 import { describeFields, printResult, say } from '../../shop/cli/output.ts'
 import { examples } from '../../shop/cli/program.ts'
 import { type PortalClient, PortalError } from '../client.ts'
@@ -40,9 +41,10 @@ function addClientCommands(program: Command, context: () => Context): void {
     .description('change a client')
     .option('--name <name>', 'its new name')
     .addOption(setOption())
-    .action(async (id: string, { set, ...changed }) =>
-      put('UpdateClient', id, { ...(await retrieve(context(), 'Client', id)), ...changed, ...set }),
-    )
+    .action(async (id: string, flags) => {
+      const changed = changesIn(flags)
+      await put('UpdateClient', id, { ...(await retrieve(context(), 'Client', id)), ...changed })
+    })
   addDeleteCommand(program, context, 'Client', 'delete a client; its orders stay')
 }
 
@@ -75,10 +77,11 @@ function addProductCommands(program: Command, context: () => Context): void {
     .option('--quantity <units>', 'units for sale, besides those that are held')
     .addOption(setOption())
     .addHelpText('after', examples('update-product pen --price 2.80'))
-    .action(async (id: string, { set, ...changed }) => {
+    .action(async (id: string, flags) => {
+      const changed = changesIn(flags)
       // Sending the quantity back would undo what is sold in between.
       const { quantity: _, ...before } = await retrieve(context(), 'Product', id)
-      await put('UpdateProduct', id, { ...before, ...changed, ...set })
+      await put('UpdateProduct', id, { ...before, ...changed })
     })
   addDeleteCommand(program, context, 'Product', 'take a product off the market')
 }
@@ -90,7 +93,9 @@ function addOrderCommands(program: Command, context: () => Context): void {
   }
   program.commandsGroup('Orders:')
   program
-    .command('create-order <order> <client>')
+    .command('create-order')
+    .argument('<order>', 'an id that you choose')
+    .argument('<client>', 'whom it is for')
     .argument('<lines...>', 'PRODUCT=UNITS', addLine)
     .description('place an order, which holds its units')
     .addHelpText('after', examples('create-order o1 c1 pen=3 ink=1'))
@@ -143,6 +148,12 @@ async function retrieve({ client }: Context, thing: Thing, ID: string): Promise<
   const { data } = await client.call(`Retrieve${thing}`, { ID })
   if (data === '') throw new PortalError(404, `There is no ${thing.toLowerCase()} ${ID}`)
   return JSON.parse(data)
+}
+
+function changesIn({ set, ...named }: { readonly set?: Fields }): Fields {
+  const changes = { ...named, ...set }
+  if (Object.keys(changes).length > 0) return changes
+  throw new UsageError('Say what to change, for example with --name.')
 }
 
 function setOption(): Option {

@@ -8,7 +8,7 @@ import { styled } from '../../platform/terminal/style.ts'
 import { reportFailure } from '../../shop/cli/failures.ts'
 import { printResult, say } from '../../shop/cli/output.ts'
 import { commandsOf, createProgram } from '../../shop/cli/program.ts'
-import { readCommands } from '../../shop/cli/prompt.ts'
+import { Interruption, readCommands } from '../../shop/cli/prompt.ts'
 import type { ServerFlags } from '../../shop/cli/run.ts'
 import { PortalClient, type PortalClientOptions, PortalError } from '../client.ts'
 import { addCommands } from './commands.ts'
@@ -50,8 +50,11 @@ export async function runCli(words: readonly string[], environment: PartnerEnvir
   let flags: Flags = {}
   let json = false
   let inPrompt = false
+  const interruption = new Interruption()
+  /** For Tab: the operands of commands that have worked. */
+  const used: { readonly name: string; readonly id: string }[] = []
   const context = () => {
-    client ??= new PortalClient(environment.locate(flags))
+    client ??= new PortalClient({ ...environment.locate(flags), signal: interruption.signal })
     return { client, json }
   }
   const program = () => createProgram({ ...definition, context, inPrompt })
@@ -66,6 +69,11 @@ export async function runCli(words: readonly string[], environment: PartnerEnvir
       understood = true
       json = flags.json === true || given.opts().json === true
       progress.begin(() => `Waiting for ${client?.portal}`)
+    })
+    one.hook('postAction', (_, { registeredArguments, args }) => {
+      used.push(
+        ...registeredArguments.map((operand, at) => ({ name: operand.name(), id: args[at] ?? '' })),
+      )
     })
     const code = await one.parseAsync([...typed], { from: 'user' }).then(() => exitCodes.ok, report)
     progress.stop()
@@ -84,9 +92,11 @@ export async function runCli(words: readonly string[], environment: PartnerEnvir
       text: () =>
         `${styled('stderr', 'bold', 'partner')} · ${styled('stderr', 'dim', opened.portal)}> `,
       history: new HistoryFile(join(environment.stateDir, 'partner.history')),
-      valuesOf: () => [],
+      valuesOf: (name) => [
+        ...new Set(used.flatMap((one) => (one.name === name && name !== 'name' ? one.id : []))),
+      ],
       program,
-      runOne,
+      runOne: (typed) => interruption.during(() => runOne(typed)),
     })
   } catch (error) {
     return report(error)
@@ -98,7 +108,7 @@ export async function runCli(words: readonly string[], environment: PartnerEnvir
 function reportRefusal({ code, message }: PortalError, json: boolean): ExitCode {
   if (json) printResult({ json }, { error: code, description: message }, '')
   say(`${styled('stderr', 'red', String(code))}: ${message}`)
-  if (code === 401) say('This program takes your key from the variable PARTNER_KEY.')
+  if (code === 401) say('Set PARTNER_KEY to your key, in the environment or in .env.')
   if (code === 502) say('Check the cluster: ./agora status')
   // At the portals, 422 means that there are too few units.
   return code === 422 ? exitCodes.conflict : exitCodeOfStatus(code)

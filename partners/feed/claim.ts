@@ -7,7 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { PartnersClient } from '../../db-products/api.ts'
 
 export type ClaimOptions = {
-  readonly group: Pick<PartnersClient, 'keepBookmark'>
+  readonly group: Pick<PartnersClient, 'putBookmark'>
   /** Of the bookmark. */
   readonly name: string
   /** The name of this portal. After a restart it has its claims back at once. */
@@ -15,7 +15,7 @@ export type ClaimOptions = {
 }
 
 const claimMs = 15_000
-/** A claim is measured in group time, which can be 5 s behind. */
+/** `claimMs`, less the 5 s that group time can be behind, less a second to be safe. */
 const sureForMs = 9_000
 const renewEveryMs = 2_000
 /** If a renewal takes longer, the claim counts as lost, before another portal can get it. */
@@ -51,7 +51,7 @@ export class Claim {
     await this.#keep({ cursor: this.cursor, claimMs })
   }
 
-  /** Call it before sending. After a pause of this process, `signal` may not know yet. */
+  /** Throws if the claim may have ended. After a pause of this process, `signal` can be late. */
   requireHeld(): void {
     if (performance.now() > this.#sureUntilMs) this.#lost.abort(new Error('the claim has run out'))
     this.signal.throwIfAborted()
@@ -75,7 +75,7 @@ export class Claim {
     const request = { context: { requestId: randomUUID() }, name, holder, ...change }
     const deadline = { atUnixMs: Date.now() + renewTimeoutMs }
     const askedAtMs = performance.now()
-    const { cursor } = await group.keepBookmark(request, { deadline })
+    const { cursor } = await group.putBookmark(request, { deadline })
     this.#sureUntilMs = askedAtMs + sureForMs
     return cursor
   }

@@ -13,11 +13,11 @@ import { Warnings } from '../../platform/warnings.ts'
 import type { PartnersConfig } from '../config.ts'
 import { Claim } from './claim.ts'
 import type { Feeds } from './everything.ts'
-import { publishTo } from './own-broker.ts'
+import { publishTo } from './external-broker.ts'
 import { postTo } from './webhook.ts'
 
 /** What an outlet works with. It runs until `signal` is aborted, or until it fails. */
-export type Turn = {
+export type OutletContext = {
   readonly feeds: Feeds
   readonly claim: Claim
   readonly signal: AbortSignal
@@ -34,17 +34,31 @@ export type OutletsOptions = {
   readonly metrics: Metrics
 }
 
-type Outlet = { readonly url: string; readonly run: (turn: Turn) => Promise<void> }
-
 const retryAfterMs = 2_000
 
-/** Returns how to stop them. */
-export function startOutlets(options: OutletsOptions): () => Promise<void> {
+/** Longer than any pause between two attempts. */
+const problemShownMs = 45_000
+
+export type Outlets = {
+  /** For people: one sentence for each outlet that this portal runs or has failed to run. */
+  describe(): string[]
+  stop(): Promise<void>
+}
+
+type Outlet = {
+  readonly url: string
+  readonly run: (outlet: OutletContext) => Promise<void>
+  isRunning?: boolean
+  problem?: { readonly reason: string; readonly atMs: number }
+}
+
+export function startOutlets(options: OutletsOptions): Outlets {
   const { mqttUrl, webhookUrls, webhookSecret: secret } = options.config
   const outlets = webhookUrls.map(
-    (url): Outlet => ({ url, run: (turn) => postTo({ url, secret }, turn) }),
+    (url): Outlet => ({ url, run: (outlet) => postTo({ url, secret }, outlet) }),
   )
-  if (mqttUrl !== undefined) outlets.push({ url: mqttUrl, run: (turn) => publishTo(mqttUrl, turn) })
+  if (mqttUrl !== undefined)
+    outlets.push({ url: mqttUrl, run: (outlet) => publishTo(mqttUrl, outlet) })
   const failures = new Counter({
     name: 'agora_outlet_failures_total',
     help: 'Attempts to pass the feed on that have failed, by receiver.',
@@ -55,25 +69,43 @@ export function startOutlets(options: OutletsOptions): () => Promise<void> {
   const running = outlets.map((outlet) =>
     keepRunning(outlet, { ...options, failures }, stopping.signal),
   )
-  return async () => {
-    stopping.abort()
-    await Promise.all(running)
+  return {
+    describe: () => outlets.flatMap(describe),
+    async stop() {
+      stopping.abort()
+      await Promise.all(running)
+    },
   }
 }
 
+function describe({ url, isRunning, problem }: Outlet): string[] {
+  if (problem && performance.now() < problem.atMs + problemShownMs) {
+    const agoSeconds = Math.round((performance.now() - problem.atMs) / 1_000)
+    return [`FAILED to send to ${receiverOf(url)} ${agoSeconds} s ago: ${problem.reason}`]
+  }
+  return isRunning ? [`sends to ${receiverOf(url)}`] : []
+}
+
+/** Without the parts that may be secret. */
+function receiverOf(url: string): string {
+  const { protocol, host } = new URL(url)
+  return `${protocol}//${host}`
+}
+
 async function keepRunning(
-  { url, run }: Outlet,
+  outlet: Outlet,
   { group, feeds, holder, logger, failures }: OutletsOptions & { readonly failures: Counter },
   stopping: AbortSignal,
 ): Promise<void> {
-  // Without what may be secret. A new password does not make it another receiver.
-  const { protocol, host, pathname, search } = new URL(url)
-  const receiver = `${protocol}//${host}`
+  const receiver = receiverOf(outlet.url)
+  // A new password does not make it another receiver.
+  const { pathname, search } = new URL(outlet.url)
   const name = `outlet ${createHash('sha256')
     .update(receiver + pathname + search)
     .digest('hex')}`
   const warnings = new Warnings(logger)
   const onProblem = ({ message: reason }: Error): void => {
+    outlet.problem = { reason, atMs: performance.now() }
     failures.inc({ receiver })
     warnings.warn(reason, { receiver, reason }, 'cannot pass the feed on; trying again')
   }
@@ -81,11 +113,18 @@ async function keepRunning(
     let claim: Claim | undefined
     try {
       claim = await Claim.take({ group, name, holder })
-      await run({ feeds, claim, signal: AbortSignal.any([stopping, claim.signal]), onProblem })
+      outlet.isRunning = true
+      await outlet.run({
+        feeds,
+        claim,
+        signal: AbortSignal.any([stopping, claim.signal]),
+        onProblem,
+      })
     } catch (error) {
       const isOthersTurn = error instanceof AppError && error.code === 'STALE_CLAIM'
       if (!isOthersTurn && !stopping.aborted) onProblem(error as Error)
     }
+    outlet.isRunning = false
     await claim?.end()
     await sleep(retryAfterMs, undefined, { signal: stopping }).catch(() => undefined)
   }

@@ -2,18 +2,26 @@
  * One connection to the embedded broker. It follows the feed once for each topic that it wants.
  *
  * The session of a client that has asked for one is a bookmark in the products group. So it goes on
- * at any portal, after the last messages that it has acknowledged.
+ * at any portal, after the last messages that it has acknowledged. The newest connection claims the
+ * bookmark, so that an older one at another portal cannot overwrite it.
  */
-import { createHash, randomUUID } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
 import type { Client, Subscription } from 'aedes'
 import type { PartnersClient } from '../../db-products/api.ts'
 import type { Logger } from '../../platform/log.ts'
 import type { Feeds } from './everything.ts'
-import { followTopics, type Message, noticeTopic, type Topic, topics } from './topics.ts'
+import {
+  followTopics,
+  isBadCursor,
+  type Message,
+  noticeTopic,
+  type Topic,
+  topics,
+} from './topics.ts'
 
 export type SubscriberOptions = {
-  readonly group: Pick<PartnersClient, 'getBookmarks' | 'keepBookmark'>
+  readonly group: Pick<PartnersClient, 'getBookmarks' | 'putBookmark'>
   readonly feeds: Pick<Feeds, 'products'>
   readonly logger: Logger
 }
@@ -28,6 +36,8 @@ type Session = {
 const wildcards = ['#', '+']
 /** Storing a session is a write of the group. After a break, up to this much comes again. */
 const storeEveryMs = 2_000
+/** Longer than a dead connection can look alive. */
+const claimMs = 24 * 3_600_000
 const callTimeoutMs = 8_000
 
 export function isKnownFilter(filter: string): boolean {
@@ -39,35 +49,41 @@ const soon = () => ({ deadline: { atUnixMs: Date.now() + callTimeoutMs } })
 export class Subscriber {
   readonly #client: Client
   readonly #options: SubscriberOptions
-  /** Undefined: the client wants no session. */
-  #bookmark: string | undefined
+  readonly #holder = randomUUID()
+  readonly #wantsSession: boolean
   #session: Session = { qos: {}, cursors: {} }
   readonly #following = new Map<Topic, AbortController>()
   /** Messages with QoS 1. A client acknowledges them in the order in which it gets them. */
   #sent = 0
   #acknowledged = 0
   readonly #acknowledgements = new EventEmitter()
+  /** The feed cannot go on from its cursor. */
+  #isLost = false
   #stored = { json: '', atMs: -Infinity }
   #storing: Promise<void> = Promise.resolve()
 
   private constructor(client: Client, options: SubscriberOptions) {
     this.#client = client
     this.#options = options
+    this.#wantsSession = !client.clean
     client.conn.once('close', () => {
       for (const following of this.#following.values()) following.abort()
+      // If this fails, more messages come again next time.
+      this.#store().catch(() => undefined)
     })
   }
 
   /** Loads the client's session, or deletes it if the client wants a clean one. */
-  static async open(client: Client, key: string | undefined, options: SubscriberOptions) {
+  static async open(client: Client, options: SubscriberOptions): Promise<Subscriber> {
     const subscriber = new Subscriber(client, options)
-    // With the key in its name, one partner cannot move the session of another.
-    const name = `mqtt ${createHash('sha256').update(`${key} ${client.id}`).digest('hex')}`
-    const [json = ''] = (await options.group.getBookmarks({ names: [name] }, soon())).cursors
-    if (!client.clean) {
-      subscriber.#bookmark = name
-      if (json !== '') subscriber.#session = JSON.parse(json)
-    } else if (json !== '') await subscriber.#keep(name, '')
+    if (client.clean) {
+      const [json] = (await options.group.getBookmarks({ names: [client.id] }, soon())).cursors
+      if (json) await subscriber.#put({ takesOver: true, cursor: '' })
+      return subscriber
+    }
+    const { cursor: json } = await subscriber.#put({ takesOver: true })
+    subscriber.#stored.json = json
+    if (json !== '') subscriber.#session = JSON.parse(json)
     return subscriber
   }
 
@@ -104,17 +120,19 @@ export class Subscriber {
       } else if (running === undefined && !this.#client.conn.destroyed) {
         const following = new AbortController()
         this.#following.set(topic, following)
-        this.#orClose(this.#follow(topic, following.signal), following.signal)
+        const work = this.#follow(topic, following.signal).catch((error) => this.#giveUp(error))
+        this.#orClose(work, following.signal)
       }
     }
     this.#orClose(this.#store())
   }
 
-  /** Undefined: not subscribed. Notices would confuse a program that expects only changes. */
+  /** Undefined: not subscribed. The topic's own name counts before a wildcard, as it does in aedes. */
   #qosOf(topic: Message['topic']): QoS | undefined {
-    const filters = topic === noticeTopic ? [topic] : [topic, ...wildcards]
-    const levels = filters.flatMap((filter) => this.#session.qos[filter] ?? [])
-    return levels.length === 0 ? undefined : levels.includes(1) ? 1 : 0
+    const { qos } = this.#session
+    // Notices would confuse a program that expects only changes.
+    if (topic in qos || topic === noticeTopic) return qos[topic]
+    return wildcards.map((filter) => qos[filter]).find((level) => level !== undefined)
   }
 
   async #follow(topic: Topic, signal: AbortSignal): Promise<void> {
@@ -126,12 +144,18 @@ export class Subscriber {
       await Promise.all(step.messages.map((message) => this.#publish(message)))
       const sent = this.#sent
       while (this.#acknowledged < sent) await once(this.#acknowledgements, 'ack', { signal })
-      // Without acknowledgements nobody knows what has arrived. Such a session begins anew.
-      if (signal.aborted || this.#qosOf(topic) !== 1) continue
+      if (signal.aborted) return
       const isFirst = this.#session.cursors[topic] === undefined
       this.#session.cursors[topic] = step.cursor
       if (isFirst || performance.now() > this.#stored.atMs + storeEveryMs) await this.#store()
     }
+  }
+
+  /** After a bad cursor, the client will hear that its session is not present, and drop its copy. */
+  async #giveUp(error: unknown): Promise<never> {
+    this.#isLost ||= isBadCursor(error)
+    if (this.#isLost) await this.#store()
+    throw error
   }
 
   /** Resolves when the connection has room for more. */
@@ -143,20 +167,24 @@ export class Subscriber {
     return new Promise((resolve) => this.#client.publish(packet, resolve))
   }
 
-  /** One after the other, so that an older session cannot overwrite a newer one. */
+  /** One after the other, so that this connection stores its latest session last. */
   #store(): Promise<void> {
     this.#storing = this.#storing.then(async () => {
-      const json = JSON.stringify(this.#session)
-      if (this.#bookmark === undefined || json === this.#stored.json) return
+      // Without acknowledgements nobody knows what has arrived, so there is no session to go on with.
+      const isKept = !this.#isLost && !topics.some((topic) => this.#qosOf(topic) === 0)
+      const json = isKept && this.subscriptions().length > 0 ? JSON.stringify(this.#session) : ''
+      if (!this.#wantsSession || json === this.#stored.json) return
       this.#stored = { json, atMs: performance.now() }
-      await this.#keep(this.#bookmark, json)
+      await this.#put({ cursor: json })
     })
     return this.#storing
   }
 
-  async #keep(name: string, cursor: string): Promise<void> {
+  /** Rejects with STALE_CLAIM after a newer connection has taken over. */
+  #put(change: { readonly cursor?: string; readonly takesOver?: boolean }) {
+    const claim = { name: this.#client.id, holder: this.#holder, claimMs }
     const context = { requestId: randomUUID() }
-    await this.#options.group.keepBookmark({ context, name, cursor }, soon())
+    return this.#options.group.putBookmark({ context, ...claim, ...change }, soon())
   }
 
   /** MQTT has no other way to report a failure. The client connects again, perhaps elsewhere. */

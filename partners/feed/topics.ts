@@ -8,12 +8,12 @@ const kindOf = { clients: 'client', products: 'item', orders: 'order' } as const
 export type Topic = keyof typeof kindOf
 export const topics = Object.keys(kindOf) as readonly Topic[]
 
-/** Tells of a topic: RESET before its present state, READY when the subscriber has caught up. */
+/** Carries RESET and READY for the other topics. */
 export const noticeTopic = 'feed'
 
 export type Message = { readonly topic: Topic | typeof noticeTopic; readonly payload: string }
 
-/** `cursor` follows the messages. */
+/** `cursor` points just after the messages. */
 export type Messages = { readonly messages: readonly Message[]; readonly cursor: string }
 
 type TopicOptions = Pick<FollowOptions, 'cursor' | 'signal' | 'onProblem'> & {
@@ -24,8 +24,8 @@ type TopicOptions = Pick<FollowOptions, 'cursor' | 'signal' | 'onProblem'> & {
 const startTimeoutMs = 10_000
 
 /**
- * Goes on after the cursor. Without one, or with one that is too old, it begins anew with a RESET.
- * The first step has a cursor and nothing of the state, so that the cursor can be stored before it.
+ * Goes on after the cursor, or begins with a RESET if there is none. The first step has no rows, so
+ * that its cursor can be stored before any are sent. Throws as follow() does.
  */
 export async function* followTopics(
   feed: Pick<FeedClient, 'read'>,
@@ -35,25 +35,20 @@ export async function* followTopics(
   const kinds = wanted.map((topic) => kindOf[topic])
   const notices = (op: string): Message[] =>
     wanted.map((key) => ({ topic: noticeTopic, payload: JSON.stringify({ op, key, data: null }) }))
-  try {
-    const deadline = { atUnixMs: Date.now() + startTimeoutMs }
-    const start = await feed.read({ cursor, kinds, withState, limit: 0 }, deadline)
-    yield { messages: cursor === '' ? notices('RESET') : [], cursor: start.cursor }
-    let isReady = false
-    for await (const page of follow(feed, { ...options, kinds, cursor: start.cursor })) {
-      const becomesReady: boolean = !isReady && page.phase === 'CAUGHT_UP'
-      isReady ||= becomesReady
-      const messages = [...page.changes.map(messageOf), ...(becomesReady ? notices('READY') : [])]
-      yield { messages, cursor: page.cursor }
-    }
-  } catch (error) {
-    if (!isUselessCursor(error)) throw error
-    yield* followTopics(feed, wanted, { ...options, cursor: '' })
+  const deadline = { atUnixMs: Date.now() + startTimeoutMs }
+  const start = await feed.read({ cursor, kinds, withState, limit: 0 }, deadline)
+  yield { messages: cursor === '' ? notices('RESET') : [], cursor: start.cursor }
+  let isReady = false
+  for await (const page of follow(feed, { ...options, kinds, cursor: start.cursor })) {
+    const becomesReady: boolean = !isReady && page.phase === 'CAUGHT_UP'
+    isReady ||= becomesReady
+    const messages = [...page.changes.map(messageOf), ...(becomesReady ? notices('READY') : [])]
+    yield { messages, cursor: page.cursor }
   }
 }
 
-/** Nobody is there to be told, so whoever passes the feed on must begin anew. */
-export function isUselessCursor(error: unknown): boolean {
+/** The cursor has expired, or is not valid. There is no caller to tell, so one must begin anew. */
+export function isBadCursor(error: unknown): boolean {
   if (!(error instanceof AppError)) return false
   return error.code === 'CURSOR_EXPIRED' || error.fields[0]?.path === 'cursor'
 }

@@ -2,15 +2,15 @@
  * Posts all changes to a URL, signed as Standard Webhooks (standardwebhooks.com) says. Each request
  * is repeated until it is taken, and only then does the next one follow.
  */
-import { createHash } from 'node:crypto'
+import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { AxiosInstance } from 'axios'
 import { Webhook } from 'standardwebhooks'
 import type { Change } from '../../db-products/api.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
 import { changeAsJson, followEverything } from './everything.ts'
-import type { Turn } from './outlets.ts'
-import { isUselessCursor } from './topics.ts'
+import type { OutletContext } from './outlets.ts'
+import { isBadCursor } from './topics.ts'
 
 export type Receiver = { readonly url: string; readonly secret: string }
 
@@ -20,32 +20,30 @@ const requestTimeoutMs = 10_000
 const pauseFirstMs = 250
 const pauseMaxMs = 30_000
 
-export async function postTo(receiver: Receiver, turn: Turn): Promise<void> {
-  const { feeds, claim, signal, onProblem } = turn
+export async function postTo(receiver: Receiver, outlet: OutletContext): Promise<void> {
+  const { feeds, claim, signal, onProblem } = outlet
   const { http, close } = createHttpClient()
-  const post = (body: string) => postUntilTaken(http, receiver, body, turn)
+  const post = (body: string) => postUntilTaken(http, receiver, body, outlet)
   try {
     for await (const batch of followEverything(feeds, {
       cursor: claim.cursor,
       signal,
       onProblem,
     })) {
-      if (claim.cursor === '') await post(bodyOf('feed.reset', [], batch.cursor))
-      for (const part of partsOf(batch.changes))
-        await post(bodyOf('feed.changes', part, batch.cursor))
+      if (claim.cursor === '') await post(bodyOf('feed.reset', []))
+      for (const part of partsOf(batch.changes)) await post(bodyOf('feed.changes', part))
       claim.cursor = batch.cursor
     }
   } catch (error) {
-    if (isUselessCursor(error)) claim.cursor = ''
+    if (isBadCursor(error)) claim.cursor = ''
     throw error
   } finally {
     close()
   }
 }
 
-/** The cursor makes the body, and so its id, differ from that of every other request. */
-function bodyOf(type: string, changes: readonly string[], cursor: string): string {
-  return `{"type":"${type}","cursor":"${cursor}","changes":[${changes.join(',')}]}`
+function bodyOf(type: string, changes: readonly string[]): string {
+  return `{"type":"${type}","changes":[${changes.join(',')}]}`
 }
 
 /** A single change may be larger than the limit. */
@@ -69,9 +67,10 @@ async function postUntilTaken(
   http: AxiosInstance,
   { url, secret }: Receiver,
   body: string,
-  { claim, signal, onProblem }: Turn,
+  { claim, signal, onProblem }: OutletContext,
 ): Promise<void> {
-  const id = `msg_${createHash('sha256').update(body).digest('hex').slice(0, 32)}`
+  // Not a hash of the body. When another portal sends changes again, the receiver must not skip some.
+  const id = `msg_${randomUUID()}`
   for (let pauseMs = pauseFirstMs; ; pauseMs = Math.min(2 * pauseMs, pauseMaxMs)) {
     claim.requireHeld()
     const now = new Date()

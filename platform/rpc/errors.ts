@@ -70,7 +70,7 @@ function errorFromTransport(error: ServiceError): AppError {
 }
 
 /** grpc-js describes the whole attempt to connect; the last error is enough. */
-function reasonIn(details: string): string {
+export function reasonIn(details: string): string {
   const last = /Last error: (?:Error: )?(.+?)\. Resolution note/s.exec(details)?.[1]
   if (last === undefined) return details
   if (last === 'null') return 'no connection yet'

@@ -77,8 +77,8 @@ function portOf([first]: readonly Server[]): number {
 
 type Newcomer = { readonly socket: Socket; readonly giveUp: NodeJS.Timeout }
 
-/** Connections that have not shown a certificate. If there are too many, the oldest has to go. */
-class Newcomers {
+/** Connections that have not shown who they are. If there are too many, the oldest has to go. */
+export class Newcomers {
   readonly #max: number
   readonly #timeoutMs: number
   /** By remote address and port: the encrypted socket is another object than the one below it. */

@@ -13,10 +13,14 @@ export type Feed = {
   /** Who may read the rows of a single owner. */
   readonly ownerCallers: readonly Role[]
   /** Part of the rules of the group: replicas with other values would keep other rows. */
-  readonly kept: { readonly changes: number; readonly forMs: number }
+  readonly kept: { readonly changes: number; readonly characters: number; readonly forMs: number }
 }
 
-export const usuallyKept: Feed['kept'] = { changes: 250_000, forMs: 7 * 24 * 3_600_000 }
+export const usuallyKept: Feed['kept'] = {
+  changes: 250_000,
+  characters: 250_000_000,
+  forMs: 7 * 24 * 3_600_000,
+}
 
 /** One kind of thing that readers hear of: the rows of one table. */
 export type Kind<Row extends object = AnyRow> = {
@@ -26,8 +30,8 @@ export type Kind<Row extends object = AnyRow> = {
   /** What readers call the row. It never changes. */
   readonly keyOf: (row: Row) => string
   /**
-   * What readers see of the row, as JSON. Undefined: to them it does not exist. It is stored, so a
-   * new version must show the rows of the version before in the same way as that did.
+   * What readers see of the row, as JSON. Undefined: to them it does not exist. The result is
+   * replicated state, so old and new versions must return the same for the same row.
    */
   readonly show: (row: Row) => object | undefined
   /** The column with the account that may read the row. The table needs an index on it and its key. */
@@ -55,6 +59,8 @@ export type ChangeRow = {
   readonly owner: number | null
   /** Group time. */
   readonly at_ms: number
+  /** Of the data of all changes before this one. */
+  readonly characters: number
 }
 
 export const changes = defineTable<ChangeRow>()({
@@ -68,6 +74,7 @@ export const changes = defineTable<ChangeRow>()({
     data: 'text',
     owner: 'bigint',
     at_ms: 'bigint',
+    characters: 'bigint',
   },
 })
 
@@ -78,29 +85,39 @@ export type Extent = {
   readonly epoch: number
   readonly first: number
   readonly last: number
+  /** Of the data of all changes so far, also of those that are no longer kept. */
+  readonly characters: number
 }
 
 export const extent = defineTable<Extent>()({
   name: 'state.feed',
   key: ['one'],
-  columns: { one: 'boolean', epoch: 'bigint', first: 'bigint', last: 'bigint' },
+  columns: {
+    one: 'boolean',
+    epoch: 'bigint',
+    first: 'bigint',
+    last: 'bigint',
+    characters: 'bigint',
+  },
 })
 
 export const theOne = { one: true } as const
 
 export const feedSchemaSql = `
   CREATE TABLE IF NOT EXISTS state.changes (
-    number bigint PRIMARY KEY,
-    kind   text COLLATE "C" NOT NULL,
-    op     text COLLATE "C" NOT NULL,
-    key    text COLLATE "C" NOT NULL,
-    data   text COLLATE "C" NOT NULL,
-    owner  bigint,
-    at_ms  bigint NOT NULL
+    number     bigint PRIMARY KEY,
+    kind       text COLLATE "C" NOT NULL,
+    op         text COLLATE "C" NOT NULL,
+    key        text COLLATE "C" NOT NULL,
+    data       text COLLATE "C" NOT NULL,
+    owner      bigint,
+    at_ms      bigint NOT NULL,
+    characters bigint NOT NULL
   );
   CREATE TABLE IF NOT EXISTS state.feed (
-    one   boolean PRIMARY KEY CHECK (one),
-    epoch bigint NOT NULL,
-    first bigint NOT NULL,
-    last  bigint NOT NULL
+    one        boolean PRIMARY KEY CHECK (one),
+    epoch      bigint NOT NULL,
+    first      bigint NOT NULL,
+    last       bigint NOT NULL,
+    characters bigint NOT NULL
   ) WITH (fillfactor = 10);`

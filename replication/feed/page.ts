@@ -3,7 +3,7 @@
  *
  * The present state is read in parts while people go on writing, and no replica remembers anything
  * about a reader. Before each part come all changes up to the moment when it was read. So the
- * messages for a key never go back in time, and a cursor stays young however long the state takes.
+ * messages for a key never go back in time, and a cursor does not expire however long the state takes.
  */
 import { AppError } from '../../common/errors.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
@@ -18,7 +18,7 @@ export type Change = {
   readonly key: string
   /** JSON. */
   readonly data: string
-  /** The number of the change. For a row of the present state: of the latest change then. */
+  /** The number of the change. For a row of the present state: the latest one when it was read. */
   readonly position: number
 }
 
@@ -27,7 +27,7 @@ export type Page = {
   readonly cursor: string
   /** What comes next: more of the present state, changes that have happened, or new ones. */
   readonly phase: 'STATE' | 'BEHIND' | 'CAUGHT_UP'
-  /** The number of the change that the cursor names. */
+  /** The number of the last change that the cursor covers. */
   readonly position: number
 }
 
@@ -43,6 +43,10 @@ export type PageQuery = {
 
 /** In UTF-16 units, which take up to three bytes each. A gRPC message has at most 4 MiB. */
 const pageLengthMax = 1_000_000
+/** Rows may be a hundred bytes or a hundred thousand. The first few of a page show which. */
+const firstPartRows = 20
+const partGrowthMax = 8
+const rowsSeenMax = 2_000
 
 /** Throws CURSOR_EXPIRED, INVALID_ARGUMENT, and UNAVAILABLE while the feed has not begun. */
 export async function readPage(source: ReadSource, query: PageQuery): Promise<Page> {
@@ -72,11 +76,12 @@ function beginningOf(kind: Kind | undefined): StatePlace | undefined {
 
 class PageBuilder {
   readonly changes: Change[] = []
-  /** Follows the last entry of `changes`. */
+  /** Points just after the last entry of `changes`. */
   cursor: Cursor
   readonly #source: ReadSource
   readonly #query: PageQuery
   #length = 0
+  #rowsSeen = 0
 
   constructor(source: ReadSource, query: PageQuery, cursor: Cursor) {
     this.#source = source
@@ -88,11 +93,17 @@ class PageBuilder {
     const { kinds, owner } = this.#query
     while (this.cursor.state !== undefined && this.#room > 0) {
       const { kind } = this.cursor.state
-      const limit = this.#room
+      const limit = this.#partRows
       const part = await readState(this.#source, this.cursor.state, { owner, limit })
       if (part !== undefined) {
-        if (!(await this.#addChanges(part.asOf))) return
-        if (!this.#addRows(kind, part.rows) || part.rows.length === limit) return
+        // The rows may come only after all changes that they include.
+        const hasAllChanges = await this.#addChanges(part.asOf)
+        if (!hasAllChanges) return
+        const hasAllRows = this.#addRows(kind, part.rows)
+        const isKindComplete = hasAllRows && part.rows.length < limit
+        // If most rows are hidden from readers, one page must not search the whole table.
+        if (!isKindComplete && this.#rowsSeen >= rowsSeenMax) return
+        if (!isKindComplete) continue
       }
       this.cursor = { ...this.cursor, state: beginningOf(kinds[kinds.indexOf(kind) + 1]) }
     }
@@ -103,20 +114,30 @@ class PageBuilder {
     return this.#length < pageLengthMax ? this.#query.limit - this.changes.length : 0
   }
 
+  /** How many rows to read next: about as many as still fit, if they are like those so far. */
+  get #partRows(): number {
+    const { length } = this.changes
+    const fitting =
+      length === 0 ? 0 : Math.ceil(((pageLengthMax - this.#length) / this.#length) * length)
+    return Math.min(this.#room, Math.max(firstPartRows, Math.min(fitting, partGrowthMax * length)))
+  }
+
   /** Whether all changes up to `upTo` are on the page now. */
   async #addChanges(upTo: number): Promise<boolean> {
-    if (this.#room === 0) return false
     const { kinds, owner } = this.#query
     const selection = { kinds: kinds.map(({ name }) => name), owner }
-    const range = { after: this.cursor, upTo, limit: this.#room }
-    const { found, reached } = await readChanges(this.#source, selection, range)
-    for (const { number, kind, op, key, data } of found) {
-      if (this.#room === 0) return false
-      this.#add({ kind, op, key, data, position: number })
-      this.cursor = { ...this.cursor, number }
+    while (this.#room > 0) {
+      const range = { after: this.cursor, upTo, limit: this.#partRows }
+      const { found, reached } = await readChanges(this.#source, selection, range)
+      for (const { number, kind, op, key, data } of found) {
+        if (this.#room === 0) return false
+        this.#add({ kind, op, key, data, position: number })
+        this.cursor = { ...this.cursor, number }
+      }
+      this.cursor = { ...this.cursor, number: reached }
+      if (found.length < range.limit) break
     }
-    this.cursor = { ...this.cursor, number: reached }
-    return reached >= upTo
+    return this.cursor.number >= upTo
   }
 
   /** Whether all rows are on the page now. */
@@ -131,6 +152,7 @@ class PageBuilder {
       const data = JSON.stringify(shown)
       this.#add({ kind: kind.name, op: 'ADD', key: kind.keyOf(row), data, position })
     }
+    this.#rowsSeen += taken
     const last = rows[taken - 1]
     if (last !== undefined) {
       const after = kind.table.key.map((column) => last[column])

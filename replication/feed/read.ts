@@ -57,8 +57,8 @@ export type ChangeRange = {
 }
 
 /**
- * The selected changes of a range, or the first of them. `reached`: no selected change up to this
- * number is missing. Throws CURSOR_EXPIRED.
+ * The selected changes at the beginning of a range. `reached` is the last number that it has looked
+ * at. Throws CURSOR_EXPIRED.
  */
 export async function readChanges(
   source: ReadSource,
@@ -75,6 +75,7 @@ export async function readChanges(
   }
   if (reached > after.number || reached >= upTo) return { found, reached }
 
+  // The next change is not in memory.
   const end = Math.min(upTo, reached + scannedMax)
   const values = [reached, end, kinds, owner ?? null, limit]
   const selected = await selectRows<ChangeRow>(source.pool, 'changes', changesSql, values)

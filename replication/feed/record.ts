@@ -13,7 +13,7 @@ type Used = { readonly kind: Kind; readonly before: AnyRow | undefined; after: A
 /**
  * The tables for one command. It notes what the command does to the rows of the feed's kinds.
  *
- * A command must get() such a row before it replaces or removes it. Otherwise the row counts as new.
+ * A command must get() such a row before it replaces or removes it: put() alone counts as a new row.
  * SQL is not noticed: execute() must leave alone what readers see.
  */
 export class Recorder implements TableSession {
@@ -68,12 +68,13 @@ export class Recorder implements TableSession {
     if (made.length === 0) return
     const before = await this.#tables.get(extent, theOne)
     if (before === undefined) return
-    let { last } = before
+    let { last, characters } = before
     for (const change of made) {
       last += 1
-      this.#tables.put(changes, { ...change, number: last, at_ms: groupTimeMs })
+      this.#tables.put(changes, { ...change, number: last, at_ms: groupTimeMs, characters })
+      characters += change.data.length
     }
-    this.#tables.put(extent, { ...before, last })
+    this.#tables.put(extent, { ...before, last, characters })
   }
 
   #kindOf({ name }: { readonly name: string }): Kind | undefined {
@@ -92,7 +93,11 @@ function nameOf(kind: Kind, key: object): string {
   return `${kind.name} ${keyText(kind.table, key)}`
 }
 
-function changeOf({ kind, before, after }: Used): Omit<ChangeRow, 'number' | 'at_ms'>[] {
+function changeOf({
+  kind,
+  before,
+  after,
+}: Used): Pick<ChangeRow, 'kind' | 'op' | 'key' | 'data' | 'owner'>[] {
   const row = after ?? before
   if (row === undefined || after === before) return []
   const [was, is] = [before, after].map((one) => one && JSON.stringify(kind.show(one)))
@@ -106,7 +111,7 @@ function changeOf({ kind, before, after }: Used): Omit<ChangeRow, 'number' | 'at
 /** Begins the feed, unless it has begun. The time becomes its epoch. */
 export async function beginFeed(tables: TableSession, unixMs: number): Promise<void> {
   if ((await tables.get(extent, theOne)) !== undefined) return
-  tables.put(extent, { ...theOne, epoch: unixMs, first: 1, last: 0 })
+  tables.put(extent, { ...theOne, epoch: unixMs, first: 1, last: 0, characters: 0 })
 }
 
 /** After all rows were replaced: no cursor from before is valid any more. */
@@ -124,7 +129,8 @@ const slack = 1 + 1 / 16
 
 const trimSql = `
   WITH trimmed AS (
-    DELETE FROM state.changes WHERE number < $1 AND (number <= $2 OR at_ms < $3) RETURNING number
+    DELETE FROM state.changes WHERE number < $1 AND (number <= $2 OR characters < $3 OR at_ms < $4)
+    RETURNING number
   )
   SELECT count(*)::integer AS count FROM trimmed`
 
@@ -137,12 +143,19 @@ export async function trimFeed(
   const before = await tables.get(extent, theOne)
   const oldest = before && (await tables.get(changes, { number: before.first }))
   if (before === undefined || oldest === undefined) return
-  const { first, last } = before
+  const { first, last, characters } = before
   const isDue =
-    last - first >= kept.changes * slack || groupTimeMs - oldest.at_ms > kept.forMs * slack
+    last - first >= kept.changes * slack ||
+    characters - oldest.characters > kept.characters * slack ||
+    groupTimeMs - oldest.at_ms > kept.forMs * slack
   if (!isDue) return
-  // Group time never runs backwards, so both conditions pick the oldest changes.
-  const limits = [first + trimmedMax, last - kept.changes, groupTimeMs - kept.forMs]
+  // Group time never runs backwards, so all three conditions pick the oldest changes.
+  const limits = [
+    first + trimmedMax,
+    last - kept.changes,
+    characters - kept.characters,
+    groupTimeMs - kept.forMs,
+  ]
   const { rows } = await tables.execute(trimSql, limits, [changes])
   tables.put(extent, { ...before, first: first + Number(rows[0]?.count) })
 }

@@ -15,7 +15,7 @@ const lookEveryMs = 50
 
 export function feedService(context: ReadContext, feed: Feed): RpcService {
   let looking: Promise<number> | undefined
-  /** The number of the latest change, in a moment. All readers that wait share one look. */
+  /** Waits a moment, then reads the number of the latest change. Waiting readers share this. */
   const latestSoon = (): Promise<number> => {
     looking ??= sleep(lookEveryMs).then(async () => {
       looking = undefined

@@ -5,7 +5,7 @@ import { formatMoney } from '../../common/money.ts'
 import { outputClosed } from '../../platform/terminal/output-end.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
-import type { CliContext } from '../../shop/cli/context.ts'
+import { asTyped, type CliContext } from '../../shop/cli/context.ts'
 import { Interrupted } from '../../shop/cli/failures.ts'
 import { votesText } from '../../shop/cli/items.ts'
 import { printResult, say, shownTime } from '../../shop/cli/output.ts'
@@ -23,29 +23,44 @@ export function addWatchCommand(program: Command, context: () => Context): void 
     .command('watch')
     .description('show your items and sales, and then each change as it happens')
     .addOption(new Option('--new', 'only what happens from now on').conflicts('cursor'))
-    .option('--cursor <cursor>', 'go on after a cursor that --json has printed')
+    .option('--cursor <cursor>', 'go on after a cursor that it has printed')
     .addHelpText('after', examples('watch --new', 'watch --json'))
     .action(async (flags: { readonly new?: true; readonly cursor?: string }) => {
-      try {
-        await watch(context(), flags.new ? 'now' : flags.cursor)
-      } catch (error) {
-        if (!(error instanceof Interrupted)) throw error
+      const reached = { cursor: flags.new ? 'now' : flags.cursor }
+      const sayHowToGoOn = (): void => {
+        if (reached.cursor)
+          say(`\nTo go on here: ${asTyped(context(), `watch --cursor ${reached.cursor}`)}`)
       }
+      // At the prompt, Ctrl-C aborts the request instead.
+      if (!context().inPrompt) {
+        process.once('SIGINT', () => {
+          sayHowToGoOn()
+          process.kill(process.pid, 'SIGINT')
+        })
+      }
+      await watch(context(), reached).catch((error) => {
+        if (!(error instanceof Interrupted)) throw error
+        sayHowToGoOn()
+      })
     })
 }
 
-async function watch(context: Context, start: string | undefined): Promise<void> {
-  let cursor = start
+async function watch(context: Context, reached: { cursor: string | undefined }): Promise<void> {
   let hasCaughtUp = false
   while (!outputClosed.aborted) {
-    const page: ChangePageBody = await nextPage(context, cursor, hasCaughtUp)
-    cursor = page.cursor
-    for (const change of page.items) {
-      // The cursor follows the whole page.
-      const line = change === page.items.at(-1) ? { ...change, cursor } : change
-      printResult(context, line, oneLine(describe(change)))
+    const { items, cursor, next }: ChangePageBody = await nextPage(
+      context,
+      reached.cursor,
+      hasCaughtUp,
+    )
+    reached.cursor = cursor
+    const time = hasCaughtUp ? `${shownTime(new Date().toISOString()).slice(-8)}  ` : ''
+    for (const change of items) {
+      // The cursor points after the whole page.
+      const line = change === items.at(-1) ? { ...change, cursor } : change
+      printResult(context, line, time + oneLine(describe(change)))
     }
-    if (page.next !== null) continue
+    if (next !== null) continue
     if (!hasCaughtUp) say('Watching for changes. Ctrl-C ends it.')
     hasCaughtUp = true
     await sleep(pauseMs)
@@ -61,8 +76,8 @@ async function nextPage({ client }: Context, cursor: string | undefined, wait: b
       return page
     } catch (error) {
       const isPassing = error instanceof ApiProblem && (error.status >= 500 || error.status === 429)
-      if (!isPassing || cursor === undefined) throw error
-      if (failures === 0) say(`${error.detail}. Trying again ...`)
+      if (!isPassing || cursor === undefined || cursor === 'now') throw error
+      if (failures === 0) say(`${error.detail}\nTrying again ...`)
       await sleep(1_000)
     }
   }

@@ -8,7 +8,7 @@ import { changeBody } from './bodies.ts'
 
 export const eventStreamType = 'text/event-stream'
 
-/** Proxies close connections that are silent for long. It also keeps the client's cursor young. */
+/** Proxies close connections that are silent for long. It also renews the client's cursor. */
 const heartbeatMs = 10_000
 /** A client that reads nothing for this long loses its connection. */
 const stalledAfterMs = 60_000
@@ -61,7 +61,7 @@ export async function sendEvents(
   response.end()
 }
 
-/** The cursor follows the whole page, so only its last event has an id. */
+/** The cursor points after the whole page, so only its last event has an id. */
 function eventsOf({ changes, cursor }: Page): string {
   const events = changes.map((change) => `data: ${JSON.stringify(changeBody(change))}\n`)
   return `${events.join('\n')}id: ${cursor}\n\n`

@@ -9,7 +9,8 @@ import { inputLines } from '../../platform/text-file.ts'
 import type { AccountClient } from '../account-client.ts'
 import { ApiProblem } from '../api-problem.ts'
 import { type CliContext, forgetSession } from './context.ts'
-import { promptLines } from './lines.ts'
+import { Interrupted } from './failures.ts'
+import { dropTypedAhead, promptLines } from './lines.ts'
 import { say } from './output.ts'
 import { completeLine, filesLike, shellWords } from './typed-line.ts'
 
@@ -119,4 +120,28 @@ function greeting({ username }: CliContext<AccountClient<unknown>>): string {
 function withExit(tree: CommandNode): CommandNode {
   const exit = { name: 'exit', description: 'exit', flags: [], operands: [], commands: [] }
   return { ...tree, commands: [...tree.commands, exit] }
+}
+
+/** At a terminal, Ctrl-C ends the command but not the prompt. */
+export class Interruption {
+  #abort = new AbortController()
+
+  /** For the requests of the command under way. */
+  readonly signal = (): AbortSignal => this.#abort.signal
+
+  async during<T>(command: () => Promise<T>): Promise<T> {
+    if (process.stdin.isTTY !== true) return command()
+    const interrupt = (): void => {
+      dropTypedAhead(process.stdin)
+      this.#abort.abort(new Interrupted())
+    }
+    process.on('SIGINT', interrupt)
+    try {
+      return await command()
+    } finally {
+      process.off('SIGINT', interrupt)
+      // Later requests, for example for the cart in the prompt, are not aborted.
+      this.#abort = new AbortController()
+    }
+  }
 }

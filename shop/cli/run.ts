@@ -9,12 +9,11 @@ import type { AccountClient } from '../account-client.ts'
 import { ApiProblem } from '../api-problem.ts'
 import type { ClientOptions } from '../http-client.ts'
 import { type CliContext, forgetSession, type Role, type ServerAddresses } from './context.ts'
-import { Interrupted, reportFailure } from './failures.ts'
+import { reportFailure } from './failures.ts'
 import { type AddCommands, createProgram } from './program.ts'
-import { runPrompt } from './prompt.ts'
+import { Interruption, runPrompt } from './prompt.ts'
 import { say } from './output.ts'
 import { SeenIds } from './seen-ids.ts'
-import { dropTypedAhead } from './lines.ts'
 
 export type CliDefinition<Client extends AccountClient<unknown>> = {
   readonly role: Role
@@ -73,7 +72,7 @@ class Runner<Client extends AccountClient<unknown>> {
   #inPrompt = false
   /** Whether the prompt was opened with --json. */
   #jsonThroughout = false
-  #abort = new AbortController()
+  readonly #interruption = new Interruption()
 
   constructor(definition: CliDefinition<Client>, environment: CliEnvironment) {
     this.#definition = definition
@@ -101,7 +100,7 @@ class Runner<Client extends AccountClient<unknown>> {
       context,
       history: new HistoryFile(this.#stateFile('history')),
       program: () => this.#program(),
-      runOne: (typed) => this.#runInterruptibly(typed),
+      runOne: (typed) => this.#interruption.during(() => this.#runOne(typed)),
       beforePrompt: async () => beforePrompt?.(context),
     })
   }
@@ -177,23 +176,6 @@ class Runner<Client extends AccountClient<unknown>> {
     return reportFailure(error, { json, server, role, inPrompt: this.#inPrompt })
   }
 
-  /** At a terminal, Ctrl-C ends the command but not the prompt. */
-  async #runInterruptibly(words: readonly string[]) {
-    if (process.stdin.isTTY !== true) return this.#runOne(words)
-    const interrupt = (): void => {
-      dropTypedAhead(process.stdin)
-      this.#abort.abort(new Interrupted())
-    }
-    process.on('SIGINT', interrupt)
-    try {
-      return await this.#runOne(words)
-    } finally {
-      process.off('SIGINT', interrupt)
-      // Later requests, for example for the cart in the prompt, are not aborted.
-      this.#abort = new AbortController()
-    }
-  }
-
   #program() {
     const { role, addCommands, firstSteps } = this.#definition
     const context = (): CliContext<Client> => this.#opened()
@@ -227,7 +209,7 @@ class Runner<Client extends AccountClient<unknown>> {
       ca,
       token: stored?.token,
       probeIntervalMs: PROBE_INTERVAL_MS,
-      signal: () => this.#abort.signal,
+      signal: this.#interruption.signal,
       onServerChange: ({ from }) => silent.add(from),
       onCall: () => {
         silent.clear()

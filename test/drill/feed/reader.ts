@@ -2,6 +2,7 @@
  * A reader of the feed as a process that the drill kills: `node reader.js PLAN`. It keeps nothing but
  * its journal, and does only what docs/feed.md asks of a reader.
  */
+import { randomUUID } from 'node:crypto'
 import { createServer, get, type IncomingMessage } from 'node:http'
 import { createInterface } from 'node:readline'
 import { text } from 'node:stream/consumers'
@@ -85,7 +86,7 @@ function subscribe(): void {
     client.subscribe(['clients', 'products', 'orders', 'feed'], { qos: 1 })
     if (sessionPresent) return
     addTo(journal, [{ drop: '' }])
-    client.publish('feed/resend', '', { qos: 1 })
+    client.publish('feed/resend', randomUUID(), { qos: 1, retain: true })
   })
   // The client acknowledges a message after this has returned.
   client.on('message', (topic, payload) => {

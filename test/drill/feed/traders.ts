@@ -112,7 +112,8 @@ export class Traders {
       [1, 2].map(() => [pick(this.#products, random).id, random.integer(0, 4)]),
     )
     const products = Object.entries(named).map(([PID, quantity]) => ({ PID, quantity }))
-    const state = dice < 0.33 ? 'delivered' : 'open'
+    const state =
+      dice < 0.33 && products.some(({ quantity }) => quantity > 0) ? 'delivered' : 'open'
     try {
       const data = JSON.stringify({ products, state })
       await portal.call(isNew ? 'CreateOrder' : 'UpdateOrder', { OID, CID, data })

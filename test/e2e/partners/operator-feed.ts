@@ -1,6 +1,10 @@
 /** The rules of the gRPC stream and of the embedded broker. The drill has the other outlets. */
+import { createHash } from 'node:crypto'
 import { connect, type IClientOptions } from 'mqtt'
 import { expect, it } from 'vitest'
+import { type HostPort, parseHostPort } from '../../../common/host-port.ts'
+import { createPartnersClient } from '../../../db-products/api.ts'
+import { createLogger } from '../../../platform/log.ts'
 import { until } from '../../until.ts'
 import type { TestCluster } from '../cluster.ts'
 import { buyCart, goodCard, lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
@@ -105,5 +109,54 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
     expect(again.heard).not.toContain('RESET clients')
     expect((await visit(0, { password: keys.otherPartner })).isPresent).toBe(false)
     expect((await visit(0, { clean: true })).heard).toContain('RESET clients')
+  })
+
+  it('a newer connection takes the session over, and the older one is closed [N6]', async () => {
+    const session = { clientId: uniqueName('m'), clean: false }
+    const older = await subscribe(0, session)
+    const newer = await subscribe(1, session)
+    // It notices when it next stores its cursor.
+    await until(async () => {
+      await partnerAt(cluster()).newClient()
+      return !older.client.connected
+    })
+    expect([newer.isPresent, newer.client.connected]).toEqual([true, true])
+    await Promise.all([older.client.endAsync(true), newer.client.endAsync()])
+  })
+
+  it('filters with different QoS may overlap; a packet that is too large ends the connection', async () => {
+    const { client, heard } = await subscribe(0)
+    await client.subscribeAsync({ '#': { qos: 1 }, clients: { qos: 0 } })
+    for (let count = 0; count < 3; count += 1) {
+      const id = await partnerAt(cluster()).newClient()
+      await until(() => heard.includes(`ADD ${id}`))
+    }
+    client.publish('clients', Buffer.alloc(1_000_000))
+    await until(() => !client.connected)
+    await client.endAsync(true)
+  })
+
+  it('a session whose cursor is refused is no longer present [N3, N6]', async () => {
+    const session = { clientId: uniqueName('m'), clean: false }
+    const name = `mqtt ${createHash('sha256').update(`${keys.partner} ${session.clientId}`).digest('hex')}`
+    const cursor = JSON.stringify({ qos: { clients: 1 }, cursors: { clients: 'abc.1' } })
+    const group = createPartnersClient({
+      members: cluster().report.products.map((one, id) => ({
+        id,
+        ...(parseHostPort(one) as HostPort),
+      })),
+      secret: cluster().directory.secret(),
+      logger: createLogger({ name: 'test', level: 'silent' }),
+    })
+    const request = { context: { requestId: uniqueName('r') }, name, cursor }
+    await group.putBookmark(request, { deadline: { atUnixMs: Date.now() + 60_000 } })
+    group.close()
+    const options = { ...session, username: 'any', password: keys.partner, reconnectPeriod: 50 }
+    const client = connect(`mqtt://${cluster().report.brokers[0]}`, options)
+    const told: boolean[] = []
+    client.on('connect', ({ sessionPresent }) => told.push(sessionPresent))
+    await until(() => told.length >= 2)
+    await client.endAsync()
+    expect(told).toEqual([true, false])
   })
 }

@@ -211,7 +211,8 @@ export function orderRules(cluster: () => TestCluster): void {
     await partner.remove('Client', client)
     expect(await partner.create('Order', uniqueName('o'), lines({ [a]: 1 }), client)).toBe(404)
     expect(await partner.update('Order', id, lines({ [a]: 4 }))).toBe(404)
-    expect(await partner.update('Order', id, { state: 'delivered' })).toBe(0)
+    const order = await partner.retrieve('Order', id)
+    expect(await partner.update('Order', id, { ...order, state: 'delivered' })).toBe(0)
   })
 
   it('keep the line of a deleted product, whose units never return to the market [O8]', async () => {

@@ -1,5 +1,5 @@
 /** The feed of the products group in real databases, without a protocol: two replicas, one log. */
-import type { Client } from 'pg'
+import type { Client, QueryConfig } from 'pg'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { pick, type Random, seededRandom } from '../../../common/random.ts'
@@ -42,7 +42,8 @@ const clock = (afterMs: number) => clockCommand(memberId(0), startMs + afterMs)
 const write = (body: Body): Any => ({ ...command(body as never), body })
 const newClient = (id: string) => write({ type: 'putClient', id, isNew: true, fields: '{}' })
 
-async function openReplica(kept: Feed['kept'] = usuallyKept) {
+async function openReplica(limits: Partial<Feed['kept']> = {}) {
+  const kept = { ...usuallyKept, ...limits }
   const database = await freshDatabase(postgres)
   clients.push(database)
   const application = { ...productsApplication('USD'), feed: { ...productsFeed('USD'), kept } }
@@ -144,8 +145,9 @@ it('a refused command, a repeated one, and one that changes nothing visible add 
 })
 
 it.each([
-  ['too many', { changes: 4, forMs: 1e9 }, [7, 8, 9, 10]],
-  ['too old', { changes: 1e9, forMs: 7_000 }, [6, 7, 8, 9, 10]],
+  ['too many', { changes: 4 }, [7, 8, 9, 10]],
+  ['too old', { forMs: 7_000 }, [6, 7, 8, 9, 10]],
+  ['too large', { characters: 75 }, [8, 9, 10]],
 ])(
   'changes that are %s are trimmed alike, and their cursors are refused [N3]',
   async (_, kept, left) => {
@@ -171,7 +173,7 @@ it.each([
 )
 
 it('a trim between two statements of a read leaves no gap', async () => {
-  const replica = await openReplica({ changes: 1, forMs: 1e9 })
+  const replica = await openReplica({ changes: 1 })
   await replica.apply(clock(0))
   const { cursor } = await replica.read('now')
   await replica.apply(newClient('a'), newClient('b'), newClient('c'))
@@ -201,7 +203,7 @@ it('a cursor from before a restore is refused [N3]', async () => {
   await expect(replica.read(cursor)).rejects.toThrow('from before a restore')
 })
 
-it('a page has bounded size, however large its rows are', async () => {
+it('a page has bounded size however large its rows are, and reads few that it does not send', async () => {
   const replica = await openReplica()
   const fields = JSON.stringify({ text: 'x'.repeat(4_000) })
   const large = (_: unknown, n: number) =>
@@ -210,8 +212,19 @@ it('a page has bounded size, however large its rows are', async () => {
   const before = await replica.read('now')
   await replica.apply(...Array.from({ length: 300 }, large))
   for (const start of ['', before.cursor]) {
-    const first = await replica.read(start)
+    let rowsRead = 0
+    const query = async (statement: QueryConfig) => {
+      const result = await replica.database.query(statement)
+      rowsRead += result.rows.length
+      return result
+    }
+    const first = await replica.read(
+      start,
+      {},
+      { pool: { query } as never, rows: { find: () => undefined } },
+    )
     expect(first.changes.length).toBeLessThan(260)
+    expect(rowsRead).toBeLessThan(280)
     expect(copyOf([...first.changes, ...(await replica.read(first.cursor)).changes]).size).toBe(300)
   }
 })
