@@ -3,11 +3,14 @@
  * the same idempotency key.
  */
 import { randomInt, randomUUID } from 'node:crypto'
+import { isIP } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { checkServerIdentity } from 'node:tls'
 import { ChannelCredentials, Client, Metadata, type ServiceError, status } from '@grpc/grpc-js'
+import { parseHostPort } from '../common/host-port.ts'
 import { unlessAborted } from '../platform/abort.ts'
 import { clientOptions } from '../platform/rpc/channel.ts'
-import { reasonIn } from '../platform/rpc/errors.ts'
+import { lastErrorIn } from '../platform/rpc/errors.ts'
 import type { Changes__Output } from './feed/gen/index.ts'
 import type {
   AdminPortalDefinition,
@@ -57,6 +60,20 @@ type Attempt<T> = (client: Client, metadata: Metadata, options: { deadline: numb
 const attemptTimeoutMs = 10_000
 const pauseMs = 200
 
+function connect(portal: string, ca: string | undefined): Client {
+  if (!ca) return new Client(portal, ChannelCredentials.createInsecure(), clientOptions)
+  const host = parseHostPort(portal)?.host ?? portal
+  const credentials = ChannelCredentials.createSsl(Buffer.from(ca), null, null, {
+    checkServerIdentity: (_, certificate) => checkServerIdentity(host, certificate),
+  })
+  // grpc-js would send an IP address as the server's name, which TLS forbids and Node.js refuses.
+  const name = isIP(host) ? 'portal.invalid' : host
+  return new Client(portal, credentials, {
+    ...clientOptions,
+    'grpc.ssl_target_name_override': name,
+  })
+}
+
 /** Its methods reject with a PortalError. */
 export class PortalClient {
   readonly #options: PortalClientOptions
@@ -66,11 +83,8 @@ export class PortalClient {
 
   constructor(options: PortalClientOptions) {
     const { portals, ca } = options
-    const credentials = ca
-      ? ChannelCredentials.createSsl(Buffer.from(ca))
-      : ChannelCredentials.createInsecure()
     this.#options = options
-    this.#clients = portals.map((portal) => new Client(portal, credentials, clientOptions))
+    this.#clients = portals.map((portal) => connect(portal, ca))
     this.#current = randomInt(portals.length)
   }
 
@@ -184,6 +198,6 @@ export class PortalClient {
     if (code === status.INVALID_ARGUMENT) return new PortalError(400, details)
     if (code === status.FAILED_PRECONDITION) return new PortalError(409, details)
     if (/larger than max/.test(details)) return new PortalError(400, 'The request is too large')
-    return new PortalError(502, `${this.portal} cannot answer: ${reasonIn(details)}`)
+    return new PortalError(502, `${this.portal} cannot answer: ${lastErrorIn(details)}`)
   }
 }

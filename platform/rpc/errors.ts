@@ -69,12 +69,15 @@ function errorFromTransport(error: ServiceError): AppError {
   }
 }
 
-/** grpc-js describes the whole attempt to connect; the last error is enough. */
-export function reasonIn(details: string): string {
-  const last = /Last error: (?:Error: )?(.+?)\. Resolution note/s.exec(details)?.[1]
-  if (last === undefined) return details
-  if (last === 'null') return 'no connection yet'
+function reasonIn(details: string): string {
+  const last = lastErrorIn(details)
   return handshakeProblem(last) ?? last
+}
+
+/** grpc-js describes the whole attempt to connect; the last error is enough. */
+export function lastErrorIn(details: string): string {
+  const last = /Last error: (?:Error: )?(.+?)\. Resolution note/s.exec(details)?.[1] ?? details
+  return last === 'null' ? 'no connection yet' : last
 }
 
 /** Why a process cannot be the replica that was called. Undefined if `details` say nothing else. */

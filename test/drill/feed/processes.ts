@@ -31,7 +31,9 @@ export class Returning {
 
   #start(): ChildProcess {
     const [program, ...words] = this.#words
-    return spawn(program, words, { stdio: ['pipe', 'ignore', 'inherit'] })
+    // Mosquitto warns at each start.
+    const errors = program === mosquitto ? 'ignore' : 'inherit'
+    return spawn(program, words, { stdio: ['pipe', 'ignore', errors] })
   }
 }
 
