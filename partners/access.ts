@@ -15,8 +15,8 @@ export type Admit = (caller: Caller) => void
 const variables = { partnerKeys: 'PARTNER_KEYS', feedKeys: 'FEED_KEYS' } as const
 
 /**
- * Admits those who show one of the `wanted` keys. Once there are keys of any kind, this machine needs
- * one, too: a proxy on it would otherwise let everybody in.
+ * Admits those who show one of the `wanted` keys. Once there are keys of any kind, this machine
+ * needs one, too: a proxy on it would otherwise let everybody in.
  */
 export function admitting(
   config: Pick<PartnersConfig, keyof typeof variables>,

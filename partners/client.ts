@@ -130,8 +130,8 @@ export class PortalClient {
   }
 
   /**
-   * The stream of all changes at the portal in use, until `signal` is aborted. If it breaks, the next
-   * call goes to the next portal.
+   * The stream of all changes at the portal in use, until `signal` is aborted. If it breaks, the
+   * next call goes to the next portal.
    */
   async *watch(cursor: string, signal: AbortSignal): AsyncGenerator<Changes__Output> {
     const { path, requestSerialize: encode, responseDeserialize: decode } = feedService().Watch

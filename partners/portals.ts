@@ -1,6 +1,6 @@
 /**
- * The AdminPortal and the OrderPortal. They keep nothing, not even a cache: each call is one command
- * or one read of the products group, which decides.
+ * The AdminPortal and the OrderPortal. They keep nothing, not even a cache: each call is one
+ * command or one read of the products group, which decides.
  */
 import { AppError } from '../common/errors.ts'
 import { partnerIdProblem } from '../common/ids.ts'

@@ -1,6 +1,6 @@
 /**
- * The process of a portal: `node dist/partners/server.js --kind admin --index 0`. Every portal takes
- * every call. Admin portals also pass the feed on.
+ * The process of a portal: `node dist/partners/server.js --kind admin --index 0`. Every portal
+ * takes every call. Admin portals also pass the feed on.
  */
 import { setMaxListeners } from 'node:events'
 import process from 'node:process'

@@ -1,4 +1,6 @@
-/** `./agora bench feed`: how long a new reader of the feed needs, and what it costs those who write. */
+/**
+ * `./agora bench feed`: how long a new reader of the feed needs, and what it costs those who write.
+ */
 import { Command } from 'commander'
 import { seedGenerated } from '../../launcher/demo/seed.ts'
 import { PortalClient } from '../../partners/client.ts'

@@ -62,8 +62,8 @@ export async function reserve(
 type Reservation = Pick<ReservationRow, 'purchase_id' | 'buyer_id' | 'lines'>
 
 /**
- * From now on the reservation holds exactly these lines, whatever it has held before. The caller has
- * checked that the units are there.
+ * From now on the reservation holds exactly these lines, whatever it has held before. The caller
+ * has checked that the units are there.
  */
 export async function hold(
   reservation: Reservation,

@@ -1,6 +1,6 @@
 /**
- * Bookmarks: how far the feed has been passed on to somebody who keeps no cursor, such as a webhook.
- * They are in the group, so that any portal can go on where another one has died.
+ * Bookmarks: how far the feed has been passed on to somebody who keeps no cursor, such as a
+ * webhook. They are in the group, so that any portal can go on where another one has died.
  */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'

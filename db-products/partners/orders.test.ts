@@ -1,4 +1,6 @@
-/** Orders and purchases share one stock: in any sequence of commands, no unit is lost or created. */
+/**
+ * Orders and purchases share one stock: in any sequence of commands, no unit is lost or created.
+ */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'

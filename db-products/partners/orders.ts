@@ -1,6 +1,6 @@
 /**
- * Orders on account. An order has a reservation, like a purchase: it holds the units while the order
- * is open, delivery confirms it, and deleting the order releases it.
+ * Orders on account. An order has a reservation, like a purchase: it holds the units while the
+ * order is open, delivery confirms it, and deleting the order releases it.
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
@@ -130,7 +130,9 @@ async function changedLines(
   return refuse('QUANTITY_LIMIT', { message: 'The total of the order would be too large' })
 }
 
-/** A line that grows gets the present price. Otherwise one unit could keep an old price for many. */
+/**
+ * A line that grows gets the present price. Otherwise one unit could keep an old price for many.
+ */
 async function resizeLine(
   { productId, quantity }: PutOrder['lines'][number],
   before: OrderLine | undefined,

@@ -18,7 +18,9 @@ export type OrderRow = {
   client_id: string
   /** A cancelled order has no row. */
   state: 'open' | 'delivered'
-  /** The reservation that holds its units. It is another one if the id of the order is used again. */
+  /**
+   * The reservation that holds its units. It is another one if the id of the order is used again.
+   */
   purchase_id: string
   /** In the order in which they were added. */
   lines: readonly OrderLine[]

@@ -37,7 +37,9 @@ export class IndexFollower {
   #index = new SearchIndex()
   /** Undefined: the feed had not begun in the last round. */
   #position: { readonly epoch: number; readonly number: number } | undefined
-  /** While there is no feed, items are read again from the newest down. The next serial; 0: none. */
+  /**
+   * While there is no feed, items are read again from the newest down. The next serial; 0: none.
+   */
   #rescanAt = 0
   /** Another pass must follow the one under way. */
   #isRescanDue = false
@@ -132,8 +134,8 @@ export class IndexFollower {
   }
 
   /**
-   * While a group is upgraded from a version without a feed, nothing says which items change. So each
-   * round reads the next ones again, until all were read once after the feed has begun.
+   * While a group is upgraded from a version without a feed, nothing says which items change. So
+   * each round reads the next ones again, until all were read once after the feed has begun.
    */
   async #rescan({ source }: Target): Promise<void> {
     if (this.#rescanAt === 0 && this.#isRescanDue) {

@@ -1,6 +1,6 @@
 /**
- * Finds the servers for `./agora buyer`, `./agora seller` and `./agora partner`. They may be on other
- * machines: a client reads no secret of the cluster, and creates nothing.
+ * Finds the servers for `./agora buyer`, `./agora seller` and `./agora partner`. They may be on
+ * other machines: a client reads no secret of the cluster, and creates nothing.
  */
 import { parseHostPort } from '../../common/host-port.ts'
 import type { PortalClientOptions } from '../../partners/client.ts'
@@ -36,7 +36,9 @@ export function findServers(role: Role, flags: ServerFlags): ServerAddresses {
   return { servers: [...new Set(servers)], ca }
 }
 
-/** In the same order as findServers(), but a cluster has no portals by default. Throws UsageError. */
+/**
+ * In the same order as findServers(), but a cluster has no portals by default. Throws UsageError.
+ */
 export function findPortals(flags: ServerFlags): PortalClientOptions {
   const environment = flags.server === undefined ? processEnvironment() : process.env
   const listedIn = ({ ADMIN_PORTALS = '', ORDER_PORTALS = '' }: typeof environment): string =>

@@ -1,7 +1,7 @@
 /**
- * The MQTT broker inside an admin portal. Aedes speaks the protocol, but stores and forwards nothing:
- * each subscriber reads the feed for itself (subscriber.ts). So a late one gets the present state,
- * and a slow one loses nothing.
+ * The MQTT broker inside an admin portal. Aedes speaks the protocol, but stores and forwards
+ * nothing: each subscriber reads the feed for itself (subscriber.ts). So a late one gets the
+ * present state, and a slow one loses nothing.
  */
 import { createHash } from 'node:crypto'
 import { once } from 'node:events'
@@ -98,7 +98,8 @@ async function createBroker(options: BrokerOptions, newcomers: Newcomers): Promi
 const idPrefix = 'mqtt '
 
 const policy: AedesOptions = {
-  // Partners choose their ids without knowing of each other. With the key in it, an id is their own.
+  // Partners choose their ids without knowing of each other. With the key in it, an id is their
+  // own.
   preConnect: (_client, packet, done) => {
     const { clientId, password, username } = packet
     const own = createHash('sha256').update(`${password?.toString() || username} ${clientId}`)

@@ -1,6 +1,7 @@
 /**
- * The right to pass the feed on to one receiver, and the cursor of that receiver. If two portals did
- * it at once, old messages would follow newer ones. The products group decides who has the claim.
+ * The right to pass the feed on to one receiver, and the cursor of that receiver. If two portals
+ * did it at once, old messages would follow newer ones. The products group decides who has the
+ * claim.
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'

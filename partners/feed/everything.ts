@@ -26,8 +26,8 @@ const separator = '~'
 const startTimeoutMs = 10_000
 
 /**
- * The first batch has only a cursor. Throws as follow() does, and also if a group does not answer at
- * the start.
+ * The first batch has only a cursor. Throws as follow() does, and also if a group does not answer
+ * at the start.
  */
 export async function* followEverything(
   feeds: Feeds,

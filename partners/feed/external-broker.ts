@@ -1,8 +1,8 @@
 /**
  * Publishes the feed at the MQTT broker that MQTT_URL names.
  *
- * The broker keeps the cursor, as a retained message that is published after the changes. So a broker
- * that crashes and loses messages also loses that cursor, and they are published again.
+ * The broker keeps the cursor, as a retained message that is published after the changes. So a
+ * broker that crashes and loses messages also loses that cursor, and they are published again.
  */
 import { createHash } from 'node:crypto'
 import { unescape as percentDecoded } from 'node:querystring'
@@ -26,8 +26,8 @@ type Stored = z.infer<typeof storedSchema>
 const nothingStored: Stored = { cursor: '', request: '' }
 
 export async function publishTo(url: string, outlet: OutletContext): Promise<void> {
-  // All portals use one client id, and a broker allows one connection for each. So a portal that has
-  // lost its claim without noticing is cut off when its successor connects.
+  // All portals use one client id, and a broker allows one connection for each. So a portal that
+  // has lost its claim without noticing is cut off when its successor connects.
   const client = connect({ ...addressIn(new URL(url)), clientId: 'agora-feed', reconnectPeriod: 0 })
   const broken = new AbortController()
   client.on('error', (error) => broken.abort(error))
@@ -59,7 +59,9 @@ function addressIn(url: URL): IClientOptions {
   }
 }
 
-/** What the broker has told us. `request` and `wantsState` change with each request for the state. */
+/**
+ * What the broker has told us. `request` and `wantsState` change with each request for the state.
+ */
 type Heard = { stored: Stored; request: string; wantsState: boolean }
 
 async function listen(client: MqttClient): Promise<Heard> {

@@ -35,7 +35,6 @@ export type OutletsOptions = {
 }
 
 const retryAfterMs = 2_000
-
 /** Longer than any pause between two attempts. */
 const problemShownMs = 45_000
 
@@ -47,7 +46,7 @@ export type Outlets = {
 
 type Outlet = {
   readonly url: string
-  readonly run: (outlet: OutletContext) => Promise<void>
+  readonly run: (context: OutletContext) => Promise<void>
   isRunning?: boolean
   problem?: { readonly reason: string; readonly atMs: number }
 }
@@ -55,10 +54,10 @@ type Outlet = {
 export function startOutlets(options: OutletsOptions): Outlets {
   const { mqttUrl, webhookUrls, webhookSecret: secret } = options.config
   const outlets = webhookUrls.map(
-    (url): Outlet => ({ url, run: (outlet) => postTo({ url, secret }, outlet) }),
+    (url): Outlet => ({ url, run: (context) => postTo({ url, secret }, context) }),
   )
   if (mqttUrl !== undefined)
-    outlets.push({ url: mqttUrl, run: (outlet) => publishTo(mqttUrl, outlet) })
+    outlets.push({ url: mqttUrl, run: (context) => publishTo(mqttUrl, context) })
   const failures = new Counter({
     name: 'agora_outlet_failures_total',
     help: 'Attempts to pass the feed on that have failed, by receiver.',
@@ -100,9 +99,8 @@ async function keepRunning(
   const receiver = receiverOf(outlet.url)
   // A new password does not make it another receiver.
   const { pathname, search } = new URL(outlet.url)
-  const name = `outlet ${createHash('sha256')
-    .update(receiver + pathname + search)
-    .digest('hex')}`
+  const hash = createHash('sha256').update(receiver + pathname + search)
+  const name = `outlet ${hash.digest('hex')}`
   const warnings = new Warnings(logger)
   const onProblem = ({ message: reason }: Error): void => {
     outlet.problem = { reason, atMs: performance.now() }

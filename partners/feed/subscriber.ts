@@ -127,7 +127,9 @@ export class Subscriber {
     this.#orClose(this.#store())
   }
 
-  /** Undefined: not subscribed. The topic's own name counts before a wildcard, as it does in aedes. */
+  /**
+   * Undefined: not subscribed. The topic's own name counts before a wildcard, as it does in aedes.
+   */
   #qosOf(topic: Message['topic']): QoS | undefined {
     const { qos } = this.#session
     // Notices would confuse a program that expects only changes.
@@ -151,7 +153,9 @@ export class Subscriber {
     }
   }
 
-  /** After a bad cursor, the client will hear that its session is not present, and drop its copy. */
+  /**
+   * After a bad cursor, the client will hear that its session is not present, and drop its copy.
+   */
   async #giveUp(error: unknown): Promise<never> {
     this.#isLost ||= isBadCursor(error)
     if (this.#isLost) await this.#store()
@@ -170,7 +174,8 @@ export class Subscriber {
   /** One after the other, so that this connection stores its latest session last. */
   #store(): Promise<void> {
     this.#storing = this.#storing.then(async () => {
-      // Without acknowledgements nobody knows what has arrived, so there is no session to go on with.
+      // Without acknowledgements nobody knows what has arrived, so there is no session to go on
+      // with.
       const isKept = !this.#isLost && !topics.some((topic) => this.#qosOf(topic) === 0)
       const json = isKept && this.subscriptions().length > 0 ? JSON.stringify(this.#session) : ''
       if (!this.#wantsSession || json === this.#stored.json) return

@@ -69,7 +69,8 @@ async function postUntilTaken(
   body: string,
   { claim, signal, onProblem }: OutletContext,
 ): Promise<void> {
-  // Not a hash of the body. When another portal sends changes again, the receiver must not skip some.
+  // Not a hash of the body. When another portal sends changes again, the receiver must not skip
+  // some.
   const id = `msg_${randomUUID()}`
   for (let pauseMs = pauseFirstMs; ; pauseMs = Math.min(2 * pauseMs, pauseMaxMs)) {
     claim.requireHeld()

@@ -10,7 +10,9 @@ export type Cursor = {
   readonly state: StatePlace | undefined
 }
 
-/** The present state goes on with the rows of `kind` after this primary key. Empty: with the first. */
+/**
+ * The present state goes on with the rows of `kind` after this primary key. Empty: with the first.
+ */
 export type StatePlace = { readonly kind: Kind; readonly after: readonly unknown[] }
 
 /** Instead of a cursor: without the present state, and with the changes from now on. */

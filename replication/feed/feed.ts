@@ -1,6 +1,6 @@
 /**
- * The feed of a group: which of its rows it shows, and the two tables that hold it. Both are part of
- * the replicated state, so a change has the same number on every replica (docs/decisions/0029).
+ * The feed of a group: which of its rows it shows, and the two tables that hold it. Both are part
+ * of the replicated state, so a change has the same number on every replica (docs/decisions/0029).
  */
 import type { Role } from '../../platform/cluster-secret.ts'
 import type { AnyRow, AnyTable } from '../../platform/postgres/tables/table-sql.ts'
@@ -34,7 +34,9 @@ export type Kind<Row extends object = AnyRow> = {
    * replicated state, so old and new versions must return the same for the same row.
    */
   readonly show: (row: Row) => object | undefined
-  /** The column with the account that may read the row. The table needs an index on it and its key. */
+  /**
+   * The column with the account that may read the row. The table needs an index on it and its key.
+   */
   readonly owner?: keyof Row & string
 }
 

@@ -3,7 +3,8 @@
  *
  * The present state is read in parts while people go on writing, and no replica remembers anything
  * about a reader. Before each part come all changes up to the moment when it was read. So the
- * messages for a key never go back in time, and a cursor does not expire however long the state takes.
+ * messages for a key never go back in time, and a cursor does not expire however long the state
+ * takes.
  */
 import { AppError } from '../../common/errors.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
@@ -46,6 +47,7 @@ const pageLengthMax = 1_000_000
 /** Rows may be a hundred bytes or a hundred thousand. The first few of a page show which. */
 const firstPartRows = 20
 const partGrowthMax = 8
+/** Rows that readers do not see take no room, but one page must not search a whole table. */
 const rowsSeenMax = 2_000
 
 /** Throws CURSOR_EXPIRED, INVALID_ARGUMENT, and UNAVAILABLE while the feed has not begun. */
@@ -101,7 +103,6 @@ class PageBuilder {
         if (!hasAllChanges) return
         const hasAllRows = this.#addRows(kind, part.rows)
         const isKindComplete = hasAllRows && part.rows.length < limit
-        // If most rows are hidden from readers, one page must not search the whole table.
         if (!isKindComplete && this.#rowsSeen >= rowsSeenMax) return
         if (!isKindComplete) continue
       }

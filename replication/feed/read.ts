@@ -85,8 +85,8 @@ export async function readChanges(
 }
 
 /**
- * The next rows of a kind, in the order of their keys. They are exactly as they were after the change
- * `asOf`, because one statement reads both. Undefined: there are no more.
+ * The next rows of a kind, in the order of their keys. They are exactly as they were after the
+ * change `asOf`, because one statement reads both. Undefined: there are no more.
  */
 export async function readState(
   { pool }: ReadSource,

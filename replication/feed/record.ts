@@ -13,8 +13,8 @@ type Used = { readonly kind: Kind; readonly before: AnyRow | undefined; after: A
 /**
  * The tables for one command. It notes what the command does to the rows of the feed's kinds.
  *
- * A command must get() such a row before it replaces or removes it: put() alone counts as a new row.
- * SQL is not noticed: execute() must leave alone what readers see.
+ * A command must get() such a row before it replaces or removes it: put() alone counts as a new
+ * row. SQL is not noticed: execute() must leave alone what readers see.
  */
 export class Recorder implements TableSession {
   readonly #tables: TableSession

@@ -1,9 +1,9 @@
 /**
  * npm run drill:feed -- [--minutes N] [--seed S]
  *
- * Partners and buyers trade while replicas, portals, brokers and readers are killed. Then the orders
- * and the stock must be as acknowledged, and each reader's copy must equal the database. The exit
- * code is 1 if not.
+ * Partners and buyers trade while replicas, portals, brokers and readers are killed. Then the
+ * orders and the stock must be as acknowledged, and each reader's copy must equal the database. The
+ * exit code is 1 if not.
  */
 import { randomBytes, randomInt } from 'node:crypto'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'

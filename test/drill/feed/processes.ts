@@ -1,4 +1,6 @@
-/** The processes of the drill besides the cluster: readers and a broker. They return when killed. */
+/**
+ * The processes of the drill besides the cluster: readers and a broker. They return when killed.
+ */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, writeFileSync } from 'node:fs'

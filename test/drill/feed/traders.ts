@@ -1,6 +1,6 @@
 /**
- * Twenty partners and two buyers who want the same ten products, and a seller whose item they order,
- * too. Each repeats a call until it has an answer, and remembers what was acknowledged.
+ * Twenty partners and two buyers who want the same ten products, and a seller whose item they
+ * order, too. Each repeats a call until it has an answer, and remembers what was acknowledged.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'

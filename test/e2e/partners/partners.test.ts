@@ -1,4 +1,6 @@
-/** The rules of the portals and of the feed in docs/domain.md, on a small cluster without faults. */
+/**
+ * The rules of the portals and of the feed in docs/domain.md, on a small cluster without faults.
+ */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../cluster.ts'
 import { differences } from '../databases.ts'
