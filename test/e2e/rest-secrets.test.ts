@@ -69,7 +69,7 @@ beforeAll(async () => {
   ca = readFileSync(caPath)
   tlsFiles = { TLS_CA: caPath, TLS_CERT: certPath, TLS_KEY: keyPath }
   cluster = await startCluster({
-    flags: ['--customers', '3', '--products', '3', '--sellers', '2', '--buyers', '2'],
+    flags: '--customers 3 --products 3 --sellers 2 --buyers 2 --partners 1'.split(' '),
     environment: {
       ...tlsFiles,
       LOG_LEVEL: 'debug',
@@ -190,11 +190,18 @@ describe.skipIf(!isInstalled('openssl'))('a call to a replica', () => {
       }
       const other = group === 'customers' ? 'products' : 'customers'
       const service = group === 'customers' ? 'Customers' : 'Products'
-      const peers = group === 'products' ? ['Peers'] : []
-      expect(await servicesFor('sellers')).toEqual(['Calls', service])
+      const ofProducts = (name: string) => (group === 'products' ? [name] : [])
+      expect(await servicesFor('sellers')).toEqual(['Calls', ...ofProducts('GroupFeed'), service])
+      expect(await allowedTo('sellers')).not.toContain('/agora.feed.v1.GroupFeed/Read')
+      const ofPortals = ['Calls', 'GroupFeed', ...ofProducts('Partners'), service].sort()
+      expect(await servicesFor('partners')).toEqual(ofPortals)
+      const ofService = (await allowedTo('partners')).filter((path) =>
+        path.includes(`.${service}/`),
+      )
+      expect(ofService.map((path) => path.split('/').at(-1))).toEqual(['GetStatus'])
       expect(await servicesFor('buyers')).toEqual(['Calls', service])
       expect(await servicesFor(other)).toEqual(['Calls', 'Group', service].sort())
-      const ofMembers = ['Calls', 'Group', ...peers, 'StateTransfer', service].sort()
+      const ofMembers = ['Calls', 'Group', ...ofProducts('Peers'), 'StateTransfer', service].sort()
       expect(await servicesFor(group)).toEqual(ofMembers)
       for (const role of ['monitoring', 'payment'] as const) {
         const allowed = await allowedTo(role)
