@@ -14,7 +14,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import type { Credentials } from '../certificates.ts'
 import type { Logger } from '../log.ts'
-import { type ConnectionLimits, Connections } from './connections.ts'
+import { type ConnectionLimits, Connections } from './connections/connections.ts'
 
 export type ListenOptions = {
   readonly host: string

@@ -4,10 +4,11 @@
  */
 import type { IncomingMessage, RequestListener, Server, ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
-import { LruMap } from '../../common/lru-map.ts'
-import type { Logger } from '../log.ts'
-import { Warnings } from '../warnings.ts'
-import { limitedAddress } from './rate-limit.ts'
+import { LruMap } from '../../../common/lru-map.ts'
+import type { Logger } from '../../log.ts'
+import { Warnings } from '../../warnings.ts'
+import { limitedAddress } from '../rate-limit.ts'
+import { ChunkLimit } from './chunks.ts'
 
 export type ConnectionLimits = {
   /** Open connections in total. */
@@ -23,8 +24,6 @@ export type ConnectionLimits = {
  * send none.
  */
 const PIPELINED_MAX = 10
-/** How many chunks a request body may have. It has at most 64 KiB. */
-const CHUNKS_MAX = 1_000
 /** How long an address gets no new connections after a flood. */
 const REFUSE_MS = 5_000
 const FLOODS_MAX = 10_000
@@ -41,6 +40,9 @@ export class Connections {
   readonly #idle = new Set<Socket>()
   /** When the last flood from an address was. */
   readonly #floodedAtMs = new LruMap<string, number>(FLOODS_MAX)
+  readonly #chunks = new ChunkLimit((socket) =>
+    this.#endFlood(socket, 'a request body in too many chunks on one of them'),
+  )
 
   constructor(limits: ConnectionLimits, logger: Pick<Logger, 'warn'>) {
     this.#limits = limits
@@ -123,7 +125,7 @@ export class Connections {
     }
     return (request, response) => {
       const { socket } = request
-      if (request.headers['transfer-encoding'] !== undefined) this.#limitChunks(request)
+      this.#chunks.watch(request, response)
       const waiting = waitingOn.get(socket)
       const isFirst = !this.#idle.delete(socket) && waiting === undefined
       if (isFirst) socket.once('close', () => this.#idle.delete(socket))
@@ -132,18 +134,6 @@ export class Connections {
         begin(request, response)
       } else if (waiting.length < PIPELINED_MAX) waiting.push([request, response])
       else this.#endFlood(socket, 'too many requests at once on one of them')
-    }
-  }
-
-  /** Node calls push() for each chunk, also before anybody reads the body. */
-  #limitChunks(request: IncomingMessage): void {
-    let chunks = 0
-    const push = request.push.bind(request)
-    request.push = (chunk, encoding) => {
-      chunks += 1
-      if (chunks <= CHUNKS_MAX) return push(chunk, encoding)
-      this.#endFlood(request.socket, 'a request body in too many chunks on one of them')
-      return false
     }
   }
 

@@ -2,7 +2,7 @@ import { request as httpRequest } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { text as allOf } from 'node:stream/consumers'
 import { afterEach, describe, expect, it } from 'vitest'
-import { type HttpServer, type ListenOptions, listenHttp } from './listen.ts'
+import { type HttpServer, type ListenOptions, listenHttp } from '../listen.ts'
 
 const cleanUp: (() => unknown)[] = []
 afterEach(async () => {
