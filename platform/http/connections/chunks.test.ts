@@ -60,8 +60,8 @@ describe.each(['http', 'https'] as const)('bodies in chunks, over %s', (scheme) 
   it('are read, whatever the connection has carried before', async () => {
     const { socket, warnings, answers } = await start(scheme)
     const requests: [sent: string, answer: string][] = [
-      [head('/') + chunks(990, 1) + last, '990'],
-      [head('/') + chunks(900, 128) + last, '115200'],
+      [head('/') + chunks(1_000, 1) + last, '1000'],
+      [head('/') + chunks(1_000, 1_000) + last, '1000000'],
       [head('/') + chunks(1, 500_000) + last, '500000'],
       [withLength('/', 100_000), '100000'],
       [head('/', `Cookie: ${'a'.repeat(15_000)}\r\n`) + chunks(990, 1) + last, '990'],

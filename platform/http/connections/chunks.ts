@@ -17,7 +17,7 @@ const CHECK_INTERVAL_MS = 100
 /**
  * Node does not say how many chunks it has parsed, so this looks for two signs of a flood:
  *
- * - Node hands over the body in too many parts. In older versions, each chunk is a part.
+ * - Node hands over the body in too many parts. Older versions begin a new part for each chunk.
  * - The connection has read much more than the heads and bodies of its requests. This also works
  *   with Node 26.15, which joins all chunks that it has read at once into one part.
  */
@@ -35,7 +35,7 @@ export class ChunkLimit {
   watch(request: IncomingMessage, response: ServerResponse): void {
     const { socket, headers } = request
     const isChunked = headers['transfer-encoding'] !== undefined
-    // A connection cannot save up what earlier requests have left unused.
+    // What earlier requests have left unused counts only up to what has been read already.
     const beforeBytes = Math.min(this.#allowed(socket), socket.bytesRead)
     const moreBytes = isChunked ? FRAMING_MAX_BYTES : Number(headers['content-length'] ?? 0)
     this.#allowedBytes.set(socket, beforeBytes + headBytesOf(request) + moreBytes)
@@ -52,8 +52,8 @@ export class ChunkLimit {
   }
 
   /**
-   * Bytes that are read but not yet parsed would look like a flood. So a read is checked only when
-   * the next one begins, or in a later turn of the event loop.
+   * Bytes that the socket has read but Node has not yet parsed would look like a flood. So they are
+   * checked only when the socket has read more, or in a later turn of the event loop.
    */
   #watchBody(request: IncomingMessage): void {
     const { socket } = request
@@ -69,10 +69,9 @@ export class ChunkLimit {
         readBytes = socket.bytesRead
         setImmediate(check)
       }
-      if (part !== null) {
-        parts += 1
-        this.#allowedBytes.set(socket, this.#allowed(socket) + part.length)
-      }
+      // The first part of each read is not counted: it may be the rest of a chunk.
+      else if (part !== null) parts += 1
+      this.#allowedBytes.set(socket, this.#allowed(socket) + (part?.length ?? 0))
       if (parts > CHUNKS_MAX) this.#onFlood(socket)
       return !socket.destroyed && push(part, encoding)
     }

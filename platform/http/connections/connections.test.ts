@@ -157,6 +157,16 @@ describe('requests that a client sends at once', () => {
     expect(await statusFor(server, '127.0.0.1')).toBe(200)
   })
 
+  it('end their connection if one has so many headers that Node could drop some', async () => {
+    const { server, paths, warnings } = await start()
+    const flood = open(server)
+    const ended = allOf(flood).catch(() => '')
+    flood.write(`GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n${'a:b\r\n'.repeat(600)}\r\n`)
+    await ended
+    expect(paths).toEqual([])
+    expect(warnings).toEqual([expect.stringContaining('too many headers')])
+  })
+
   const floods: [string, string][] = [
     ['requests', get('/flood').repeat(1_000)],
     ['requests without a host', 'GET /flood HTTP/1.1\r\n\r\n'.repeat(1_000)],

@@ -24,6 +24,11 @@ export type ConnectionLimits = {
  * send none.
  */
 const PIPELINED_MAX = 10
+/**
+ * How many headers a request may have. Node 20 shows only the first 1,000, and still obeys a
+ * Transfer-Encoding that comes later. Such a body would escape the limit on chunks.
+ */
+const HEADERS_MAX = 500
 /** How long an address gets no new connections after a flood. */
 const REFUSE_MS = 5_000
 const FLOODS_MAX = 10_000
@@ -125,6 +130,9 @@ export class Connections {
     }
     return (request, response) => {
       const { socket } = request
+      if (request.rawHeaders.length / 2 > HEADERS_MAX) {
+        return this.#endFlood(socket, 'a request with too many headers on one of them')
+      }
       this.#chunks.watch(request, response)
       const waiting = waitingOn.get(socket)
       const isFirst = !this.#idle.delete(socket) && waiting === undefined
