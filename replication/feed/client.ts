@@ -63,7 +63,7 @@ const callTimeoutMs = 10_000
 const retryAfterMs = 500
 /** A reader that has caught up gets what has happened in this time as one page. */
 const changesEveryMs = 100
-/** While people write, the present state comes this slowly, so that they hardly notice. */
+/** While people write, the present state comes this slowly, so that it leaves them time. */
 const stateEveryMs = 250
 
 /**
