@@ -7,7 +7,7 @@ import type { Socket } from 'node:net'
 
 /** How many chunks a request body may have. */
 const CHUNKS_MAX = 1_000
-/** What so many chunks add to a body: each has its size in up to four digits, and two line ends. */
+/** Each chunk adds its size, in up to four digits, and two line ends to the body. */
 const FRAMING_MAX_BYTES = CHUNKS_MAX * 8
 /** For the method, the version, and the spaces that Node removes from headers. */
 const HEAD_EXTRA_BYTES = 200
@@ -35,7 +35,7 @@ export class ChunkLimit {
   watch(request: IncomingMessage, response: ServerResponse): void {
     const { socket, headers } = request
     const isChunked = headers['transfer-encoding'] !== undefined
-    // What earlier requests have left unused counts only up to what has been read already.
+    // The request cannot begin beyond what has been read. So unused allowance does not pile up.
     const beforeBytes = Math.min(this.#allowed(socket), socket.bytesRead)
     const moreBytes = isChunked ? FRAMING_MAX_BYTES : Number(headers['content-length'] ?? 0)
     this.#allowedBytes.set(socket, beforeBytes + headBytesOf(request) + moreBytes)
@@ -52,8 +52,8 @@ export class ChunkLimit {
   }
 
   /**
-   * Bytes that the socket has read but Node has not yet parsed would look like a flood. So they are
-   * checked only when the socket has read more, or in a later turn of the event loop.
+   * Bytes that the socket has read but Node has not yet parsed would look like a flood. So they
+   * are checked only when the socket has read more, or in a later turn of the event loop.
    */
   #watchBody(request: IncomingMessage): void {
     const { socket } = request
