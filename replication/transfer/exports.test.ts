@@ -99,6 +99,14 @@ describe('exports', () => {
     expect((await readdir(rig.directory)).sort()).toEqual([first, later.exportId].sort())
   })
 
+  it('make a backup wait for its own, also if the state is that of an earlier one', async () => {
+    const rig = await Rig.open()
+    await rig.ready(41)
+    rig.gate = () => new Promise(() => {})
+    const { exportId: resume } = await rig.exports.begin()
+    expect((await rig.exports.offer({ atLeast: index(41), resume })).kind).toBe('preparing')
+  })
+
   it('are replaced when they are too old, except for a member that has fetched a part', async () => {
     const rig = await Rig.open()
     const first = await rig.ready(41)

@@ -82,6 +82,7 @@ type StoredExport = {
 }
 
 type Making = {
+  readonly exportId: string
   readonly abort: AbortController
   /** Rejects if the export fails before. */
   readonly begun: Promise<BegunExport>
@@ -119,7 +120,8 @@ export class Exports {
    */
   async offer(request: ExportRequest): Promise<ExportOffer> {
     this.#requireNotSuspended()
-    const found = this.#find(request)
+    // A backup waits for its own export, even if an earlier one has the same state.
+    const found = this.#making?.exportId === request.resume ? undefined : this.#find(request)
     if (found !== undefined) {
       found.usedAtMs = this.#nowMs()
       return { kind: 'ready', manifest: found.encodedManifest }
@@ -231,7 +233,8 @@ export class Exports {
     })
     // Not everybody waits for it.
     begun.catch(() => undefined)
-    const making: Making = { abort: new AbortController(), writtenBytes: 0, begun, ended }
+    const exportId = randomBytes(8).toString('hex')
+    const making: Making = { exportId, abort: new AbortController(), writtenBytes: 0, begun, ended }
     return making
   }
 
@@ -244,7 +247,7 @@ export class Exports {
     },
   ): Promise<void> {
     const { logger, make } = this.#options
-    const exportId = randomBytes(8).toString('hex')
+    const { exportId } = making
     const directory = join(this.#options.directory, exportId)
     const startedMs = this.#nowMs()
     const { signal } = making.abort
