@@ -20,6 +20,7 @@ const protos = [
   'replication/backup/backup.proto',
   'replication/feed/feed.proto',
   'replication/operator/group.proto',
+  'replication/recording/recording.proto',
   'replication/transfer/transfer.proto',
 ]
 

@@ -128,6 +128,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
       return Promise.reject(new AppError('BODY_TOO_LARGE', { message }))
     }
     const { id, result } = this.#pending.submits.add(waitMs, payload.length)
+    this.#options.watcher?.proposed(id, command)
     this.#input(() => this.#core.propose({ id, payload }))
     return result
   }
@@ -282,6 +283,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
   }
 
   #advance(done: Completed): void {
+    this.#options.watcher?.completed(done)
     this.#input(() => this.#core.advance(done))
   }
 
@@ -306,6 +308,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
           this.#pace.update()
           return
         }
+        this.#options.watcher?.readyTaken(ready)
         this.#process(ready)
       } catch (error) {
         this.#fail(error)
@@ -328,6 +331,7 @@ export class Driver<C, R, M> implements ReplicatedLog<C, R> {
     assert(isDurableWrite || sendAfterPersist.length === 0, 'sendAfterPersist needs a persist')
     const onDurable = (): void =>
       this.#input(() => {
+        this.#options.watcher?.completed({ kind: 'persisted' })
         this.#send(sendAfterPersist)
         this.#core.advance({ kind: 'persisted' })
       })

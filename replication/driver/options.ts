@@ -3,7 +3,14 @@ import type { Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Random } from '../../common/random.ts'
 import type { Clock, LogStorage, StateTransfer, Transport } from '../ports.ts'
-import type { DurableState, MessageCodec, ProtocolCore } from '../protocol.ts'
+import type {
+  Completed,
+  DurableState,
+  MessageCodec,
+  ProposalId,
+  ProtocolCore,
+  Ready,
+} from '../protocol.ts'
 import type { CommandCodec, GroupStatus, LogIndex, StateMachine } from '../replicated-log.ts'
 import type { Heartbeats } from './pace.ts'
 
@@ -37,7 +44,8 @@ export type DriverLimits = {
 }
 
 export const defaultDriverLimits: DriverLimits = {
-  commandMaxBytes: 256 * 1024,
+  // The largest picture fits, also in hex, as the restore of a backup sends it.
+  commandMaxBytes: 576 * 1024,
   pendingSubmits: 20_000,
   pendingSubmitMaxBytes: 64 * 1024 * 1024,
   pendingBarriers: 20_000,
@@ -82,6 +90,13 @@ export type DriverHooks = {
   }) => void
 }
 
+/** Sees all that passes between the driver and its core, and changes none of it. */
+export type DriverWatcher<C, M> = {
+  proposed(id: ProposalId, command: C): void
+  readyTaken(ready: Ready<M>): void
+  completed(done: Completed): void
+}
+
 /** How long the driver's queues are at this moment. */
 export type DriverLoad = {
   readonly pendingSubmits: number
@@ -115,6 +130,7 @@ export type DriverOptions<C, R, M> = {
   readonly appliedIndex: LogIndex
   readonly limits?: Partial<DriverLimits>
   readonly hooks?: DriverHooks
+  readonly watcher?: DriverWatcher<NoInfer<C>, M>
   /** The members of the group have changed. `peers`: all except this one. */
   readonly onPeersChanged?: (peers: readonly Member[]) => void
   /** Called once, if this replica cannot go on: the process must end. */

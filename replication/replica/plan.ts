@@ -18,6 +18,7 @@ import type {
   ReplicatedLog,
   StateMachine,
 } from '../replicated-log.ts'
+import type { Gist } from '../recording/events.ts'
 import type { Application, AppliedResult, Command } from '../state-machine/application.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'
 import type { GroupTime } from '../state-machine/group-time.ts'
@@ -78,6 +79,8 @@ export type ReplicaContext = {
 export type Protocol<M> = {
   readonly codec: MessageCodec<M>
   readonly transport: Transport
+  /** For the cluster page. Without it, that shows no messages. */
+  readonly gistOf?: (message: M) => readonly Gist[]
   /** Adds the transport's metrics. Called once. */
   readonly showMetrics?: (registry: Metrics) => void
   readonly tickMs: number

@@ -16,6 +16,9 @@ import { startConsistencyCheck } from '../consistency-check/start.ts'
 import { openDriver } from '../driver/open.ts'
 import type { DriverHooks } from '../driver/options.ts'
 import { pollClock, systemClock } from '../driver/timers.ts'
+import { linkOver } from '../recording/link.ts'
+import { Recorder } from '../recording/recorder.ts'
+import { recordingsService } from '../recording/service.ts'
 import { jsonCommandCodec } from '../state-machine/command-codec.ts'
 import { endsBatch } from '../state-machine/group-commands.ts'
 import { PostgresStateTransfer } from '../transfer/state-transfer.ts'
@@ -118,8 +121,12 @@ async function drive<Body extends { readonly type: string }, M>(
   stops.add(() => transfer.close())
   const { registry: metrics, ...measured } = createReplicaMetrics(replicaName(plan))
   protocol.showMetrics?.(metrics)
+  const link = linkOver(protocol.transport)
+  const recorder = new Recorder(protocol.gistOf ?? (() => []))
   const driver = await openDriver({
     ...protocol,
+    transport: link,
+    watcher: recorder,
     protocol: plan.protocolName,
     self: self.id,
     commands: plan.commands ?? jsonCommandCodec(),
@@ -160,6 +167,12 @@ async function drive<Body extends { readonly type: string }, M>(
     ]
     for (const one of watches) stops.add(() => one.stop())
   }
+  const requestLog = createRequestLog(logger)
+  const recordings = recordingsService({
+    read: (asked) => recorder.read(driver, asked),
+    link,
+    requestLog,
+  })
   const backup = backupService({
     log: driver,
     pause: opened.pause,
@@ -167,7 +180,7 @@ async function drive<Body extends { readonly type: string }, M>(
     reads: database.reads,
     currency: plan.madeWith.currency,
     groupTimeMs,
-    requestLog: createRequestLog(logger),
+    requestLog,
   })
   return {
     log: traces?.orderingWith(driver) ?? driver,
@@ -178,7 +191,7 @@ async function drive<Body extends { readonly type: string }, M>(
     status: () => ({ ...transfer.progress(), ...databaseWatch.status() }),
     leader: () => driver.leader(),
     lastCheck: () => check.status(),
-    peerServices: [transfer.service, backup, ...protocol.peerServices],
+    peerServices: [transfer.service, backup, recordings, ...protocol.peerServices],
     listening: async () => {
       await identity.checkAgain(() => database.postgres.connect('identity'))
       startWatches()

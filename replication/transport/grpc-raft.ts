@@ -5,6 +5,7 @@ import { raftCodec } from '../raft/codec.ts'
 import { RaftCore } from '../raft/core.ts'
 import { raftOptionsFrom } from '../raft/options.ts'
 import { asDisk, asIncarnation, type RaftMessage } from '../raft/types.ts'
+import { raftGist } from '../recording/gist.ts'
 import type { RaftConfig } from '../replica/config.ts'
 import type { Protocol, ReplicaContext } from '../replica/plan.ts'
 import { GrpcPeers } from './grpc/peers.ts'
@@ -29,6 +30,7 @@ export async function openRaft(
   })
   return {
     codec: raftCodec,
+    gistOf: raftGist,
     transport,
     tickMs,
     heartbeats: { everyMs: raft.heartbeatMs, timeoutMs: raft.electionMinMs },

@@ -1,6 +1,7 @@
 /** Runs the rotating sequencer over UDP, for replica/start.ts. */
 import { randomInt } from 'node:crypto'
 import { type Random, seededRandom } from '../../common/random.ts'
+import { sequencerGist } from '../recording/gist.ts'
 import { type SequencerSettings, udpAddress } from '../replica/config.ts'
 import type { Protocol, ReplicaContext } from '../replica/plan.ts'
 import { clusterIdOf, defaultSequencerConfig, type SequencerConfig } from '../sequencer/config.ts'
@@ -41,6 +42,7 @@ export async function openSequencer(
   const repairCounters = () => core?.node.repairCounters ?? zeroRepairCounters()
   return {
     codec: sequencerCodec,
+    gistOf: sequencerGist,
     transport,
     showMetrics: (registry) => {
       showCounters(registry, 'agora_replica_udp', udpCounterRows, () => transport.counters)

@@ -203,13 +203,11 @@ describe.skipIf(!isInstalled('openssl'))('a call to a replica', () => {
       expect(await servicesFor(other)).toEqual(['Calls', 'Group', service].sort())
       const ofMembers = ['Calls', 'Group', ...ofProducts('Peers'), 'StateTransfer', service].sort()
       expect(await servicesFor(group)).toEqual(ofMembers)
-      for (const role of ['monitoring', 'payment'] as const) {
-        const allowed = await allowedTo(role)
-        expect(allowed.map((path) => path.split('.').at(-1))).toEqual([
-          `${service}/GetStatus`,
-          'Calls/Open',
-        ])
-      }
+      const methodsFor = async (role: 'monitoring' | 'payment') =>
+        (await allowedTo(role)).map((path) => path.split('.').at(-1))
+      const getStatus = `${service}/GetStatus`
+      expect(await methodsFor('payment')).toEqual([getStatus, 'Calls/Open'])
+      expect(await methodsFor('monitoring')).toEqual([getStatus, 'Recordings/Read', 'Calls/Open'])
     }
   })
 })
