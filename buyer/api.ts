@@ -2,8 +2,6 @@
  * The HTTP client of the buyer servers, with a method for each operation. If a server fails, it
  * continues with another one. Methods throw ApiProblem, whose `code` is from common/errors.ts.
  */
-import { randomUUID } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
 import type { Card } from '../common/card.ts'
 import { errorTable, isErrorCode } from '../common/errors.ts'
 import { isOpen } from '../common/purchase-states.ts'
@@ -13,14 +11,15 @@ import {
   type WriteOptions,
 } from '../shop/account-client.ts'
 import { ApiProblem } from '../shop/api-problem.ts'
-import type { ItemBody, PageBody, PageQuery, RatingBody } from '../shop/bodies.ts'
+import { sleep } from '../shop/client-runtime.ts'
+import type { ItemBody, PageBody, PageQuery } from '../shop/bodies.ts'
 import {
   type ApiClient,
   type ClientOptions,
   createApiClient,
   pathWithQuery,
 } from '../shop/http-client.ts'
-import type { BuyerBody, CartBody, PurchaseBody, SearchQuery } from './bodies.ts'
+import type { BuyerBody, CartBody, PurchaseBody, SearchQuery, SellerRatingBody } from './bodies.ts'
 
 export type {
   BuyerBody,
@@ -41,6 +40,8 @@ export type SeenCart = Pick<CartBody, 'version' | 'pricesVersion'>
 
 export type BuyerClient = AccountClient<BuyerBody> & {
   search(query?: SearchQuery): Promise<PageBody<ItemBody> & { readonly partial?: true }>
+  /** What has sold most lately. */
+  bestsellers(query?: PageQuery): Promise<readonly ItemBody[]>
   /** ITEM_NOT_FOUND */
   getItem(itemId: string): Promise<ItemBody>
   cart(): Promise<CartBody>
@@ -66,8 +67,10 @@ export type BuyerClient = AccountClient<BuyerBody> & {
   getPurchase(purchaseId: string): Promise<PurchaseBody>
   /** NOT_PURCHASED, ALREADY_VOTED, ITEM_NOT_FOUND. */
   giveFeedback(itemId: string, vote: 'up' | 'down', options?: WriteOptions): Promise<ItemBody>
+  /** Null until the buyer has voted. NOT_PURCHASED. */
+  ownVote(itemId: string): Promise<'up' | 'down' | null>
   /** ACCOUNT_NOT_FOUND */
-  sellerRating(sellerId: number): Promise<RatingBody>
+  sellerRating(sellerId: number): Promise<SellerRatingBody>
 }
 
 export function createBuyerClient(options: ClientOptions): BuyerClient {
@@ -80,6 +83,8 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
   return Object.assign(createAccountClient<BuyerBody>(api), cartOperations(api), {
     search: ({ keywords, ...query }: SearchQuery = {}) =>
       get<PageBody<ItemBody>>(pathWithQuery('/v1/items', { ...query, keyword: keywords })),
+    bestsellers: async (query: PageQuery = {}) =>
+      (await get<{ items: ItemBody[] }>(pathWithQuery('/v1/bestsellers', query))).items,
     getItem: (itemId: string) => get<ItemBody>(itemPath(itemId)),
     async buy(seen: SeenCart, card: Card, write?: WriteOptions) {
       const started = await startPurchase(api, seen, card, write)
@@ -94,7 +99,9 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
       const path = `${itemPath(itemId)}/feedback`
       return (await api.request<ItemBody>({ method: 'post', path, body: { vote }, ...write })).body
     },
-    sellerRating: (sellerId: number) => get<RatingBody>(`/v1/sellers/${sellerId}/rating`),
+    ownVote: async (itemId: string) =>
+      (await get<{ vote: 'up' | 'down' | null }>(`${itemPath(itemId)}/feedback`)).vote,
+    sellerRating: (sellerId: number) => get<SellerRatingBody>(`/v1/sellers/${sellerId}/rating`),
   })
 }
 
@@ -131,7 +138,7 @@ async function startPurchase(
     path: '/v1/purchases',
     body: { card, cartVersion },
     attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
-    idempotencyKey: options.idempotencyKey ?? randomUUID(),
+    idempotencyKey: options.idempotencyKey,
   })
   return answer.body
 }

@@ -4,7 +4,7 @@
 import { z } from 'zod'
 import { type ErrorCode, errorTable } from '../common/errors.ts'
 import { purchaseStates } from '../common/purchase-states.ts'
-import { accountFields, money } from '../shop/bodies.ts'
+import { accountFields, money, rating } from '../shop/bodies.ts'
 
 const itemId = z.string().meta({ examples: ['3-1042'] })
 const units = z
@@ -23,6 +23,13 @@ export const buyer = z
       .meta({ examples: [12] }),
   })
   .meta({ id: 'Buyer' })
+
+export const sellerRating = z
+  .object({
+    ...rating.shape,
+    name: accountFields.name.optional().meta({ description: 'The marketplace itself has none.' }),
+  })
+  .meta({ id: 'SellerRating' })
 
 const cartLine = z
   .object({
@@ -127,6 +134,7 @@ export const purchase = z
   .meta({ id: 'Purchase' })
 
 export type BuyerBody = z.infer<typeof buyer>
+export type SellerRatingBody = z.infer<typeof sellerRating>
 export type CartLineBody = z.infer<typeof cartLine>
 export type CartProblemCode = z.infer<typeof cartProblem>['code']
 export type CartBody = z.infer<typeof cart>

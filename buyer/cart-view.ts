@@ -38,7 +38,7 @@ function lineBody(
   items: ReadonlyMap<string, Item__Output>,
 ): CartLineBody {
   const item = items.get(itemId)
-  assert(item !== undefined, `items are never removed: ${itemId}`)
+  assert(item !== undefined, `the row of an item stays for ever: ${itemId}`)
   return {
     itemId,
     name: item.name,

@@ -1,15 +1,16 @@
-/** REST operations for finding items, looking at them and their sellers, and voting. */
+/** REST operations for finding items, and looking at them and their sellers. They need no account. */
+import type { Request } from 'express'
 import { z } from 'zod'
-import { assert } from '../common/assert.ts'
+import type { RequestDeadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
 import { HOUSE_SELLER } from '../common/ids.ts'
 import type { Api } from '../platform/http/api.ts'
-import { idempotencyOf } from '../platform/http/idempotency.ts'
 import { clientAddressOf } from '../platform/http/rate-limit.ts'
 import * as bodies from '../shop/bodies.ts'
 import * as field from '../shop/fields.ts'
-import { writeContext } from '../shop/groups.ts'
+import type { Sessions } from '../shop/sessions.ts'
 import { etagHeader, etagOf, itemBody, pageBody, ratingBody } from '../shop/wire.ts'
+import { sellerRating } from './bodies.ts'
 import type { BuyerOptions } from './operations.ts'
 
 const itemParams = z.strictObject({ id: field.itemId })
@@ -39,9 +40,19 @@ const partial = z.literal(true).optional().meta({
 
 export function addCatalogOperations(api: Api, options: BuyerOptions): void {
   addSearch(api, options)
+  addBestsellers(api, options)
   addShowItem(api, options)
-  addFeedback(api, options)
   addSellerRating(api, options)
+}
+
+/** Anybody may look around, as account 0. For buyers it counts as activity in their session. */
+function browse<T>(
+  sessions: Sessions,
+  { request, deadline }: { readonly request: Request; readonly deadline: RequestDeadline },
+  read: (accountId: number) => Promise<T>,
+): Promise<T> {
+  if (request.headers.authorization === undefined) return read(0)
+  return sessions.checkAndRead(request, deadline, read)
 }
 
 function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
@@ -52,7 +63,7 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       id: 'searchItems',
       tag: 'Items',
       summary: 'Search the items for sale. Without words, the newest come first',
-      session: true,
+      session: 'optional',
       query: searchQuery,
       replies: {
         200: {
@@ -73,11 +84,35 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
         ...(maxPrice === undefined ? {} : { maxPrice }),
       }
       const address = clientAddressOf(request)
-      const found = await sessions.checkAndRead(request, deadline, (accountId) =>
+      const found = await browse(sessions, { request, deadline }, (accountId) =>
         groups.products.search({ ...asked, context: { address, accountId } }, { deadline }),
       )
       const page = pageBody(request, found.items.map(itemBody), found.nextCursor)
       return { body: found.partial ? { ...page, partial: true } : page }
+    },
+  )
+}
+
+function addBestsellers(api: Api, { groups, sessions }: BuyerOptions): void {
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/bestsellers',
+      id: 'listBestsellers',
+      tag: 'Items',
+      summary: 'List the items for sale that had the most units in the latest 1,000 sales',
+      session: 'optional',
+      query: z.strictObject({ limit: field.page.limit }),
+      replies: {
+        200: { description: 'The best first', schema: z.object({ items: z.array(bodies.item) }) },
+      },
+    },
+    async ({ request, query: { limit }, deadline }) => {
+      const address = clientAddressOf(request)
+      const { items } = await browse(sessions, { request, deadline }, (accountId) =>
+        groups.products.listBestsellers({ context: { address, accountId }, limit }, { deadline }),
+      )
+      return { body: { items: items.map(itemBody) } }
     },
   )
 }
@@ -90,7 +125,7 @@ function addShowItem(api: Api, { groups, sessions }: BuyerOptions): void {
       id: 'showItem',
       tag: 'Items',
       summary: 'Show an item, even if it is sold out',
-      session: true,
+      session: 'optional',
       params: itemParams,
       replies: {
         200: { description: 'The item', schema: bodies.item, headers: etagHeader },
@@ -98,41 +133,12 @@ function addShowItem(api: Api, { groups, sessions }: BuyerOptions): void {
       problems: ['ITEM_NOT_FOUND'],
     },
     async ({ request, params, deadline }) => {
-      const { items } = await sessions.checkAndRead(request, deadline, () =>
+      const { items } = await browse(sessions, { request, deadline }, () =>
         groups.products.getItems({ context: {}, ids: [params.id] }, { deadline }),
       )
       const item = items[0]
       if (item === undefined) throw itemNotFound(params.id)
       return { body: itemBody(item), headers: { ETag: etagOf(item) } }
-    },
-  )
-}
-
-function addFeedback(api: Api, { groups, sessions, config }: BuyerOptions): void {
-  api.operation(
-    {
-      method: 'post',
-      path: '/v1/items/{id}/feedback',
-      id: 'giveFeedback',
-      tag: 'Feedback',
-      summary: 'Vote on an item that you have bought. One vote per item',
-      session: true,
-      idempotent: true,
-      params: itemParams,
-      body: z.strictObject({
-        vote: z.enum(['up', 'down'], { error: 'must be "up" or "down"' }),
-      }),
-      replies: { 201: { description: 'The item, with the vote counted', schema: bodies.item } },
-      problems: ['ITEM_NOT_FOUND', 'NOT_PURCHASED', 'ALREADY_VOTED', 'IDEMPOTENCY_MISMATCH'],
-    },
-    async ({ request, params, body, deadline }) => {
-      const { account } = await sessions.check(request, deadline)
-      const scope = { role: 'BUYER', accountScope: account.id, secret: config.clusterSecret }
-      const context = writeContext(idempotencyOf(request, scope), 'vote')
-      const vote = { context, buyerId: account.id, itemId: params.id, up: body.vote === 'up' }
-      const { item, replayed } = await groups.products.vote(vote, { deadline })
-      assert(item !== null, 'an item that was voted on is returned')
-      return { status: 201, body: itemBody(item), replayed }
     },
   )
 }
@@ -145,26 +151,28 @@ function addSellerRating(api: Api, { groups, sessions }: BuyerOptions): void {
       id: 'showSellerRating',
       tag: 'Feedback',
       summary: 'Show a seller’s rating and number of items sold',
-      session: true,
+      session: 'optional',
       params: z.strictObject({ id: field.sellerId }),
       replies: {
         200: {
           description: 'The rating. Zeros for a seller without votes and sales',
-          schema: bodies.rating,
+          schema: sellerRating,
         },
       },
       problems: ['ACCOUNT_NOT_FOUND'],
     },
     async ({ request, params, deadline }) => {
       const seller = { context: {}, role: 'SELLER', id: params.id } as const
-      const [, rating] = await sessions.checkAndRead(request, deadline, () =>
+      const [holder, rating] = await browse(sessions, { request, deadline }, () =>
         Promise.all([
           // A seller who does not exist gets 404, not zeros.
-          params.id === HOUSE_SELLER || groups.customers.getAccount(seller, { deadline }),
+          params.id === HOUSE_SELLER
+            ? undefined
+            : groups.customers.getAccount(seller, { deadline }),
           groups.products.getSellerRating({ context: {}, sellerId: params.id }, { deadline }),
         ]),
       )
-      return { body: ratingBody(rating) }
+      return { body: { ...ratingBody(rating), name: holder?.account?.name } }
     },
   )
 }

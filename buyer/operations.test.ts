@@ -149,7 +149,7 @@ describe('sellers and items', () => {
     const getAccount = async () => ({ account: account(), replayed: false })
     const rated = { getSellerRating: async () => zeros }
     const { http } = await buyerServer(fakeGroups({ ...session, getAccount }, rated))
-    expect((await http.get('/v1/sellers/9/rating')).data).toEqual(zeros)
+    expect((await http.get('/v1/sellers/9/rating')).data).toEqual({ ...zeros, name: 'Ada' })
   })
 
   it.each([

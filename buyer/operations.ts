@@ -9,6 +9,7 @@ import type { BuyerBody } from './bodies.ts'
 import { addCartOperations } from './cart.ts'
 import { addCatalogOperations } from './catalog.ts'
 import { addPurchaseOperations, type PurchaseOptions } from './purchases.ts'
+import { addVoteOperations } from './votes.ts'
 
 export type BuyerOptions = {
   readonly groups: Groups
@@ -18,6 +19,7 @@ export type BuyerOptions = {
 
 export function addBuyerOperations(api: Api, options: PurchaseOptions): void {
   addCatalogOperations(api, options)
+  addVoteOperations(api, options)
   addCartOperations(api, options)
   addPurchaseOperations(api, options)
 }

@@ -23,7 +23,7 @@ export const migrations: readonly Migration[] = [
   },
 ]
 
-/** Version 4 has the same commands. */
+/** Version 5 has the same commands. */
 export function inVersionBefore(command: CustomersCommand): CustomersCommand {
   return command
 }

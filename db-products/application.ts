@@ -7,7 +7,15 @@ import {
   type Handlers,
   type ValueFrom,
 } from '../replication/state-machine/application.ts'
-import { changePrice, changeUnits, createItem, createItems } from './apply/items.ts'
+import {
+  changePrice,
+  changeUnits,
+  createItem,
+  createItems,
+  removeItems,
+  removePicture,
+  setPicture,
+} from './apply/items.ts'
 import { prefetch } from './apply/prefetch.ts'
 import { confirm, release, reserve } from './apply/reservations.ts'
 import { vote } from './apply/votes.ts'
@@ -25,6 +33,9 @@ const handlers = {
   createItems,
   changePrice,
   changeUnits,
+  setPicture,
+  removePicture,
+  removeItems,
   vote,
   reserve,
   confirm,

@@ -1,5 +1,6 @@
 /** What readers of the feed see of the products group. docs/feed.md describes it for them. */
 import { itemId } from '../common/ids.ts'
+import { picturePath } from '../common/pictures.ts'
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
 import { totalOfOrder } from './partners/orders.ts'
 import { type ClientRow, clients, type OrderRow, orders } from './partners/tables.ts'
@@ -33,10 +34,10 @@ export type ShownItem = NonNullable<ReturnType<typeof showItem>>
 export type ShownClient = ReturnType<typeof showClient>
 export type ShownOrder = ReturnType<typeof showOrder>
 
-/** As in the REST API, and more. Undefined: a product that was deleted. */
+/** As in the REST API, and more. Undefined: an item that was removed. */
 export function showItem(item: ItemRow, currency: string) {
-  const { product } = item
-  if (product?.isDeleted) return undefined
+  const { product, picture } = item
+  if (item.is_removed) return undefined
   return {
     id: itemId(item.category, item.serial),
     sellerId: item.seller_id,
@@ -49,6 +50,7 @@ export function showItem(item: ItemRow, currency: string) {
     held: item.held,
     feedback: { up: item.up, down: item.down },
     createdAt: new Date(item.created_at_ms).toISOString(),
+    picture: picture === null ? undefined : picturePath(picture),
     product: product ? { id: product.id, fields: fieldsIn(product.fields) } : undefined,
   }
 }

@@ -6,11 +6,28 @@
 import type { Pool } from 'pg'
 import { AppError } from '../common/errors.ts'
 import { isTimeout } from '../platform/postgres/errors.ts'
-import { cutPage, type ReadSource, selectRows } from '../platform/postgres/tables/committed-rows.ts'
+import {
+  cutPage,
+  findRows,
+  type ReadSource,
+  selectRows,
+} from '../platform/postgres/tables/committed-rows.ts'
+import { belongsTo } from './apply/items.ts'
 import type { ItemView } from './apply/outcomes.ts'
+import { newSeller } from './apply/sellers.ts'
 import { encodeCursor } from './cursor.ts'
-import type { GetItems, ListSales, ListSellerItems } from './read-requests.ts'
-import { items as itemsTable, type SaleRow, type SellerRow, sellers } from './tables.ts'
+import type { GetItems, GetVote, ListSales, ListSellerItems } from './read-requests.ts'
+import {
+  type BoughtRow,
+  bought,
+  type ItemRow,
+  items as itemsTable,
+  type PictureRow,
+  pictures,
+  type SaleRow,
+  type SellerRow,
+  sellers,
+} from './tables.ts'
 
 /**
  * Settings of the read connections. Each query has one index that suits it, whatever it asks for. The
@@ -37,7 +54,7 @@ export async function findItems(source: ReadSource, request: GetItems): Promise<
   const serials = [...wanted.values()].map(({ serial }) => serial)
   const found = knownItems(source, serials) ?? (await selectItems(source, serials))
   const { sellerId } = request
-  const asked = found.filter((item) => sellerId === 0 || item.seller_id === sellerId)
+  const asked = found.filter((item) => sellerId === 0 || belongsTo(item, sellerId))
   const bySerial = new Map(asked.map((item) => [item.serial, item]))
   return [...wanted.values()]
     .map(({ serial, category }) => ({ item: bySerial.get(serial), category }))
@@ -45,8 +62,8 @@ export async function findItems(source: ReadSource, request: GetItems): Promise<
 }
 
 /** Undefined unless all of them are known from memory. */
-function knownItems({ rows }: ReadSource, serials: readonly number[]): ItemView[] | undefined {
-  const found: ItemView[] = []
+function knownItems({ rows }: ReadSource, serials: readonly number[]): ItemRow[] | undefined {
+  const found: ItemRow[] = []
   for (const serial of serials) {
     const known = rows.find(itemsTable, { serial })
     if (known === undefined) return undefined
@@ -55,9 +72,9 @@ function knownItems({ rows }: ReadSource, serials: readonly number[]): ItemView[
   return found
 }
 
-function selectItems({ pool }: ReadSource, serials: readonly number[]): Promise<ItemView[]> {
+function selectItems({ pool }: ReadSource, serials: readonly number[]): Promise<ItemRow[]> {
   const text = 'SELECT * FROM state.items WHERE serial = ANY($1::bigint[])'
-  return selectRows<ItemView>(pool, 'items', text, [serials])
+  return selectRows<ItemRow>(pool, 'items', text, [serials])
 }
 
 /** Newest first, sold out or not. */
@@ -72,7 +89,7 @@ export async function listSellerItems(
   }[filters.availability]
   const text = `
     SELECT * FROM state.items
-    WHERE seller_id = $1 AND serial < $2 AND ${available}
+    WHERE seller_id = $1 AND serial < $2 AND NOT is_removed AND ${available}
     ORDER BY serial DESC LIMIT $3`
   const values = [filters.sellerId, before, limit + 1]
   const found = await selectRows<ItemView>(
@@ -109,10 +126,47 @@ export async function listSales(
 
 /** Zeros for a seller without votes and sales. */
 export async function findSeller({ pool, rows }: ReadSource, sellerId: number): Promise<SellerRow> {
-  const none: SellerRow = { seller_id: sellerId, up: 0, down: 0, items_sold: 0, items: 0 }
+  const none = newSeller(sellerId)
   const known = rows.find(sellers, { seller_id: sellerId })
   if (known !== undefined) return known.row ?? none
   const text = 'SELECT * FROM state.sellers WHERE seller_id = $1'
   const [seller] = await selectRows<SellerRow>(pool, 'seller', text, [sellerId])
   return seller ?? none
+}
+
+/** So the list follows what sells now, and costs the same however much was ever sold. */
+const salesCounted = 1_000
+
+/** The items with the most units among the latest sales, if they are still for sale. */
+export function listBestsellers(pool: Pool, limit: number): Promise<ItemView[]> {
+  const text = `
+    SELECT items.*
+    FROM (
+      SELECT serial, sum(quantity) AS sold, max(sale_serial) AS latest
+      FROM (SELECT * FROM state.sales ORDER BY sale_serial DESC LIMIT ${salesCounted}) AS sales
+      GROUP BY serial
+    ) AS counted
+    -- OFFSET 0 makes PostgreSQL look each item up, instead of walking through all of them.
+    CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
+    WHERE items.quantity > 0
+    ORDER BY sold DESC, latest DESC LIMIT $1`
+  return selectRows<ItemView>(pool, 'bestsellers', text, [limit])
+}
+
+export async function findPicture(
+  source: ReadSource,
+  hash: string,
+): Promise<PictureRow | undefined> {
+  return (await findRows(source, pictures, [{ hash }]))[0]
+}
+
+/** Null until the buyer has voted. Throws NOT_PURCHASED. */
+export async function findVote(
+  source: ReadSource,
+  { buyerId, itemId: { serial, category } }: GetVote,
+): Promise<BoughtRow['vote']> {
+  const [item] = await findRows(source, itemsTable, [{ serial }])
+  const [purchase] = await findRows(source, bought, [{ buyer_id: buyerId, serial }])
+  if (item?.category !== category || purchase === undefined) throw new AppError('NOT_PURCHASED')
+  return purchase.vote
 }

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { HOUSE_SELLER, parseItemId } from '../common/ids.ts'
 import { AMOUNT_MAX } from '../common/money.ts'
+import { isPictureHash } from '../common/pictures.ts'
 import { integer, pageLimit } from '../replication/replica/requests.ts'
 import * as field from './commands/fields.ts'
 import { decodeCursor } from './cursor.ts'
@@ -55,6 +56,13 @@ export type ListSales = z.output<typeof listSales>
 export const getSellerRating = z.object({
   sellerId: integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER),
 })
+
+export const listBestsellers = z.object({ limit: pageLimit })
+
+export const getPicture = z.object({ hash: z.string().refine(isPictureHash, 'must be a hash') })
+
+export const getVote = z.object({ buyerId: field.accountId, itemId: field.itemReference })
+export type GetVote = z.output<typeof getVote>
 
 const priceLimit = integer(0, AMOUNT_MAX).optional()
 

@@ -14,8 +14,9 @@ CREATE TABLE IF NOT EXISTS state.counters (
 );
 
 -- quantity: units for sale. held: reserved units, which are not part of `quantity` and may come
--- back. version: incremented by the seller's edits, not by sales. product: {id, fields, isDeleted}
--- if a portal has put it up.
+-- back. version: incremented by the seller's edits, not by sales. product: {id, fields} if a portal
+-- has put it up. picture: its hash. is_removed: sold out for good, and in no list. The row stays,
+-- because carts, orders and sales refer to it.
 CREATE TABLE IF NOT EXISTS state.items (
   serial        bigint PRIMARY KEY,
   category      integer NOT NULL,
@@ -30,7 +31,9 @@ CREATE TABLE IF NOT EXISTS state.items (
   down          bigint NOT NULL,
   version       bigint NOT NULL,
   created_at_ms bigint NOT NULL,
-  product       jsonb
+  product       jsonb,
+  picture       text COLLATE "C",
+  is_removed    boolean NOT NULL
 ) WITH (fillfactor = 80);
 -- No index contains quantity, held, price, up or down, not even in a predicate. So sales and votes
 -- are heap-only updates.
@@ -44,13 +47,28 @@ CREATE TABLE IF NOT EXISTS state.skus (
   PRIMARY KEY (seller_id, sku)
 );
 
--- Votes, units sold, and the number of items. A seller has a row from the first item on.
-CREATE TABLE IF NOT EXISTS state.sellers (
-  seller_id  bigint PRIMARY KEY,
-  up         bigint NOT NULL,
-  down       bigint NOT NULL,
-  items_sold bigint NOT NULL,
+-- hash: the SHA-256 of the bytes. A picture is stored once, and as long as an item has it.
+CREATE TABLE IF NOT EXISTS state.pictures (
+  hash  text COLLATE "C" PRIMARY KEY,
+  type  text COLLATE "C" NOT NULL,
+  bytes bytea NOT NULL
+);
+
+-- How many items have a picture. Apart from its bytes, so that counting does not write them again.
+CREATE TABLE IF NOT EXISTS state.picture_uses (
+  hash       text COLLATE "C" PRIMARY KEY,
+  size_bytes integer NOT NULL,
   items      bigint NOT NULL
+);
+
+-- Votes, units sold, items and their pictures. A seller has a row from the first item on.
+CREATE TABLE IF NOT EXISTS state.sellers (
+  seller_id     bigint PRIMARY KEY,
+  up            bigint NOT NULL,
+  down          bigint NOT NULL,
+  items_sold    bigint NOT NULL,
+  items         bigint NOT NULL,
+  picture_bytes bigint NOT NULL
 );
 
 -- Never deleted, so that a request that arrives late finds out how its purchase ended. A release

@@ -53,6 +53,9 @@ export function productsService(
     })),
     ChangePrice: write(items.changePrice(currency), itemReply),
     ChangeUnits: write(items.changeUnits, itemReply),
+    SetPicture: write(items.setPicture, itemReply),
+    RemovePicture: write(items.removePicture, itemReply),
+    RemoveItems: write(items.removeItems, ({ removed }, replayed) => ({ removed, replayed })),
     Vote: write(items.vote, itemReply),
 
     Reserve: write(purchases.reserve(currency), reservationReply),
@@ -80,6 +83,24 @@ export function productsService(
     ListSales: read(reads.listSales, async ({ pool }, asked) =>
       wire.saleList(await queries.listSales(pool, asked), currency),
     ),
+    ListBestsellers: read(
+      reads.listBestsellers,
+      async ({ pool }, { limit }) =>
+        wire.itemList(
+          { items: await queries.listBestsellers(pool, limit), nextCursor: '' },
+          currency,
+        ),
+      costlyReads,
+    ),
+    GetPicture: read(
+      reads.getPicture,
+      async (source, { hash }) => ({ picture: (await queries.findPicture(source, hash)) ?? null }),
+      costlyReads,
+    ),
+    GetVote: read(reads.getVote, async (source, asked) => {
+      const vote = await queries.findVote(source, asked)
+      return { up: vote === 'up', down: vote === 'down' }
+    }),
     GetSellerRating: read(reads.getSellerRating, async (source, { sellerId }) =>
       wire.sellerRating(await queries.findSeller(source, sellerId)),
     ),

@@ -1,4 +1,5 @@
 /** The tables of schema.sql, for code that reads and writes rows by primary key. */
+import type { PictureType } from '../common/pictures.ts'
 import { defineTable } from '../platform/postgres/tables/tables.ts'
 
 export type ItemCondition = 'new' | 'used'
@@ -23,10 +24,14 @@ export type ItemRow = {
   created_at_ms: number
   /** Null unless it is a product of the portals. */
   product: Product | null
+  /** The hash of its picture. */
+  picture: string | null
+  /** Sold out for good, and in no list. */
+  is_removed: boolean
 }
 
 /** `id`: as the partner has chosen it. `fields`: a JSON object, as text. */
-export type Product = { readonly id: string; readonly fields: string; readonly isDeleted: boolean }
+export type Product = { readonly id: string; readonly fields: string }
 
 export const items = defineTable<ItemRow>()({
   name: 'state.items',
@@ -46,6 +51,8 @@ export const items = defineTable<ItemRow>()({
     version: 'bigint',
     created_at_ms: 'bigint',
     product: 'jsonb',
+    picture: 'text',
+    is_removed: 'boolean',
   },
 })
 
@@ -56,14 +63,31 @@ export const skus = defineTable<{ seller_id: number; sku: string; item_id: strin
   isReadOnce: true,
 })
 
+export type PictureRow = { hash: string; type: PictureType; bytes: Uint8Array }
+
+export const pictures = defineTable<PictureRow>()({
+  name: 'state.pictures',
+  key: ['hash'],
+  columns: { hash: 'text', type: 'text', bytes: 'bytea' },
+  isReadOnce: true,
+})
+
+export const pictureUses = defineTable<{ hash: string; size_bytes: number; items: number }>()({
+  name: 'state.picture_uses',
+  key: ['hash'],
+  columns: { hash: 'text', size_bytes: 'integer', items: 'bigint' },
+})
+
 export type SellerRow = {
   seller_id: number
   up: number
   down: number
   /** Units. */
   items_sold: number
-  /** Put up so far. Items are never removed. */
+  /** Put up so far, with those that were removed. */
   items: number
+  /** The sum over its items, even if they share a picture. */
+  picture_bytes: number
 }
 
 export const sellers = defineTable<SellerRow>()({
@@ -75,6 +99,7 @@ export const sellers = defineTable<SellerRow>()({
     down: 'bigint',
     items_sold: 'bigint',
     items: 'bigint',
+    picture_bytes: 'bigint',
   },
 })
 

@@ -58,14 +58,29 @@ export const migrations: readonly Migration[] = [
       ALTER TABLE state.sales ALTER COLUMN buyer_id DROP NOT NULL;
       DROP SCHEMA IF EXISTS search CASCADE`,
   },
+  {
+    to: 6,
+    // Items have pictures. Sellers can remove items, as the portals could.
+    sql: `
+      ALTER TABLE state.items
+        ADD COLUMN picture text COLLATE "C",
+        ADD COLUMN is_removed boolean NOT NULL DEFAULT false;
+      ALTER TABLE state.items ALTER COLUMN is_removed DROP DEFAULT;
+      UPDATE state.items
+        SET is_removed = (product -> 'isDeleted')::boolean, product = product - 'isDeleted'
+        WHERE product IS NOT NULL;
+      ALTER TABLE state.sellers ADD COLUMN picture_bytes bigint NOT NULL DEFAULT 0;
+      ALTER TABLE state.sellers ALTER COLUMN picture_bytes DROP DEFAULT`,
+  },
 ]
 
-const ofPortals: ReadonlySet<ProductsCommand['type']> = new Set([
-  ...(['putClient', 'putProduct', 'putOrder', 'putBookmark'] as const),
-  ...(['deleteClient', 'deleteProduct', 'deleteOrder'] as const),
-])
+const newCommands: readonly ProductsCommand['type'][] = [
+  'setPicture',
+  'removePicture',
+  'removeItems',
+]
 
-/** Version 4 has no portals. */
+/** Version 5 has no pictures, and its sellers cannot remove items. */
 export function inVersionBefore(command: ProductsCommand): ProductsCommand | undefined {
-  return ofPortals.has(command.type) ? undefined : command
+  return newCommands.includes(command.type) ? undefined : command
 }

@@ -30,6 +30,7 @@ function itemMessage(item: ItemView, currency: string): Item__Output {
     down: item.down,
     version: item.version,
     createdAtMs: item.created_at_ms,
+    picture: item.picture ?? '',
   }
 }
 

@@ -4,7 +4,6 @@
  */
 import { inspect } from 'node:util'
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
-import { type HostPort, parseHostPort } from '../common/host-port.ts'
 import { paymentTls } from '../payment-soap/config.ts'
 import { PartialSecretError } from '../platform/cluster-key.ts'
 import { secretFor } from '../platform/cluster-secret.ts'
@@ -32,6 +31,7 @@ import { addBackupCommands } from './backup/command-line.ts'
 import { addFeedCommand, addPromptCommands } from './clients.ts'
 import { addCompletionCommand } from './completion/command-line.ts'
 import { addMembersCommands } from './members/command-line.ts'
+import { addMonitoringCommands } from './metrics/command-line.ts'
 import type { ProcessCommand } from './processes/control.ts'
 
 const program = new Command('agora')
@@ -62,12 +62,6 @@ function parseCount(text: string): number {
 
 function parsePortals(text: string): number {
   return text === '0' ? 0 : parseCount(text)
-}
-
-function parseAddress(text: string): HostPort {
-  const address = parseHostPort(text)
-  if (address !== undefined) return address
-  throw new InvalidArgumentError('Expected host:port.')
 }
 
 function parseGroupSize(text: string): number {
@@ -159,19 +153,7 @@ addClusterCommand('doctor', 'check this machine and the cluster, and say how to 
     process.exitCode = doctorExitCode(findings)
   })
 
-addClusterCommand('metrics', 'let Prometheus read the metrics of all processes, until Ctrl-C')
-  .option(
-    '--listen <address>',
-    'host:port for Prometheus',
-    parseAddress,
-    parseAddress('127.0.0.1:9464'),
-  )
-  .addHelpText('after', '\nSee docs/monitoring.md.')
-  .action(async ({ dataDir, listen }) => {
-    const { serveMetrics } = await import('./metrics/serve-metrics.ts')
-    await serveMetrics(existingCluster(dataDir), listen)
-    await new Promise(() => undefined)
-  })
+addMonitoringCommands(addClusterCommand)
 
 addClusterCommand('secret', 'print the part of the secret that the processes of a group need')
   .argument(
@@ -182,7 +164,7 @@ addClusterCommand('secret', 'print the part of the secret that the processes of 
   .addHelpText(
     'after',
     '\nFor a machine that runs only this group: set it there as CLUSTER_SECRET.\n' +
-      'The one for monitoring is enough for ./agora metrics.',
+      'The one for monitoring is enough for ./agora metrics and ./agora cluster-page.',
   )
   .action((group: Group | 'monitoring', { dataDir }) =>
     write('stdout', `${secretFor(group, existingCluster(dataDir).config.clusterSecret)}\n`),
@@ -370,7 +352,8 @@ function reportError(error: unknown): number {
   }
   // A file or a network address that cannot be used is the user's to solve; anything else is a
   // bug.
-  const isSystemError = error instanceof Error && 'syscall' in error
+  const isSystemError =
+    error instanceof Error && [error, error.cause].some((one) => 'syscall' in Object(one))
   say(isSystemError ? error.message : inspect(error))
   return exitCodes.error
 }

@@ -15,6 +15,7 @@ export type KeyPurpose =
   | 'authority'
   | 'identity'
   | 'payment'
+  | 'cluster-page'
 
 /** A part begins with this, then comes its JSON as base64url. */
 const partPrefix = 'agora-part-'

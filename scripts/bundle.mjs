@@ -1,9 +1,11 @@
 // Replaces each program in dist/ with one file that holds all of its code. Node then starts it without
 // finding and reading a thousand modules. Names stay as they are, so stack traces can be read.
+// Meanwhile, Vite builds the pages.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { dirname, join, relative } from 'node:path'
 import { build } from 'esbuild'
+import { build as buildPages } from 'vite'
 
 const root = join(import.meta.dirname, '..')
 
@@ -44,7 +46,7 @@ const requireBuiltins = {
   },
 }
 
-const { outputFiles } = await build({
+const programs = build({
   absWorkingDir: root,
   entryPoints: [
     'launcher/main.ts',
@@ -72,6 +74,8 @@ const programFolder = import.meta.dirname;`,
   logLevel: 'error',
   write: false,
 })
+const pages = buildPages({ configFile: join(root, 'web/vite.config.ts'), configLoader: 'runner' })
+const [{ outputFiles }] = await Promise.all([programs, pages])
 
 /** With a single such character, even in a comment, Node needs twice the memory for the whole text. */
 const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`

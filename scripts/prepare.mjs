@@ -123,12 +123,18 @@ const sync = () => spawnSync('sync', ['-f', root])
 
 const changedAt = (path) => (existsSync(path) ? statSync(path).mtimeMs : 0)
 
+const pages = join(root, 'web')
+
+/** The cluster page shows two pages of docs/. */
+const isSource = (name, folder) =>
+  /\.(ts|proto)$|^tsconfig|^generate-|^bundle|^(raft|sequencer)\.md$/.test(name) ||
+  (folder.startsWith(pages) && /\.(tsx|css|html|svg)$/.test(name))
+
 /** When the sources changed last. A deleted file changes its folder. */
 function sourcesChangedAt(folder) {
   const times = readdirSync(folder, { withFileTypes: true }).map((entry) => {
     const path = join(folder, entry.name)
-    if (!entry.isDirectory())
-      return /\.(ts|proto)$|^tsconfig|^generate-|^bundle/.test(entry.name) ? changedAt(path) : 0
+    if (!entry.isDirectory()) return isSource(entry.name, folder) ? changedAt(path) : 0
     if (/^\.|^node_modules$|^dist$/.test(entry.name)) return 0
     const inside = sourcesChangedAt(path)
     // A folder without sources is the user's, with a data directory or files to import.
@@ -142,6 +148,8 @@ function removeStale(built, source) {
   for (const entry of readdirSync(built, { withFileTypes: true })) {
     const path = join(built, entry.name)
     const origin = join(source, entry.name.replace(/\.js(\.map)?$/, '.ts'))
+    // Vite empties its own folder.
+    if (origin === pages) continue
     if (entry.isDirectory()) removeStale(path, origin)
     else if (origin.endsWith('.ts') && !existsSync(origin)) rmSync(path)
   }

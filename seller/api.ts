@@ -50,6 +50,14 @@ export type SellerClient = AccountClient<SellerBody> & {
   changePrice(itemId: string, price: Money, options?: EditOptions): Promise<ItemVersion>
   /** TOO_FEW_UNITS or QUANTITY_LIMIT when there would be less than 0 or more than 10^6 units. */
   changeUnits(itemId: string, change: number, options?: EditOptions): Promise<ItemVersion>
+  /** `base64`: the file. Undefined: the item has no picture from now on. */
+  setPicture(
+    itemId: string,
+    base64: string | undefined,
+    options?: EditOptions,
+  ): Promise<ItemVersion>
+  /** Resolves with how many of them the seller had. See batchLimits for how many. */
+  removeItems(itemIds: readonly string[], options?: WriteOptions): Promise<number>
   /** Newest first. */
   listSales(query?: PageQuery): Promise<PageBody<SaleBody>>
   /** Without a cursor, the present state first. CURSOR_EXPIRED: begin again without one. */
@@ -91,6 +99,18 @@ export function createSellerClient(options: ClientOptions): SellerClient {
       return itemVersion(
         await api.request<ItemBody>({ method: 'post', path, body, ...conditions(edit) }),
       )
+    },
+    async setPicture(itemId: string, base64: string | undefined, edit?: EditOptions) {
+      const path = `${pathOf(itemId)}/picture`
+      const what =
+        base64 === undefined
+          ? ({ method: 'delete' } as const)
+          : ({ method: 'put', body: { base64 } } as const)
+      return itemVersion(await api.request<ItemBody>({ ...what, path, ...conditions(edit) }))
+    },
+    async removeItems(ids: readonly string[], write?: WriteOptions) {
+      const request = { method: 'post', path: batchLimits.removalPath, body: { ids } } as const
+      return (await api.request<{ removed: number }>({ ...request, ...write })).body.removed
     },
     async listChanges({ wait = false, ...query }: ChangesQuery = {}) {
       const path = pathWithQuery('/v1/changes', { ...query, wait: String(wait) })

@@ -1,7 +1,9 @@
 /** Request and response bodies that only sellers have. The others are in shop/bodies.ts. */
 import { z } from 'zod'
+import { skuPattern } from '../common/ids.ts'
 import type { Money } from '../common/money.ts'
 import { type AccountBody, money } from '../shop/bodies.ts'
+import * as field from '../shop/fields.ts'
 
 export type SellerBody = AccountBody
 
@@ -13,6 +15,27 @@ export type ItemRequest = {
   readonly price: Money
   readonly quantity: number
 }
+
+/** The seller's desk checks with this, too, before it sends anything. */
+export function itemRequest(config: ItemRules) {
+  return z.strictObject({
+    name: field.itemName(config.itemNameMax),
+    category: field.category,
+    keywords: field.keywords,
+    condition: field.condition,
+    price: field.price(config.currency),
+    quantity: field.unitsForSale,
+  } satisfies Record<keyof ItemRequest, z.ZodType>)
+}
+
+export function batchItem(config: ItemRules) {
+  const sku = z
+    .string({ error: 'must be a string' })
+    .regex(skuPattern, { error: 'must be 1 to 64 ASCII characters' })
+  return itemRequest(config).extend({ sku: sku.optional() })
+}
+
+type ItemRules = { readonly currency: string; readonly itemNameMax: number }
 
 /** `sku`: the seller's own name for the item. An item with a name that is in use is left out. */
 export type BatchItem = ItemRequest & { readonly sku?: string }

@@ -1,6 +1,8 @@
 /** The commands of ./agora seller. Those that buyers have, too, are in shop/cli. */
+import { readFileSync } from 'node:fs'
 import { type Command, Option } from 'commander'
 import { formatMoney } from '../common/money.ts'
+import { PICTURE_MAX_BYTES } from '../common/pictures.ts'
 import type { ItemBody } from '../shop/bodies.ts'
 import { addAccountCommands, wholeNumber } from '../shop/cli/accounts.ts'
 import { amountFrom, describeItem, itemColumns, pagePath, ratingText } from '../shop/cli/items.ts'
@@ -53,6 +55,7 @@ export const commands = () => commandsOf(definition)
 function addCommands(program: Command, context: () => Context): void {
   addAccountCommands(program, context)
   addStockCommands(program, context)
+  addPictureAndRemoval(program, context)
   addImportCommand(program, context)
   addReadingCommands(program, context)
   addWatchCommand(program, context)
@@ -128,6 +131,31 @@ function addStockCommands(program: Command, context: () => Context): void {
         item,
         `Item ${item.id} (${item.name}) now has ${item.quantity} units for sale.`,
       )
+    })
+}
+
+function addPictureAndRemoval(program: Command, context: () => Context): void {
+  program
+    .command('picture <item> <file>')
+    .description('give an item a picture: JPEG, PNG or WebP of at most 256 KiB')
+    .addHelpText('after', examples('picture 2-1 shoe.jpg'))
+    .action(async (itemId: string, file: string) => {
+      const bytes = readFileSync(file)
+      if (bytes.length > PICTURE_MAX_BYTES) {
+        throw new UsageError(`${file} has more than 256 KiB. The seller's desk makes it smaller.`)
+      }
+      const { item } = await context().client.setPicture(itemId, bytes.toString('base64'))
+      printResult(context(), item, `Item ${item.id} (${item.name}) now has this picture.`)
+    })
+
+  program
+    .command('remove <item>')
+    .description('remove an item for good; its sales stay')
+    .addHelpText('after', examples('remove 2-1'))
+    .action(async (itemId: string) => {
+      const { item } = await context().client.getItem(itemId)
+      const removed = await context().client.removeItems([item.id])
+      printResult(context(), { removed }, `Item ${item.id} (${item.name}) is removed.`)
     })
 }
 

@@ -13,5 +13,7 @@ export function sellerConfig(read: ConfigReader) {
     itemNameMax: read.integer('ITEM_NAME_MAX', 32, [32, ITEM_NAME_LENGTH_MAX]),
     /** Items of a seller. 0: any number. */
     itemsMax: read.integer('ITEMS_MAX', 100_000, [0, 1_000_000_000]),
+    /** For all pictures of a seller. 0: no limit. */
+    picturesMaxBytes: read.integer('PICTURES_MAX_MIB', 200, [0, 1_000_000]) * 2 ** 20,
   }
 }

@@ -21,6 +21,7 @@ const config = {
   currency: 'USD',
   itemNameMax: 32,
   itemsMax: 100_000,
+  picturesMaxBytes: 0,
   sessionIdleSeconds: 300,
   sessionsMax: 100,
   rateLimits: {
@@ -426,7 +427,9 @@ describe('the documentation', () => {
       '/v1/accounts',
       '/v1/items',
       '/v1/items/batch',
+      '/v1/items/removals',
       '/v1/items/{id}',
+      '/v1/items/{id}/picture',
       '/v1/items/{id}/units',
       '/v1/me',
       '/v1/me/password',
@@ -448,6 +451,8 @@ describe('the documentation', () => {
       'createItem 503',
       'createItems 503',
       'logIn 503',
+      'removeItems 503',
+      'setPicture 503',
     ])
   })
 

@@ -3,6 +3,7 @@
  * and as types for servers and clients.
  */
 import { z } from 'zod'
+import { picturePath } from '../common/pictures.ts'
 
 const time = z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] })
 const count = z
@@ -107,6 +108,13 @@ export const item = z
     quantity: count.meta({ description: 'Units that are for sale now.' }),
     feedback: z.object({ up: count, down: count }),
     createdAt: time,
+    picture: z
+      .string()
+      .optional()
+      .meta({
+        description: 'A path at any server. It needs no session, and can be cached for ever.',
+        examples: [picturePath('5f2b9c0de1a47386'.repeat(4))],
+      }),
   })
   .meta({ id: 'Item' })
 

@@ -37,6 +37,9 @@ export function shopConfig(read: ConfigReader) {
     },
     /** Pages of these origins may call the servers; `*`: all. */
     corsOrigins: readOrigins(read),
+    /** How browsers reach the servers, if not by the addresses on which these listen. */
+    siteUrls: { buyer: readSiteUrls(read, 'SHOP_URLS'), seller: readSiteUrls(read, 'DESK_URLS') },
+    categoryNames: readCategoryNames(read),
     /** What hashing a password costs. */
     argon2: {
       memoryKib: read.integer('ARGON2_MEMORY_KIB', 19_456, [8, 1_048_576]),
@@ -54,6 +57,29 @@ function readOrigins(read: ConfigReader): string[] {
     read.refuse('CORS_ORIGINS', `origins such as https://shop.example, or * ("${text}" is neither)`)
     return text
   })
+}
+
+function readSiteUrls(read: ConfigReader, variable: string): string[] {
+  const given = read.optional(variable) === undefined ? [] : read.list(variable, '')
+  return given.flatMap((text) => {
+    const origin = /^https?:\/\//i.test(text) ? originOf(text) : undefined
+    if (origin === undefined) read.refuse(variable, 'origins such as https://one.shop.example')
+    return origin ?? []
+  })
+}
+
+/** Those of the demo items. */
+const usualCategories = '1=Books,2=Clothing,3=Kitchen,4=Electronics,5=Garden,6=Vintage,7=Everyday'
+
+function readCategoryNames(read: ConfigReader): Record<number, string> {
+  const names: Record<number, string> = {}
+  for (const entry of (read.optional('CATEGORY_NAMES') ?? usualCategories).split(',')) {
+    const [, number, name] = /^\s*(\d\d?)\s*=\s*(\S.*)$/.exec(entry) ?? []
+    if (name === undefined)
+      read.refuse('CATEGORY_NAMES', 'a list such as 1=Books,2=Home and garden')
+    else names[Number(number)] = name.trim()
+  }
+  return names
 }
 
 /** Lower case and without the default port. Undefined if there is more than an origin. */

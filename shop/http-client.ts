@@ -2,17 +2,17 @@
  * The HTTP client that sellers' and buyers' clients use. When a server fails, it repeats the
  * request at another one, with the same idempotency key, until it has a final answer.
  */
-import { randomInt, randomUUID } from 'node:crypto'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { type AxiosInstance, type AxiosResponse, isAxiosError } from 'axios'
-import { createHttpClient } from '../platform/http/client.ts'
 import { ApiProblem, type ProblemBody } from './api-problem.ts'
+import { createHttpClient, newKey, programHeaders, randomInt, sleep } from './client-runtime.ts'
 
 export type ServerChange = { readonly from: string; readonly to: string; readonly reason: string }
 
 export type ClientOptions = {
   /** Base URLs: `http://127.0.0.1:5000`. */
   readonly servers: readonly string[]
+  /** Begin with the first of them. Default: with any. */
+  readonly beginsWithFirst?: boolean
   /** The token of an earlier session. */
   readonly token?: string | undefined
   /** Called when the client changes to another server. */
@@ -21,6 +21,8 @@ export type ClientOptions = {
   readonly ca?: string | Buffer | undefined
   /** How long a request may take in total, over all servers. Default: 20,000. */
   readonly giveUpAfterMs?: number
+  /** How often a request is sent at most. Default: until the time is up. */
+  readonly attemptsMax?: number
   /**
    * How often to check that the server is alive while waiting for its response. If it is not, the
    * client changes to another server, long before the attempt times out. Default: no checks.
@@ -33,7 +35,7 @@ export type ClientOptions = {
 }
 
 export type ApiRequest = {
-  readonly method: 'get' | 'post' | 'patch' | 'delete'
+  readonly method: 'get' | 'post' | 'put' | 'patch' | 'delete'
   /** With its query: `/v1/items?limit=5`. */
   readonly path: string
   readonly body?: unknown
@@ -94,7 +96,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
   const { servers, onServerChange, giveUpAfterMs = GIVE_UP_AFTER_MS } = options
   if (servers.length === 0) throw new RangeError('a client needs at least one server')
   const { http, close } = createHttpClient({ ca: options.ca, anyStatus: true })
-  let current = randomInt(servers.length)
+  let current = options.beginsWithFirst ? 0 : randomInt(0, servers.length)
   const serverAt = (index: number): string => servers[index % servers.length] ?? ''
 
   const changeServer = (index: number, reason: string): void => {
@@ -123,7 +125,8 @@ export function createApiClient(options: ClientOptions): ApiClient {
       changeServer(index, result.detail)
       // The reason that a server gave tells more than a timeout of the last attempt.
       if (!(result.cause instanceof NotReached)) answered = result
-      if (Date.now() + pauseMs >= giveUpAtMs) throw answered ?? result
+      const isLast = attempts === options.attemptsMax || Date.now() + pauseMs >= giveUpAtMs
+      if (isLast) throw answered ?? result
       // Try each server once without a pause, unless they are busy.
       if (attempts >= servers.length || result.code === 'OVERLOADED') {
         await sleep(randomInt(Math.ceil(pauseMs / 2), pauseMs + 1))
@@ -152,11 +155,10 @@ export function createApiClient(options: ClientOptions): ApiClient {
 }
 
 function headersOf(request: ApiRequest, token: string | undefined): Record<string, string> {
-  const key = request.method === 'get' ? undefined : (request.idempotencyKey ?? randomUUID())
+  const key = request.method === 'get' ? undefined : (request.idempotencyKey ?? newKey())
   return {
     accept: 'application/json',
-    // Shown in the list of sessions.
-    'user-agent': `Agora client (${process.platform})`,
+    ...programHeaders,
     ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
     ...(key === undefined ? {} : { 'idempotency-key': key }),
     ...(request.body === undefined ? {} : { 'content-type': 'application/json' }),

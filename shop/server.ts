@@ -4,6 +4,7 @@ import { parseArgs } from 'node:util'
 import type { Deadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
 import { formatHostPort, type HostPort } from '../common/host-port.ts'
+import { PICTURE_MAX_BYTES } from '../common/pictures.ts'
 import { createCustomersClient } from '../db-customers/api.ts'
 import { createProductsClient, createProductsFeed, type FeedClient } from '../db-products/api.ts'
 import { type Api, createApi } from '../platform/http/api.ts'
@@ -23,6 +24,7 @@ import { startTraces } from '../platform/traces.ts'
 import { batchLimits } from './batch-limits.ts'
 import type { ShopConfig } from './config.ts'
 import type { Groups } from './groups.ts'
+import { createSite, type Site, type SiteConfig } from './site/site.ts'
 
 /** How long a stopping server waits for its requests. A purchase takes up to 10 s. */
 const GRACE_MS = 12_000
@@ -34,6 +36,21 @@ const READINESS_TIMEOUT_MS = 1_500
  * anybody can send it.
  */
 const BODY_MAX_BYTES = 8_192
+
+const isPicturePath = (path: string): boolean => /^\/v1\/items\/[^/]+\/picture$/.test(path)
+const isBatchPath = (path: string): boolean =>
+  path === batchLimits.path || path === batchLimits.removalPath
+
+/** Sellers send larger ones. Base64 makes a picture a third longer. */
+const sellersBodies = {
+  bodiesAt: (path: string) => (isPicturePath(path) ? 'picture' : 'json'),
+  bodyLimitBytesAt: (path: string) =>
+    isPicturePath(path)
+      ? 1.5 * PICTURE_MAX_BYTES
+      : isBatchPath(path)
+        ? batchLimits.bytes
+        : undefined,
+} as const
 
 export type ShopProcess = ShopAppOptions & {
   /** `seller-0` */
@@ -57,13 +74,14 @@ type ShopAppOptions = {
   readonly metrics: Metrics
   readonly readiness: () => Promise<ReadinessReport>
   readonly config: ShopAppConfig
+  readonly site?: Site
 }
 
 /** `--index` says which of `servers` this process is. If it is not valid, exits with code 2. */
 export async function openShopProcess(
   role: 'seller' | 'buyer',
   servers: readonly HostPort[],
-  config: ShopConfig,
+  config: ShopConfig & SiteConfig,
 ): Promise<ShopProcess> {
   const index = serverIndex(role, servers.length)
   const name = `${role}-${index}`
@@ -83,6 +101,7 @@ export async function openShopProcess(
     metrics: createMetrics({ process: name }),
     groups: { customers, products },
     feed,
+    site: createSite(role, servers, { config, products }),
     readiness: groupsReadiness({ customers, products }, config),
     closeGroups() {
       customers.close()
@@ -118,7 +137,7 @@ const description = `A marketplace that keeps selling when machines die.
 
 /** The HTTP application of a server, with the documentation of its operations. */
 export function createShopApp(options: ShopAppOptions, addOperations: (api: Api) => void) {
-  const { role, logger, metrics, readiness, config } = options
+  const { role, logger, metrics, readiness, config, site } = options
   const http = {
     requestLog: createRequestLog(logger),
     metrics,
@@ -126,9 +145,9 @@ export function createShopApp(options: ShopAppOptions, addOperations: (api: Api)
     rateLimitPerAddress: config.rateLimits.perAddressPerSecond,
     trustedProxies: config.trustedProxies,
     inFlightMax: config.requestsMax,
-    corsOrigins: config.corsOrigins,
+    corsOrigins: [...config.corsOrigins, ...(site?.origins ?? [])],
     bodyLimitBytes: BODY_MAX_BYTES,
-    bodyLimitBytesAt: role === 'seller' ? { [batchLimits.path]: batchLimits.bytes } : undefined,
+    ...(role === 'seller' && sellersBodies),
   }
   return createHttpApp(http, (app) => {
     limitKeysPerDay(app, config.rateLimits.keysPerDay)
@@ -139,6 +158,7 @@ export function createShopApp(options: ShopAppOptions, addOperations: (api: Api)
     })
     addOperations(api)
     api.serveDocs()
+    site?.serve(app)
   })
 }
 

@@ -4,6 +4,7 @@ import { z } from 'zod'
 import { assert } from '../common/assert.ts'
 import { AppError } from '../common/errors.ts'
 import type { Money } from '../common/money.ts'
+import { picturePath } from '../common/pictures.ts'
 import type { Account__Output, ListedSession__Output } from '../db-customers/api.ts'
 import type { Item__Output, SellerRating__Output } from '../db-products/api.ts'
 import type { AccountBody, ItemBody, ListedSessionBody, PageBody, RatingBody } from './bodies.ts'
@@ -46,6 +47,7 @@ export function itemBody(item: Item__Output): ItemBody {
     quantity: item.quantity,
     feedback: { up: item.up, down: item.down },
     createdAt: timeOf(item.createdAtMs),
+    ...(item.picture === '' ? {} : { picture: picturePath(item.picture) }),
   }
 }
 

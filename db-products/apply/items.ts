@@ -1,13 +1,22 @@
-/** Items: created and edited by their sellers. */
+/** Items: created, edited and removed by their sellers. */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { itemId } from '../../common/ids.ts'
+import { itemId, parseItemId } from '../../common/ids.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
-import type { ChangePrice, ChangeUnits, CreateItem, CreateItems } from '../commands/command.ts'
+import type {
+  ChangePrice,
+  ChangeUnits,
+  CreateItem,
+  CreateItems,
+  RemoveItems,
+  RemovePicture,
+  SetPicture,
+} from '../commands/command.ts'
 import type { ItemReference } from '../commands/fields.ts'
 import { type ItemRow, items, type Product, skus } from '../tables.ts'
 import { type CreatedItems, type ItemView, itemView } from './outcomes.ts'
+import { withoutPicture, withPicture } from './pictures.ts'
 import { countForSeller, findSeller } from './sellers.ts'
 
 /** QUANTITY_LIMIT when the seller has too many items. */
@@ -49,9 +58,9 @@ export async function createItems(
   const existing: number[] = []
   for (const given of command.items) {
     const key = { seller_id: sellerId, sku: given.sku }
-    const known = given.sku === '' ? undefined : await tables.get(skus, key)
+    const known = given.sku === '' ? undefined : await findBySku(key, tables)
     if (known !== undefined) {
-      existing.push(ids.push(known.item_id) - 1)
+      existing.push(ids.push(itemId(known.category, known.serial)) - 1)
       continue
     }
     const serial = first + ids.length - existing.length
@@ -62,6 +71,16 @@ export async function createItems(
   }
   const counted = await countNewItems(ids.length - existing.length, command, tables)
   return counted.ok ? succeed({ ids, existing }) : counted
+}
+
+/** The SKU of an item that was removed is free again. */
+export async function findBySku(
+  key: { readonly seller_id: number; readonly sku: string },
+  tables: Pick<TableSession, 'get'>,
+): Promise<ItemRow | undefined> {
+  const reference = parseItemId((await tables.get(skus, key))?.item_id ?? '')
+  const item = reference && (await findItem(reference, tables))
+  return item?.is_removed ? undefined : item
 }
 
 /** Counts new items, for their seller and for the group. Returns the serial of the last one. */
@@ -97,6 +116,8 @@ function newRow(
     version: 1,
     created_at_ms: groupTimeMs,
     product: null,
+    picture: null,
+    is_removed: false,
   }
 }
 
@@ -116,6 +137,48 @@ export async function changeUnits(
   return editItem(command, tables, (item) => withUnits(item, item.quantity + command.change))
 }
 
+/** ITEM_NOT_FOUND, VERSION_MISMATCH, QUANTITY_LIMIT. */
+export async function setPicture(
+  command: SetPicture,
+  tables: TableSession,
+): Promise<Outcome<ItemView>> {
+  return editItem(command, tables, (item) => withPicture(item, command, tables))
+}
+
+/** ITEM_NOT_FOUND, VERSION_MISMATCH. */
+export async function removePicture(
+  command: RemovePicture,
+  tables: TableSession,
+): Promise<Outcome<ItemView>> {
+  return editItem(command, tables, async (item) => succeed(await withoutPicture(item, tables)))
+}
+
+/** Leaves out items that the seller does not have, or has removed before. */
+export async function removeItems(
+  command: RemoveItems,
+  tables: TableSession,
+): Promise<Outcome<{ removed: number }>> {
+  let removed = 0
+  for (const reference of command.items) {
+    const item = await findItem(reference, tables)
+    if (!belongsTo(item, command.sellerId)) continue
+    await removeItem(item, tables)
+    removed += 1
+  }
+  return succeed({ removed })
+}
+
+/** Units that are held stay so: an open purchase or order can still get them. */
+export async function removeItem(item: ItemRow, tables: TableSession): Promise<void> {
+  const bare = await withoutPicture(item, tables)
+  tables.put(items, { ...bare, quantity: 0, is_removed: true, version: item.version + 1 })
+}
+
+/** Sellers cannot tell another seller's item, or a removed one, from one that does not exist. */
+export function belongsTo(item: ItemRow | undefined, sellerId: number): item is ItemRow {
+  return item?.seller_id === sellerId && !item.is_removed
+}
+
 /** The item with so many units for sale. TOO_FEW_UNITS, QUANTITY_LIMIT. */
 export function withUnits(item: ItemRow, quantity: number): Outcome<ItemRow> {
   if (quantity < 0) {
@@ -132,17 +195,16 @@ export function withUnits(item: ItemRow, quantity: number): Outcome<ItemRow> {
 
 /** Every edit increments the version, even one that changes nothing. */
 async function editItem(
-  command: ChangePrice | ChangeUnits,
+  command: ChangePrice | ChangeUnits | SetPicture | RemovePicture,
   tables: TableSession,
-  change: (item: ItemRow) => Outcome<ItemRow>,
+  change: (item: ItemRow) => Outcome<ItemRow> | Promise<Outcome<ItemRow>>,
 ): Promise<Outcome<ItemView>> {
   const item = await findItem(command.item, tables)
-  // Sellers cannot tell another seller's item from one that does not exist.
-  if (item?.seller_id !== command.sellerId) return itemNotFound(command.item)
+  if (!belongsTo(item, command.sellerId)) return itemNotFound(command.item)
   if (command.ifVersion !== 0 && command.ifVersion !== item.version) {
     return refuse('VERSION_MISMATCH', { details: { version: item.version } })
   }
-  const changed = change(item)
+  const changed = await change(item)
   if (!changed.ok) return changed
   const edited = { ...changed.value, version: item.version + 1 }
   tables.put(items, edited)

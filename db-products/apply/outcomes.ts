@@ -4,11 +4,13 @@
  */
 import type { ItemRow, ReservationRow } from '../tables.ts'
 
-export type ItemView = Omit<ItemRow, 'held' | 'product'>
+export type ItemView = Omit<ItemRow, 'held' | 'product' | 'picture' | 'is_removed'> &
+  Partial<Pick<ItemRow, 'picture'>>
 
 export function itemView(item: ItemRow): ItemView {
-  const { held: _held, product: _product, ...view } = item
-  return view
+  const { held: _held, product: _product, is_removed: _isRemoved, picture, ...view } = item
+  // Replicas of a version without pictures must store the same result.
+  return picture === null ? view : { ...view, picture }
 }
 
 export type ReservationView = Pick<ReservationRow, 'state' | 'lines'>

@@ -1,4 +1,5 @@
 /** Which rows the commands of a batch need, so that they are loaded together. */
+import { parseItemId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { prefetchWith, type RowKeys } from '../../replication/state-machine/prefetch.ts'
@@ -21,6 +22,9 @@ function addNamed(command: ProductsCommand, keys: RowKeys): void {
       keys.add(counters, { name: 'item_serial' })
       keys.add(sellers, { seller_id: command.sellerId })
       keys.add(skus, ...command.items.map(({ sku }) => ({ seller_id: command.sellerId, sku })))
+      break
+    case 'removeItems':
+      keys.add(items, ...command.items.map(({ serial }) => ({ serial })))
       break
     case 'vote':
       keys.add(bought, { buyer_id: command.buyerId, serial: command.item.serial })
@@ -45,6 +49,13 @@ async function addFound(
   keys: RowKeys,
   tables: TableSession,
 ): Promise<void> {
+  if (command.type === 'createItems') {
+    for (const { sku } of command.items) {
+      const known = await tables.get(skus, { seller_id: command.sellerId, sku })
+      const reference = parseItemId(known?.item_id ?? '')
+      if (reference !== undefined) keys.add(items, { serial: reference.serial })
+    }
+  }
   if (command.type === 'vote') {
     const item = await tables.get(items, { serial: command.item.serial })
     if (item !== undefined) keys.add(sellers, { seller_id: item.seller_id })

@@ -190,8 +190,8 @@ async function moveUnits(
   const item = await tables.get(items, { serial })
   assert(item !== undefined, 'a reserved item exists')
   const held = item.held + added.held
-  // Units that come back to a deleted product leave the marketplace with it.
-  const quantity = item.product?.isDeleted ? 0 : item.quantity + added.forSale
+  // Units that come back to a removed item leave the marketplace with it.
+  const quantity = item.is_removed ? 0 : item.quantity + added.forSale
   assert(held >= 0 && quantity >= 0, 'only units that are there are moved')
   tables.put(items, { ...item, quantity, held })
 }

@@ -8,6 +8,9 @@ export type CreateItem = z.output<ReturnType<typeof items.createItem>>
 export type CreateItems = z.output<ReturnType<typeof items.createItems>>
 export type ChangePrice = z.output<ReturnType<typeof items.changePrice>>
 export type ChangeUnits = z.output<typeof items.changeUnits>
+export type SetPicture = z.output<typeof items.setPicture>
+export type RemovePicture = z.output<typeof items.removePicture>
+export type RemoveItems = z.output<typeof items.removeItems>
 export type Vote = z.output<typeof items.vote>
 export type Reserve = z.output<ReturnType<typeof purchases.reserve>>
 export type ReserveLine = Reserve['lines'][number]
@@ -19,6 +22,9 @@ export type ProductsCommand =
   | CreateItems
   | ChangePrice
   | ChangeUnits
+  | SetPicture
+  | RemovePicture
+  | RemoveItems
   | Vote
   | Reserve
   | Confirm

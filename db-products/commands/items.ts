@@ -1,7 +1,9 @@
 /** Commands about items: what sellers do to them, and how buyers vote on them. */
+import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { skuPattern } from '../../common/ids.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
+import { PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
 import { ITEM_NAME_LENGTH_MAX } from '../../common/unicode.ts'
 import { command, integer } from '../../replication/replica/requests.ts'
 import * as field from './fields.ts'
@@ -56,6 +58,44 @@ export const changeUnits = command(
       }),
     })
     .transform(({ itemId, ...fields }) => ({ item: itemId, ...fields })),
+)
+
+/** The seller servers have checked that the bytes are of this type. */
+const picture = z
+  .object({
+    type: z.enum(pictureTypes),
+    bytes: z.instanceof(Buffer).refine(({ length }) => length > 0 && length <= PICTURE_MAX_BYTES, {
+      error: `must be 1 to ${PICTURE_MAX_BYTES} bytes`,
+    }),
+  })
+  .transform(({ type, bytes }) => ({
+    hash: createHash('sha256').update(bytes).digest('hex'),
+    type,
+    base64: bytes.toString('base64'),
+  }))
+
+export const setPicture = command(
+  'setPicture',
+  z
+    .object({
+      ...edit,
+      picture,
+      /** For all pictures of the seller. 0: no limit. */
+      picturesMaxBytes: integer(0, Number.MAX_SAFE_INTEGER),
+    })
+    .transform(({ itemId, ...fields }) => ({ item: itemId, ...fields })),
+)
+
+export const removePicture = command(
+  'removePicture',
+  z.object(edit).transform(({ itemId, ...fields }) => ({ item: itemId, ...fields })),
+)
+
+export const removeItems = command(
+  'removeItems',
+  z
+    .object({ sellerId: field.accountId, itemIds: z.array(field.itemReference).min(1) })
+    .transform(({ sellerId, itemIds }) => ({ sellerId, items: itemIds })),
 )
 
 /** Whether the buyer may vote is decided when the command is applied. */

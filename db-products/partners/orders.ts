@@ -142,7 +142,7 @@ async function resizeLine(
   // A line keeps its item, even if a new product has got its id.
   const item = await (before ? findItem(before, tables) : findProduct(productId, tables))
   if (item === undefined) return productNotFound(productId)
-  if (item.product?.isDeleted) {
+  if (item.is_removed) {
     const message = `The product ${productId} of this line was deleted. The line can only shrink`
     return refuse('ITEM_NOT_FOUND', { message })
   }

@@ -5,7 +5,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { HOUSE_SELLER, ITEM_PREFIX, itemId, parseItemId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { addItem, findItem, withUnits } from '../apply/items.ts'
+import { addItem, findBySku, findItem, removeItem, withUnits } from '../apply/items.ts'
 import { type ItemRow, items, skus } from '../tables.ts'
 import type { DeleteProduct, PutProduct } from './commands.ts'
 
@@ -16,14 +16,11 @@ export async function findProduct(
   id: string,
   tables: Pick<TableSession, 'get'>,
 ): Promise<ItemRow | undefined> {
-  const isOfSeller = id.startsWith(ITEM_PREFIX)
-  const text = isOfSeller
-    ? id.slice(ITEM_PREFIX.length)
-    : (await tables.get(skus, skuOf(id)))?.item_id
-  const reference = parseItemId(text ?? '')
+  if (!id.startsWith(ITEM_PREFIX)) return await findBySku(skuOf(id), tables)
+  const reference = parseItemId(id.slice(ITEM_PREFIX.length))
   const item = reference && (await findItem(reference, tables))
   // A product has only its own id, so that an order cannot have it in two lines.
-  return isOfSeller && item?.product !== null ? undefined : item
+  return item?.product === null ? item : undefined
 }
 
 /** ID_TAKEN, ITEM_NOT_FOUND, QUANTITY_LIMIT. */
@@ -36,7 +33,7 @@ export async function putProduct(
   const item = await findProduct(id, tables)
   if (isNew && item) return refuse('ID_TAKEN', { message: `The product ${id} exists already` })
   if (!isNew && !item) return productNotFound(id)
-  const product = { id, fields, isDeleted: false }
+  const product = { id, fields }
   const quantity = command.quantity ?? item?.quantity ?? 0
   if (item === undefined) {
     const offer = { name, category, keywords: [], condition: 'new' as const, price, quantity }
@@ -51,18 +48,14 @@ export async function putProduct(
   return succeed({})
 }
 
-/**
- * The item stays, sold out for good, because carts, orders and sales refer to it. Its id is free
- * again. ITEM_NOT_FOUND.
- */
+/** Its id is free again. ITEM_NOT_FOUND. */
 export async function deleteProduct(
   { id }: DeleteProduct,
   tables: TableSession,
 ): Promise<Outcome<object>> {
   const item = await findProduct(id, tables)
   if (item === undefined) return productNotFound(id)
-  const product = { id, fields: '{}', isDeleted: true }
-  tables.put(items, { ...item, quantity: 0, product, version: item.version + 1 })
+  await removeItem({ ...item, product: { id, fields: '{}' } }, tables)
   tables.remove(skus, skuOf(id))
   return succeed({})
 }

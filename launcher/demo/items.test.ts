@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest'
+import { readPicture } from '../../seller/picture.ts'
+import { drawingOf } from './drawings/drawing.ts'
 import { demoSellers } from './items.ts'
 
 describe('the demo items', () => {
@@ -24,8 +26,15 @@ describe('the demo items', () => {
     }
   })
 
-  it('have different names', () => {
-    const names = items.map(({ name, category }) => `${category} ${name}`)
-    expect(new Set(names).size).toBe(names.length)
+  it('of one seller have different names', () => {
+    for (const seller of demoSellers()) {
+      expect(new Set(seller.items.map(({ name }) => name)).size).toBe(seller.items.length)
+    }
+  })
+
+  it('have drawings that the servers accept', () => {
+    for (const { title, variant } of items) {
+      expect(readPicture(btoa(drawingOf(title, variant))).type).toBe('image/svg+xml')
+    }
   })
 })

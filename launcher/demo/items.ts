@@ -12,6 +12,9 @@ export type DemoItem = {
   /** Minor units. */
   readonly amount: number
   readonly quantity: number
+  /** What its picture shows: see drawings/. */
+  readonly title: string
+  readonly variant: string
 }
 
 export type DemoSeller = {
@@ -166,21 +169,34 @@ export function demoSellers(): DemoSeller[] {
   return sellers.map(({ username, name, ...shelf }, index) => ({
     username,
     name,
-    items: [
+    items: mixed([
       ...itemsOf(shelf),
       ...itemsOf({
-        category: 10 + index,
+        category: 7,
         variants: colours.slice(0, 4 + (index % 3)),
         lines: accessories.slice(index % 4, (index % 4) + 5),
       }),
-    ],
+    ]),
   }))
+
+  /** Otherwise the newest items would be one umbrella in all colours. The first three stay first. */
+  function mixed(items: DemoItem[]): DemoItem[] {
+    const drawn = items
+      .slice(3)
+      .map((item) => ({ item, place: random.next() + (item.category === 7 ? -0.3 : 0) }))
+    return [
+      ...items.slice(0, 3),
+      ...drawn.sort((a, b) => a.place - b.place).map(({ item }) => item),
+    ]
+  }
 
   function itemsOf({ category, variants, lines }: Shelf): DemoItem[] {
     return lines.flatMap((line) => {
       const [title = '', price = '', words = ''] = line.split(' | ')
       return variants.map((variant, place) => ({
         name: `${title}, ${variant}`,
+        title,
+        variant,
         category,
         keywords: words.split(' '),
         condition: category === 6 || random.next() < 0.1 ? ('used' as const) : ('new' as const),

@@ -8,11 +8,12 @@ import { progress } from '../../platform/terminal/progress.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 import { sendItems } from '../../seller/import/send.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
+import type { ItemBody } from '../../shop/bodies.ts'
 import type { ServerAddresses } from '../../shop/cli/context.ts'
 import { reportFailure } from '../../shop/cli/failures.ts'
 import { say } from '../../shop/cli/output.ts'
 import { generatedItem } from './generated.ts'
-import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
+import { type DemoItem, demoPassword, type DemoSeller, demoSellers } from './items.ts'
 
 const parallelRequests = 8
 const itemsPerWarehouse = 10_000
@@ -20,7 +21,9 @@ const itemsPerWarehouse = 10_000
 /** Adds the demo items, or else `count` generated ones. Resolves with the exit code. */
 export async function runSeed(sellers: ServerAddresses, count?: number): Promise<number> {
   try {
-    await (count === undefined ? seed(sellers) : seedGenerated(sellers, count))
+    await (count === undefined
+      ? seed(sellers, { withPictures: true })
+      : seedGenerated(sellers, count))
     return exitCodes.ok
   } catch (error) {
     const exitCode = reportFailure(error, { json: false, inPrompt: false, role: 'seller' })
@@ -31,10 +34,13 @@ export async function runSeed(sellers: ServerAddresses, count?: number): Promise
 }
 
 /** Adds nothing if the demo items are already there. */
-export async function seed({ servers, ca }: ServerAddresses): Promise<void> {
+export async function seed(
+  { servers, ca }: ServerAddresses,
+  { withPictures = false } = {},
+): Promise<void> {
   const onCall = (): (() => void) => progress.begin(() => 'Adding the demo items')
   const add = (seller: DemoSeller): Promise<number> =>
-    addItems(createSellerClient({ servers, ca, onCall }), seller)
+    addItems(createSellerClient({ servers, ca, onCall }), seller, withPictures)
   const startedAtMs = performance.now()
   const sellers = demoSellers()
   const [first, ...others] = sellers
@@ -59,30 +65,47 @@ export async function seed({ servers, ca }: ServerAddresses): Promise<void> {
 async function addItems(
   client: SellerClient,
   { username, name, items }: DemoSeller,
+  withPictures: boolean,
 ): Promise<number> {
   const currency = await logIn(client, { username, name })
-  const missing = (await hasItems(client, items.length)) ? [] : items
+  const missing = (await ownItems(client, items.length)).length >= items.length ? [] : items
   for (let from = 0, size = 1; from < missing.length; from += size, size = parallelRequests) {
     await Promise.all(
-      missing.slice(from, from + size).map(({ amount, ...item }, offset) => {
+      missing.slice(from, from + size).map(({ amount, title: _, variant: __, ...item }, offset) => {
         const idempotencyKey = `seed-${username}-${from + offset}`
         return client.createItem({ ...item, price: { amount, currency } }, { idempotencyKey })
       }),
     )
   }
+  if (withPictures) await addPictures(client, items)
   await client.logout()
   client.close()
   return missing.length
 }
 
-async function hasItems(client: SellerClient, wanted: number): Promise<boolean> {
-  let page = await client.listItems({ limit: 100 })
-  let count = page.items.length
-  while (page.next !== null && count < wanted) {
-    page = await client.nextPage(page.next)
-    count += page.items.length
+/** Also for the demo items of an earlier version, which had none. */
+async function addPictures(client: SellerClient, items: readonly DemoItem[]): Promise<void> {
+  const { drawingOf } = await import('./drawings/drawing.ts')
+  const bare = (await ownItems(client, items.length)).filter(({ picture }) => picture === undefined)
+  for (let from = 0; from < bare.length; from += parallelRequests) {
+    await Promise.all(
+      bare.slice(from, from + parallelRequests).map(({ id, name }) => {
+        const demo = items.find((item) => item.name === name)
+        return demo && client.setPicture(id, btoa(drawingOf(demo.title, demo.variant)))
+      }),
+    )
   }
-  return count >= wanted
+}
+
+/** At least `wanted`, if the seller has so many. */
+async function ownItems(client: SellerClient, wanted: number): Promise<ItemBody[]> {
+  let page = await client.listItems({ limit: 100 })
+  const items = [...page.items]
+  while (page.next !== null && items.length < wanted) {
+    page = await client.nextPage(page.next)
+    items.push(...page.items)
+  }
+  return items
 }
 
 /** Creates the account if it is missing. Resolves with the currency of the marketplace. */

@@ -8,6 +8,7 @@ import { isDatabaseGroup } from '../cluster/plan.ts'
 import {
   type RecordedProcess,
   runningParts,
+  runningProcesses,
   runningSupervisor,
   sendSignal,
   signalProcess,
@@ -29,10 +30,7 @@ export async function controlProcess(
   const signal = (what: NodeJS.Signals): boolean => signalProcess(part, target, what)
   switch (command) {
     case 'kill':
-      directory.holdDown(name)
-      for (const one of part.processes()) {
-        if (one.name === name) signalProcess(part, one, 'SIGKILL')
-      }
+      killProcess(directory, name)
       say(`Killed ${name}. It stays down. To start it again: ./agora restart ${name}`)
       return exitCodes.ok
     case 'pause':
@@ -50,6 +48,14 @@ export async function controlProcess(
     case 'restart':
       stopForRestart(found)
       return await waitForRestart(found)
+  }
+}
+
+/** It stays down until it is released. */
+export function killProcess(directory: ClusterDirectory, name: string): void {
+  directory.holdDown(name)
+  for (const { part, process } of runningProcesses(directory)) {
+    if (process.name === name) signalProcess(part, process, 'SIGKILL')
   }
 }
 

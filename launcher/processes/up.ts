@@ -2,6 +2,7 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { formatHostPort } from '../../common/host-port.ts'
+import { paymentAddress } from '../../payment-soap/config.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { whyForeign } from '../../platform/private-folder.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
@@ -11,6 +12,7 @@ import { type Cluster, environmentOf } from '../cluster/cluster.ts'
 import type { ProcessRecord } from '../cluster/directory.ts'
 import { dataProblems } from '../cluster/made-with.ts'
 import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../cluster/plan.ts'
+import type { ClusterPage } from '../cluster-page/server.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
 import { stopLeftovers } from './down.ts'
 import { watchGroups } from './group-problems.ts'
@@ -25,6 +27,8 @@ export type ReadyReport = {
   readonly sellers: readonly string[]
   readonly buyers: readonly string[]
   readonly payment: string
+  /** With the key for its buttons. */
+  readonly clusterPage: string
   /** As `host:port`. Empty without --partners. */
   readonly adminPortals: readonly string[]
   readonly orderPortals: readonly string[]
@@ -57,7 +61,8 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
   if (advice !== undefined) say(advice)
   const startedAtUnixMs = Date.now()
   let current = cluster
-  return await runUntilStopped({
+  let page: ClusterPage | undefined
+  const running = runUntilStopped({
     directory,
     plans,
     say,
@@ -75,10 +80,11 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       if (!(await allReady(cluster, plans, { timeoutMs: options.readyTimeoutMs, signal }))) {
         return false
       }
+      page = await openClusterPage(cluster)
       if (!signal.aborted) await options.beforeReady?.()
       // Somebody has stopped the cluster during its start: it must not be reported as ready.
       if (signal.aborted) return true
-      const report = readyReport(cluster, supervisor.processes())
+      const report = readyReport(cluster, supervisor.processes(), page.url)
       if (options.readyFile !== undefined) {
         writeFileAtomically(options.readyFile, `${JSON.stringify(report, undefined, 2)}\n`)
       }
@@ -87,6 +93,15 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       return true
     },
   })
+  return await running.finally(() => page?.close())
+}
+
+/** Only for this machine. The marketplace does not need it, so any port will do if its own is taken. */
+async function openClusterPage(cluster: Cluster): Promise<ClusterPage> {
+  const { serveClusterPage } = await import('../cluster-page/server.ts')
+  const serveAt = (port: number) =>
+    serveClusterPage(cluster, { address: { host: '127.0.0.1', port }, hasControls: true })
+  return await serveAt(paymentAddress(cluster.config.paymentUrl).port + 1).catch(() => serveAt(0))
 }
 
 /** Why the cluster cannot start. Also stops what an earlier cluster has left behind. */
@@ -166,10 +181,12 @@ async function allReady(
 function readyReport(
   { config, directory }: Cluster,
   processes: readonly ProcessRecord[],
+  clusterPage: string,
 ): ReadyReport {
   return {
     ...serverUrls(config),
     payment: config.paymentUrl,
+    clusterPage,
     ...portalAddresses(config),
     customers: config.customerDbs.map(formatHostPort),
     products: config.productDbs.map(formatHostPort),
@@ -187,7 +204,12 @@ Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
   buyer servers    ${shortUrls(report.buyers)}   (REST API: /docs)
   payment          ${report.payment}   (SOAP)${portalLines(report)}
 
-Try, in another terminal:
+Open in a browser:
+  the shop         ${report.buyers[0]}
+  seller's desk    ${report.sellers[0]}
+  cluster page     ${report.clusterPage}
+
+Or try, in another terminal:
   ./agora seed                  add demo items, if you have not used --seed
   ./agora buyer                 create an account, search and buy
   ./agora seller                offer an item for sale

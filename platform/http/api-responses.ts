@@ -14,10 +14,12 @@ export type ApiReply = {
   readonly headers?: Readonly<Record<string, string>>
 }
 
+export type SessionNeed = boolean | 'alsoExpired' | 'optional'
+
 type ResponseParts = {
   readonly replies: Readonly<Record<number, ApiReply>>
   readonly problems?: readonly ErrorCode[]
-  readonly session?: boolean | 'alsoExpired'
+  readonly session?: SessionNeed
 }
 
 /** The fields that problems have in common. Some problems have more. */
@@ -138,9 +140,9 @@ function replies(
   return Object.fromEntries(entries)
 }
 
-function sessionProblems(session: boolean | 'alsoExpired'): readonly ErrorCode[] {
+function sessionProblems(session: SessionNeed): readonly ErrorCode[] {
   if (session === false) return []
-  return session === true ? ['UNAUTHENTICATED', 'SESSION_EXPIRED'] : ['UNAUTHENTICATED']
+  return session === 'alsoExpired' ? ['UNAUTHENTICATED'] : ['UNAUTHENTICATED', 'SESSION_EXPIRED']
 }
 
 /** One response for each status; its schema and its description list the codes that share it. */

@@ -78,8 +78,7 @@ describe('an operation', () => {
   })
 
   it('is part of the documentation for people', async () => {
-    const response = await fetch(server.url)
-    expect(response.url).toBe(`${server.url}/docs`)
+    const response = await fetch(`${server.url}/docs`)
     expect(response.headers.get('content-type')).toContain('text/html')
     expect(await response.text()).toContain('/openapi.json')
     const script = await fetch(`${server.url}/docs/rapidoc.js`)

@@ -13,7 +13,12 @@ import {
 import type { Express } from 'express'
 import { type ZodObject, z } from 'zod'
 import type { ErrorCode } from '../../common/errors.ts'
-import { type ApiReply, registerResponseParts, responsesOf } from './api-responses.ts'
+import {
+  type ApiReply,
+  registerResponseParts,
+  responsesOf,
+  type SessionNeed,
+} from './api-responses.ts'
 import { serveDocs } from './docs.ts'
 import { IDEMPOTENCY_HEADER } from './idempotency.ts'
 import { REQUEST_ID_HEADER } from './request-id.ts'
@@ -33,8 +38,11 @@ export type Operation<Schemas extends OperationSchemas> = Schemas & {
   readonly replies: Readonly<Record<number, ApiReply>>
   /** The errors that this operation can return besides those of any request (api-responses.ts). */
   readonly problems?: readonly ErrorCode[]
-  /** Whether it needs a session token; `alsoExpired`: even that of an expired session. */
-  readonly session?: boolean | 'alsoExpired'
+  /**
+   * Whether it needs a session token. `alsoExpired`: even that of an expired session will do.
+   * `optional`: it needs none, but one that is sent must be valid.
+   */
+  readonly session?: SessionNeed
   /** Accepts an Idempotency-Key. */
   readonly idempotent?: boolean
   /** The other request headers that it uses. */
@@ -86,6 +94,7 @@ export function createApi(app: Express, info: ApiTitle): Api {
       const untyped = work as unknown as (input: RouteInput<RouteSchemas>) => Promise<RouteReply>
       app[method](expressPath, route(schemas, untyped))
       const required = body?.safeParse({}).success === false
+      const isOpen = operation.session === 'optional'
       registry.registerPath({
         method,
         path,
@@ -93,7 +102,7 @@ export function createApi(app: Express, info: ApiTitle): Api {
         tags: [operation.tag],
         summary: operation.summary,
         ...(operation.description === undefined ? {} : { description: operation.description }),
-        ...(operation.session ? { security: [{ session: [] }] } : {}),
+        ...(operation.session ? { security: [{ session: [] }, ...(isOpen ? [{}] : [])] } : {}),
         request: {
           ...parameters,
           headers: headersOf(operation),

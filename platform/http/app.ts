@@ -26,7 +26,7 @@ import { traceRequests } from './trace-requests.ts'
 export type HttpAppOptions = ProbeOptions & {
   readonly bodyLimitBytes?: number
   /** Other limits, by path. */
-  readonly bodyLimitBytesAt?: Readonly<Record<string, number>> | undefined
+  readonly bodyLimitBytesAt?: (path: string) => number | undefined
   /** Which request bodies to accept at a path. The route gets `xml` as text. Default: JSON. */
   readonly bodiesAt?: (path: string) => BodyKind
   /** Pages of these origins may call the server. Default: none. */
@@ -98,7 +98,7 @@ export function createHttpApp(options: HttpAppOptions, addRoutes: (app: Express)
   if (hasTraces()) app.use(traceRequests)
   app.use((request, response, next) => {
     const { path } = request
-    const limitBytes = options.bodyLimitBytesAt?.[path] ?? bodyLimitBytes
+    const limitBytes = options.bodyLimitBytesAt?.(path) ?? bodyLimitBytes
     return readBodies(bodiesAt(path), limitBytes)(request, response, next)
   })
   app.use(limitWork(inFlightMax, requestLog))

@@ -7,11 +7,13 @@ import { brotliDecompress, gunzip, inflate } from 'node:zlib'
 import type { Request, RequestHandler } from 'express'
 import { AppError } from '../../common/errors.ts'
 
-export type BodyKind = 'json' | 'xml'
+/** `picture`: JSON, or the file itself, which the route gets as `{ base64 }`. */
+export type BodyKind = 'json' | 'xml' | 'picture'
 
 const mediaTypes = {
   json: ['application/json', 'application/*+json'],
   xml: ['text/xml', 'application/xml'],
+  picture: ['application/json', 'image/*'],
 }
 
 /** An empty body is undefined, whatever the headers say about it. */
@@ -22,10 +24,12 @@ export function readBodies(kind: BodyKind, limitBytes: number): RequestHandler {
     if (transfer === undefined && Number(length ?? 0) === 0) return next()
     const sent = await receive(request, limitBytes)
     const bytes = sent.length === 0 ? sent : await unpack(request, sent, limitBytes)
-    if (bytes.length > 0) {
+    if (kind === 'picture' && request.is('image/*')) {
+      request.body = { base64: bytes.toString('base64') }
+    } else if (bytes.length > 0) {
       requireMediaType(request, kind)
       const text = decode(bytes, charsetOf(request), kind)
-      request.body = kind === 'json' ? parseJson(text) : text
+      request.body = kind === 'xml' ? text : parseJson(text)
     }
     next()
   }
@@ -96,7 +100,7 @@ function decode(bytes: Buffer, charset: string, kind: BodyKind): string {
   // Old clients name another charset, although they only send ASCII.
   const isAscii = /^(iso-8859|windows-)/i.test(charset) && bytes.every((byte) => byte < 0x80)
   const decoder = decoderFor(isAscii ? 'UTF-8' : charset)
-  if (decoder === undefined || (kind === 'json' && decoder.encoding !== 'utf-8')) {
+  if (decoder === undefined || (kind !== 'xml' && decoder.encoding !== 'utf-8')) {
     const message = `The charset of the body must be UTF-8, not ${charset}`
     throw new AppError('UNSUPPORTED_MEDIA_TYPE', { message })
   }

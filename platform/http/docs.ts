@@ -33,8 +33,6 @@ const page = `<!doctype html>
 `
 
 export function serveDocs(app: Express): void {
-  // For people who open the address of the server in a browser.
-  app.get('/', (_request, response) => response.redirect('/docs'))
   app.get('/docs', (_request, response) => {
     response.setHeader('Content-Security-Policy', contentSecurityPolicy)
     response.type('html').send(page)

@@ -4,7 +4,9 @@ import type { Change } from '../../db-products/api.ts'
 import { item, page } from '../../shop/bodies.ts'
 import { sale } from '../bodies.ts'
 
-const op = z.enum(['ADD', 'UPDATE']).meta({ description: 'Either way, `data` is all of it.' })
+const op = z
+  .enum(['ADD', 'UPDATE', 'DELETE'])
+  .meta({ description: '`data` is always all of it. With DELETE, it is how the item was last.' })
 
 const held = z
   .int()

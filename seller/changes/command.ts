@@ -84,6 +84,7 @@ async function nextPage({ client }: Context, cursor: string | undefined, wait: b
 }
 
 function describe(change: ChangeBody): string {
+  if (change.op === 'DELETE') return `item  ${change.key}  removed`
   if (change.kind === 'sale') {
     const { itemId, name, quantity, price, soldAt } = change.data
     return `sale  ${itemId}  ${name}: ${quantity} sold at ${formatMoney(price)}, ${shownTime(soldAt)}`

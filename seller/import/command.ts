@@ -8,8 +8,7 @@ import { currencyOf } from '../../shop/cli/items.ts'
 import { printResult, say } from '../../shop/cli/output.ts'
 import { examples } from '../../shop/cli/program.ts'
 import type { SellerClient } from '../api.ts'
-import type { BatchItem } from '../bodies.ts'
-import { readItems } from './csv.ts'
+import { columnOf, readItems, UnreadableFile } from './csv.ts'
 import { sendItems } from './send.ts'
 
 type Context = CliContext<SellerClient>
@@ -41,7 +40,7 @@ export function addImportCommand(program: Command, context: () => Context): void
 async function importItems(file: string, flags: Flags, context: Context): Promise<void> {
   if (file === '-' && context.inPrompt) throw new UsageError('Give the name of a file.')
   const text = await readTextOrInput(file)
-  const { lines, problems } = readItems(text, { ...flags, currency: currencyOf(context) })
+  const { lines, problems } = readFile(text, { ...flags, currency: currencyOf(context) })
   const total = lines.length + problems.length
   const counts = { created: 0, existing: 0, invalid: problems.length }
   const done = () => `${counts.created + counts.existing + counts.invalid} of ${total} lines`
@@ -71,9 +70,12 @@ async function importItems(file: string, flags: Flags, context: Context): Promis
   throw new CommanderError(1, 'import.problems', summary)
 }
 
-/** For `keywords.0`, it names the keyword. */
-function columnOf(path: string, { keywords = [] }: BatchItem): string {
-  const [column = '', place] = path.split('.')
-  const keyword = column === 'keywords' ? keywords[Number(place)] : undefined
-  return keyword === undefined ? column : `keyword ${JSON.stringify(keyword)}`
+function readFile(...args: Parameters<typeof readItems>): ReturnType<typeof readItems> {
+  try {
+    return readItems(...args)
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error
+    const hint = error.hasOtherColumns ? ' To ignore other columns, add --skip-other-columns.' : ''
+    throw new UsageError(error.message + hint)
+  }
 }

@@ -32,8 +32,10 @@ it('refuses columns that are missing or misspelt', () => {
 
 it('names all wrong columns at once, and skips others on request', () => {
   expect(() => read('title,category,price,supplier')).toThrow(
-    /"name" is missing.*"title".*"supplier".*--skip-other-columns/,
+    /"name" is missing.*"title".*"supplier"/,
   )
+  const skippable = expect.objectContaining({ hasOtherColumns: true })
+  expect(() => read('name,category,price,supplier')).toThrow(skippable)
   const text = '"Size, text";name;category;price\n"Tall,\nand blue";Lamp;1;5'
   expect(readItems(text, { currency: 'EUR', skipOtherColumns: true })).toMatchObject({
     lines: [{ line: 2, item: { name: 'Lamp', category: 1 } }],

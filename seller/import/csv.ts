@@ -1,8 +1,10 @@
-/** Reads items from CSV, as spreadsheets write it. The server checks most of the values. */
-import { createHash } from 'node:crypto'
+/**
+ * Reads items from CSV, as spreadsheets write it. It runs in the command line and in the
+ * seller's desk. Most values are checked later, like those of any item.
+ */
+import { sha256 } from '@noble/hashes/sha2.js'
 import { CsvError, type Info, parse } from 'csv-parse/sync'
 import { parseAmount } from '../../common/money.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
 import type { BatchItem } from '../bodies.ts'
 
 const required = ['name', 'category', 'price'] as const
@@ -20,7 +22,14 @@ export type Line = { readonly line: number; readonly item: BatchItem }
 /** Other columns are refused by default: a misspelt `quantity` would put up one unit of everything. */
 type ReadOptions = { readonly currency: string; readonly skipOtherColumns?: boolean | undefined }
 
-/** Throws UsageError if the text is not CSV, or its first line does not name the columns. */
+/** Nothing of the file can be read. */
+export class UnreadableFile extends Error {
+  override readonly name = 'UnreadableFile'
+  /** Whether `skipOtherColumns` might help. */
+  hasOtherColumns = false
+}
+
+/** Throws UnreadableFile if the text is not CSV, or its first line does not name the columns. */
 export function readItems(
   text: string,
   { currency, skipOtherColumns = false }: ReadOptions,
@@ -91,7 +100,7 @@ function readRows(
     }) as never
   } catch (error) {
     if (!(error instanceof CsvError)) throw error
-    throw new UsageError(`This is not CSV, and nothing was imported. ${error.message}`)
+    throw new UnreadableFile(`This is not CSV, and nothing was imported. ${error.message}`)
   }
 }
 
@@ -108,9 +117,10 @@ function requireColumns(names: readonly string[]): void {
   const sentences = [
     `The first line must name the columns (${columns.join(', ')})`,
     ...problems.slice(0, problemsNamedMax),
-    ...(unknown.length > 0 ? ['To ignore other columns, add --skip-other-columns'] : []),
   ]
-  throw new UsageError(`${sentences.join('. ')}.`)
+  const error = new UnreadableFile(`${sentences.join('. ')}.`)
+  error.hasOtherColumns = unknown.length > 0
+  throw error
 }
 
 function itemOf(cells: Cells, price: BatchItem['price']): BatchItem {
@@ -133,5 +143,15 @@ function itemOf(cells: Cells, price: BatchItem['price']): BatchItem {
 function derivedSku({ name, category, keywords = [], condition }: BatchItem): string {
   const words = keywords.map((word) => word.toLowerCase()).sort()
   const described = JSON.stringify([name, category, words, condition])
-  return createHash('sha256').update(described).digest('base64url').slice(0, 16)
+  const hash = sha256(new TextEncoder().encode(described)).subarray(0, 12)
+  return btoa(String.fromCharCode(...hash))
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+}
+
+/** The column of a field of an item. For `keywords.0`, it names the keyword. */
+export function columnOf(path: string, { keywords = [] }: BatchItem): string {
+  const [column = '', place] = path.split('.')
+  const keyword = column === 'keywords' ? keywords[Number(place)] : undefined
+  return keyword === undefined ? column : `keyword ${JSON.stringify(keyword)}`
 }

@@ -22,7 +22,7 @@ function* batchesOf<Sent extends Entry>(entries: Iterable<Sent>): Generator<Sent
   let batch: Sent[] = []
   let sizeBytes = 0
   for (const entry of entries) {
-    const ownBytes = Buffer.byteLength(JSON.stringify(entry.item)) + 1
+    const ownBytes = new TextEncoder().encode(JSON.stringify(entry.item)).length + 1
     if (batch.length === batchLimits.items || sizeBytes + ownBytes > roomBytes) {
       yield batch
       batch = []

@@ -75,6 +75,7 @@ export function item(fields: Partial<Item__Output> = {}): Item__Output {
     quantity: 5,
     up: 0,
     down: 0,
+    picture: '',
     version: 1,
     createdAtMs: 1_000,
     ...fields,

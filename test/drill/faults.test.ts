@@ -48,6 +48,7 @@ function quietCluster() {
     report: {
       sellers: [],
       buyers: [],
+      clusterPage: '',
       payment: 'http://10.0.0.3:5090/payment',
       adminPortals: [],
       orderPortals: [],

@@ -53,6 +53,7 @@ export async function startMachines(
     report: {
       ...serverUrls(config),
       ...portalAddresses(config),
+      clusterPage: '',
       payment: config.paymentUrl,
       customers: config.customerDbs.map(at),
       products: config.productDbs.map(at),

@@ -4,11 +4,12 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../buyer/api.ts'
+import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
 import { until } from '../until.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { differences } from './databases.ts'
-import { goodCard, lamp, newBuyer, newSeller, password, uniqueName } from './people.ts'
+import { drawing, goodCard, lamp, newBuyer, newSeller, password, uniqueName } from './people.ts'
 import { startWorkload } from './workload.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'agora-backups-'))
@@ -78,6 +79,15 @@ async function interruptPurchase(cluster: TestCluster, username: string): Promis
   cluster.signal('payment', 'SIGCONT')
 }
 
+/** Its row is the largest that a restore must send. */
+async function addLargestPicture({ report }: TestCluster): Promise<void> {
+  const seller = await newSeller(report)
+  await seller.setPicture(
+    (await seller.createItem(lamp)).item.id,
+    drawing('red', PICTURE_MAX_BYTES),
+  )
+}
+
 describe('a backup of a busy marketplace', () => {
   const username = uniqueName('b')
   let path: string
@@ -87,6 +97,7 @@ describe('a backup of a busy marketplace', () => {
     const cluster = await start(3, 3)
     const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 8 })
     await until(() => workload.acknowledged >= 100, 'people trade')
+    await addLargestPicture(cluster)
     const busy = await backUp(cluster)
     await workload.stop()
     expect(workload.failures).toEqual([])

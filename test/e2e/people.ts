@@ -59,6 +59,12 @@ export const lamp = {
   quantity: 5,
 } as const
 
+/** A picture of so many bytes, in base64. */
+export function drawing(colour: string, sizeBytes = 200): string {
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg"><rect width="9" fill="${colour}"/></svg>`
+  return btoa(svg.padEnd(sizeBytes))
+}
+
 export type LedgerEntry = {
   readonly reference: string
   readonly status: string

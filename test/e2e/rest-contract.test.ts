@@ -56,6 +56,8 @@ const notHere = [
   // Only for a seller with thousands of items: see the limits (I11).
   'createItem 409 QUANTITY_LIMIT',
   'createItems 409 QUANTITY_LIMIT',
+  // Only for a seller with many pictures: see the rules of pictures (I15).
+  'setPicture 409 QUANTITY_LIMIT',
 ]
 
 describe('the documents', () => {

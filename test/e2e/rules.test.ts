@@ -8,6 +8,7 @@ import { differences } from './databases.ts'
 import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
 import { itemRules, searchRules } from './rules/items.ts'
+import { pictureRules, shelfRules } from './rules/pictures.ts'
 import { purchaseRules } from './rules/purchases.ts'
 import { repeatRules } from './rules/repeats.ts'
 import { sessionRules } from './rules/sessions.ts'
@@ -18,7 +19,7 @@ beforeAll(async () => {
   const flags = ['--customers', '3', '--products', '3', '--sellers', '2', '--buyers', '2']
   // Cheap password hashes, because the tests make hundreds of accounts.
   const hashes = { ARGON2_MEMORY_KIB: '1024', ARGON2_ITERATIONS: '2' }
-  const environment = { ...hashes, GROUP_DATAGRAM_LOSS: '0.1' }
+  const environment = { ...hashes, GROUP_DATAGRAM_LOSS: '0.1', PICTURES_MAX_MIB: '1' }
   cluster = await startCluster({ flags, environment })
 })
 afterAll(async () => {
@@ -30,6 +31,8 @@ const here = (): TestCluster => cluster
 describe('accounts and sessions', () => accountRules(here))
 describe('the holder of an account', () => sessionRules(here))
 describe('items', () => itemRules(here))
+describe('pictures', () => pictureRules(here))
+describe('what is on the shelves', () => shelfRules(here))
 describe('search', () => searchRules(here))
 describe('the cart', () => cartRules(here))
 describe('a purchase', () => purchaseRules(here))

@@ -42,6 +42,7 @@ const config = {
   currency: 'USD',
   itemNameMax: 32,
   itemsMax: 100_000,
+  picturesMaxBytes: 0,
   sessionIdleSeconds: 300,
   sessionsMax: 100,
   rateLimits: {
@@ -178,6 +179,7 @@ function replyTo(role: Role, nothingFound: boolean) {
     items,
     ids: ['3-1'],
     existing: [],
+    removed: 1,
     nextCursor: '',
     changes: [],
     cursor: 'a.1',

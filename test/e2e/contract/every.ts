@@ -17,10 +17,14 @@ export function everyOperationContract(market: () => Market): void {
     expect(await outcomesOf(withBody('{"a":'))).toEqual(new Set(['400 MALFORMED_BODY']))
     const padded = (sizeBytes: number) => withBody(`{"a":"${'x'.repeat(sizeBytes - 8)}"}`)
     expect(await outcomesOf(padded(8_192))).toEqual(invalid)
-    const tooLarge = (options: CallOptions) => {
-      const isBatch = 'items' in Object(options.body)
-      return padded((isBatch ? 128 * 1_024 : 8_192) + 1)(options)
+    const limitsKib: Record<string, number> = {
+      createItems: 128,
+      removeItems: 128,
+      setPicture: 384,
+      removePicture: 384,
     }
+    const tooLarge = (options: CallOptions, { id }: Sided) =>
+      padded((limitsKib[id] ?? 8) * 1_024 + 1)(options)
     expect(await outcomesOf(tooLarge)).toEqual(new Set(['413 BODY_TOO_LARGE']))
     const headers = { 'Content-Type': 'text/plain' }
     const inText = (options: CallOptions) => ({ ...options, body: '{}', headers })
@@ -37,7 +41,13 @@ export function everyOperationContract(market: () => Market): void {
     const needing = operations('session')
     expect(needing.length).toBeGreaterThan(20)
     const others = ({ call }: Sided) => (call === sell ? present.buyer : present.seller)
-    for (const tokenFor of [() => undefined, () => 'A'.repeat(43), others]) {
+    const open = ['searchItems', 'listBestsellers', 'showItem', 'showSellerRating']
+    const isOpen = ({ call, id }: Sided) => call !== sell && open.includes(id)
+    const without = (options: CallOptions) => ({ ...options, token: undefined })
+    expect(await outcomesOf(without, needing.filter(isOpen))).toEqual(new Set(['200']))
+    const closed = needing.filter((one) => !isOpen(one))
+    expect(await outcomesOf(without, closed)).toEqual(new Set(['401 UNAUTHENTICATED']))
+    for (const tokenFor of [() => 'A'.repeat(43), others]) {
       const vary = (options: CallOptions, of: Sided) => ({ ...options, token: tokenFor(of) })
       expect(await outcomesOf(vary, needing)).toEqual(new Set(['401 UNAUTHENTICATED']))
     }

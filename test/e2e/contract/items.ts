@@ -1,7 +1,7 @@
 /** Items and their lists, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { newSession } from '../../rest/caller.ts'
-import { lamp, usd } from '../people.ts'
+import { drawing, goodCard, lamp, usd } from '../people.ts'
 import { type Market, statusOf } from './market.ts'
 
 export function itemContract(market: () => Market): void {
@@ -24,6 +24,11 @@ export function itemContract(market: () => Market): void {
     expect(changed.headers.etag).not.toBe(etag)
     expect(await statusOf(sell('changePrice', { ...ifMatch, body: price }))).toBe(412)
     expect(await statusOf(sell('changeUnits', { ...ifMatch, body: { change: 1 } }))).toBe(412)
+    const picture = { body: { base64: drawing('red') } }
+    expect(await statusOf(sell('setPicture', { ...ifMatch, ...picture }))).toBe(412)
+    expect(await statusOf(sell('removePicture', ifMatch))).toBe(412)
+    expect((await sell('setPicture', { params, ...picture })).body.picture).toMatch(/^\/pictures/)
+    expect((await sell('removePicture', { params })).body.picture).toBeUndefined()
     expect(await statusOf(sell('changeUnits', { params, body: { change: 2 } }))).toBe(200)
     expect(await statusOf(sell('changeUnits', { params, body: { change: -1_000 } }))).toBe(409)
   })
@@ -37,6 +42,8 @@ export function itemContract(market: () => Market): void {
       sell('showItem', mine),
       sell('changePrice', { ...mine, body }),
       sell('changeUnits', { ...mine, body: { change: 1 } }),
+      sell('setPicture', { ...mine, body: { base64: drawing('red') } }),
+      sell('removePicture', mine),
       buy('showItem', { params: { id: '1-999999' } }),
       buy('addToCart', { body: { itemId: '1-999999', quantity: 1 } }),
       buy('giveFeedback', { params: { id: '1-999999' }, body: { vote: 'up' } }),
@@ -46,6 +53,16 @@ export function itemContract(market: () => Market): void {
     ]
     const statuses = await Promise.all(refusals.map(statusOf))
     expect(new Set(statuses)).toEqual(new Set([404]))
+  })
+
+  it('show a buyer’s vote once they are bought', async () => {
+    const { buy, buyer, itemId } = market()
+    const { token } = await newSession(buyer)
+    const asked = { token, params: { id: itemId } }
+    expect(await statusOf(buy('showFeedback', asked))).toBe(403)
+    await buy('addToCart', { token, body: { itemId, quantity: 1 } })
+    await buy('buyCart', { token, body: { card: goodCard } })
+    expect((await buy('showFeedback', asked)).body).toEqual({ vote: null })
   })
 
   it('are listed in pages without repeats or gaps, even while others are put up', async () => {

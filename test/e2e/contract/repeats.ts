@@ -1,7 +1,7 @@
 /** Repeated requests with an idempotency key, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { type CallOptions, newSession, password } from '../../rest/caller.ts'
-import { lamp, usd } from '../people.ts'
+import { drawing, lamp, usd } from '../people.ts'
 import { type Call, type Market, newKey } from './market.ts'
 
 export function repeatContract(market: () => Market): void {
@@ -36,6 +36,14 @@ export function repeatContract(market: () => Market): void {
         { params, body: { price: usd(2) } },
       ],
       [sell, 'changeUnits', { params, body: { change: 1 } }, { params, body: { change: 2 } }],
+      [
+        sell,
+        'setPicture',
+        { params, body: { base64: drawing('red') } },
+        { params, body: { base64: drawing('blue') } },
+      ],
+      [sell, 'removePicture', { params }, { params, headers: { 'If-Match': '"1"' } }],
+      [sell, 'removeItems', { body: { ids: ['1-999998'] } }, { body: { ids: ['1-999999'] } }],
       [buy, 'addToCart', { body: { itemId, quantity: 2 } }, { body: { itemId, quantity: 1 } }],
       [buy, 'removeFromCart', { params, query: 'quantity=1' }, { params }],
       [buy, 'giveFeedback', { params, body: { vote: 'up' } }, { params, body: { vote: 'down' } }],

@@ -188,7 +188,7 @@ export function accountRules(cluster: () => TestCluster): void {
     for (const server of report().buyers) expect(await seenAt(server)).toBe(401)
   })
 
-  it('calls without a token, with an invented one or one of the other role are refused [S6, V1]', async () => {
+  it('only looking around needs no token, and a wrong one is always refused [S6, V1]', async () => {
     const seller = await newSeller(report())
     const buyer = await newBuyer(report())
     const item = await putUp(seller)
@@ -196,10 +196,10 @@ export function accountRules(cluster: () => TestCluster): void {
     const [buyerServer = ''] = report().buyers
     const shown = [`/v1/items/${item.id}`, '/v1/items', `/v1/sellers/${item.sellerId}/rating`]
     for (const path of shown) {
-      expect(await ask(buyerServer, buyer.token, { method: 'get', path })).toMatchObject({
-        status: 200,
-      })
-      for (const token of [undefined, 'A'.repeat(43), seller.token]) {
+      for (const token of [buyer.token, undefined]) {
+        expect((await ask(buyerServer, token, { method: 'get', path })).status).toBe(200)
+      }
+      for (const token of ['A'.repeat(43), seller.token]) {
         expect(await ask(buyerServer, token, { method: 'get', path })).toMatchObject({
           status: 401,
         })

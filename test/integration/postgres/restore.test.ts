@@ -124,8 +124,9 @@ it('a replica that was down finds the restored items in searches, too', async ()
     ...names.split(' ').map((name) => ({ name, type: 'bigint' })),
     ...['name', 'condition'].map((name) => ({ name, type: 'text' })),
     { name: 'keywords', type: 'jsonb' },
+    { name: 'is_removed', type: 'boolean' },
   ]
-  const item = [...'1 4 7 5 1 0 0 0 1 1'.split(' '), 'Lamp', 'new', '["desk"]']
+  const item = [...'1 4 7 5 1 0 0 0 1 1'.split(' '), 'Lamp', 'new', '["desk"]', 'f']
   const tables = [
     { name: 'items', columns: itemColumns, rows: 1 },
     { name: 'counters', columns: counterColumns, rows: 1 },

@@ -216,10 +216,11 @@ export async function fillState(client: Client, items: number, seed = 0): Promis
   await client.query(`
     INSERT INTO state.items
       SELECT s, s % 100, s % 7, repeat(t.value, 20) || s, jsonb_build_array(t.value, s::text),
-             t.value, s * 1e9, s, 0, s % 3, 0, 1, 9007199254740991 - s
+             t.value, s * 1e9, s, 0, s % 3, 0, 1, 9007199254740991 - s, NULL, NULL, false
       FROM generate_series(1, ${items}) s JOIN texts t ON t.n = 1 + s % ${awkward.length};
     INSERT INTO state.counters SELECT value, n FROM texts;
-    INSERT INTO state.sellers SELECT n, n, 0, n, n FROM texts;
+    INSERT INTO state.sellers SELECT n, n, 0, n, n, 0 FROM texts;
+    INSERT INTO state.pictures SELECT value, 'image/png', '\\x000aff'::bytea FROM texts;
     INSERT INTO state.reservations
       SELECT 'p' || value, value, nullif(n % 3, 0), jsonb_build_object(value, null, 'n', 1.50), n
       FROM texts;

@@ -1,0 +1,11 @@
+/** What the picture of an item may be, and where it is found. */
+
+export const PICTURE_MAX_BYTES = 256 * 1024
+
+export const pictureTypes = ['image/jpeg', 'image/png', 'image/webp', 'image/svg+xml'] as const
+export type PictureType = (typeof pictureTypes)[number]
+
+/** A picture is named by the SHA-256 of its bytes, so what is at this path never changes. */
+export const picturePath = (hash: string): string => `/pictures/${hash}`
+
+export const isPictureHash = (text: string): boolean => /^[0-9a-f]{64}$/.test(text)

@@ -1,0 +1,93 @@
+/** The paints and the few shapes that all drawings are made of. */
+
+export type Tones = { readonly main: string; readonly dark: string; readonly light: string }
+
+/**
+ * Shapes by title, from back to front, on a square of 200 with the ground at 166.
+ * The tones are those of the variant; an object with colours of its own ignores them.
+ */
+export type Drawings = Readonly<Record<string, (tones: Tones) => readonly string[]>>
+
+export const red = tones('#d9483f', '#a93230', '#ee7d6c')
+export const green = tones('#4c9a62', '#2f7049', '#86c48a')
+export const blue = tones('#3f7cc4', '#2b5895', '#7aaee6')
+export const yellow = tones('#f6c63c', '#d69e22', '#fde488')
+export const grey = tones('#8b929b', '#656c77', '#b6bcc4')
+export const white = tones('#f9f8f4', '#cfd2d6', '#fff')
+export const black = tones('#32363f', '#1c1f26', '#5b616e')
+export const orange = tones('#f08a32', '#c9651c', '#f9b56e')
+export const silver = tones('#b9c1cb', '#87919f', '#e6eaef')
+export const teal = tones('#2f9592', '#206c70', '#7cc9bf')
+export const wood = tones('#cf9758', '#a66e3a', '#e9c088')
+export const walnut = tones('#8a5636', '#613a26', '#b07a4e')
+export const copper = tones('#d2764a', '#a55332', '#efa678')
+export const brass = tones('#dba943', '#a97a2a', '#f3d582')
+export const ink = '#283044'
+export const cream = '#fff6e3'
+export const gold = '#f4b942'
+
+export const pastels = {
+  sand: '#f0e2c8',
+  peach: '#f6d9c8',
+  rose: '#f0d3d6',
+  lilac: '#dbd6ee',
+  sky: '#cbe0ef',
+  mint: '#cde6da',
+  dust: '#dccdb4',
+  duskBlue: '#a9c7df',
+  duskGreen: '#a9cfc0',
+  duskRose: '#e3b9b2',
+}
+
+function tones(main: string, dark: string, light: string): Tones {
+  return { main, dark, light }
+}
+
+export function shape(path: string, fill: string): string {
+  return `<path d="${path}" fill="${fill}"/>`
+}
+
+/** The ends are round, so a step of no length (`h0`) makes a dot. */
+export function line(path: string, stroke: string, width = 2): string {
+  return `<path d="${path}" stroke="${stroke}" stroke-width="${width}"/>`
+}
+
+/** `pattern` is the length of a dash and of a gap. Dashes have square ends. */
+export function dashes(path: string, stroke: string, width: number, pattern: string): string {
+  const dashed = `stroke-dasharray="${pattern}" stroke-linecap="butt"`
+  return `<path d="${path}" stroke="${stroke}" stroke-width="${width}" ${dashed}/>`
+}
+
+export function box(x: number, y: number, w: number, h: number, fill: string, round = 3): string {
+  return `<rect x="${x}" y="${y}" width="${w}" height="${h}" rx="${round}" fill="${fill}"/>`
+}
+
+export function disc(x: number, y: number, radius: number, fill: string): string {
+  return `<circle cx="${x}" cy="${y}" r="${radius}" fill="${fill}"/>`
+}
+
+export function ring(x: number, y: number, radius: number, stroke: string, width = 2): string {
+  return `<circle cx="${x}" cy="${y}" r="${radius}" stroke="${stroke}" stroke-width="${width}"/>`
+}
+
+export function oval(x: number, y: number, rx: number, ry: number, fill: string): string {
+  return `<ellipse cx="${x}" cy="${y}" rx="${rx}" ry="${ry}" fill="${fill}"/>`
+}
+
+export function shadow(radius: number, y = 166): string {
+  return `<ellipse cx="100" cy="${y}" rx="${radius}" ry="6" fill="#234" opacity=".13"/>`
+}
+
+export function moved(transform: string, ...shapes: readonly string[]): string {
+  return `<g transform="${transform}">${shapes.join('')}</g>`
+}
+
+/** Clockwise, around the middle of the picture. */
+export function turned(degrees: number, ...shapes: readonly string[]): string {
+  return moved(`rotate(${degrees} 100 100)`, ...shapes)
+}
+
+/** The shapes and their mirror image. */
+export function mirrored(...shapes: readonly string[]): string {
+  return shapes.join('') + moved('matrix(-1 0 0 1 200 0)', ...shapes)
+}

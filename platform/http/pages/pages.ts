@@ -1,0 +1,85 @@
+/** Serves one of the sites that the build has made from web/: its HTML, scripts and styles. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { extname } from 'node:path'
+import { gzipSync } from 'node:zlib'
+import type { Express, Request } from 'express'
+import { assetPath } from '../../assets.ts'
+
+export const cachedForEver = 'public, max-age=31536000, immutable'
+
+export type Page = {
+  /** The script finds them in the element `settings`. */
+  readonly settings: object
+  /** Where the page may send requests and get pictures, besides its own origin. */
+  readonly otherOrigins: readonly string[]
+}
+
+type Asset = { readonly bytes: Buffer; gzipped?: Buffer }
+type Build = { readonly html: string; readonly assets: ReadonlyMap<string, Asset> }
+
+/**
+ * Call this after all other routes. A browser gets the HTML at any path that is left, and the
+ * script decides what it shows there.
+ */
+export function servePages(
+  app: Express,
+  site: 'shop' | 'desk' | 'cluster',
+  pageFor: (request: Request) => Page,
+): void {
+  // Read at once and kept: HTML and scripts must fit together, even if a new build replaces them.
+  let kept: Build | undefined
+  const build = (): Build => {
+    kept ??= readBuild(site)
+    return kept
+  }
+  app.get('/assets/:name', (request, response, next) => {
+    const asset = build().assets.get(request.params.name)
+    if (asset === undefined) return next()
+    // The name has a hash of the content.
+    response.set('Cache-Control', cachedForEver).vary('Accept-Encoding').type(extname(request.path))
+    if (!request.acceptsEncodings('gzip')) return void response.send(asset.bytes)
+    asset.gzipped ??= gzipSync(asset.bytes)
+    response.set('Content-Encoding', 'gzip').send(asset.gzipped)
+  })
+  app.use((request, response, next) => {
+    if (!asksForPage(request)) return next()
+    const { settings, otherOrigins } = pageFor(request)
+    const json = JSON.stringify(settings).replaceAll('<', '\\u003c')
+    const element = `<script id="settings" type="application/json">${json}</script>`
+    response.set({ 'Cache-Control': 'no-cache', 'Content-Security-Policy': policy(otherOrigins) })
+    response.type('html').send(build().html.replace('</head>', (end) => element + end))
+  })
+}
+
+function readBuild(site: string): Build {
+  const read = (path: string): Buffer => readFileSync(assetPath(`dist/web/${path}`))
+  const names = readdirSync(assetPath('dist/web/assets'))
+  return {
+    html: read(`${site}/index.html`).toString(),
+    assets: new Map(names.map((name) => [name, { bytes: read(`assets/${name}`) }])),
+  }
+}
+
+/** Programs that get a path wrong must be told so. */
+function asksForPage(request: Request): boolean {
+  const { method, path } = request
+  if ((method !== 'GET' && method !== 'HEAD') || /^\/+(v1|assets)\b/i.test(path)) return false
+  return path === '/' || request.get('Accept')?.startsWith('text/html') === true
+}
+
+/** Nothing inline, and nothing from strangers. */
+function policy(otherOrigins: readonly string[]): string {
+  // A policy cannot name an IPv6 address. The nearest is any host with this port.
+  const sources = otherOrigins.map((origin) => origin.replace(/\[.*\]/, '*'))
+  const servers = ["'self'", ...sources].join(' ')
+  return [
+    "default-src 'none'",
+    "script-src 'self'",
+    "style-src 'self'",
+    `img-src ${servers} blob:`,
+    `connect-src ${servers}`,
+    "base-uri 'none'",
+    "form-action 'none'",
+    "frame-ancestors 'none'",
+  ].join('; ')
+}

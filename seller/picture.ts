@@ -1,0 +1,54 @@
+/** Finds out what an uploaded picture is. Its bytes decide, not what its sender says. */
+import { imageDimensionsFromData } from 'image-dimensions'
+import sax from 'sax'
+import { AppError } from '../common/errors.ts'
+import { PICTURE_MAX_BYTES, type PictureType, pictureTypes } from '../common/pictures.ts'
+import { invalid } from '../platform/http/route.ts'
+
+/** A small file can describe a picture that fills the memory of every buyer's phone. */
+const SIDE_MAX_PIXELS = 4_096
+
+/** Throws BODY_TOO_LARGE, INVALID_ARGUMENT. */
+export function readPicture(base64: string): { type: PictureType; bytes: Buffer } {
+  const bytes = Buffer.from(base64, 'base64')
+  if (bytes.length > PICTURE_MAX_BYTES) {
+    const message = `A picture can have at most ${PICTURE_MAX_BYTES} bytes, not ${bytes.length}`
+    throw new AppError('BODY_TOO_LARGE', { message })
+  }
+  if (isPlainDrawing(bytes)) return { type: 'image/svg+xml', bytes }
+  const { width = 0, height = 0, type: format } = imageDimensionsFromData(bytes) ?? {}
+  const type = pictureTypes.find((known) => known === `image/${format}`)
+  if (type === undefined) throw refusal('must be JPEG, PNG, WebP, or SVG with nothing but shapes')
+  if (Math.min(width, height) < 1 || Math.max(width, height) > SIDE_MAX_PIXELS) {
+    throw refusal(`must be 1 to ${SIDE_MAX_PIXELS} pixels wide and high, not ${width} by ${height}`)
+  }
+  return { type, bytes }
+}
+
+const refusal = (message: string): AppError => invalid([{ path: 'picture', message }])
+
+const shapes = /^(svg|g|path|rect|circle|ellipse|line|polyline|polygon)$/
+const geometry = /^(xmlns|version|viewBox|width|height|d|points|transform|[cr]?[xy][12]?|r)$/
+const paint = /^((fill|stroke)(-[a-z]+)?|opacity)$/
+
+/** SVG can also run scripts, link to other places, and keep a browser busy. This kind cannot. */
+function isPlainDrawing(bytes: Buffer): boolean {
+  const text = bytes.toString('utf8')
+  if (!/^\s*(<\?xml [^>]*>\s*)?<svg\s/.test(text)) return false
+  const parser = sax.parser(true)
+  const refuse = (): never => {
+    throw new SyntaxError('not a plain drawing')
+  }
+  parser.onerror = parser.ondoctype = refuse
+  parser.onprocessinginstruction = ({ name }) => name === 'xml' || refuse()
+  parser.onopentag = ({ name }) => shapes.test(name) || refuse()
+  parser.onattribute = ({ name, value }) =>
+    ((geometry.test(name) || paint.test(name)) && !/url|\\/i.test(value)) || refuse()
+  try {
+    parser.write(text).close()
+    return true
+  } catch (error) {
+    if (error instanceof SyntaxError) return false
+    throw error
+  }
+}

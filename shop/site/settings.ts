@@ -1,0 +1,11 @@
+/** What a server tells its pages. It is part of their HTML. */
+
+export type SiteSettings = {
+  /** The origins of the other servers of this role, as far as this browser can reach them. */
+  readonly otherServers: readonly string[]
+  readonly currency: string
+  /** By number. A category may have none. */
+  readonly categoryNames: Readonly<Record<number, string>>
+  /** Only for sellers. */
+  readonly itemNameMax?: number | undefined
+}

@@ -1,0 +1,49 @@
+/** What a server has for browsers: the shop or the seller's desk, and the pictures of items. */
+import type { Express, Request } from 'express'
+import { formatHostPort, type HostPort } from '../../common/host-port.ts'
+import { servePages } from '../../platform/http/pages/pages.ts'
+import type { ShopConfig } from '../config.ts'
+import type { Products } from '../groups.ts'
+import { servePictures } from './pictures.ts'
+import type { SiteSettings } from './settings.ts'
+
+export type SiteConfig = Pick<SiteSettings, 'itemNameMax'>
+
+export type Site = {
+  /** A page of one of these may call any server of the role. */
+  readonly origins: readonly string[]
+  serve(app: Express): void
+}
+
+export function createSite(
+  role: 'seller' | 'buyer',
+  servers: readonly HostPort[],
+  { config, products }: { readonly config: ShopConfig & SiteConfig; readonly products: Products },
+): Site {
+  const { currency, categoryNames, itemNameMax, tls } = config
+  const scheme = tls === undefined ? 'http' : 'https'
+  const own = servers.map((address) => new URL(`${scheme}://${formatHostPort(address)}`).origin)
+  const byName = own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))
+  const addressLists = [config.siteUrls[role], own, byName]
+  const pageFor = (request: Request) => {
+    const otherServers = othersThan(request.get('Host') ?? '', addressLists)
+    const settings: SiteSettings = { otherServers, currency, categoryNames, itemNameMax }
+    return { settings, otherOrigins: otherServers }
+  }
+  return {
+    origins: addressLists.flat(),
+    serve(app) {
+      servePictures(app, products)
+      servePages(app, role === 'buyer' ? 'shop' : 'desk', pageFor)
+    },
+  }
+}
+
+/**
+ * The other servers in the list that has this host. A browser that has come by another name is
+ * behind a proxy. Then the proxy chooses a server, and the inner addresses are of no use.
+ */
+export function othersThan(host: string, lists: readonly (readonly string[])[]): string[] {
+  const isOwn = (origin: string): boolean => new URL(origin).host === host.toLowerCase()
+  return lists.find((list) => list.some(isOwn))?.filter((origin) => !isOwn(origin)) ?? []
+}

@@ -1,0 +1,195 @@
+/** Killing things on the cluster page, and what it says then. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import type { Locator, Page } from 'playwright-core'
+import { expect, it } from 'vitest'
+import { assetPath } from '../../../platform/assets.ts'
+import { secretFor } from '../../../platform/cluster-secret.ts'
+import { send } from '../../rest/http.ts'
+import { look, press, see, type Visit } from './browser.ts'
+
+const panel = (page: Page, group: 'Products' | 'Customers'): Locator =>
+  page.getByRole('region', { name: new RegExp(`^${group}:`) })
+const click = (within: Locator, name: string | RegExp) =>
+  within.getByRole('button', { name }).click()
+const told = (page: Page, text: string | RegExp) =>
+  page.getByRole('log').getByText(text).first().waitFor()
+
+/** Selects it, too. */
+async function findLeader(products: Locator): Promise<string> {
+  const leader =
+    (
+      await products
+        .getByText(/leads in term/)
+        .first()
+        .textContent()
+    )?.split(' ')[0] ?? ''
+  await click(products, new RegExp(`^products- ?${leader.at(-1)} `))
+  return leader
+}
+
+export function clusterPageTests(visit: () => Visit): void {
+  const open = () => visit().windows.open(visit().cluster.report.clusterPage)
+
+  it('follows a write through each protocol into five databases, step by step', async () => {
+    const page = await open()
+    await see(page, 'Things to try')
+    await see(page, 'leads in term')
+    await look(page, 'cluster-quiet')
+    const stages = {
+      Products: /The leader gives it place \d+ in its log, and sends it to products-\d/,
+      Customers: /It is the turn of customers-\d/,
+    }
+    for (const group of ['Products', 'Customers'] as const) {
+      const steps = panel(page, group).getByRole('list', { name: 'Steps of the write' })
+      const whole = new RegExp(
+        `A server hands.*${stages[group].source}.*on disk.*no crash can undo.*answers the server.*All 5 databases`,
+      )
+      // A busy machine may need longer for the last database than the page waits.
+      const sendAndRead = async () => {
+        await click(panel(page, group), 'Send a write')
+        await page.waitForTimeout(2_500)
+        return await steps.textContent()
+      }
+      await expect.poll(sendAndRead).toMatch(whole)
+    }
+    await click(panel(page, 'Customers'), 'Step through it')
+    const caption = panel(page, 'Customers').locator('.caption')
+    await caption.getByText('A server hands').waitFor()
+    await press(page, 'Next step')
+    await caption.getByText('sends it to all members').waitFor()
+    expect(await panel(page, 'Customers').locator('.arrow').count()).toBe(4)
+    await look(page, 'cluster-write')
+  })
+
+  it('shows the election after the leader is killed, and its end', async () => {
+    const { cluster } = visit()
+    const page = await open()
+    const products = panel(page, 'Products')
+    await press(page, 'Keep writing')
+    await see(page, /\d\d writes answered/)
+    const leader = await findLeader(products)
+    await click(products, 'Kill')
+    await told(page, `${leader} is killed`)
+    await told(page, /starts an election/)
+    await told(page, /gives its only vote/)
+    await told(page, /The election is over/)
+    await products
+      .locator('.headline')
+      .getByText(new RegExp(`^(?!${leader}).* leads`))
+      .waitFor()
+    expect(cluster.process(leader).pid).toBeUndefined()
+    await look(page, 'cluster-election')
+    await see(page, '0 failed')
+    await press(page, 'Keep writing')
+
+    await click(
+      page
+        .getByRole('log')
+        .getByRole('listitem')
+        .filter({ hasText: `${leader} is killed` }),
+      /\d/,
+    )
+    await products
+      .getByText(/^No leader/)
+      .first()
+      .waitFor()
+    await press(page, '1/10')
+    await products.locator('.headline').getByText(/leads/).waitFor()
+
+    const opened = page.waitForEvent('popup')
+    await page
+      .getByRole('listitem')
+      .filter({ hasText: 'The election is over' })
+      .getByRole('link')
+      .first()
+      .click()
+    const rules = await opened
+    expect(await rules.locator(new URL(rules.url()).hash).textContent()).toBe(
+      'How a leader is elected',
+    )
+    await look(rules, 'cluster-rules')
+    await click(products, 'Bring back')
+    await told(page, `${leader} is back`)
+  })
+
+  it('cuts off, slows down and pauses members, and brings them back', async () => {
+    const page = await open()
+    const [products, customers] = [panel(page, 'Products'), panel(page, 'Customers')]
+    const leader = await findLeader(products)
+    await click(products, 'Cut off')
+    await told(page, `${leader} steps down`)
+    await told(page, 'The election is over')
+    await click(products, 'Bring back')
+    await told(page, `${leader} is back`)
+
+    await click(customers, /^customers- ?3 /)
+    await click(customers, 'Pause')
+    await told(page, 'A view change begins')
+    await told(page, /The view change is over.*members 0, 1, 2 and 4 take turns/)
+    await click(customers, 'Bring back')
+    await customers.getByText('5 take turns').first().waitFor()
+
+    // Servers prefer this one, so every write waits for its messages.
+    await click(customers, /^customers- ?0 /)
+    await click(customers, 'Slow down')
+    await told(page, 'now take 100 ms longer')
+    const tookMs = async () => {
+      await click(customers, 'Send a write')
+      const text =
+        (await customers
+          .getByText(/answers the server after/)
+          .first()
+          .textContent()) ?? ''
+      return Number(/after (\d+) ms/.exec(text)?.[1] ?? 0)
+    }
+    await expect.poll(tookMs).toBeGreaterThan(200)
+    await click(customers, 'Bring back')
+  })
+
+  it('has no buttons without its key, and none for a real cluster', async () => {
+    const { cluster, windows } = visit()
+    const { origin, hash } = new URL(cluster.report.clusterPage)
+    const kill = (url: string, key: string) => {
+      const headers = { 'Content-Type': 'application/json', Authorization: `Bearer ${key}` }
+      return send({
+        url: `${url}/v1/actions`,
+        method: 'POST',
+        headers,
+        body: '{"process":"payment","action":"kill"}',
+      })
+    }
+    expect((await kill(origin, 'A'.repeat(16))).status).toBe(403)
+    expect(
+      (await send({ url: `${origin}/v1/events`, method: 'GET', headers: { Host: 'evil.example' } }))
+        .status,
+    ).toBe(403)
+    await see(await windows.open(origin), 'To get buttons')
+
+    const address = `127.0.0.1:${Number(new URL(origin).port) + 1}`
+    const CLUSTER_SECRET = secretFor('monitoring', cluster.directory.secret())
+    const words = [
+      assetPath('dist/launcher/main.js'),
+      'cluster-page',
+      '--data-dir',
+      cluster.report.dataDir,
+      '--listen',
+      address,
+    ]
+    const server = spawn(process.execPath, words, { env: { ...process.env, CLUSTER_SECRET } })
+    const ended = once(server, 'exit')
+    try {
+      await once(server.stderr, 'data')
+      const page = await windows.open(`http://${address}/${hash}`)
+      await see(page, 'leads in term')
+      expect(await page.getByRole('button', { name: /Kill|Send a write/ }).count()).toBe(0)
+      expect((await kill(`http://${address}`, hash.slice('#key='.length))).status).toBe(404)
+      server.kill()
+      await see(page, 'The server of this page does not answer')
+      await look(page, 'cluster-error')
+    } finally {
+      server.kill()
+      await ended
+    }
+  })
+}

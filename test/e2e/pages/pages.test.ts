@@ -1,0 +1,35 @@
+/** The shop, the seller's desk and the cluster page in Chromium, on a whole cluster. */
+import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest'
+import { startCluster, type TestCluster } from '../cluster.ts'
+import { hasBrowser, Windows } from './browser.ts'
+import { clusterPageTests } from './cluster-page.ts'
+import { deskTests } from './desk.ts'
+import { failoverTests } from './failover.ts'
+import { loadingTests } from './loading.ts'
+import { shopTests } from './shop.ts'
+
+if (!hasBrowser)
+  console.error('THE PAGES ARE NOT TESTED: install chromium, or set CHROMIUM to its path.')
+
+describe.skipIf(!hasBrowser)('in a browser', () => {
+  let cluster: TestCluster
+  let windows: Windows
+  const visit = () => ({ cluster, windows })
+
+  beforeAll(async () => {
+    const environment = { ARGON2_MEMORY_KIB: '1024', ITEM_NAME_MAX: '120' }
+    cluster = await startCluster({ flags: ['--sellers', '2', '--buyers', '3'], environment })
+    windows = await Windows.start()
+  })
+  afterEach(async () => expect(await windows.closeAll()).toEqual([]))
+  afterAll(async () => {
+    await windows?.stop()
+    await cluster?.remove()
+  })
+
+  describe('the shop', () => shopTests(visit))
+  describe('the desk', () => deskTests(visit))
+  describe('a first load', () => loadingTests(visit))
+  describe('when servers fail', () => failoverTests(visit))
+  describe('the cluster page', () => clusterPageTests(visit))
+})

@@ -1,0 +1,113 @@
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import {
+  type ClusterEvent,
+  type Condition,
+  eventsSince,
+} from '../../launcher/cluster-page/events.ts'
+import type { Standing } from '../../replication/recording/events.ts'
+import { rules } from './steps.ts'
+import { tellStory } from './story.ts'
+
+const names = (group: string) => [0, 1, 2].map((id) => `${group}-${id}`)
+const is = (atMs: number, process: string, condition: Condition): ClusterEvent => ({
+  kind: 'condition',
+  atMs,
+  process,
+  condition,
+})
+const stands = (atMs: number, process: string, standing: Standing): ClusterEvent => ({
+  kind: 'standing',
+  atMs,
+  process,
+  standing,
+})
+
+const raft = names('products').flatMap((name, id) => [
+  is(0, name, 'up'),
+  stands(0, name, { state: id === 0 ? 'leader' : 'follower', round: 1, leader: 0 }),
+])
+const sequencer = names('customers').flatMap((name) => [
+  is(0, name, 'up'),
+  stands(0, name, { state: 'operational', round: 1, view: [0, 1, 2] }),
+])
+const told = (events: readonly ClusterEvent[]): string[] =>
+  tellStory([...raft, ...sequencer, ...events], [...names('products'), ...names('customers')]).map(
+    ({ text }) => text,
+  )
+
+it('every rule is a heading of its page', () => {
+  for (const rule of Object.values(rules)) {
+    const [page, anchor] = rule.split('#')
+    const text = readFileSync(new URL(`../../docs/${page}`, import.meta.url), 'utf8')
+    const headings = [...text.matchAll(/^#+ (.*)/gm)].map(([, heading = '']) =>
+      heading.toLowerCase(),
+    )
+    expect(
+      headings.map((heading) => heading.replace(/[^\w -]/g, '').replaceAll(' ', '-')),
+    ).toContain(anchor)
+  }
+})
+
+it('tells an election, and does not take the return of the killed leader for stepping down', () => {
+  expect(
+    told([
+      is(1_000, 'products-0', 'killed'),
+      stands(1_400, 'products-1', { state: 'preCandidate', round: 1 }),
+      stands(1_401, 'products-1', { state: 'candidate', round: 2 }),
+      stands(1_410, 'products-1', { state: 'leader', round: 2, leader: 1 }),
+      is(5_000, 'products-0', 'silent'),
+      stands(6_000, 'products-0', { state: 'follower', round: 1 }),
+      is(6_001, 'products-0', 'up'),
+    ]),
+  ).toEqual([
+    expect.stringMatching(/^The leader products-0 is killed, so writes wait/),
+    expect.stringMatching(/^products-1 hears no leader/),
+    expect.stringMatching(/^products-1 starts an election: it opens term 2/),
+    expect.stringMatching(/^The election is over: .* 410 ms after the failure/),
+    expect.stringMatching(/^products-0 is starting again/),
+    expect.stringMatching(/^products-0 is back/),
+  ])
+})
+
+it('tells each phase of a view change once, however many members go through it', () => {
+  const both = (atMs: number, standing: Standing) =>
+    ['customers-0', 'customers-1'].map((name) => stands(atMs, name, standing))
+  expect(
+    told([
+      is(1_000, 'customers-2', 'paused'),
+      ...both(1_500, {
+        state: 'gather',
+        round: undefined,
+        reason: 'member 2 was not heard for 500 ms',
+      }),
+      ...both(1_510, { state: 'commit', round: undefined }),
+      ...both(1_520, { state: 'recovery', round: undefined }),
+      ...both(1_530, { state: 'operational', round: 2, view: [0, 1] }),
+    ]),
+  ).toEqual([
+    expect.stringMatching(/^customers-2 is paused/),
+    expect.stringContaining('because customers-2 was not heard for 500 ms'),
+    expect.stringContaining('proposes a new view'),
+    expect.stringContaining('the longest of their logs'),
+    expect.stringContaining('members 0 and 1 take turns in view 2'),
+  ])
+})
+
+it('says when the majority is lost, and when it is back', () => {
+  const texts = told([
+    is(1, 'products-1', 'cutOff'),
+    is(2, 'products-2', 'killed'),
+    is(3, 'products-1', 'up'),
+  ])
+  expect(texts).toEqual([
+    expect.stringContaining('still a majority'),
+    expect.stringContaining('1 of 3 are no majority'),
+    expect.stringContaining('there is a majority again'),
+  ])
+})
+
+it('old events are dropped, but not how things stood', () => {
+  const events = [is(1, 'payment', 'up'), is(2, 'payment', 'killed'), is(9, 'payment', 'up')]
+  expect(eventsSince(events, 5)).toEqual(events.slice(1))
+})

@@ -1,0 +1,171 @@
+/** The events of the last minute, and the moment among them that the page shows. */
+import { batch, computed, signal } from '@preact/signals'
+import {
+  type ClusterEvent,
+  type DatabaseGroup,
+  eventsSince,
+  keptMs,
+  type News,
+} from '../../launcher/cluster-page/events.ts'
+import { sleep } from '../kit/client-runtime.ts'
+import { followWrites } from './journey.ts'
+import { readNews } from './server.ts'
+import { type EventOf, groupOf, type Step } from './steps.ts'
+import { isHistory, tellStory } from './story.ts'
+
+const askEveryMs = 200
+/** "Live" is this far behind: by then the events of all members are here, in their order. */
+const liveDelayMs = 500
+/** How long the story is kept, and the minute at which somebody has stopped. */
+const storyKeptMs = 10 * 60_000
+const eventsMax = 60_000
+
+export const groups: readonly DatabaseGroup[] = ['products', 'customers']
+
+export const processes = signal<readonly string[]>([])
+export const events = signal<readonly ClusterEvent[]>([])
+const history = signal<readonly ClusterEvent[]>([])
+export const isConnected = signal(true)
+
+/** The span that can be shown. */
+export const firstMs = signal(0)
+export const liveMs = signal(0)
+export const shownMs = signal(0)
+/** Undefined: live. 0: stopped. */
+export const speed = signal<number | undefined>(undefined)
+/** The shown moment for all that need not move smoothly. */
+export const momentMs = signal(0)
+
+let serverAheadMs = 0
+let leftLiveAtMs = 0
+let steppingIn: DatabaseGroup | undefined
+
+export const membersOf = (group: DatabaseGroup): string[] =>
+  processes.value.filter((name) => groupOf(name) === group)
+
+export const story = computed(() => tellStory(history.value, processes.value))
+
+export const journeys = computed(() =>
+  groups.flatMap((group) => {
+    const own = events.value.filter(({ process }) => groupOf(process) === group)
+    return followWrites(own, membersOf(group), liveMs.peek())
+  }),
+)
+
+/** All that one can step through, in its order. */
+export const steps = computed(() =>
+  [...story.value, ...journeys.value.flatMap((journey) => journey.steps)].sort(byTime),
+)
+
+const byTime = (a: { atMs: number }, b: { atMs: number }): number => a.atMs - b.atMs
+
+const latest = computed(() => {
+  const found = new Map<string, ClusterEvent>()
+  for (const event of events.value) {
+    if (event.atMs > momentMs.value) break
+    if (event.kind !== 'sent') found.set(`${event.process} ${event.kind}`, event)
+  }
+  return found
+})
+
+/** The last event of this kind at the shown moment. */
+export function latestOf<Kind extends ClusterEvent['kind']>(
+  process: string,
+  kind: Kind,
+): EventOf<Kind> | undefined {
+  return latest.value.get(`${process} ${kind}`) as EventOf<Kind> | undefined
+}
+
+/** Shows this moment, and goes on from there at this speed. */
+export function play(fromMs: number, atSpeed: number): void {
+  steppingIn = undefined
+  if (speed.value === undefined) leftLiveAtMs = liveMs.value
+  batch(() => {
+    speed.value = atSpeed
+    shownMs.value = Math.max(firstMs.value, Math.min(liveMs.value, fromMs))
+    momentMs.value = shownMs.value
+  })
+}
+
+/** Stops at this step. The next steps are then those of its group: the other goes its own way. */
+export function showStep({ atMs, process }: Step): void {
+  play(atMs, 0)
+  steppingIn = groupOf(process)
+}
+
+export function goLive(): void {
+  steppingIn = undefined
+  speed.value = undefined
+}
+
+export function neighbourStep(direction: 'before' | 'after'): Step | undefined {
+  const within = steps.value
+    .filter(({ atMs }) => atMs >= firstMs.value && atMs <= liveMs.peek())
+    .filter(({ process }) => steppingIn === undefined || groupOf(process) === steppingIn)
+  return direction === 'before'
+    ? within.findLast(({ atMs }) => atMs < momentMs.value)
+    : within.find(({ atMs }) => atMs > momentMs.value)
+}
+
+function take(news: News, isFirst: boolean): void {
+  const stoppedMs =
+    speed.value === undefined ? Infinity : Math.max(leftLiveAtMs - keptMs, news.nowMs - storyKeptMs)
+  const all = [...(isFirst ? [] : events.value), ...news.events].sort(byTime)
+  const sinceMs = Math.max(
+    Math.min(news.nowMs - keptMs, stoppedMs),
+    all.at(-eventsMax)?.atMs ?? -Infinity,
+  )
+  const beganMs = news.events.find(({ kind }) => kind === 'sent')?.atMs ?? news.nowMs
+  firstMs.value = Math.max(sinceMs, isFirst ? beganMs : firstMs.value)
+  events.value = eventsSince(all, sinceMs)
+  const told = news.events.filter(isHistory)
+  if (isFirst || told.length > 0) {
+    history.value = eventsSince(
+      [...(isFirst ? [] : history.value), ...told].sort(byTime),
+      news.nowMs - storyKeptMs,
+    )
+  }
+  if (news.processes.join() !== processes.value.join()) processes.value = news.processes
+  // An answer that was slow on its way makes the server's clock seem behind.
+  const aheadMs = news.nowMs - performance.now()
+  if (isFirst || aheadMs > serverAheadMs || aheadMs < serverAheadMs - 5_000) serverAheadMs = aheadMs
+  if (isFirst) goLive()
+}
+
+async function follow(): Promise<never> {
+  let asked = { id: '', from: 0 }
+  for (;;) {
+    const news = await readNews(asked).catch(() => undefined)
+    isConnected.value = news !== undefined
+    if (news !== undefined) {
+      batch(() => take(news, news.id !== asked.id))
+      asked = { id: news.id, from: news.next }
+    }
+    await sleep(news === undefined ? 1_000 : askEveryMs)
+  }
+}
+
+/** Half of what screens can show. The cluster may need this machine, too. */
+const frameMs = 33
+const momentEveryMs = 150
+let before = { frameMs: 0, momentMs: 0 }
+
+function advance(nowMs: number): void {
+  requestAnimationFrame(advance)
+  const passedMs = nowMs - before.frameMs
+  if (passedMs < frameMs - 3 || !isConnected.value) return
+  const isMoment = nowMs - before.momentMs >= momentEveryMs
+  before = { frameMs: nowMs, momentMs: isMoment ? nowMs : before.momentMs }
+  const live = nowMs + serverAheadMs - liveDelayMs
+  const wanted = speed.value === undefined ? live : shownMs.value + passedMs * speed.value
+  batch(() => {
+    if (wanted >= live && speed.value !== 0) goLive()
+    shownMs.value = Math.max(firstMs.value, Math.min(live, wanted))
+    if (!isMoment) return
+    liveMs.value = live
+    momentMs.value = shownMs.value
+  })
+}
+
+void follow()
+requestAnimationFrame(advance)

@@ -1,0 +1,32 @@
+/** The seller's desk. A new page needs a line in `pages`; with `link`, it is in the header, too. */
+import { FileUp, Package, ReceiptText } from 'lucide-preact'
+import type { ComponentType } from 'preact'
+import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
+import { type SitePage, startSite } from '../kit/frame.tsx'
+import { ImportPage, useDroppedFiles } from './import.tsx'
+import { ItemsPage } from './items.tsx'
+import { SalesPage } from './sales.tsx'
+import { session } from './seller.ts'
+import './desk.css'
+
+const reason =
+  'Log in to put items up and to see your sales as they happen. Sellers have accounts of their own.'
+
+const forSellers = (Page: ComponentType) => () => (
+  <NeedsAccount session={session} title="Seller’s desk" reason={reason}>
+    <Page />
+  </NeedsAccount>
+)
+
+const pages: readonly SitePage[] = [
+  { path: '/', page: forSellers(ItemsPage), link: { text: 'Items', icon: Package } },
+  { path: '/sales', page: forSellers(SalesPage), link: { text: 'Sales', icon: ReceiptText } },
+  { path: '/import', page: forSellers(ImportPage), link: { text: 'Import', icon: FileUp } },
+]
+
+function HeaderEnd() {
+  useDroppedFiles()
+  return <AccountMenu session={session} />
+}
+
+startSite({ name: 'Seller’s desk', pages, end: <HeaderEnd /> })

@@ -1,0 +1,171 @@
+/** What every site has around its pages: the header, the choice of the page, and short messages. */
+import { signal } from '@preact/signals'
+import { Compass, Landmark, type LucideIcon, X } from 'lucide-preact'
+import { type ComponentChildren, type ComponentType, render } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router'
+import { Button, Empty, Notice, type Tone } from './components.tsx'
+import { problemText } from './words.ts'
+import './style.css'
+import './components.css'
+import './frame.css'
+
+export type SitePage = {
+  /** `/items/:id` gives the page the property `id`. */
+  readonly path: string
+  readonly page: ComponentType<{ readonly id: string }>
+  /** With this, the header links to the page. */
+  readonly link?: {
+    readonly text: string
+    readonly icon: LucideIcon
+    readonly count?: () => number
+  }
+}
+
+type Site = {
+  /** Follows the name of the marketplace. */
+  readonly name?: string
+  readonly pages: readonly SitePage[]
+  /** In the header, before and after the links. */
+  readonly middle?: ComponentChildren
+  readonly end?: ComponentChildren
+}
+
+export function startSite(site: Site): void {
+  render(
+    <LocationProvider>
+      <Frame {...site} />
+    </LocationProvider>,
+    document.body,
+  )
+}
+
+const content = () => document.querySelector('main')
+
+/** A screen reader then reads the new page. Whoever types into the header goes on typing. */
+function focusContent(): void {
+  if (!(document.activeElement instanceof HTMLInputElement))
+    content()?.focus({ preventScroll: true })
+}
+
+function Frame({ name, pages, middle, end }: Site) {
+  const { path: current } = useLocation()
+  return (
+    <>
+      <header class="site-header">
+        <button type="button" class="button primary skip" onClick={() => content()?.focus()}>
+          Skip to the content
+        </button>
+        <div class="wrap">
+          <a class="brand" href="/">
+            <Landmark size={26} />
+            <strong>Agora</strong>
+            {name && <span>{name}</span>}
+          </a>
+          {middle}
+          <nav aria-label="Main">
+            {pages.map(
+              ({ path, link }) =>
+                link && <NavLink key={path} {...link} path={path} isCurrent={path === current} />,
+            )}
+          </nav>
+          {end}
+        </div>
+      </header>
+      <main class="wrap stack wide" tabIndex={-1}>
+        <Router onRouteChange={focusContent}>
+          {[
+            ...pages.map(({ path, page }) => <Route key={path} path={path} component={page} />),
+            <Route key="none" default component={NotFound} />,
+          ]}
+        </Router>
+      </main>
+      <Toasts />
+    </>
+  )
+}
+
+function NavLink(
+  props: NonNullable<SitePage['link']> & { readonly path: string; readonly isCurrent: boolean },
+) {
+  const { path, text, icon: Icon, isCurrent } = props
+  const count = props.count?.() ?? 0
+  return (
+    <a href={path} aria-current={isCurrent && 'page'}>
+      <Icon size={20} />
+      <span class="link-text">{text}</span> {count > 0 && <span class="count">{count}</span>}
+    </a>
+  )
+}
+
+export function useTitle(title: string): void {
+  useEffect(() => {
+    document.title = `${title} · Agora`
+  }, [title])
+}
+
+/** The heading of a page, with buttons beside it. */
+export function Heading({
+  title,
+  children,
+}: {
+  readonly title: string
+  readonly children?: ComponentChildren
+}) {
+  useTitle(title)
+  return (
+    <div class="row spread">
+      <h1>{title}</h1>
+      {children}
+    </div>
+  )
+}
+
+export function NotFound() {
+  return (
+    <>
+      <Heading title="Not found" />
+      <Empty icon={Compass} title="There is nothing at this address">
+        <a class="button primary" href="/">
+          Go to the front page
+        </a>
+      </Empty>
+    </>
+  )
+}
+
+type Toast = { readonly id: number; readonly tone: Tone; readonly text: string }
+
+const toasts = signal<readonly Toast[]>([])
+const shownMs = 5_000
+let lastId = 0
+
+const dismiss = (id: number): void => {
+  toasts.value = toasts.value.filter((one) => one.id !== id)
+}
+
+/** Says what has just happened. Bad news stays three times as long. */
+export function toast(text: string, tone: Tone = 'good'): void {
+  lastId += 1
+  const id = lastId
+  toasts.value = [...toasts.value.filter((one) => one.text !== text).slice(-2), { id, tone, text }]
+  setTimeout(() => dismiss(id), tone === 'bad' ? 3 * shownMs : shownMs)
+}
+
+export const toastProblem = (error: unknown): void => toast(problemText(error), 'bad')
+
+function Toasts() {
+  return (
+    <section class="toasts" aria-label="Messages" aria-live="polite">
+      {toasts.value.map(({ id, tone, text }) => (
+        <Notice
+          key={id}
+          tone={tone}
+          action={<Button look="quiet" icon={X} label="Dismiss" onClick={() => dismiss(id)} />}
+        >
+          {text}
+        </Notice>
+      ))}
+    </section>
+  )
+}

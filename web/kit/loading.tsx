@@ -1,0 +1,110 @@
+/** Calls to the servers as pages need them: with what to show meanwhile, and when they fail. */
+import type { ComponentChildren } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { PageBody } from '../../shop/bodies.ts'
+import { Button, Notice } from './components.tsx'
+import { problemText } from './words.ts'
+
+export type Loading<Value> = {
+  /** While it is loaded again, the value before. */
+  readonly value: Value | undefined
+  readonly error: unknown
+  readonly isBusy: boolean
+  reload(): void
+}
+
+/** Loads again whenever `key` changes. A late answer for an earlier key is dropped. */
+export function useLoad<Value>(key: string, load: () => Promise<Value>): Loading<Value> {
+  const [round, setRound] = useState(0)
+  const asked = `${round} ${key}`
+  const [answer, setAnswer] = useState<{ asked?: string; value?: Value; error?: unknown }>({})
+  useEffect(() => {
+    let isWanted = true
+    load().then(
+      (value) => isWanted && setAnswer({ asked, value }),
+      (error) => isWanted && setAnswer({ asked, error }),
+    )
+    return () => {
+      isWanted = false
+    }
+  }, [asked])
+  const isBusy = answer.asked !== asked
+  const reload = () => setRound((before) => before + 1)
+  return { value: answer.value, error: isBusy ? undefined : answer.error, isBusy, reload }
+}
+
+type LoadedProps<Value> = {
+  readonly from: Loading<Value>
+  readonly children: (value: Value) => ComponentChildren
+}
+
+export function Loaded<Value>({ from: { value, error, reload }, children }: LoadedProps<Value>) {
+  if (value !== undefined) return <>{children(value)}</>
+  if (error === undefined) {
+    return (
+      <p class="loading muted" role="status">
+        <span class="spinner" /> Loading …
+      </p>
+    )
+  }
+  return (
+    <Notice tone="bad" action={<Button onClick={reload}>Try again</Button>}>
+      {problemText(error)}
+    </Notice>
+  )
+}
+
+/** Somebody has closed a dialog instead of answering it. That is nothing to report. */
+export class Cancelled extends Error {}
+
+/** Something that a button does, one at a time. `onError`: instead of showing `error`. */
+export function useAction(onError?: (error: unknown) => void) {
+  const [state, setState] = useState<{ isBusy: boolean; error?: unknown }>({ isBusy: false })
+  const isRunning = useRef(false)
+  async function run(work: () => Promise<unknown>): Promise<void> {
+    if (isRunning.current) return
+    isRunning.current = true
+    setState({ isBusy: true })
+    try {
+      await work()
+      setState({ isBusy: false })
+    } catch (error) {
+      const isNews = !(error instanceof Cancelled)
+      setState({ isBusy: false, error: isNews ? error : undefined })
+      if (isNews) onError?.(error)
+    }
+    isRunning.current = false
+  }
+  return { isBusy: state.isBusy, error: state.error, run }
+}
+
+type PagedProps<Entry> = {
+  readonly first: PageBody<Entry>
+  readonly nextPage: (next: string) => Promise<PageBody<Entry>>
+  readonly children: (entries: readonly Entry[]) => ComponentChildren
+}
+
+/** A list, and a button for its next page. */
+export function Paged<Entry>({ first, nextPage, children }: PagedProps<Entry>) {
+  const [loaded, setLoaded] = useState({ first, all: first })
+  const { items, next } = loaded.first === first ? loaded.all : first
+  const more = useAction()
+  const showMore = (path: string) =>
+    more.run(async () => {
+      const page = await nextPage(path)
+      setLoaded({ first, all: { items: [...items, ...page.items], next: page.next } })
+    })
+  return (
+    <>
+      {children(items)}
+      {more.error !== undefined && <Notice tone="bad">{problemText(more.error)}</Notice>}
+      {next !== null && (
+        <div class="row centred">
+          <Button isBusy={more.isBusy} onClick={() => showMore(next)}>
+            Show more
+          </Button>
+        </div>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,98 @@
+/** Who is logged in. All windows of a browser share the session, and it outlasts a reload. */
+import { signal } from '@preact/signals'
+import type { AccountClient } from '../../shop/account-client.ts'
+import { ApiProblem } from '../../shop/api-problem.ts'
+import type { AccountRequest } from '../../shop/bodies.ts'
+import { Cancelled } from './loading.tsx'
+import { stored } from './settings.ts'
+
+type Holder = { readonly token: string; readonly id: number; readonly name: string }
+
+const isRefused = (error: unknown): boolean => error instanceof ApiProblem && error.status === 401
+
+export class Session {
+  readonly holder = signal<Holder | undefined>(undefined)
+  /** Whether the last one has ended without a logout. */
+  readonly hasExpired = signal(false)
+  /** Set while something waits for a login. */
+  readonly prompt = signal<{ resolve(): void; cancel(): void } | undefined>(undefined)
+  readonly #client: AccountClient<unknown>
+  readonly #store
+
+  constructor(role: 'buyer' | 'seller', client: AccountClient<unknown>) {
+    this.#client = client
+    this.#store = stored<Holder>(role)
+    this.#use(this.#store.read())
+    this.#store.watch(() => this.#use(this.#store.read()))
+  }
+
+  async logIn(request: AccountRequest, { isNew }: { readonly isNew: boolean }): Promise<void> {
+    if (isNew) await this.#client.createAccount(request)
+    const { username, password } = request
+    const { token, account } = await this.#client.login({ username, password })
+    this.hasExpired.value = false
+    this.#keep({ token, id: account.id, name: account.name })
+  }
+
+  /** This browser forgets the session even if no server answers. Then it expires by itself. */
+  async logOut(): Promise<void> {
+    await this.#client.logout().catch(() => undefined)
+    this.#keep(undefined)
+  }
+
+  /** Notices when the session has ended. Pages that need one then ask for a login. */
+  async call<Value>(work: () => Promise<Value>): Promise<Value> {
+    const { token } = this.#client
+    try {
+      return await work()
+    } catch (error) {
+      if (isRefused(error) && token !== undefined && token === this.#client.token) {
+        this.hasExpired.value = true
+        this.#keep(undefined)
+      }
+      throw error
+    }
+  }
+
+  /** For what anybody may do. If the session has ended, it goes on without. */
+  browse<Value>(work: () => Promise<Value>): Promise<Value> {
+    return this.call(work).catch((error) => (isRefused(error) ? work() : Promise.reject(error)))
+  }
+
+  /** Asks for a login if need be, and then does the work. Rejects with Cancelled without one. */
+  async require<Value>(work: () => Promise<Value>): Promise<Value> {
+    for (;;) {
+      await this.askForLogin()
+      try {
+        return await this.call(work)
+      } catch (error) {
+        if (!isRefused(error) || this.holder.value !== undefined) throw error
+      }
+    }
+  }
+
+  async askForLogin(): Promise<void> {
+    if (this.holder.value !== undefined) return
+    this.prompt.value?.cancel()
+    await new Promise<void>((resolve, reject) => {
+      const cancel = (): void => {
+        this.prompt.value = undefined
+        reject(new Cancelled())
+      }
+      this.prompt.value = { resolve, cancel }
+    })
+  }
+
+  #keep(holder: Holder | undefined): void {
+    this.#store.write(holder)
+    this.#use(holder)
+  }
+
+  #use(holder: Holder | undefined): void {
+    this.#client.token = holder?.token
+    this.holder.value = holder
+    if (holder === undefined) return
+    this.prompt.value?.resolve()
+    this.prompt.value = undefined
+  }
+}

@@ -1,0 +1,30 @@
+/** What the server has put into the page. */
+
+export function readSettings<Settings>(): Settings {
+  return JSON.parse(document.getElementById('settings')?.textContent ?? '{}')
+}
+
+/** A value that outlasts a reload. Without storage, as in some private windows, it does not. */
+export function stored<Value>(name: string) {
+  const key = `agora ${name}`
+  return {
+    read(): Value | undefined {
+      try {
+        return JSON.parse(localStorage.getItem(key) ?? 'null') ?? undefined
+      } catch {
+        return undefined
+      }
+    },
+    write(value: Value | undefined): void {
+      try {
+        localStorage.setItem(key, JSON.stringify(value ?? null))
+      } catch {
+        // The page works without it.
+      }
+    },
+    /** Calls `changed` when another window has written it. */
+    watch(changed: () => void): void {
+      addEventListener('storage', (event) => event.key === key && changed())
+    },
+  }
+}

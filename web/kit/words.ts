@@ -1,0 +1,47 @@
+/** Numbers, lists and problems in plain words. */
+import { ApiProblem } from '../../shop/api-problem.ts'
+
+/** `1 unit`, `1,200 units`. */
+export function counted(count: number, thing: string): string {
+  return `${count.toLocaleString()} ${thing}${count === 1 ? '' : 's'}`
+}
+
+/** `a, b and c`. */
+export const listed = (things: readonly string[]): string =>
+  new Intl.ListFormat('en-GB').format(things)
+
+/** For a name within a sentence: one that runs from right to left must not take its neighbours along. */
+export const isolated = (name: string): string => `\u2068${name}\u2069`
+
+export function sentence(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?!]$/.test(text) ? '' : '.')
+}
+
+/** The marketplace has not said yes or no. A write may have taken effect, or still may. */
+export const isUndecided = (error: unknown): boolean =>
+  error instanceof ApiProblem && error.status >= 500
+
+export const hasCode = (error: unknown, code: string): boolean =>
+  error instanceof ApiProblem && error.code === code
+
+export function problemText(error: unknown): string {
+  if (isUndecided(error)) return 'The marketplace does not answer at the moment. Please try again.'
+  return sentence(error instanceof Error ? error.message : String(error))
+}
+
+/** What the server has said about one field of a form, or about its parts. */
+export function fieldProblem(error: unknown, path: string): string | undefined {
+  const problems = error instanceof ApiProblem ? error.errors : []
+  const found = problems.find((one) => one.path === path || one.path.startsWith(`${path}.`))
+  if (found === undefined) return undefined
+  const subject = /\.\d+$/.test(found.path) ? 'Each one' : 'This'
+  return sentence(
+    /^(must|is|has|contains) /.test(found.message) ? `${subject} ${found.message}` : found.message,
+  )
+}
+
+/** Undefined if there is no error, or the fields of the form show it. */
+export function formProblem(error: unknown): string | undefined {
+  const isInFields = error instanceof ApiProblem && error.errors.length > 0
+  return error === undefined || isInFields ? undefined : problemText(error)
+}

@@ -1,0 +1,191 @@
+/** The cart. Whatever has changed about an item is explained at its line, with a way to solve it. */
+import { ShoppingBag, Trash2 } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import type { CartBody, CartLineBody } from '../../buyer/api.ts'
+import { NeedsAccount } from '../kit/account.tsx'
+import { Button, Empty, Notice } from '../kit/components.tsx'
+import { Heading, toastProblem } from '../kit/frame.tsx'
+import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
+import { moneyText } from '../kit/market.ts'
+import { counted, isolated } from '../kit/words.ts'
+import { buyer, cart, changeCart, loadCart, session, unitsInCart } from './buyer.ts'
+import { Line } from './items.tsx'
+import { Stepper } from './stepper.tsx'
+
+type Props = { readonly seen: CartBody }
+
+/** A price that has fallen stops nobody. */
+export const isBlocked = ({ problems, purchaseId }: CartBody): boolean =>
+  purchaseId !== null || problems.some(({ code }) => code !== 'PRICE_FELL')
+
+/** At today's prices. A buyer pays a higher one only after accepting it. */
+export const totalText = ({ lines }: CartBody): string =>
+  moneyText({
+    amount: lines.reduce((sum, line) => sum + line.currentPrice.amount * line.quantity, 0),
+  })
+
+export function CartPage() {
+  return (
+    <WithCart title="Your cart">
+      {(seen) => (
+        <div class="with-side">
+          <div class="card">
+            <CartLines seen={seen} canEdit />
+          </div>
+          <div class="card stack">
+            <Total seen={seen} />
+            {isBlocked(seen) ? (
+              <p class="muted">You can check out once the notes beside your items are settled.</p>
+            ) : (
+              <a class="button primary" href="/checkout">
+                Check out
+              </a>
+            )}
+            <small class="muted">Nothing is reserved until you pay.</small>
+          </div>
+        </div>
+      )}
+    </WithCart>
+  )
+}
+
+type WithCartProps = {
+  readonly title: string
+  readonly children: (seen: CartBody) => ComponentChildren
+}
+
+/** A page about a cart that has something in it. */
+export function WithCart(props: WithCartProps) {
+  return (
+    <NeedsAccount session={session} title={props.title} reason="Log in to see your cart.">
+      <Heading title={props.title} />
+      <LoadedCart {...props} />
+    </NeedsAccount>
+  )
+}
+
+function LoadedCart({ children }: WithCartProps) {
+  const loading = useLoad('', loadCart)
+  return (
+    <Loaded from={{ ...loading, value: loading.value && cart.value }}>
+      {(seen) =>
+        seen.lines.length === 0 ? (
+          <Empty icon={ShoppingBag} title="Your cart is empty">
+            <a class="button primary" href="/">
+              Look around
+            </a>
+          </Empty>
+        ) : (
+          <>
+            {seen.purchaseId !== null && (
+              <Notice tone="warning">
+                This cart is being bought right now.{' '}
+                <a href={`/purchases/${seen.purchaseId}`}>See how far that is.</a>
+              </Notice>
+            )}
+            {children(seen)}
+          </>
+        )
+      }
+    </Loaded>
+  )
+}
+
+export function Total({ seen }: Props) {
+  return (
+    <p class="row spread total">
+      <span>Total for {counted(unitsInCart(), 'unit')}</span>
+      <strong class="figure">{totalText(seen)}</strong>
+    </p>
+  )
+}
+
+export function CartLines({ seen, canEdit = false }: Props & { readonly canEdit?: boolean }) {
+  return (
+    <ul class="lines">
+      {seen.lines.map((line) => (
+        <CartLine key={line.itemId} seen={seen} line={line} canEdit={canEdit} />
+      ))}
+    </ul>
+  )
+}
+
+function CartLine({
+  seen,
+  line,
+  canEdit,
+}: Props & { readonly line: CartLineBody; readonly canEdit: boolean }) {
+  const { itemId, name, quantity, available, price, currentPrice } = line
+  const { isBusy, run } = useAction(toastProblem)
+  const change = (call: () => Promise<CartBody>) => run(() => changeCart(call))
+  const remove = () => change(() => buyer.removeFromCart(itemId))
+  const setUnits = (units: number) =>
+    change(() =>
+      units > quantity
+        ? buyer.addToCart(itemId, units - quantity)
+        : buyer.removeFromCart(itemId, quantity - units),
+    )
+  const prices = `from ${moneyText(price)} to ${moneyText(currentPrice)}`
+  const risen = seen.problems.filter(({ code }) => code === 'PRICE_ROSE').length
+  const accept = risen > 1 ? `Accept all ${risen} new prices` : 'Accept the new price'
+  const explanations = {
+    SOLD_OUT: { text: 'This has sold out since you added it.', way: 'Take it out', solve: remove },
+    TOO_FEW: {
+      text: `Only ${available} left, and you have ${quantity} in your cart.`,
+      way: `Take ${available}`,
+      solve: () => setUnits(available),
+    },
+    PRICE_ROSE: {
+      text: `The price has risen ${prices}.`,
+      way: accept,
+      solve: () => change(() => buyer.acceptPrices(seen)),
+    },
+  }
+  const notes = seen.problems
+    .filter((problem) => problem.itemId === itemId)
+    .map(({ code }) => {
+      if (code === 'PRICE_FELL')
+        return (
+          <Notice key={code} tone="good">
+            The price has fallen {prices}.
+          </Notice>
+        )
+      const { text, way, solve } = explanations[code]
+      return (
+        <Notice
+          key={code}
+          tone="warning"
+          action={
+            <Button isBusy={isBusy} onClick={solve}>
+              {way}
+            </Button>
+          }
+        >
+          {text}
+        </Notice>
+      )
+    })
+  return (
+    <Line itemId={itemId} name={name} quantity={quantity} amount={currentPrice.amount}>
+      {canEdit && (
+        <div class="row spread below">
+          <Stepper
+            label={`Units of ${isolated(name)}`}
+            value={quantity}
+            max={Math.max(available, quantity)}
+            isBusy={isBusy}
+            onChange={setUnits}
+          />
+          <Button
+            look="quiet"
+            icon={Trash2}
+            label={`Take out ${isolated(name)}`}
+            isOff={isBusy}
+            onClick={remove}
+          />
+        </div>
+      )}
+      {seen.purchaseId === null && notes}
+    </Line>
+  )
+}

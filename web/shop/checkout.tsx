@@ -1,0 +1,152 @@
+/** The checkout: a card, the cart as it is bought, and one button. */
+import { LockKeyhole } from 'lucide-preact'
+import { useRef, useState } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
+import type { CartBody, SeenCart } from '../../buyer/api.ts'
+import type { Card } from '../../common/card.ts'
+import { type CardBehaviour, testCards } from '../../payment-soap/card.ts'
+import { ApiProblem } from '../../shop/api-problem.ts'
+import { newKey } from '../kit/client-runtime.ts'
+import { Button, Field, Form, Notice, Select } from '../kit/components.tsx'
+import { useAction } from '../kit/loading.tsx'
+import { fieldProblem, formProblem, isUndecided } from '../kit/words.ts'
+import { buyer, changeCart, loadCart, session } from './buyer.ts'
+import { CartLines, isBlocked, Total, totalText, WithCart } from './cart.tsx'
+
+export function CheckoutPage() {
+  return (
+    <WithCart title="Checkout">
+      {(seen) => (
+        <div class="checkout">
+          <section class="card stack" aria-label="What you buy">
+            <div class="row spread">
+              <h2>What you buy</h2>
+              <a href="/cart">Change</a>
+            </div>
+            <CartLines seen={seen} />
+            <Total seen={seen} />
+          </section>
+          <Payment seen={seen} />
+        </div>
+      )}
+    </WithCart>
+  )
+}
+
+const declines = {
+  CARD_DECLINED: 'Declined',
+  INSUFFICIENT_FUNDS: 'Declined: not enough money',
+  EXPIRED_CARD: 'Declined: expired',
+  INCORRECT_SECURITY_CODE: 'Declined: wrong security code',
+  PROCESSING_ERROR: 'Declined: error at the bank',
+}
+const approvals = {
+  approve: 'Approved',
+  'approve slowly': 'Approved, but slowly',
+  'approve silently': 'Approved, but the answer is lost',
+}
+
+const whatHappens = (card: CardBehaviour): string =>
+  card.kind === 'decline' ? declines[card.reason] : approvals[card.kind]
+const inFours = (number: string): string => number.replace(/\d{4}(?=\d)/g, '$& ')
+const cardOptions = [...testCards].map(
+  ([number, card]) => [inFours(number), `${whatHappens(card)} (…${number.slice(-4)})`] as const,
+)
+
+function Payment({ seen }: { readonly seen: CartBody }) {
+  const [card, setCard] = useState<Card>({
+    name: session.holder.value?.name ?? '',
+    number: cardOptions[0]?.[0] ?? '',
+    expiration: `12/${(new Date().getFullYear() + 3) % 100}`,
+    securityCode: '123',
+  })
+  const { isBusy, error, pay } = usePurchase()
+  const field = (name: keyof Card) => ({
+    value: card[name],
+    required: true,
+    problem: fieldProblem(error, `card.${name}`),
+    onInput: (event: { currentTarget: HTMLInputElement }) =>
+      setCard({ ...card, [name]: event.currentTarget.value }),
+  })
+  const problem = explain(error)
+  const isOpen = isUndecided(error)
+  return (
+    <section class="card stack" aria-label="Payment">
+      <h2>Payment</h2>
+      <Form onSubmit={() => pay(seen, card)}>
+        <Notice tone="plain">
+          Nobody is charged: the payment service only pretends to. Do not enter a real card.
+        </Notice>
+        <Select
+          label="Test card"
+          value={cardOptions.some(([number]) => number === card.number) ? card.number : ''}
+          options={[...cardOptions, ['', 'Another card']]}
+          onChange={(number) => setCard({ ...card, number })}
+        />
+        <Field label="Card number" inputMode="numeric" autocomplete="off" {...field('number')} />
+        <Field label="Name on the card" dir="auto" autocomplete="off" {...field('name')} />
+        <div class="pair">
+          <Field label="Expires (MM/YY)" autocomplete="off" {...field('expiration')} />
+          <Field
+            label="Security code"
+            inputMode="numeric"
+            autocomplete="off"
+            {...field('securityCode')}
+          />
+        </div>
+        {problem && <Notice tone="bad">{problem}</Notice>}
+        <Button
+          type="submit"
+          look="primary"
+          icon={LockKeyhole}
+          isBusy={isBusy}
+          isOff={isBlocked(seen) && !isOpen}
+        >
+          {isBusy ? 'Paying …' : isOpen ? 'Try again' : `Pay ${totalText(seen)}`}
+        </Button>
+      </Form>
+    </section>
+  )
+}
+
+/** Until a purchase has got a yes or a no, each further click repeats it under the same key. */
+function usePurchase() {
+  const { route } = useLocation()
+  const attempt = useRef<{ readonly key: string; readonly seen: SeenCart } | undefined>(undefined)
+  const { isBusy, error, run } = useAction()
+  async function buy(shown: CartBody, card: Card): Promise<void> {
+    // A lower price is accepted first, so that it cannot rise again before the purchase (P16).
+    const accept = () => changeCart(() => buyer.acceptPrices(shown))
+    attempt.current ??= { key: newKey(), seen: shown.problems.length > 0 ? await accept() : shown }
+    const { key, seen } = attempt.current
+    try {
+      const { id } = await session.require(() =>
+        buyer.startPurchase(seen, card, { idempotencyKey: key }),
+      )
+      route(`/purchases/${id}`, true)
+    } catch (error) {
+      if (isUndecided(error)) throw error
+      attempt.current = undefined
+      // It shows what has changed.
+      await loadCart().catch(() => undefined)
+      throw error
+    }
+  }
+  return { isBusy, error, pay: (shown: CartBody, card: Card) => run(() => buy(shown, card)) }
+}
+
+const refusals: Readonly<Record<string, string>> = {
+  OUT_OF_STOCK: 'Somebody else was faster, and there are not enough units left.',
+  PRICE_CHANGED: 'A price has risen just now.',
+  CART_CHANGED: 'Your cart has changed since this page showed it. Please check it again.',
+}
+
+function explain(error: unknown): string | undefined {
+  if (isUndecided(error)) {
+    return 'The marketplace has not answered, so we do not know yet whether you have bought this. It is safe to try again: you cannot be charged twice.'
+  }
+  const known = error instanceof ApiProblem ? refusals[error.code] : undefined
+  const text = known ?? formProblem(error)
+  const isRefused = known !== undefined || (error instanceof ApiProblem && error.status === 402)
+  return isRefused ? `${text} You were not charged.` : text
+}

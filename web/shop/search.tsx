@@ -1,0 +1,172 @@
+/** Search as one types, with filters. All of a search is in the address, so it can be shared. */
+import { Search, SearchX } from 'lucide-preact'
+import { useEffect, useState } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
+import type { SearchQuery } from '../../buyer/api.ts'
+import { parseAmount } from '../../common/money.ts'
+import type { ItemBody } from '../../shop/bodies.ts'
+import { Empty, Field, Notice, Select } from '../kit/components.tsx'
+import { Heading } from '../kit/frame.tsx'
+import { Loaded, Paged, useLoad } from '../kit/loading.tsx'
+import { categories, categoryName, priceHint, settings } from '../kit/market.ts'
+import { counted, isolated } from '../kit/words.ts'
+import { buyer, session } from './buyer.ts'
+import { Tiles } from './items.tsx'
+
+type Asked = Partial<Record<'q' | 'category' | 'condition' | 'min' | 'max', string>>
+
+/** The search in the address, and a way to change it. Only its first letter is a step in the history. */
+function useAsked(): [Asked, (change: Asked) => void] {
+  const { path, query, route } = useLocation()
+  const isHere = path === '/search'
+  const asked: Asked = isHere ? query : {}
+  const change = (changed: Asked): void => {
+    const entries = Object.entries({ ...asked, ...changed }).filter(([, value]) => value !== '')
+    route(`/search?${new URLSearchParams(entries)}`, isHere)
+  }
+  return [asked, change]
+}
+
+export function SearchBox() {
+  const [{ q = '' }, change] = useAsked()
+  return (
+    <search class="search-box">
+      <Search size={18} />
+      <input
+        type="search"
+        aria-label="Search"
+        placeholder="Search for anything"
+        dir="auto"
+        maxLength={200}
+        value={q}
+        onInput={(event) => change({ q: event.currentTarget.value })}
+        onKeyDown={(event) => event.key === 'Enter' && change({})}
+      />
+    </search>
+  )
+}
+
+const pauseMs = 120
+
+/** `value`, once it has stayed the same for a moment. So not every key that is pressed is a search. */
+function useSettled(value: string): string {
+  const [settled, setSettled] = useState(value)
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(value), pauseMs)
+    return () => clearTimeout(timer)
+  }, [value])
+  return settled
+}
+
+const amountIn = (text = ''): number | undefined => parseAmount(text.trim(), settings.currency)
+
+/** Leaves out what cannot be meant. The fields say why. */
+function queryOf({ q, category = '', condition, min, max }: Asked): SearchQuery {
+  const [minPrice, maxPrice] = [amountIn(min), amountIn(max)]
+  return {
+    keywords: q ? [q] : undefined,
+    category: /^\d\d?$/.test(category) ? Number(category) : undefined,
+    condition: condition === 'new' || condition === 'used' ? condition : undefined,
+    minPrice,
+    maxPrice: (maxPrice ?? 0) < (minPrice ?? 0) ? undefined : maxPrice,
+    limit: 24,
+  }
+}
+
+export function SearchPage() {
+  const [asked, change] = useAsked()
+  const query = queryOf(asked)
+  const settled = useSettled(JSON.stringify(query))
+  const found = useLoad(settled, () => session.browse(() => buyer.search(JSON.parse(settled))))
+  const words = asked.q?.trim()
+  const everything = query.category === undefined ? 'All items' : categoryName(query.category)
+  return (
+    <>
+      <Heading title={words ? `Results for “${isolated(words)}”` : everything} />
+      <Filters asked={asked} query={query} change={change} />
+      <Loaded from={found}>
+        {(first) => (
+          <Paged
+            first={first}
+            nextPage={(next) => session.browse(() => buyer.nextPage<ItemBody>(next))}
+          >
+            {(items) => (
+              <>
+                <p class="unseen" role="status">
+                  {counted(items.length, 'item')} shown
+                </p>
+                {first.partial && (
+                  <Notice tone="plain">
+                    Very many items match. Add a word to find better ones.
+                  </Notice>
+                )}
+                {items.length > 0 ? <Tiles items={items} /> : <NothingFound words={words} />}
+              </>
+            )}
+          </Paged>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+function NothingFound({ words = '' }: { readonly words: string | undefined }) {
+  // A word finds its longer forms only from three letters on.
+  const isBegun = words.length > 0 && words.length < 3
+  return (
+    <Empty icon={isBegun ? Search : SearchX} title={isBegun ? 'Keep typing' : 'Nothing found'}>
+      {!isBegun && <p>Try other words or fewer filters. Items that are sold out are not shown.</p>}
+      <a href="/search">Show all items</a>
+    </Empty>
+  )
+}
+
+const conditions = [
+  ['', 'New or used'],
+  ['new', 'New'],
+  ['used', 'Used'],
+] as const
+
+type FiltersProps = {
+  readonly asked: Asked
+  readonly query: SearchQuery
+  change(changed: Asked): void
+}
+
+function Filters({ asked, query, change }: FiltersProps) {
+  const numbers = new Set(
+    query.category === undefined ? categories : [...categories, query.category],
+  )
+  const named = [...numbers].map((number) => [String(number), categoryName(number)] as const)
+  const price = (name: 'min' | 'max', used: number | undefined) => {
+    const text = asked[name] ?? ''
+    // `19.` is on its way to `19.99`.
+    const isWrong = text !== '' && !/^\d+[.,]\d?$/.test(text) && amountIn(text) === undefined
+    const isTooLow = amountIn(text) !== undefined && used === undefined
+    return {
+      value: text,
+      inputMode: 'decimal',
+      problem: isWrong ? priceHint : isTooLow ? 'This is below the lowest price.' : undefined,
+      onInput: (event: { currentTarget: HTMLInputElement }) =>
+        change({ [name]: event.currentTarget.value }),
+    } as const
+  }
+  return (
+    <fieldset class="filters" aria-label="Filters">
+      <Select
+        label="Category"
+        value={String(query.category ?? '')}
+        options={[['', 'All'], ...named]}
+        onChange={(category) => change({ category })}
+      />
+      <Select
+        label="Condition"
+        value={query.condition ?? ''}
+        options={conditions}
+        onChange={(condition) => change({ condition })}
+      />
+      <Field label={`Price from (${settings.currency})`} {...price('min', query.minPrice)} />
+      <Field label={`Price up to (${settings.currency})`} {...price('max', query.maxPrice)} />
+    </fieldset>
+  )
+}

@@ -1,0 +1,45 @@
+/** A number of units, with buttons for one less and one more. */
+import { Minus, Plus } from 'lucide-preact'
+import { Button } from '../kit/components.tsx'
+
+type Props = {
+  readonly label: string
+  readonly value: number
+  readonly max: number
+  readonly isBusy?: boolean
+  readonly onChange: (value: number) => void
+}
+
+export function Stepper({ label, value, max, isBusy = false, onChange }: Props) {
+  const typed = (input: HTMLInputElement): void => {
+    const wanted = /^\d+$/.test(input.value)
+      ? Math.max(1, Math.min(max, Number(input.value)))
+      : value
+    input.value = String(value)
+    if (wanted !== value) onChange(wanted)
+  }
+  return (
+    <fieldset class="stepper" aria-label={label}>
+      <Button
+        look="quiet"
+        icon={Minus}
+        label="One less"
+        isOff={isBusy || value <= 1}
+        onClick={() => onChange(value - 1)}
+      />
+      <input
+        aria-label="Units"
+        inputMode="numeric"
+        value={value}
+        onChange={(event) => typed(event.currentTarget)}
+      />
+      <Button
+        look="quiet"
+        icon={Plus}
+        label="One more"
+        isOff={isBusy || value >= max}
+        onClick={() => onChange(value + 1)}
+      />
+    </fieldset>
+  )
+}
