@@ -69,8 +69,8 @@ function addPriceAndUnits(api: Api, options: SellerOptions): void {
   )
 }
 
-const aboutPictures = `Takes JPEG, PNG, WebP, or SVG with nothing but shapes, of at most \
-${PICTURE_MAX_BYTES / 1024} KiB. Instead of JSON you can send the file itself, with a \`Content-Type\` \
+const aboutPictures = `Takes JPEG, PNG or WebP of at most ${PICTURE_MAX_BYTES / 1024} KiB, or 8 KiB of \
+SVG with nothing but shapes. Instead of JSON you can send the file itself, with a \`Content-Type\` \
 such as \`image/jpeg\`.`
 
 const onePixel =

@@ -18,7 +18,8 @@ export function readPicture(base64: string): { type: PictureType; bytes: Buffer 
   if (isPlainDrawing(bytes)) return { type: 'image/svg+xml', bytes }
   const { width = 0, height = 0, type: format } = imageDimensionsFromData(bytes) ?? {}
   const type = pictureTypes.find((known) => known === `image/${format}`)
-  if (type === undefined) throw refusal('must be JPEG, PNG, WebP, or SVG with nothing but shapes')
+  if (type === undefined)
+    throw refusal('must be JPEG, PNG, WebP, or a small SVG with nothing but shapes')
   if (Math.min(width, height) < 1 || Math.max(width, height) > SIDE_MAX_PIXELS) {
     throw refusal(`must be 1 to ${SIDE_MAX_PIXELS} pixels wide and high, not ${width} by ${height}`)
   }
@@ -29,17 +30,24 @@ const refusal = (message: string): AppError => invalid([{ path: 'picture', messa
 
 const shapes = /^(svg|g|path|rect|circle|ellipse|line|polyline|polygon)$/
 const geometry = /^(xmlns|version|viewBox|width|height|d|points|transform|[cr]?[xy][12]?|r)$/
-const paint = /^((fill|stroke)(-[a-z]+)?|opacity)$/
+// Not `stroke-dasharray`: a short one can ask for millions of dashes.
+const paint = /^(fill(-rule|-opacity)?|stroke(-width|-linecap|-linejoin|-opacity)?|opacity)$/
+/** It bounds the work of the parser here, and that of a browser. */
+const DRAWING_MAX_BYTES = 8 * 1024
 
-/** SVG can also run scripts, link to other places, and keep a browser busy. This kind cannot. */
+/**
+ * SVG can also run scripts, link to other places, and keep a browser busy. So only a few
+ * plain shapes are accepted, as in the demo drawings.
+ */
 function isPlainDrawing(bytes: Buffer): boolean {
-  const text = bytes.toString('utf8')
-  if (!/^\s*(<\?xml [^>]*>\s*)?<svg\s/.test(text)) return false
+  const text = bytes.length > DRAWING_MAX_BYTES ? '' : bytes.toString('utf8')
+  // The time that the parser takes for `<!…` grows with the square of its length.
+  if (!/^\s*(<\?xml [^>]*>\s*)?<svg\s/.test(text) || text.includes('<!')) return false
   const parser = sax.parser(true)
   const refuse = (): never => {
     throw new SyntaxError('not a plain drawing')
   }
-  parser.onerror = parser.ondoctype = refuse
+  parser.onerror = refuse
   parser.onprocessinginstruction = ({ name }) => name === 'xml' || refuse()
   parser.onopentag = ({ name }) => shapes.test(name) || refuse()
   parser.onattribute = ({ name, value }) =>

@@ -3,6 +3,7 @@
  * server. They touch only a seller and a buyer of the page's own, and nothing that others can see.
  */
 import { createBuyerClient } from '../../buyer/api.ts'
+import { assert } from '../../common/assert.ts'
 import { readText } from '../../platform/text-file.ts'
 import { createSellerClient } from '../../seller/api.ts'
 import type { AccountClient } from '../../shop/account-client.ts'
@@ -41,15 +42,18 @@ export function demoWrites(
     })
     await client.login(account)
   }
-  async function findItem(): Promise<string> {
+  async function logInAndEnsureItem(): Promise<string> {
     await logIn(seller)
     // Without units, no search finds it.
     const item = { name: 'Cluster page', category: 0, keywords: [], quantity: 0, sku: 'demo' }
     const [made] = await seller.createItems([{ ...item, condition: 'new', price: price(1) }])
-    return made !== undefined && 'id' in made ? made.id : ''
+    assert(made !== undefined && 'id' in made, 'the item of the cluster page is valid')
+    return made.id
   }
   const writes = {
-    products: inSession(findItem, (id) => seller.changePrice(id, price(1 + (Date.now() % 9_999)))),
+    products: inSession(logInAndEnsureItem, (id) =>
+      seller.changePrice(id, price(1 + (Date.now() % 9_999))),
+    ),
     customers: inSession(
       () => logIn(buyer),
       () => buyer.clearCart(),

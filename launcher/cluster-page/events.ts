@@ -1,5 +1,5 @@
 /** What the server of the cluster page tells the browser. Both use this file. */
-import type { Happening, Load } from '../../replication/recording/events.ts'
+import type { EventBody, Load } from '../../replication/recording/events.ts'
 
 /** `silent`: it does not answer, and nobody on this machine has stopped it. */
 export type Condition = 'up' | 'silent' | 'killed' | 'paused' | 'cutOff' | 'slow'
@@ -7,13 +7,13 @@ export type Condition = 'up' | 'silent' | 'killed' | 'paused' | 'cutOff' | 'slow
 export const actions = ['kill', 'pause', 'cutOff', 'slowDown', 'bringBack'] as const
 export type Action = (typeof actions)[number]
 
-/** Each message to and from a member that is slowed down takes so much longer. */
+/** The extra delay of each message to and from a member that is slowed down. */
 export const slowDelayMs = 100
 
 export type ClusterEvent = (
-  | Happening
+  | EventBody
   | { readonly kind: 'condition'; readonly condition: Condition }
-  /** Here the writes are those since the event before. */
+  /** Here `writes` counts since the member's previous load event. */
   | ({ readonly kind: 'load' } & Load)
 ) & {
   /** Such as `products-2`. */

@@ -30,7 +30,7 @@ export class WatchedMember {
     if (reply === undefined) return undefined
     const recording: Recording = JSON.parse(reply.json)
     const { nowMs, load } = recording
-    // It has read its clock somewhere between the question and the answer.
+    // The member read its clock between our request and its reply. That bounds the offset.
     const hereMs = Math.min(Math.max(nowMs + this.#offsetMs, askedAtMs), monotonicMs())
     this.#offsetMs = hereMs - nowMs
     const before = recording.id === id ? this.#before?.load : undefined

@@ -30,7 +30,7 @@ export type ClusterPage = {
 }
 
 /** A browser asks several times a second, and once a minute if the page has long been hidden. */
-const watchesOnForMs = 30_000
+const idleTimeoutMs = 90_000
 const groups = ['customers', 'products'] as const
 
 export async function serveClusterPage(
@@ -85,14 +85,14 @@ function watchOnDemand(cluster: Cluster, onError: (error: unknown) => void) {
   }
   const current = (): ClusterWatch => {
     clearTimeout(idle)
-    idle = setTimeout(stop, watchesOnForMs).unref()
+    idle = setTimeout(stop, idleTimeoutMs).unref()
     watch ??= new ClusterWatch(cluster, onError)
     return watch
   }
   return { current, stop }
 }
 
-/** They need a key, or else any user of this machine and any web site could kill processes. */
+/** The buttons need a key, or else any user of this machine and any web site could kill processes. */
 function createControls(cluster: Cluster, watch: () => ClusterWatch) {
   const secret = (name: string): string =>
     signText(deriveKey(cluster.config.clusterSecret, 'cluster-page'), name).slice(0, 16)
@@ -136,7 +136,7 @@ function createControls(cluster: Cluster, watch: () => ClusterWatch) {
   return { key, serve, close: writes.close }
 }
 
-/** Any web site can give its own name the address 127.0.0.1, and then read what is there. */
+/** Prevents DNS rebinding: any web site can give its own name the address 127.0.0.1. */
 const refuseOtherNames: RequestHandler = ({ hostname = '' }, _response, next) => {
   if (hostname === 'localhost' || isIP(hostname.replace(/^\[|\]$/g, '')) !== 0) return next()
   throw new AppError('FORBIDDEN', { message: 'Open this page as 127.0.0.1 or as localhost' })

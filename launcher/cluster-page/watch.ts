@@ -36,6 +36,8 @@ type Watched = {
   answers?: boolean
   link?: 'cutOff' | 'slow' | undefined
   condition?: Condition
+  /** When the condition began. */
+  sinceMs?: number
 }
 
 /** Watches from its creation until stop(). Links that were cut or slowed down then recover. */
@@ -96,7 +98,7 @@ export class ClusterWatch {
       if (!(await this.#disturb(watched, action === 'cutOff' ? 'cutOff' : 'slow'))) throw notRunning
     }
     // A signal takes a moment to show.
-    this.#noteCondition(watched, action === 'pause' ? 'paused' : undefined)
+    this.#noteCondition(watched, action === 'pause' ? { condition: 'paused' } : {})
   }
 
   stop(): void {
@@ -106,7 +108,7 @@ export class ClusterWatch {
   }
 
   async #disturb(watched: Watched, how: Watched['link']): Promise<boolean> {
-    // At once, so that no renewal asks for the earlier one again.
+    // Set before the call, so that #tend() does not renew the old disturbance.
     watched.link = how
     const isDone = (await watched.member?.disturb(how)) === true
     if (!isDone && watched.link === how) watched.link = undefined
@@ -144,20 +146,26 @@ export class ClusterWatch {
     const isWatched = (): boolean => this.#watched.get(name) === watched
     this.#repeat(isMember ? memberEveryMs : othersEveryMs, isWatched, async () => {
       this.#noteCondition(watched)
-      // It would not answer, and connections would pile up at it.
+      // A paused process would not answer, and connections would pile up at it.
       if (watched.condition === 'paused') return
       const events = await watched.member?.read()
       watched.answers = isMember ? events !== undefined : (await connectionProblem(plan)) === ''
-      this.#noteCondition(watched)
+      // A member that is back has been so since its first event, and may have voted meanwhile.
+      this.#noteCondition(watched, { sinceMs: events?.[0]?.atMs })
       for (const event of events ?? []) this.#add(event)
     })
   }
 
-  #noteCondition(watched: Watched, condition = this.#conditionOf(watched)): void {
+  #noteCondition(
+    watched: Watched,
+    known: { condition?: Condition; sinceMs?: number | undefined } = {},
+  ): void {
+    const { condition = this.#conditionOf(watched), sinceMs = monotonicMs() } = known
     if (condition === undefined || condition === watched.condition) return
     if (condition === 'killed') watched.answers = false
     watched.condition = condition
-    this.#add({ kind: 'condition', condition, process: watched.plan.name, atMs: monotonicMs() })
+    watched.sinceMs = Math.max(watched.sinceMs ?? -Infinity, sinceMs)
+    this.#add({ kind: 'condition', condition, process: watched.plan.name, atMs: watched.sinceMs })
   }
 
   #conditionOf({ plan: { name }, answers, link }: Watched): Condition | undefined {

@@ -5,7 +5,7 @@ export type Standing = {
   /** Raft: its role, such as `follower`. Sequencer: its state, such as `gather`. */
   readonly state: string
   /** Raft: its term. Sequencer: the number of its view, while it is in one. */
-  readonly round: number | undefined
+  readonly termOrView: number | undefined
   /** Raft only. */
   readonly leader?: number | undefined
   /** Sequencer only: who takes turns, and why this member has entered its state. */
@@ -26,7 +26,7 @@ export type Gist = {
   readonly granted?: boolean
 }
 
-export type Happening =
+export type EventBody =
   | ({ readonly kind: 'sent'; readonly to: number | 'others' } & Gist)
   | { readonly kind: 'standing'; readonly standing: Standing }
   | { readonly kind: Stage; readonly index: number }
@@ -41,7 +41,7 @@ export type Happening =
     }
 
 /** `atMs`: by the monotonic clock of the member's machine. */
-export type MemberEvent = Happening & { readonly atMs: number }
+export type MemberEvent = EventBody & { readonly atMs: number }
 
 /** The writes since the recording began, and the queues at this moment. */
 export type Load = {
@@ -52,7 +52,7 @@ export type Load = {
 }
 
 export type Recording = {
-  /** Another one for each start of a process, and each time that a recording begins. */
+  /** Changes whenever a recording begins. */
   readonly id: string
   readonly nowMs: number
   /** Pass it with the next call. */

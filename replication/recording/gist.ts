@@ -47,14 +47,14 @@ export function summaryOf({
 }: GroupStatus): Summary {
   if (protocol === 'raft') {
     const { role, term, leader, durableIndex, deliveredIndex } = protocolDetails as RaftDetails
-    const standing = { state: role, round: term, leader: leader ?? undefined }
+    const standing = { state: role, termOrView: term, leader: leader ?? undefined }
     return { standing, turn: undefined, logged: durableIndex, committed: deliveredIndex, applied }
   }
   const details = protocolDetails as SequencerDetails
   const { state, viewId, viewMembers: view, transitions } = details
-  const round = viewId === undefined ? undefined : Number.parseInt(viewId, 10)
+  const termOrView = viewId === undefined ? undefined : Number.parseInt(viewId, 10)
   return {
-    standing: { state, round, view, reason: transitions.at(-1)?.reason },
+    standing: { state, termOrView, view, reason: transitions.at(-1)?.reason },
     turn: details.nextSequencer,
     logged: details.receivedUpTo + 1,
     committed: details.deliveredUpTo + 1,

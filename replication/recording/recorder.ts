@@ -1,13 +1,13 @@
 /**
- * Records what a member sends, and how far it gets, for the cluster page. It does so only while
- * somebody asks for the recording, and otherwise costs nothing.
+ * Records what a member sends, and how far it gets, for the cluster page. It does so in its first
+ * seconds, and while somebody asks for the recording. Otherwise it costs nothing.
  */
 import { randomUUID } from 'node:crypto'
 import type { DriverLoad, DriverWatcher } from '../driver/options.ts'
 import type { Completed, Outgoing, ProposalId, Ready } from '../protocol.ts'
 import type { GroupStatus } from '../replicated-log.ts'
 import type { Command } from '../state-machine/application.ts'
-import type { Gist, Happening, MemberEvent, Recording, Stage } from './events.ts'
+import type { Gist, EventBody, MemberEvent, Recording, Stage } from './events.ts'
 import { summaryOf } from './gist.ts'
 
 /** The same clock for all processes of a machine, and nobody can set it. */
@@ -15,7 +15,7 @@ export const monotonicMs = (): number => Number(process.hrtime.bigint() / 1_000n
 
 /** A recording ends when nobody has asked for it for this long. */
 const leaseMs = 10_000
-/** A busy member has far more. Beyond this, only its status is recorded, at each read. */
+/** Past this limit, only the status is recorded, once per read. */
 const eventsPerSecondMax = 500
 const eventsKept = 2_000
 const ownCommands: ReadonlySet<string> = new Set(['clock', 'upgrade', 'hash', 'hashed'])
@@ -33,14 +33,20 @@ export class Recorder<M> implements DriverWatcher<AnyCommand, M> {
     this.#gistOf = gistOf
   }
 
-  /** Begins to record, if need be. Returns the events from `from` on, or all of another `id`. */
-  read(member: Member, asked: { readonly id: string; readonly from: number }): Recording {
+  /** Call this at the start, too: the page reaches a new process only after it has joined. */
+  keepRecording(member: Member): Tape<M> {
     this.#tape ??= new Tape(member, this.#gistOf)
     clearTimeout(this.#lease)
     this.#lease = setTimeout(() => {
       this.#tape = undefined
     }, leaseMs).unref()
-    return this.#tape.read(asked.id === this.#tape.id ? asked.from : 0)
+    return this.#tape
+  }
+
+  /** Returns the events from `from` on, or all if `id` is not that of this recording. */
+  read(member: Member, asked: { readonly id: string; readonly from: number }): Recording {
+    const tape = this.keepRecording(member)
+    return tape.read(asked.id === tape.id ? asked.from : 0)
   }
 
   proposed(id: ProposalId, command: AnyCommand): void {
@@ -68,7 +74,7 @@ class Tape<M> {
   #budget = { second: 0, left: 0 }
   /** The latest event of each kind that describes a state, as JSON. */
   readonly #latest = new Map<string, string>()
-  /** The one whose write to the log is under way. */
+  /** The Ready that is being written to the log. */
   #writing: Ready<M> | undefined
   readonly #writes = new Map<ProposalId, Write>()
   readonly #answered = { writes: 0, writesMs: 0 }
@@ -83,7 +89,7 @@ class Tape<M> {
     if (from === 0) this.#latest.clear()
     this.#lookAtStatus({ withPositions: true })
     const nowMs = monotonicMs()
-    // They were refused, or their callers have given up.
+    // Forgets writes that were refused or abandoned.
     for (const [id, { sinceMs }] of this.#writes)
       if (sinceMs < nowMs - leaseMs) this.#writes.delete(id)
     const { pendingSubmits, pendingBarriers, applyQueueCommands: toApply } = this.#member.load()
@@ -152,11 +158,11 @@ class Tape<M> {
     }
   }
 
-  #addIfNew(happening: Happening): void {
-    const text = JSON.stringify(happening)
-    if (this.#latest.get(happening.kind) === text) return
-    this.#latest.set(happening.kind, text)
-    this.#add(happening)
+  #addIfNew(body: EventBody): void {
+    const text = JSON.stringify(body)
+    if (this.#latest.get(body.kind) === text) return
+    this.#latest.set(body.kind, text)
+    this.#add(body)
   }
 
   #hasRoom(): boolean {
@@ -165,9 +171,9 @@ class Tape<M> {
     return this.#budget.left > 0
   }
 
-  #add(happening: Happening): void {
+  #add(body: EventBody): void {
     this.#budget.left -= 1
-    if (this.#events.push({ ...happening, atMs: monotonicMs() }) < 2 * eventsKept) return
+    if (this.#events.push({ ...body, atMs: monotonicMs() }) < 2 * eventsKept) return
     this.#dropped += this.#events.splice(0, eventsKept).length
   }
 }

@@ -145,6 +145,7 @@ async function drive<Body extends { readonly type: string }, M>(
     onFatal: onFailed,
   })
   stops.add(() => driver.close())
+  recorder.keepRecording(driver)
   const groupTimeMs = () => stateMachine.groupTime().unixMs
   measured.watch(driver, groupTimeMs)
   const databaseWatch = new DatabaseWatch({

@@ -61,7 +61,7 @@ export function readItems(
     else if (earlier === undefined) lines.push({ line, item: { ...described, sku } })
     else if (cells.sku !== '') refuse(`sku is the same as in line ${earlier}`)
     else refuse(`describes the same item as line ${earlier}. To put up both, give this one an sku`)
-    if (earlier === undefined) lineOfSku.set(sku, line)
+    if (lines.at(-1)?.line === line) lineOfSku.set(sku, line)
   }
   return { lines, problems }
 }

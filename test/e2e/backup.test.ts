@@ -9,7 +9,7 @@ import { until } from '../until.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { differences } from './databases.ts'
-import { drawing, goodCard, lamp, newBuyer, newSeller, password, uniqueName } from './people.ts'
+import { png, goodCard, lamp, newBuyer, newSeller, password, uniqueName } from './people.ts'
 import { startWorkload } from './workload.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'agora-backups-'))
@@ -82,10 +82,7 @@ async function interruptPurchase(cluster: TestCluster, username: string): Promis
 /** Its row is the largest that a restore must send. */
 async function addLargestPicture({ report }: TestCluster): Promise<void> {
   const seller = await newSeller(report)
-  await seller.setPicture(
-    (await seller.createItem(lamp)).item.id,
-    drawing('red', PICTURE_MAX_BYTES),
-  )
+  await seller.setPicture((await seller.createItem(lamp)).item.id, png('red', PICTURE_MAX_BYTES))
 }
 
 describe('a backup of a busy marketplace', () => {

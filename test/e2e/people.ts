@@ -59,10 +59,11 @@ export const lamp = {
   quantity: 5,
 } as const
 
-/** A picture of so many bytes, in base64. */
-export function drawing(colour: string, sizeBytes = 200): string {
-  const svg = `<svg xmlns="http://www.w3.org/2000/svg"><rect width="9" fill="${colour}"/></svg>`
-  return btoa(svg.padEnd(sizeBytes))
+/** The header of a PNG, filled up to this size with its name. In base64. */
+export function png(name: string, sizeBytes = 200): string {
+  const bytes = Buffer.alloc(sizeBytes, name)
+  bytes.write('89504e470d0a1a0a0000000d494844520000000900000009', 'hex')
+  return bytes.toString('base64')
 }
 
 export type LedgerEntry = {

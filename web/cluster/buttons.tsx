@@ -5,7 +5,7 @@ import { toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { sentence } from '../kit/words.ts'
 import { act } from './server.ts'
-import { groupOf } from './steps.ts'
+import { groupOf } from './story/steps.ts'
 import { events, goLive } from './timeline.ts'
 
 type Offer = {

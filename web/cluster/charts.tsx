@@ -3,8 +3,8 @@ import { computed } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import UPlot, { type AlignedData } from 'uplot'
 import 'uplot/dist/uPlot.min.css'
-import { groupOf } from './steps.ts'
-import { events, firstMs, groups, momentMs } from './timeline.ts'
+import { groupOf } from './story/steps.ts'
+import { events, firstMs, groups, momentMs, story } from './timeline.ts'
 
 const seconds = Array.from({ length: 60 }, (_, place) => place - 60)
 const shownSecond = computed(() => Math.floor(momentMs.value / 1_000))
@@ -50,6 +50,17 @@ const colour = (name: string) => () =>
   getComputedStyle(document.documentElement).getPropertyValue(name)
 const height = 120
 
+/** A line at each moment when writes had to stop. */
+function markFailures(plot: UPlot): void {
+  const { ctx: canvas, bbox } = plot
+  canvas.fillStyle = colour('--bad')()
+  for (const { tone, atMs } of story.peek()) {
+    const second = atMs / 1_000 - shownSecond.peek()
+    if (tone !== 'bad' || second < -seconds.length || second > 0) continue
+    canvas.fillRect(plot.valToPos(second, 'x', true), bbox.top, devicePixelRatio, bbox.height)
+  }
+}
+
 function Chart({ title, lines }: { readonly title: string; readonly lines: (number | null)[][] }) {
   const place = useRef<HTMLDivElement>(null)
   const plot = useRef<UPlot | undefined>(undefined)
@@ -79,6 +90,7 @@ function Chart({ title, lines }: { readonly title: string; readonly lines: (numb
         { ...axis, size: 28, values: (_plot, ticks) => ticks.map((tick) => `${tick} s`) },
         axis,
       ],
+      hooks: { draw: [markFailures] },
       series: [{}, line('--accent', []), line('--second', [6, 3])],
     }
     const made = new UPlot(options, [[], [], []], element)
@@ -103,7 +115,10 @@ function Chart({ title, lines }: { readonly title: string; readonly lines: (numb
             <span key={group} class={`key ${group}`}>
               {group}{' '}
               <strong class="figure">
-                {lines[at]?.findLast((value) => value !== null)?.toFixed(0) ?? '–'}
+                {lines[at]
+                  ?.slice(-3)
+                  .findLast((value) => value !== null)
+                  ?.toFixed(0) ?? '–'}
               </strong>
             </span>
           ))}

@@ -1,5 +1,5 @@
 /** The layout of the cluster page, and its side: the story, the shoppers and the servers. */
-import { Users } from 'lucide-preact'
+import { Rewind, Users } from 'lucide-preact'
 import { useEffect, useState } from 'preact/hooks'
 import { Button, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
@@ -9,10 +9,11 @@ import { Charts } from './charts.tsx'
 import { GroupPanel } from './group.tsx'
 import { conditionOf, conditionTexts } from './member.ts'
 import { Player } from './player.tsx'
-import { canAct, sendWrite, settings, tally } from './server.ts'
-import { durationText, groupOf } from './steps.ts'
-import { groups, isConnected, liveMs, processes, story } from './timeline.ts'
+import { canAct, sendWrite, tally } from './server.ts'
+import { durationText, groupOf } from './story/steps.ts'
+import { firstMs, groups, isConnected, liveMs, processes, showStep, story } from './timeline.ts'
 import { StepLine } from './told.tsx'
+import { Tour } from './tour.tsx'
 
 export function ClusterPage() {
   const hasBegun = processes.value.length > 0
@@ -23,8 +24,8 @@ export function ClusterPage() {
           {canAct() && <Shoppers />}
         </Heading>
         <p class="muted">
-          Each group keeps the same data on all its members. They apply the same writes in the same
-          order, and a write counts once most of them have it on disk.
+          Every member of a group keeps the same numbered list of writes, the log. A write is
+          committed once most members have it on disk. Then each applies it to its own database.
         </p>
       </div>
       {!isConnected.value && (
@@ -34,6 +35,7 @@ export function ClusterPage() {
       )}
       {hasBegun && (
         <>
+          <Tour />
           <Player />
           <div class="board">
             {groups.map((group) => (
@@ -94,10 +96,24 @@ const linesShownMax = 60
 
 function Story() {
   const told = story.value.filter(({ atMs }) => atMs <= liveMs.value).slice(-linesShownMax)
+  const failure = told.findLast(({ tone, atMs }) => tone === 'bad' && atMs >= firstMs.value)
   return (
     <section class="card stack" aria-label="What happens">
-      <h2>What happens</h2>
-      <Guide isOpen={told.length === 0} />
+      <div class="row spread replay">
+        <h2>What happens</h2>
+        <Button
+          icon={Rewind}
+          isOff={failure === undefined}
+          onClick={() => failure && showStep(failure)}
+        >
+          Replay
+        </Button>
+      </div>
+      <small class="muted">
+        {told.length === 0
+          ? 'Nothing has failed yet.'
+          : 'The latest comes first. Click a time to go there.'}
+      </small>
       <div class="story" role="log" aria-label="Events, the latest first">
         <ol class="steps">
           {told.toReversed().map((step) => (
@@ -124,38 +140,6 @@ function clockText(atMs: number): string {
   if (clockTimes.size > 100 * linesShownMax) clockTimes.clear()
   clockTimes.set(atMs, text)
   return text
-}
-
-function Guide({ isOpen }: { readonly isOpen: boolean }) {
-  if (!canAct()) {
-    return (
-      <small class="muted">
-        {settings.hasControls
-          ? 'To get buttons, open the whole address that npm start has printed, with its key.'
-          : 'This page only watches.'}{' '}
-        Failures, elections and view changes are explained here as they happen.
-      </small>
-    )
-  }
-  return (
-    <details open={isOpen}>
-      <summary>Things to try</summary>
-      <ol class="guide">
-        <li>Send a write to each group, and step through it.</li>
-        <li>
-          Switch on “Keep writing”, and kill the leader of the products group. Step back through the
-          election.
-        </li>
-        <li>Kill any member of the customers group. Why must all the others wait for a moment?</li>
-        <li>
-          Cut the leader off. For a moment, two members believe that they lead. Why is that
-          harmless?
-        </li>
-        <li>Slow down a follower, and then a member of the customers group. Compare the charts.</li>
-        <li>Kill three members of one group. Then bring one back.</li>
-      </ol>
-    </details>
-  )
 }
 
 function Servers() {

@@ -10,20 +10,20 @@ import { Buttons, toastRefusal } from './buttons.tsx'
 import { groupView, type MemberView } from './member.ts'
 import { Ring } from './ring.tsx'
 import { canAct, sendWrite, settings } from './server.ts'
-import { durationText, groupOf, type Step } from './steps.ts'
+import { durationText, groupOf, type Step } from './story/steps.ts'
 import { goLive, journeys, latestOf, momentMs, showStep, speed, steps, story } from './timeline.ts'
 import { Sentence, StepLine } from './told.tsx'
 
 const about = {
   products: {
     title: 'Products: Raft',
-    idea: 'Items and stock. An elected leader orders all writes.',
-    idle: 'The leader sends heartbeats, so that nobody starts an election. Every few seconds the members also agree on the time.',
+    idea: 'Items and stock. One elected leader numbers all writes. Each election begins a new “term”.',
+    idle: 'All is quiet. The leader keeps sending “I am here”, a heartbeat, so that nobody starts an election.',
   },
   customers: {
     title: 'Customers: rotating sequencer',
-    idea: 'Accounts and carts. Members order writes in turns.',
-    idle: 'The members tell each other how far they are, so a silent one is noticed. Every few seconds they also agree on the time.',
+    idea: 'Accounts and carts. Members number the writes in turns. The list of who takes turns is the “view”.',
+    idle: 'All is quiet. The members keep telling each other how far they are, so a silent one is noticed.',
   },
 }
 
@@ -121,7 +121,11 @@ function LastWrite({ group }: Props) {
   return (
     <div class="stack journey">
       <div class="row spread">
-        <h3>The way of a write</h3>
+        <h3>
+          {journey
+            ? `A write, ${Math.round((momentMs.value - journey.startMs) / 1_000)} s ago`
+            : 'The way of a write'}
+        </h3>
         {journey && (
           <Button icon={Rewind} onClick={() => stepThrough(journey.steps[0])}>
             Step through it
@@ -154,11 +158,11 @@ function Positions({ members }: { readonly members: readonly MemberView[] }) {
       <table>
         <thead>
           <tr>
-            <th>Member</th>
+            <th aria-label="Member">No.</th>
             <th class="figure">On disk</th>
-            <th class="figure">Final</th>
+            <th class="figure">Committed</th>
             <th class="figure">Applied</th>
-            <th class="figure">Queues</th>
+            <th class="figure">Waiting</th>
           </tr>
         </thead>
         <tbody>
@@ -180,7 +184,10 @@ function Positions({ members }: { readonly members: readonly MemberView[] }) {
           })}
         </tbody>
       </table>
-      <small class="muted">Places in the log. Queues: calls that wait · writes to apply.</small>
+      <small class="muted">
+        The last entry of the log at each stage. Waiting: calls without an answer · writes not yet
+        applied. The log also has entries of the members’ own, which set their common clock.
+      </small>
     </div>
   )
 }

@@ -1,8 +1,7 @@
 /** How a member and its group stand at the shown moment, in words. */
 import type { Condition, DatabaseGroup } from '../../launcher/cluster-page/events.ts'
 import type { Tone } from '../kit/components.tsx'
-import { majorityOf } from './steps.ts'
-import { isReachable } from './story.ts'
+import { isReachable, majorityOf } from './story/steps.ts'
 import { latestOf, membersOf } from './timeline.ts'
 
 export const conditionTexts: Readonly<Record<Condition, string>> = {
@@ -15,9 +14,9 @@ export const conditionTexts: Readonly<Record<Condition, string>> = {
 }
 
 const stateTexts: Readonly<Record<string, string>> = {
-  preCandidate: 'seeks votes',
-  operational: 'in the view',
-  gather: 'seeks a view',
+  preCandidate: 'asks around',
+  operational: 'waits',
+  gather: 'regroups',
   commit: 'promises',
   recovery: 'recovers',
   rebuild: 'rebuilds',
@@ -33,7 +32,10 @@ export type MemberView = {
   readonly name: string
   readonly condition: Condition
   readonly role: string
-  /** `chief`: it leads, or the turn is its own. `unsettled`: it takes part in an election or view change. */
+  /**
+   * `chief`: it leads, or the turn is its own. `unsettled`: it is in an election or a view change, or
+   * it believes that it leads and nobody follows.
+   */
   readonly look: 'chief' | 'settled' | 'unsettled' | 'down'
 }
 
@@ -48,8 +50,8 @@ export function groupView(group: DatabaseGroup): GroupView {
   const names = membersOf(group)
   const standingOf = (name: string) => latestOf(name, 'standing')?.standing
   const reachable = names.filter((name) => isReachable(conditionOf(name)))
-  const round = Math.max(0, ...reachable.map((name) => standingOf(name)?.round ?? 0))
-  const current = reachable.filter((name) => standingOf(name)?.round === round)
+  const round = Math.max(0, ...reachable.map((name) => standingOf(name)?.termOrView ?? 0))
+  const current = reachable.filter((name) => standingOf(name)?.termOrView === round)
   const chief =
     group === 'products'
       ? current.find((name) => standingOf(name)?.state === 'leader')
@@ -80,7 +82,7 @@ export function groupView(group: DatabaseGroup): GroupView {
   if (group === 'products') {
     if (chief !== undefined)
       return { ...view, headline: `${chief} leads in term ${round}`, tone: 'good' }
-    return { ...view, headline: 'No leader: an election is due', tone: 'warning' }
+    return { ...view, headline: 'An election is due', tone: 'warning' }
   }
   const inView = standingOf(current[0] ?? '')?.view ?? []
   const isWhole = inView.length > 0 && inView.every((id) => current.includes(`customers-${id}`))

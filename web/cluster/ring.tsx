@@ -2,8 +2,7 @@
 import { Crown, Database, Pause, Server, Snail, Unplug, X } from 'lucide-preact'
 import { type DatabaseGroup, slowDelayMs } from '../../launcher/cluster-page/events.ts'
 import { conditionOf, conditionTexts, type MemberView } from './member.ts'
-import { type Arrow, groupOf, receiversOf } from './steps.ts'
-import { isReachable } from './story.ts'
+import { type Arrow, groupOf, isReachable, receiversOf } from './story/steps.ts'
 import { events, membersOf, shownMs, speed } from './timeline.ts'
 
 type Point = { readonly x: number; readonly y: number }

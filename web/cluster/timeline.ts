@@ -8,15 +8,15 @@ import {
   type News,
 } from '../../launcher/cluster-page/events.ts'
 import { sleep } from '../kit/client-runtime.ts'
-import { followWrites } from './journey.ts'
+import { followWrites } from './story/journey.ts'
 import { readNews } from './server.ts'
-import { type EventOf, groupOf, type Step } from './steps.ts'
-import { isHistory, tellStory } from './story.ts'
+import { type EventOf, groupOf, type Step } from './story/steps.ts'
+import { isHistory, tellStory } from './story/story.ts'
 
 const askEveryMs = 200
 /** "Live" is this far behind: by then the events of all members are here, in their order. */
 const liveDelayMs = 500
-/** How long the story is kept, and the minute at which somebody has stopped. */
+/** How long the story is kept, and the events around a moment at which the page was stopped. */
 const storyKeptMs = 10 * 60_000
 const eventsMax = 60_000
 
@@ -33,12 +33,13 @@ export const liveMs = signal(0)
 export const shownMs = signal(0)
 /** Undefined: live. 0: stopped. */
 export const speed = signal<number | undefined>(undefined)
-/** The shown moment for all that need not move smoothly. */
+/** `shownMs`, but updated less often: for all that need not move smoothly. */
 export const momentMs = signal(0)
 
 let serverAheadMs = 0
 let leftLiveAtMs = 0
-let steppingIn: DatabaseGroup | undefined
+/** The group whose writes the user steps through. Undefined: the user steps through the story. */
+let writesOf: DatabaseGroup | undefined
 
 export const membersOf = (group: DatabaseGroup): string[] =>
   processes.value.filter((name) => groupOf(name) === group)
@@ -78,7 +79,7 @@ export function latestOf<Kind extends ClusterEvent['kind']>(
 
 /** Shows this moment, and goes on from there at this speed. */
 export function play(fromMs: number, atSpeed: number): void {
-  steppingIn = undefined
+  writesOf = undefined
   if (speed.value === undefined) leftLiveAtMs = liveMs.value
   batch(() => {
     speed.value = atSpeed
@@ -87,36 +88,41 @@ export function play(fromMs: number, atSpeed: number): void {
   })
 }
 
-/** Stops at this step. The next steps are then those of its group: the other goes its own way. */
-export function showStep({ atMs, process }: Step): void {
-  play(atMs, 0)
-  steppingIn = groupOf(process)
+export function showStep(step: Step): void {
+  play(step.atMs, 0)
+  writesOf = story.value.includes(step) ? undefined : groupOf(step.process)
 }
 
 export function goLive(): void {
-  steppingIn = undefined
+  writesOf = undefined
   speed.value = undefined
 }
 
+/** Failures and writes are not mixed: among hundreds of writes, nobody would find an election. */
 export function neighbourStep(direction: 'before' | 'after'): Step | undefined {
-  const within = steps.value
-    .filter(({ atMs }) => atMs >= firstMs.value && atMs <= liveMs.peek())
-    .filter(({ process }) => steppingIn === undefined || groupOf(process) === steppingIn)
+  const canShow = ({ atMs }: Step): boolean => atMs >= firstMs.value && atMs <= liveMs.peek()
+  const told = writesOf === undefined ? story.value.filter(canShow) : []
+  const isOfGroup = ({ process }: Step): boolean =>
+    writesOf === undefined || groupOf(process) === writesOf
+  const within = told.length > 0 ? told : steps.value.filter(canShow).filter(isOfGroup)
   return direction === 'before'
     ? within.findLast(({ atMs }) => atMs < momentMs.value)
     : within.find(({ atMs }) => atMs > momentMs.value)
 }
 
-function take(news: News, isFirst: boolean): void {
-  const stoppedMs =
-    speed.value === undefined ? Infinity : Math.max(leftLiveAtMs - keptMs, news.nowMs - storyKeptMs)
+function mergeNews(news: News, isFirst: boolean): void {
   const all = [...(isFirst ? [] : events.value), ...news.events].sort(byTime)
+  // Whoever has left "live" keeps the minute before that, for as long as there is room.
+  const wantedMs = (speed.value === undefined ? news.nowMs : leftLiveAtMs) - keptMs
   const sinceMs = Math.max(
-    Math.min(news.nowMs - keptMs, stoppedMs),
+    wantedMs,
+    news.nowMs - storyKeptMs,
     all.at(-eventsMax)?.atMs ?? -Infinity,
   )
-  const beganMs = news.events.find(({ kind }) => kind === 'sent')?.atMs ?? news.nowMs
-  firstMs.value = Math.max(sinceMs, isFirst ? beganMs : firstMs.value)
+  const watchedSinceMs = isFirst
+    ? (all.find(({ kind }) => kind === 'sent')?.atMs ?? news.nowMs)
+    : firstMs.value
+  firstMs.value = Math.max(sinceMs, watchedSinceMs)
   events.value = eventsSince(all, sinceMs)
   const told = news.events.filter(isHistory)
   if (isFirst || told.length > 0) {
@@ -138,14 +144,14 @@ async function follow(): Promise<never> {
     const news = await readNews(asked).catch(() => undefined)
     isConnected.value = news !== undefined
     if (news !== undefined) {
-      batch(() => take(news, news.id !== asked.id))
+      batch(() => mergeNews(news, news.id !== asked.id))
       asked = { id: news.id, from: news.next }
     }
     await sleep(news === undefined ? 1_000 : askEveryMs)
   }
 }
 
-/** Half of what screens can show. The cluster may need this machine, too. */
+/** 30 frames a second, to leave processor time for the cluster. */
 const frameMs = 33
 const momentEveryMs = 150
 let before = { frameMs: 0, momentMs: 0 }

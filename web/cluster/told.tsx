@@ -1,5 +1,5 @@
 /** A step as the page shows it: when it happened, its sentence, and the link to its rule. */
-import { rules, type Step } from './steps.ts'
+import { rules, type Step } from './story/steps.ts'
 import { firstMs, momentMs, showStep, speed } from './timeline.ts'
 
 export function Sentence({ step: { text, rule } }: { readonly step: Step }) {

@@ -9,10 +9,11 @@ import { Badge, Button, Notice } from '../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
 import { amountText, categories, categoryName, moneyText } from '../kit/market.ts'
-import { counted, isolated, problemText, sentence } from '../kit/words.ts'
+import { counted, problemText, sentence } from '../kit/words.ts'
 import { type CheckedFile, checkFile } from './check-file.ts'
 import { lastImport, progress, runImport, undoImport } from './import-run.ts'
 
+/** `key` tells a file from the same one when it is dropped again. */
 type Chosen = { readonly file: File; readonly key: string }
 
 const chosen = signal<Chosen | undefined>(undefined)
@@ -77,10 +78,7 @@ export function ImportPage() {
               that you have imported before stays as it is, so you can mend a file and drop it
               again.
             </p>
-            <p class="muted">
-              Categories:{' '}
-              {categories.map((number) => `${number} ${categoryName(number)}`).join(', ')}.
-            </p>
+            <Categories />
           </section>
         </>
       )}
@@ -88,13 +86,18 @@ export function ImportPage() {
   )
 }
 
+function Categories() {
+  const named = categories.map((number) => `${number} ${categoryName(number)}`)
+  return <p class="muted">Categories are numbers: {named.join(', ')}.</p>
+}
+
 function LastImport() {
   const { isBusy, run } = useAction(toastProblem)
   const last = lastImport.value
-  if (last === undefined || chosen.value?.key === last.key) return null
+  if (last === undefined || chosen.value !== undefined) return null
   const undo = () =>
     run(async () => {
-      await undoImport()
+      await undoImport(last)
       toast(`The import is undone: ${counted(last.ids.length, 'item')} removed.`)
     })
   return (
@@ -129,7 +132,7 @@ function Check({ chosen: { file, key } }: { readonly chosen: Chosen }) {
       </div>
       {error === undefined ? (
         <Loaded from={checked}>
-          {(result) => <Findings {...result} fileName={file.name} importKey={key} />}
+          {(result) => <Findings {...result} fileName={file.name} chosenKey={key} />}
         </Loaded>
       ) : (
         <Notice
@@ -154,15 +157,15 @@ function Findings({
   lines,
   problems,
   fileName,
-  importKey: key,
-}: CheckedFile & Record<'fileName' | 'importKey', string>) {
+  chosenKey: key,
+}: CheckedFile & Record<'fileName' | 'chosenKey', string>) {
   const { isBusy, error, run } = useAction()
   const wrong = new Set(problems.map(({ line }) => line)).size
   const putUp = () =>
     run(async () => {
-      await runImport({ key, fileName }, lines)
-      if (lastImport.value?.key !== key)
-        toast(`Nothing was added: you have all of ${isolated(fileName)} already.`, 'plain')
+      const { ids, existing, refused } = await runImport(fileName, lines)
+      if (ids.length === 0)
+        toast(`Nothing was added: ${existing} imported before, ${refused} refused.`, 'plain')
       if (chosen.value?.key === key) choose(undefined)
     })
   return (
@@ -185,6 +188,7 @@ function Findings({
           Stopped after {counted(progress.value, 'line')}. {problemText(error)}
         </Notice>
       )}
+      {wrong > 0 && <Categories />}
       <table>
         <thead>
           <tr>

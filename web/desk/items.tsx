@@ -2,6 +2,7 @@
 import { ImageOff, Package, Plus, Trash2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { ItemVersion } from '../../seller/api.ts'
+import { ApiProblem } from '../../shop/api-problem.ts'
 import type { ItemBody } from '../../shop/bodies.ts'
 import { Badge, Button, Choice, Dialog, Empty } from '../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../kit/frame.tsx'
@@ -18,7 +19,7 @@ import { changedItems, news, noteItems, seller, session } from './seller.ts'
 
 const availabilities = [
   ['all', 'All'],
-  ['onSale', 'On sale'],
+  ['onSale', 'In stock'],
   ['soldOut', 'Sold out'],
 ] as const
 type Availability = (typeof availabilities)[number][0]
@@ -94,9 +95,20 @@ function Stock({
   )
 }
 
-async function edit(call: () => Promise<ItemVersion>): Promise<void> {
+async function edit(id: string, call: () => Promise<ItemVersion>): Promise<void> {
+  const before = changedItems.value.get(id)
   const { item } = await session.require(call)
-  noteItems([[item.id, item]])
+  // What the feed has said meanwhile may be newer than this answer. It brings this edit anyway.
+  if (changedItems.value.get(id) === before) noteItems([[id, item]])
+}
+
+/** Takes away as many as there are, if some were sold in the meantime. */
+function changeUnits(id: string, change: number): Promise<ItemVersion> {
+  return seller.changeUnits(id, change).catch((error) => {
+    if (!(error instanceof ApiProblem && error.code === 'TOO_FEW_UNITS')) throw error
+    const left = Number(error.body.available)
+    return left > 0 ? changeUnits(id, -left) : seller.getItem(id)
+  })
 }
 
 function StockLine({ item }: { readonly item: ItemBody }) {
@@ -107,18 +119,18 @@ function StockLine({ item }: { readonly item: ItemBody }) {
   const setPicture = (file: File | undefined) =>
     picture.run(async () => {
       const base64 = file && (await shrink(file))
-      await edit(() => seller.setPicture(id, base64))
+      await edit(id, () => seller.setPicture(id, base64))
     })
   async function savePrice(typed: string): Promise<void> {
     const price = moneyFrom(typed)
     if (price === undefined) throw new Error(priceHint)
-    await edit(() => seller.changePrice(id, price))
+    await edit(id, () => seller.changePrice(id, price))
   }
   // As a difference, so that units which are sold while the seller types are not sold twice.
   async function saveUnits(typed: string, seen: string): Promise<void> {
     if (!/^\d+$/.test(typed)) throw new Error('Write a whole number, 0 or more.')
     const change = Number(typed) - Number(seen)
-    if (change !== 0) await edit(() => seller.changeUnits(id, change))
+    if (change !== 0) await edit(id, () => changeUnits(id, change))
   }
   return (
     <li class="stock">

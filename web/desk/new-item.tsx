@@ -8,7 +8,7 @@ import { toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { categories, categoryName, moneyFrom, priceHint, settings } from '../kit/market.ts'
 import { Picture } from '../kit/picture.tsx'
-import { fieldProblem, formProblem, isolated, isUndecided, problemText } from '../kit/words.ts'
+import { fieldProblem, formProblem, hasCode, isolated, problemText } from '../kit/words.ts'
 import { PictureInput, shrink } from './pictures.tsx'
 import { news, noteItems, seller, session } from './seller.ts'
 
@@ -28,7 +28,7 @@ export function NewItem({ onClose }: { onClose(): void }) {
   const [condition, setCondition] = useState('new')
   const picture = usePicture()
   const { isBusy, error, run } = useAction()
-  /** Kept after a request without an answer, so that the next click cannot make a second item. */
+  /** One for the whole form. So a second click after a lost answer cannot make a second item. */
   const key = useRef(newKey())
   const submit = (text: (name: string) => string) =>
     run(async () => {
@@ -37,7 +37,14 @@ export function NewItem({ onClose }: { onClose(): void }) {
         seller.createItem(wanted, { idempotencyKey: key.current }),
       )
       const { item } = await created.catch((error) => {
-        if (!isUndecided(error)) key.current = newKey()
+        if (hasCode(error, 'IDEMPOTENCY_MISMATCH')) {
+          news.items.value += 1
+          throw new Error(
+            'Your first attempt has arrived after all. Close this, and find it in your list.',
+          )
+        }
+        // The server refuses a wrong field before it looks at the key.
+        if (hasCode(error, 'QUANTITY_LIMIT')) key.current = newKey()
         throw error
       })
       await addPicture(item.id, picture.base64)

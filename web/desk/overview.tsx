@@ -9,7 +9,7 @@ export function Rating() {
   const figures = [
     ['Units sold', value?.itemsSold.toLocaleString()],
     ['Votes', value && (value.up + value.down).toLocaleString()],
-    ['Positive', value && shareUp(value)],
+    ['Votes up', value && shareUp(value)],
   ]
   return (
     <dl class="figures">

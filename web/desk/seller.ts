@@ -15,7 +15,7 @@ export const session = new Session('seller', seller)
 /** Items as they are now, if they have changed since a list was loaded. Null: it is removed. */
 export const changedItems = signal<ReadonlyMap<string, ItemBody | null>>(new Map())
 
-/** Each counts up when what it names must be loaded again. */
+/** Counters that trigger a reload. */
 export const news = { items: signal(0), sales: signal(0), rating: signal(0) }
 
 export const isLive = signal(true)
@@ -44,7 +44,7 @@ function apply(changes: readonly ChangeBody[]): void {
   }
 }
 
-/** What has happened before the cursor was taken is in none of its changes. */
+/** The feed has nothing from before its cursor. */
 function loadEverythingAgain(): void {
   changedItems.value = new Map()
   for (const counter of Object.values(news)) counter.value += 1

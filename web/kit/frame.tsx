@@ -32,6 +32,12 @@ type Site = {
 }
 
 export function startSite(site: Site): void {
+  try {
+    decodeURIComponent(location.pathname)
+  } catch {
+    // The router would fail at a path such as /items/%.
+    history.replaceState(null, '', '/not-found')
+  }
   render(
     <LocationProvider>
       <Frame {...site} />

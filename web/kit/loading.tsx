@@ -6,7 +6,7 @@ import { Button, Notice } from './components.tsx'
 import { problemText } from './words.ts'
 
 export type Loading<Value> = {
-  /** While it is loaded again, the value before. */
+  /** Keeps the previous value during a reload. */
   readonly value: Value | undefined
   readonly error: unknown
   readonly isBusy: boolean
@@ -44,6 +44,7 @@ export function Loaded<Value>({ from: { value, error, reload }, children }: Load
     return (
       <p class="loading muted" role="status">
         <span class="spinner" /> Loading …
+        <small>The marketplace is slow to answer. This page keeps trying.</small>
       </p>
     )
   }
@@ -57,7 +58,7 @@ export function Loaded<Value>({ from: { value, error, reload }, children }: Load
 /** Somebody has closed a dialog instead of answering it. That is nothing to report. */
 export class Cancelled extends Error {}
 
-/** Something that a button does, one at a time. `onError`: instead of showing `error`. */
+/** Something that a button does, one at a time. A failure sets `error`, and calls `onError`. */
 export function useAction(onError?: (error: unknown) => void) {
   const [state, setState] = useState<{ isBusy: boolean; error?: unknown }>({ isBusy: false })
   const isRunning = useRef(false)

@@ -8,16 +8,18 @@ import { stored } from './settings.ts'
 
 type Holder = { readonly token: string; readonly id: number; readonly name: string }
 
-const isRefused = (error: unknown): boolean => error instanceof ApiProblem && error.status === 401
+const isUnauthorized = (error: unknown): boolean =>
+  error instanceof ApiProblem && error.status === 401
 
 export class Session {
   readonly holder = signal<Holder | undefined>(undefined)
-  /** Whether the last one has ended without a logout. */
+  /** Whether the last session has ended without a logout. */
   readonly hasExpired = signal(false)
   /** Set while something waits for a login. */
   readonly prompt = signal<{ resolve(): void; cancel(): void } | undefined>(undefined)
   readonly #client: AccountClient<unknown>
   readonly #store
+  #created: string | undefined
 
   constructor(role: 'buyer' | 'seller', client: AccountClient<unknown>) {
     this.#client = client
@@ -27,9 +29,12 @@ export class Session {
   }
 
   async logIn(request: AccountRequest, { isNew }: { readonly isNew: boolean }): Promise<void> {
-    if (isNew) await this.#client.createAccount(request)
     const { username, password } = request
+    // Not again, if only the login has failed.
+    if (isNew && username !== this.#created) await this.#client.createAccount(request)
+    if (isNew) this.#created = username
     const { token, account } = await this.#client.login({ username, password })
+    this.#created = undefined
     this.hasExpired.value = false
     this.#keep({ token, id: account.id, name: account.name })
   }
@@ -46,7 +51,7 @@ export class Session {
     try {
       return await work()
     } catch (error) {
-      if (isRefused(error) && token !== undefined && token === this.#client.token) {
+      if (isUnauthorized(error) && token !== undefined && token === this.#client.token) {
         this.hasExpired.value = true
         this.#keep(undefined)
       }
@@ -54,19 +59,24 @@ export class Session {
     }
   }
 
-  /** For what anybody may do. If the session has ended, it goes on without. */
+  /** For calls that need no login. After a 401, it repeats the call without a token. */
   browse<Value>(work: () => Promise<Value>): Promise<Value> {
-    return this.call(work).catch((error) => (isRefused(error) ? work() : Promise.reject(error)))
+    return this.call(work).catch((error) =>
+      isUnauthorized(error) ? work() : Promise.reject(error),
+    )
   }
 
   /** Asks for a login if need be, and then does the work. Rejects with Cancelled without one. */
   async require<Value>(work: () => Promise<Value>): Promise<Value> {
+    const asker = this.holder.value?.id
     for (;;) {
       await this.askForLogin()
+      // Somebody else has logged in, who never pressed the button.
+      if (asker !== undefined && asker !== this.holder.value?.id) throw new Cancelled()
       try {
         return await this.call(work)
       } catch (error) {
-        if (!isRefused(error) || this.holder.value !== undefined) throw error
+        if (!isUnauthorized(error) || this.holder.value !== undefined) throw error
       }
     }
   }

@@ -32,7 +32,7 @@ function inTurn(call: () => Promise<CartBody>): Promise<CartBody> {
 
 export const loadCart = (): Promise<CartBody> => session.call(() => inTurn(() => buyer.cart()))
 
-/** A cart ends with its session, after a few idle minutes. So each change is saved for the next. */
+/** A cart ends with its session, after a few idle minutes. So each change is saved, too. */
 export function changeCart(change: () => Promise<CartBody>): Promise<CartBody> {
   return session.require(async () => {
     try {
@@ -54,6 +54,7 @@ session.holder.subscribe(() => {
   refreshCart()
 })
 // It may have changed in another window.
+addEventListener('focus', refreshCart)
 document.addEventListener('visibilitychange', () => document.hidden || refreshCart())
 
 const seenItems = new LruMap<string, ItemBody>(500)

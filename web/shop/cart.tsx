@@ -1,6 +1,8 @@
 /** The cart. Whatever has changed about an item is explained at its line, with a way to solve it. */
 import { ShoppingBag, Trash2 } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
 import type { CartBody, CartLineBody } from '../../buyer/api.ts'
 import { NeedsAccount } from '../kit/account.tsx'
 import { Button, Empty, Notice } from '../kit/components.tsx'
@@ -9,6 +11,7 @@ import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { counted, isolated } from '../kit/words.ts'
 import { buyer, cart, changeCart, loadCart, session, unitsInCart } from './buyer.ts'
+import { isUnanswered } from './buying.ts'
 import { Line } from './items.tsx'
 import { Stepper } from './stepper.tsx'
 
@@ -66,11 +69,21 @@ export function WithCart(props: WithCartProps) {
 
 function LoadedCart({ children }: WithCartProps) {
   const loading = useLoad('', loadCart)
+  const { route } = useLocation()
+  const purchaseId = loading.value?.purchaseId
+  // As after a reload while paying. That page waits for the outcome.
+  useEffect(() => void (purchaseId && route(`/purchases/${purchaseId}`, true)), [purchaseId, route])
   return (
     <Loaded from={{ ...loading, value: loading.value && cart.value }}>
       {(seen) =>
         seen.lines.length === 0 ? (
           <Empty icon={ShoppingBag} title="Your cart is empty">
+            {isUnanswered() && (
+              <p>
+                Your last payment got no answer, but may have gone through.{' '}
+                <a href="/purchases">See your purchases.</a>
+              </p>
+            )}
             <a class="button primary" href="/">
               Look around
             </a>
@@ -110,6 +123,14 @@ export function CartLines({ seen, canEdit = false }: Props & { readonly canEdit?
   )
 }
 
+/** The servers take differences. So it asks first: another window may have changed the line. */
+async function withUnits(itemId: string, units: number): Promise<CartBody> {
+  const now = await buyer.cart()
+  const more = units - (now.lines.find((line) => line.itemId === itemId)?.quantity ?? 0)
+  if (more === 0) return now
+  return await (more > 0 ? buyer.addToCart(itemId, more) : buyer.removeFromCart(itemId, -more))
+}
+
 function CartLine({
   seen,
   line,
@@ -119,12 +140,7 @@ function CartLine({
   const { isBusy, run } = useAction(toastProblem)
   const change = (call: () => Promise<CartBody>) => run(() => changeCart(call))
   const remove = () => change(() => buyer.removeFromCart(itemId))
-  const setUnits = (units: number) =>
-    change(() =>
-      units > quantity
-        ? buyer.addToCart(itemId, units - quantity)
-        : buyer.removeFromCart(itemId, quantity - units),
-    )
+  const setUnits = (units: number) => change(() => withUnits(itemId, units))
   const prices = `from ${moneyText(price)} to ${moneyText(currentPrice)}`
   const risen = seen.problems.filter(({ code }) => code === 'PRICE_ROSE').length
   const accept = risen > 1 ? `Accept all ${risen} new prices` : 'Accept the new price'

@@ -1,16 +1,16 @@
 /** The checkout: a card, the cart as it is bought, and one button. */
 import { LockKeyhole } from 'lucide-preact'
-import { useRef, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
-import type { CartBody, SeenCart } from '../../buyer/api.ts'
+import type { CartBody } from '../../buyer/api.ts'
 import type { Card } from '../../common/card.ts'
 import { type CardBehaviour, testCards } from '../../payment-soap/card.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
-import { newKey } from '../kit/client-runtime.ts'
 import { Button, Field, Form, Notice, Select } from '../kit/components.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { fieldProblem, formProblem, isUndecided } from '../kit/words.ts'
-import { buyer, changeCart, loadCart, session } from './buyer.ts'
+import { fieldProblem, formProblem, hasCode } from '../kit/words.ts'
+import { session } from './buyer.ts'
+import { buy, isUnanswered } from './buying.ts'
 import { CartLines, isBlocked, Total, totalText, WithCart } from './cart.tsx'
 
 export function CheckoutPage() {
@@ -60,7 +60,9 @@ function Payment({ seen }: { readonly seen: CartBody }) {
     expiration: `12/${(new Date().getFullYear() + 3) % 100}`,
     securityCode: '123',
   })
-  const { isBusy, error, pay } = usePurchase()
+  const { route } = useLocation()
+  const { isBusy, error, run } = useAction()
+  const pay = () => run(async () => route(`/purchases/${await buy(seen, card)}`, true))
   const field = (name: keyof Card) => ({
     value: card[name],
     required: true,
@@ -68,12 +70,12 @@ function Payment({ seen }: { readonly seen: CartBody }) {
     onInput: (event: { currentTarget: HTMLInputElement }) =>
       setCard({ ...card, [name]: event.currentTarget.value }),
   })
-  const problem = explain(error)
-  const isOpen = isUndecided(error)
+  const isRepeat = !isBusy && isUnanswered(seen)
+  const problem = isRepeat ? noAnswer : explain(error)
   return (
     <section class="card stack" aria-label="Payment">
       <h2>Payment</h2>
-      <Form onSubmit={() => pay(seen, card)}>
+      <Form onSubmit={pay}>
         <Notice tone="plain">
           Nobody is charged: the payment service only pretends to. Do not enter a real card.
         </Notice>
@@ -100,40 +102,17 @@ function Payment({ seen }: { readonly seen: CartBody }) {
           look="primary"
           icon={LockKeyhole}
           isBusy={isBusy}
-          isOff={isBlocked(seen) && !isOpen}
+          isOff={isBlocked(seen) && !isRepeat}
         >
-          {isBusy ? 'Paying …' : isOpen ? 'Try again' : `Pay ${totalText(seen)}`}
+          {isBusy ? 'Paying …' : isRepeat ? 'Try again' : `Pay ${totalText(seen)}`}
         </Button>
       </Form>
     </section>
   )
 }
 
-/** Until a purchase has got a yes or a no, each further click repeats it under the same key. */
-function usePurchase() {
-  const { route } = useLocation()
-  const attempt = useRef<{ readonly key: string; readonly seen: SeenCart } | undefined>(undefined)
-  const { isBusy, error, run } = useAction()
-  async function buy(shown: CartBody, card: Card): Promise<void> {
-    // A lower price is accepted first, so that it cannot rise again before the purchase (P16).
-    const accept = () => changeCart(() => buyer.acceptPrices(shown))
-    attempt.current ??= { key: newKey(), seen: shown.problems.length > 0 ? await accept() : shown }
-    const { key, seen } = attempt.current
-    try {
-      const { id } = await session.require(() =>
-        buyer.startPurchase(seen, card, { idempotencyKey: key }),
-      )
-      route(`/purchases/${id}`, true)
-    } catch (error) {
-      if (isUndecided(error)) throw error
-      attempt.current = undefined
-      // It shows what has changed.
-      await loadCart().catch(() => undefined)
-      throw error
-    }
-  }
-  return { isBusy, error, pay: (shown: CartBody, card: Card) => run(() => buy(shown, card)) }
-}
+const noAnswer =
+  'The marketplace has not answered, so we do not know yet whether you have bought this. It is safe to try again: you cannot be charged twice.'
 
 const refusals: Readonly<Record<string, string>> = {
   OUT_OF_STOCK: 'Somebody else was faster, and there are not enough units left.',
@@ -142,9 +121,8 @@ const refusals: Readonly<Record<string, string>> = {
 }
 
 function explain(error: unknown): string | undefined {
-  if (isUndecided(error)) {
-    return 'The marketplace has not answered, so we do not know yet whether you have bought this. It is safe to try again: you cannot be charged twice.'
-  }
+  if (hasCode(error, 'IDEMPOTENCY_MISMATCH'))
+    return 'Your earlier attempt went through: see your purchases. Pay again only if you want all this twice.'
   const known = error instanceof ApiProblem ? refusals[error.code] : undefined
   const text = known ?? formProblem(error)
   const isRefused = known !== undefined || (error instanceof ApiProblem && error.status === 402)

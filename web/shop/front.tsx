@@ -36,13 +36,11 @@ export function FrontPage() {
             </Empty>
           ) : (
             <>
-              <Shelf title="What sells">
-                {bestsellers.length === 0 ? (
-                  <p class="muted">Nothing has been sold yet. Be the first to buy.</p>
-                ) : (
+              {bestsellers.length > 0 && (
+                <Shelf title="What sells">
                   <Tiles items={bestsellers} />
-                )}
-              </Shelf>
+                </Shelf>
+              )}
               <Shelf title="What is new" more="/search">
                 <Tiles items={newest} />
               </Shelf>

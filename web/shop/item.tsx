@@ -1,13 +1,14 @@
 /** The page of one item. More shelves, such as "bought together", belong below it. */
 import { ShoppingBag, Store } from 'lucide-preact'
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import type { ItemBody } from '../../shop/bodies.ts'
+import { newKey } from '../kit/client-runtime.ts'
 import { Badge, Button, Notice } from '../kit/components.tsx'
 import { Heading, NotFound, useTitle } from '../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
 import { categoryName, moneyText } from '../kit/market.ts'
 import { Picture, shareUp, Votes } from '../kit/picture.tsx'
-import { counted, hasCode, problemText } from '../kit/words.ts'
+import { counted, hasCode, isUndecided, problemText } from '../kit/words.ts'
 import { buyer, cart, changeCart, rememberItem, session } from './buyer.ts'
 import { fewUnits, Shelf, Tiles } from './items.tsx'
 import { Stepper } from './stepper.tsx'
@@ -74,6 +75,21 @@ function AddToCart({ item, reload }: Props & { reload(): void }) {
   const inCart = cart.value?.lines.find(({ itemId }) => itemId === item.id)?.quantity ?? 0
   const left = item.quantity - inCart
   const wanted = Math.max(1, Math.min(units, left))
+  /** Kept while a request has no answer, so that trying again does not add the units twice. */
+  const attempt = useRef<{ readonly units: number; readonly idempotencyKey: string }>(undefined)
+  const add = () =>
+    run(async () => {
+      if (attempt.current?.units !== wanted)
+        attempt.current = { units: wanted, idempotencyKey: newKey() }
+      const { idempotencyKey } = attempt.current
+      await changeCart(() => buyer.addToCart(item.id, wanted, { idempotencyKey })).catch(
+        (error) => {
+          if (!isUndecided(error)) attempt.current = undefined
+          throw error
+        },
+      )
+      attempt.current = undefined
+    })
   const toCart = (
     <a class="button" href="/cart">
       Go to cart
@@ -84,13 +100,7 @@ function AddToCart({ item, reload }: Props & { reload(): void }) {
       {item.quantity > 0 && (
         <div class="row add">
           <Stepper label="Units to add" value={wanted} max={left} onChange={setUnits} />
-          <Button
-            look="primary"
-            icon={ShoppingBag}
-            isBusy={isBusy}
-            isOff={left <= 0}
-            onClick={() => run(() => changeCart(() => buyer.addToCart(item.id, wanted)))}
-          >
+          <Button look="primary" icon={ShoppingBag} isBusy={isBusy} isOff={left <= 0} onClick={add}>
             Add to cart
           </Button>
         </div>

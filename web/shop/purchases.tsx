@@ -110,7 +110,7 @@ function Receipt({ purchase }: { readonly purchase: PurchaseBody }) {
         <div class="stack tight">
           <h2 class="receipt-title">{timeText(transitions[0]?.at ?? '')}</h2>
           <small class="muted">
-            Card ending in {card.last4} · <a href={`/purchases/${id}`}>{id}</a>
+            Card ending in {card.last4} · Purchase <a href={`/purchases/${id}`}>{id}</a>
           </small>
         </div>
         <div class="row">

@@ -104,7 +104,7 @@ const covers: Readonly<Record<string, Cover>> = {
     motif: [
       shape('M70 82l23-7 22 7 23-7v64l-23 7-22-7-23 7z', cream),
       shape('M93 75l22 7v64l-22-7z', wood.light),
-      dashes('M78 132c4-34 30 10 42-26', teal.dark, 2.5, '4 3'),
+      line('M78 132c4-34 30 10 42-26', teal.dark, 2.5),
       line('M120 89l10 10m0-10-10 10', red.main, 3.5),
       shape('M75 102l7-13 7 13z', green.main),
     ],

@@ -71,7 +71,7 @@ export const clothing: Drawings = {
     shadow(66, 150),
     shape('M34 82c0-38 132-38 132 0v26c0-38-132-38-132 0z', dark),
     shape('M34 82c0 38 132 38 132 0v28c0 38-132 38-132 0z', main),
-    dashes('M37 97c18 25 108 25 126 0M37 114c18 25 108 25 126 0', light, 1.5, '4 3'),
+    line('M37 97c18 25 108 25 126 0M37 114c18 25 108 25 126 0', light, 1.5),
     line('M122 123h0m12-2h0m12-5h0', cream, 4),
     box(58, 104, 9, 32, dark),
     line('M82 106h22q5 0 5 5v26q0 5-5 5H82q-5 0-5-5v-26q0-5 5-5', gold, 6),

@@ -52,10 +52,37 @@ export function line(path: string, stroke: string, width = 2): string {
   return `<path d="${path}" stroke="${stroke}" stroke-width="${width}"/>`
 }
 
-/** `pattern` is the length of a dash and of a gap. Dashes have square ends. */
+/**
+ * `path`: straight lines, each from an `M`. `pattern`: the length of a dash and of a gap. Each dash is
+ * drawn by itself, because the servers refuse `stroke-dasharray`.
+ */
 export function dashes(path: string, stroke: string, width: number, pattern: string): string {
-  const dashed = `stroke-dasharray="${pattern}" stroke-linecap="butt"`
-  return `<path d="${path}" stroke="${stroke}" stroke-width="${width}" ${dashed}/>`
+  const [dash = 1, gap = dash] = pattern.split(' ').map(Number)
+  const short = (value: number): number => Math.round(value * 10) / 10
+  const parts = path
+    .split('M')
+    .slice(1)
+    .flatMap((one) => {
+      const [x = 0, y = 0, a = 0, b = 0] = (one.match(/-?[\d.]+/g) ?? []).map(Number)
+      const steps = {
+        h: [a, 0],
+        H: [a - x, 0],
+        v: [0, a],
+        V: [0, a - y],
+        l: [a, b],
+        L: [a - x, b - y],
+      }
+      const [dx = 0, dy = 0] = steps[one.replace(/[^a-z]/gi, '') as keyof typeof steps]
+      const length = Math.hypot(dx, dy)
+      const point = (along: number) =>
+        `${short(x + (dx * along) / length)} ${short(y + (dy * along) / length)}`
+      const starts = Array.from(
+        { length: Math.ceil(length / (dash + gap)) },
+        (_, n) => n * (dash + gap),
+      )
+      return starts.map((start) => `M${point(start)} ${point(Math.min(length, start + dash))}`)
+    })
+  return `<path d="${parts.join('')}" stroke="${stroke}" stroke-width="${width}" stroke-linecap="butt"/>`
 }
 
 export function box(x: number, y: number, w: number, h: number, fill: string, round = 3): string {

@@ -95,7 +95,7 @@ export const vintage: Drawings = {
   ],
   'Pocket Watch': () => [
     shadow(52),
-    dashes('M100 36c44-18 72 20 60 64s10 58-12 64', brass.dark, 4, '5 2'),
+    line('M100 36c44-18 72 20 60 64s10 58-12 64', brass.dark, 4),
     ring(92, 42, 11, brass.main, 4),
     box(84, 49, 16, 16, brass.dark),
     disc(92, 113, 51, brass.dark),

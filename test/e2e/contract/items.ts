@@ -1,7 +1,7 @@
 /** Items and their lists, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { newSession } from '../../rest/caller.ts'
-import { drawing, goodCard, lamp, usd } from '../people.ts'
+import { png, goodCard, lamp, usd } from '../people.ts'
 import { type Market, statusOf } from './market.ts'
 
 export function itemContract(market: () => Market): void {
@@ -24,7 +24,7 @@ export function itemContract(market: () => Market): void {
     expect(changed.headers.etag).not.toBe(etag)
     expect(await statusOf(sell('changePrice', { ...ifMatch, body: price }))).toBe(412)
     expect(await statusOf(sell('changeUnits', { ...ifMatch, body: { change: 1 } }))).toBe(412)
-    const picture = { body: { base64: drawing('red') } }
+    const picture = { body: { base64: png('red') } }
     expect(await statusOf(sell('setPicture', { ...ifMatch, ...picture }))).toBe(412)
     expect(await statusOf(sell('removePicture', ifMatch))).toBe(412)
     expect((await sell('setPicture', { params, ...picture })).body.picture).toMatch(/^\/pictures/)
@@ -42,7 +42,7 @@ export function itemContract(market: () => Market): void {
       sell('showItem', mine),
       sell('changePrice', { ...mine, body }),
       sell('changeUnits', { ...mine, body: { change: 1 } }),
-      sell('setPicture', { ...mine, body: { base64: drawing('red') } }),
+      sell('setPicture', { ...mine, body: { base64: png('red') } }),
       sell('removePicture', mine),
       buy('showItem', { params: { id: '1-999999' } }),
       buy('addToCart', { body: { itemId: '1-999999', quantity: 1 } }),

@@ -13,7 +13,7 @@ import {
 } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
 import type { TestCluster } from '../cluster.ts'
-import { drawing, goodCard, lamp, usd } from '../people.ts'
+import { png, goodCard, lamp, usd } from '../people.ts'
 
 /** Low limits. Every call comes from another address, so only tests that want to reach them do. */
 export const limits = { accounts: 3, failedLogins: 3, perSecond: 1, requests: 100 }
@@ -64,7 +64,7 @@ export async function openMarket(cluster: TestCluster) {
     showItem: () => ({ params: { id: itemId } }),
     changePrice: () => ({ params: { id: itemId }, body: { price: usd(4_490) } }),
     changeUnits: () => ({ params: { id: itemId }, body: { change: 1 } }),
-    setPicture: () => ({ params: { id: itemId }, body: { base64: drawing('red') } }),
+    setPicture: () => ({ params: { id: itemId }, body: { base64: png('red') } }),
     removePicture: () => ({ params: { id: itemId } }),
     removeItems: () => ({ body: { ids: ['1-999999'] } }),
     showFeedback: () => ({ params: { id: itemId } }),

@@ -1,7 +1,7 @@
 /** Repeated requests with an idempotency key, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { type CallOptions, newSession, password } from '../../rest/caller.ts'
-import { drawing, lamp, usd } from '../people.ts'
+import { png, lamp, usd } from '../people.ts'
 import { type Call, type Market, newKey } from './market.ts'
 
 export function repeatContract(market: () => Market): void {
@@ -39,8 +39,8 @@ export function repeatContract(market: () => Market): void {
       [
         sell,
         'setPicture',
-        { params, body: { base64: drawing('red') } },
-        { params, body: { base64: drawing('blue') } },
+        { params, body: { base64: png('red') } },
+        { params, body: { base64: png('blue') } },
       ],
       [sell, 'removePicture', { params }, { params, headers: { 'If-Match': '"1"' } }],
       [sell, 'removeItems', { body: { ids: ['1-999998'] } }, { body: { ids: ['1-999999'] } }],

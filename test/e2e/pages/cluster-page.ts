@@ -33,11 +33,11 @@ export function clusterPageTests(visit: () => Visit): void {
 
   it('follows a write through each protocol into five databases, step by step', async () => {
     const page = await open()
-    await see(page, 'Things to try')
+    await see(page, 'Try this (1 of')
     await see(page, 'leads in term')
     await look(page, 'cluster-quiet')
     const stages = {
-      Products: /The leader gives it place \d+ in its log, and sends it to products-\d/,
+      Products: /The leader makes it entry \d+ of the log, and sends it to products-\d/,
       Customers: /It is the turn of customers-\d/,
     }
     for (const group of ['Products', 'Customers'] as const) {
@@ -83,6 +83,9 @@ export function clusterPageTests(visit: () => Visit): void {
     await see(page, '0 failed')
     await press(page, 'Keep writing')
 
+    // Not through the many writes since then.
+    await press(page, 'Step back')
+    await page.getByRole('log').locator('[aria-current=step]').waitFor()
     await click(
       page
         .getByRole('log')
@@ -90,10 +93,7 @@ export function clusterPageTests(visit: () => Visit): void {
         .filter({ hasText: `${leader} is killed` }),
       /\d/,
     )
-    await products
-      .getByText(/^No leader/)
-      .first()
-      .waitFor()
+    await products.getByText('An election is due').first().waitFor()
     await press(page, '1/10')
     await products.locator('.headline').getByText(/leads/).waitFor()
 

@@ -48,10 +48,14 @@ export function failoverTests(visit: () => Visit): void {
     })
   })
 
-  /** The servers get the purchases, but the page gets no answer while `isLost` says so. */
-  async function loseAnswers(page: Page, isLost: (sent: number) => boolean) {
+  /** The servers get these requests, but the page gets no answer while `isLost` says so. */
+  async function loseAnswers(
+    page: Page,
+    isLost: (sent: number) => boolean,
+    path = '/v1/purchases',
+  ) {
     const sent: { readonly url: string; readonly key: string | undefined }[] = []
-    await page.route('**/v1/purchases', async (route) => {
+    await page.route(`**${path}`, async (route) => {
       sent.push({ url: route.request().url(), key: route.request().headers()['idempotency-key'] })
       const response = await route.fetch()
       await (isLost(sent.length) ? route.abort() : route.fulfill({ response }))
@@ -74,17 +78,27 @@ export function failoverTests(visit: () => Visit): void {
     const { cluster, windows } = visit()
     const seller = await newSeller(cluster.report)
     const page = await atCheckout(visit(), (await putUp(seller)).id)
-    const browsing = await windows.open(cluster.report.buyers[0] ?? '')
+    const [browsing, adding] = [
+      await windows.open(cluster.report.buyers[0] ?? ''),
+      await atCheckout(visit(), '2-1'),
+    ]
     await browsing.route('**/v1/**', (route) => route.abort())
     await follow(browsing, 'Books')
+    await follow(adding, 'Trail Shoe, red')
     let isLost = true
     const sent = await loseAnswers(page, () => isLost)
+    await loseAnswers(adding, () => isLost, '/v1/cart/items')
+    await press(adding, 'Add to cart')
     await press(page, /^Pay/)
     await see(page, 'we do not know yet')
     await look(page, 'shop-checkout-no-answer')
     await see(browsing, 'The marketplace does not answer')
     await look(browsing, 'shop-search-error')
+    await see(adding, 'The marketplace does not answer')
     isLost = false
+    const repeated = adding.waitForResponse('**/v1/cart/items')
+    await press(adding, 'Add to cart')
+    expect((await (await repeated).json()).lines).toMatchObject([{ quantity: 2 }])
     await press(page, 'Try again')
     await see(page, 'Thank you')
     expect(new Set(sent.map(({ key }) => key)).size).toBe(1)

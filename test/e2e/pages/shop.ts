@@ -1,7 +1,7 @@
 /** What buyers do in the shop. The first test finds it empty, and adds the demo items. */
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { newSeller, usd } from '../people.ts'
+import { newBuyer, newSeller, usd } from '../people.ts'
 import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
 import { atCheckout, newUsername, putUp, showsPicture } from './shopping.ts'
 
@@ -45,6 +45,8 @@ export function shopTests(visit: () => Visit): void {
     await page.goto(`${cluster.report.buyers[0]}/items/2-999999`)
     await see(page, 'There is nothing at this address')
     await look(page, 'shop-not-found')
+    await page.goto(`${cluster.report.buyers[0]}/items/%E0`)
+    await see(page, 'There is nothing at this address')
   })
 
   it('sells to someone who has only a keyboard', async () => {
@@ -148,6 +150,22 @@ export function shopTests(visit: () => Visit): void {
     await logIn(page, username)
     await see(page, 'Thank you')
     expect((await elsewhere.listPurchases()).items).toHaveLength(1)
+  })
+
+  it('does not pay for somebody else who logs in at the checkout', async () => {
+    const { report } = visit().cluster
+    const [first, second] = [newUsername(), newUsername()]
+    const other = await newBuyer(report, second)
+    await other.addToCart('2-2', 1)
+    await other.saveCart()
+    const page = await atCheckout(visit(), '2-2', first)
+    const elsewhere = createBuyerClient({ servers: report.buyers })
+    await elsewhere.login({ username: first, password })
+    await elsewhere.endOtherSessions()
+    await press(page, /^Pay/)
+    await logIn(page, second)
+    await page.getByRole('button', { name: /^Pay \$/ }).waitFor()
+    expect((await other.listPurchases()).items).toEqual([])
   })
 
   it('sells the last unit once, when it is bought in two windows at once [P2, P9]', async () => {

@@ -5,7 +5,7 @@ import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { send } from '../../rest/http.ts'
 import { until } from '../../until.ts'
 import type { TestCluster } from '../cluster.ts'
-import { buyCart, drawing, lamp, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
+import { buyCart, png, lamp, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
 import { codeOf, putUp } from './asking.ts'
 
 export function pictureRules(cluster: () => TestCluster): void {
@@ -16,18 +16,18 @@ export function pictureRules(cluster: () => TestCluster): void {
   it('a picture of up to 256 KiB is served by every server, under its hash, for ever [I14]', async () => {
     const seller = await newSeller(report())
     const { id } = await putUp(seller)
-    const file = Buffer.from(drawing('teal', PICTURE_MAX_BYTES), 'base64')
-    const headers = { Authorization: `Bearer ${seller.token}`, 'Content-Type': 'image/png' }
+    const file = Buffer.from(png('teal', PICTURE_MAX_BYTES), 'base64')
+    const headers = { Authorization: `Bearer ${seller.token}`, 'Content-Type': 'image/jpeg' }
     const url = `${report().sellers[0]}/v1/items/${id}/picture`
     const { picture } = JSON.parse((await send({ url, method: 'PUT', headers, body: file })).text)
     expect(picture).toBe(`/pictures/${createHash('sha256').update(file).digest('hex')}`)
     for (const server of [...report().buyers, ...report().sellers]) {
       const answer = await get(picture, server)
       expect(answer.text).toBe(file.toString())
-      expect(answer.headers['content-type']).toMatch(/^image\/svg/)
+      expect(answer.headers['content-type']).toBe('image/png')
       expect(answer.headers['cache-control']).toBe('public, max-age=31536000, immutable')
     }
-    expect(await codeOf(seller.setPicture(id, drawing('teal', PICTURE_MAX_BYTES + 1)))).toBe(
+    expect(await codeOf(seller.setPicture(id, png('teal', PICTURE_MAX_BYTES + 1)))).toBe(
       'BODY_TOO_LARGE',
     )
     expect(await codeOf(seller.setPicture(id, btoa('<script>alert(1)</script>')))).toBe(
@@ -40,14 +40,14 @@ export function pictureRules(cluster: () => TestCluster): void {
 
   it('a picture stays as long as any item has it, and a seller’s room is limited [I15]', async () => {
     const [seller, other] = [await newSeller(report()), await newSeller(report())]
-    const shared = drawing('plum', PICTURE_MAX_BYTES)
+    const shared = png('plum', PICTURE_MAX_BYTES)
     const ids: string[] = []
     for (let count = 0; count < 5; count += 1) ids.push((await putUp(seller)).id)
     const [first = '', , , , last = ''] = ids
     for (const id of ids.slice(0, 4)) await seller.setPicture(id, shared)
-    expect(await codeOf(seller.setPicture(last, drawing('red')))).toBe('QUANTITY_LIMIT')
-    await seller.setPicture(first, drawing('blue'))
-    await seller.setPicture(last, drawing('red'))
+    expect(await codeOf(seller.setPicture(last, png('red')))).toBe('QUANTITY_LIMIT')
+    await seller.setPicture(first, png('blue'))
+    await seller.setPicture(last, png('red'))
     // It is refused after the present one was let go, which must be undone.
     expect(await codeOf(seller.setPicture(last, shared))).toBe('QUANTITY_LIMIT')
     expect((await get((await seller.getItem(last)).item.picture)).status).toBe(200)

@@ -1,5 +1,9 @@
 /** A step is one thing that has happened, in one sentence, with the rule behind it. */
-import type { ClusterEvent, DatabaseGroup } from '../../launcher/cluster-page/events.ts'
+import type {
+  ClusterEvent,
+  Condition,
+  DatabaseGroup,
+} from '../../../launcher/cluster-page/events.ts'
 
 /** Each is a heading of these pages. A test checks that. */
 export const rules = {
@@ -49,6 +53,9 @@ export function receiversOf(
     ? members.filter((name) => name !== process)
     : [`${groupOf(process)}-${to}`]
 }
+
+export const isReachable = (condition: Condition | undefined): boolean =>
+  condition === 'up' || condition === 'slow'
 
 export const majorityOf = (members: number): number => Math.floor(members / 2) + 1
 

@@ -4,8 +4,8 @@ import {
   type ClusterEvent,
   type Condition,
   eventsSince,
-} from '../../launcher/cluster-page/events.ts'
-import type { Standing } from '../../replication/recording/events.ts'
+} from '../../../launcher/cluster-page/events.ts'
+import type { Standing } from '../../../replication/recording/events.ts'
 import { rules } from './steps.ts'
 import { tellStory } from './story.ts'
 
@@ -25,11 +25,11 @@ const stands = (atMs: number, process: string, standing: Standing): ClusterEvent
 
 const raft = names('products').flatMap((name, id) => [
   is(0, name, 'up'),
-  stands(0, name, { state: id === 0 ? 'leader' : 'follower', round: 1, leader: 0 }),
+  stands(0, name, { state: id === 0 ? 'leader' : 'follower', termOrView: 1, leader: 0 }),
 ])
 const sequencer = names('customers').flatMap((name) => [
   is(0, name, 'up'),
-  stands(0, name, { state: 'operational', round: 1, view: [0, 1, 2] }),
+  stands(0, name, { state: 'operational', termOrView: 1, view: [0, 1, 2] }),
 ])
 const told = (events: readonly ClusterEvent[]): string[] =>
   tellStory([...raft, ...sequencer, ...events], [...names('products'), ...names('customers')]).map(
@@ -39,7 +39,7 @@ const told = (events: readonly ClusterEvent[]): string[] =>
 it('every rule is a heading of its page', () => {
   for (const rule of Object.values(rules)) {
     const [page, anchor] = rule.split('#')
-    const text = readFileSync(new URL(`../../docs/${page}`, import.meta.url), 'utf8')
+    const text = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8')
     const headings = [...text.matchAll(/^#+ (.*)/gm)].map(([, heading = '']) =>
       heading.toLowerCase(),
     )
@@ -53,11 +53,11 @@ it('tells an election, and does not take the return of the killed leader for ste
   expect(
     told([
       is(1_000, 'products-0', 'killed'),
-      stands(1_400, 'products-1', { state: 'preCandidate', round: 1 }),
-      stands(1_401, 'products-1', { state: 'candidate', round: 2 }),
-      stands(1_410, 'products-1', { state: 'leader', round: 2, leader: 1 }),
+      stands(1_400, 'products-1', { state: 'preCandidate', termOrView: 1 }),
+      stands(1_401, 'products-1', { state: 'candidate', termOrView: 2 }),
+      stands(1_410, 'products-1', { state: 'leader', termOrView: 2, leader: 1 }),
       is(5_000, 'products-0', 'silent'),
-      stands(6_000, 'products-0', { state: 'follower', round: 1 }),
+      stands(6_000, 'products-0', { state: 'follower', termOrView: 1 }),
       is(6_001, 'products-0', 'up'),
     ]),
   ).toEqual([
@@ -78,18 +78,18 @@ it('tells each phase of a view change once, however many members go through it',
       is(1_000, 'customers-2', 'paused'),
       ...both(1_500, {
         state: 'gather',
-        round: undefined,
+        termOrView: undefined,
         reason: 'member 2 was not heard for 500 ms',
       }),
-      ...both(1_510, { state: 'commit', round: undefined }),
-      ...both(1_520, { state: 'recovery', round: undefined }),
-      ...both(1_530, { state: 'operational', round: 2, view: [0, 1] }),
+      ...both(1_510, { state: 'commit', termOrView: undefined }),
+      ...both(1_520, { state: 'recovery', termOrView: undefined }),
+      ...both(1_530, { state: 'operational', termOrView: 2, view: [0, 1] }),
     ]),
   ).toEqual([
     expect.stringMatching(/^customers-2 is paused/),
     expect.stringContaining('because customers-2 was not heard for 500 ms'),
     expect.stringContaining('proposes a new view'),
-    expect.stringContaining('the longest of their logs'),
+    expect.stringContaining('from the longest log'),
     expect.stringContaining('members 0 and 1 take turns in view 2'),
   ])
 })
@@ -102,7 +102,7 @@ it('says when the majority is lost, and when it is back', () => {
   ])
   expect(texts).toEqual([
     expect.stringContaining('still a majority'),
-    expect.stringContaining('1 of 3 are no majority'),
+    expect.stringContaining('only 1 of 3 are left'),
     expect.stringContaining('there is a majority again'),
   ])
 })

@@ -1,6 +1,6 @@
 /** Follows a write from the server through the protocol into all databases, by its log index. */
-import type { ClusterEvent } from '../../launcher/cluster-page/events.ts'
-import { listed } from '../kit/words.ts'
+import type { ClusterEvent } from '../../../launcher/cluster-page/events.ts'
+import { listed } from '../../kit/words.ts'
 import {
   type Arrow,
   durationText,
@@ -19,7 +19,7 @@ export type Journey = {
 
 /** Members where nobody waits for a write apply it up to a second later (docs/decisions/0019). */
 const appliedWithinMs = 1_500
-/** While writes keep coming, one is followed every so often. One that comes alone always is. */
+/** One write in each such period is followed, and every write that comes after a pause. */
 const followEveryMs = 6_000
 const aloneAfterMs = 900
 
@@ -52,8 +52,8 @@ type Trail = {
   readonly members: readonly string[]
 }
 
-/** Nothing if the event is missing: a very busy member does not record them all. */
-function at<Event extends ClusterEvent>(
+/** A very busy member does not record all events. */
+function ifRecorded<Event extends ClusterEvent>(
   event: Event | undefined,
   tell: (event: Event) => Told,
 ): Step[] {
@@ -91,17 +91,17 @@ function stepsOf(trail: Trail, nowMs: number): Step[] {
     : `${applied.length} of ${members.length} databases have it now, and the rest will catch up`
   const last = applied.at(-1)
   return [
-    ...at({ ...write, atMs: write.atMs - tookMs }, () => ({
+    ...ifRecorded({ ...write, atMs: write.atMs - tookMs }, () => ({
       text: `A server hands the write “${what}” to ${process}.`,
       arrows: [['servers', process]],
     })),
     ...(isRaft ? throughRaft(trail) : throughSequencer(trail)),
-    ...at(write, () => ({
-      text: `${process} has applied it to its database, and answers the server after ${durationText(tookMs)}.`,
+    ...ifRecorded(write, () => ({
+      text: `${process} has applied “${what}” to its database, and answers the server after ${durationText(tookMs)}.`,
       tone: 'good',
       arrows: [[process, 'servers']],
     })),
-    ...at(
+    ...ifRecorded(
       isOver && last ? { ...last, atMs: Math.max(last.atMs, write.atMs + 0.01) } : undefined,
       () => ({ text: `${rest}; nobody had to wait for that.` }),
     ),
@@ -117,25 +117,29 @@ function throughRaft(trail: Trail): Step[] {
   const appends = sent(trail, 'append').filter(inTime)
   const acks = sent(trail, 'appendAccepted').filter(inTime)
   const followers = unique(appends.flatMap((append) => receiversOf(append, trail.members)))
+  const others =
+    followers.length < trail.members.length - 1
+      ? ', which is enough; the others get it a moment later'
+      : ''
   const confirmed = unique(acks.map((ack) => ack.process))
   const forward = sent(trail, 'forward')
     .filter(inTime)
     .findLast((event) => event.process === process)
   return [
-    ...at(forward, ({ to }) => ({
+    ...ifRecorded(forward, ({ to }) => ({
       text: `${process} does not lead, so it forwards the write to the leader.`,
       arrows: [[process, `products-${to}`]],
     })),
-    ...at(appends[0], ({ process: leader }) => ({
-      text: `The leader gives it place ${index} in its log, and sends it to ${listed(followers)}.`,
+    ...ifRecorded(appends[0], ({ process: leader }) => ({
+      text: `The leader makes it entry ${index} of the log, and sends it to ${listed(followers)}${others}.`,
       arrows: followers.map((to): Arrow => [leader, to]),
     })),
-    ...at(acks.at(-1), ({ to }) => ({
+    ...ifRecorded(acks.at(-1), ({ to }) => ({
       text: `${listed(confirmed)} ${confirmed.length === 1 ? 'has it on disk, and tells' : 'have it on disk, and tell'} the leader.`,
       arrows: confirmed.map((from): Arrow => [from, `products-${to}`]),
     })),
-    ...at(committed, () => ({
-      text: 'A majority has it on disk, so it is committed: no crash can undo it now.',
+    ...ifRecorded(committed, () => ({
+      text: 'The leader’s own disk counts, too, so a majority has it: it is committed, and no crash can undo it.',
     })),
   ]
 }
@@ -153,20 +157,20 @@ function throughSequencer(trail: Trail): Step[] {
   const request = sent(trail, 'request').find((event) => event.process === process)
   const sequence = sent(trail, 'sequence').find((event) => event.index === index)
   return [
-    ...at(request, () => ({
-      text: `${process} sends it to all members, as a request that has no place yet.`,
+    ...ifRecorded(request, () => ({
+      text: `${process} sends it to all members, as a request that has no number yet.`,
       arrows: toAll(process),
     })),
-    ...at(sequence, ({ process: sequencer }) => ({
-      text: `It is the turn of ${sequencer}: it gives the write place ${index} and tells all, and the turn moves on.`,
+    ...ifRecorded(sequence, ({ process: sequencer }) => ({
+      text: `It is the turn of ${sequencer}: it makes the write entry ${index} of the log and tells all, and the turn moves on.`,
       arrows: toAll(sequencer),
     })),
-    ...at(logged.at(-1), () => ({
+    ...ifRecorded(logged.at(-1), () => ({
       text: `${listed(holders)} ${holders.length === 1 ? 'has' : 'have'} it on disk.`,
       arrows: holders.flatMap((from): Arrow[] => (from === process ? [] : [[from, process]])),
     })),
-    ...at(committed, () => ({
-      text: `${process} hears that a majority has it on disk, so it is stable: no crash can undo it now.`,
+    ...ifRecorded(committed, () => ({
+      text: `${process} hears that a majority has it on disk, so it is committed: no crash can undo it.`,
     })),
   ]
 }

@@ -1,0 +1,54 @@
+/** Buys the cart. Until a purchase has got a yes or a no, each further try repeats it as it was. */
+import { signal } from '@preact/signals'
+import type { CartBody } from '../../buyer/api.ts'
+import type { Card } from '../../common/card.ts'
+import { ApiProblem } from '../../shop/api-problem.ts'
+import { newKey } from '../kit/client-runtime.ts'
+import { isUndecided } from '../kit/words.ts'
+import { buyer, changeCart, loadCart, session } from './buyer.ts'
+
+type Attempt = {
+  readonly buyerId: number | undefined
+  readonly idempotencyKey: string
+  readonly seen: CartBody
+  readonly card: Card
+}
+
+/** Outside of any page, because the buyer may look elsewhere and come back. */
+const unanswered = signal<Attempt | undefined>(undefined)
+
+/** Whether a purchase has got no answer: one of this cart, or of any. */
+export function isUnanswered(cart?: CartBody): boolean {
+  const attempt = unanswered.value
+  if (attempt === undefined || attempt.buyerId !== session.holder.value?.id) return false
+  return cart === undefined || cart.version === attempt.seen.version
+}
+
+/** Unlike a 401 or a 429, these say what has become of the purchase. */
+const isVerdict = (error: unknown): boolean =>
+  error instanceof ApiProblem && [402, 409, 422].includes(error.status)
+
+/** Resolves with the id of the purchase, which may still be under way. */
+export async function buy(shown: CartBody, card: Card): Promise<string> {
+  const earlier = isUnanswered(shown) ? unanswered.value : undefined
+  const attempt = earlier ?? (await prepare(shown, card))
+  try {
+    const { id } = await session.require(() =>
+      buyer.startPurchase(attempt.seen, attempt.card, { idempotencyKey: attempt.idempotencyKey }),
+    )
+    unanswered.value = undefined
+    return id
+  } catch (error) {
+    const isOpen = isUndecided(error) || (earlier !== undefined && !isVerdict(error))
+    unanswered.value = isOpen ? attempt : undefined
+    // The cart then shows what has changed.
+    if (!isOpen) await loadCart().catch(() => undefined)
+    throw error
+  }
+}
+
+async function prepare(shown: CartBody, card: Card): Promise<Attempt> {
+  // A lower price is accepted first, so that it cannot rise again before the purchase (P16).
+  const seen = shown.problems.length > 0 ? await changeCart(() => buyer.acceptPrices(shown)) : shown
+  return { buyerId: session.holder.value?.id, idempotencyKey: newKey(), seen, card }
+}
