@@ -30,7 +30,7 @@ const eventsMax = 50_000
 
 type Watched = {
   readonly plan: PlannedProcess
-  /** Undefined: it runs no protocol. */
+  /** Undefined: it is a server. */
   readonly member: WatchedMember | undefined
   /** Undefined: it has not been asked yet. */
   answers?: boolean
@@ -123,7 +123,11 @@ export class ClusterWatch {
   /** Follows changes of the members, renews what was done to links, and forgets old events. */
   #tend(): void {
     this.#findRunning()
-    const plans = planCluster(withMemberChanges(this.#cluster).config)
+    const { config } = withMemberChanges(this.#cluster)
+    // Nothing that the page says about members is true of a group without a protocol.
+    const plans = planCluster(config).filter(
+      ({ group }) => !isDatabaseGroup(group) || config.engines[group] !== 'postgres',
+    )
     for (const [name, { plan, member, link }] of this.#watched) {
       if (link !== undefined) member?.disturb(link).catch(this.#onError)
       if (
@@ -140,7 +144,7 @@ export class ClusterWatch {
 
   #watch(plan: PlannedProcess): void {
     const { name, group } = plan
-    const isMember = isDatabaseGroup(group) && this.#cluster.config.engines[group] !== 'postgres'
+    const isMember = isDatabaseGroup(group)
     const watched: Watched = { plan, member: isMember ? new WatchedMember(plan) : undefined }
     this.#watched.set(name, watched)
     const isWatched = (): boolean => this.#watched.get(name) === watched

@@ -24,8 +24,8 @@ export function ClusterPage() {
           {canAct() && <Shoppers />}
         </Heading>
         <p class="muted">
-          Every member of a group keeps the same numbered list of writes, the log. A write is
-          committed once most members have it on disk. Then each applies it to its own database.
+          All members of a group keep the same numbered list of writes, the log. A write is
+          committed once most of them have it on disk.
         </p>
       </div>
       {!isConnected.value && (

@@ -47,9 +47,13 @@ export function clusterPageTests(visit: () => Visit): void {
       )
       // A busy machine may need longer for the last database than the page waits.
       const sendAndRead = async () => {
+        const read = async () => (await steps.allTextContents()).join()
+        const entryIn = (text: string) => /entry \d+/.exec(text)?.[0]
+        const before = entryIn(await read())
         await click(panel(page, group), 'Send a write')
-        await page.waitForTimeout(2_500)
-        return await steps.textContent()
+        await expect.poll(async () => entryIn(await read())).not.toBe(before)
+        await expect.poll(read).toMatch(/databases have it now/)
+        return await read()
       }
       await expect.poll(sendAndRead).toMatch(whole)
     }
@@ -79,7 +83,6 @@ export function clusterPageTests(visit: () => Visit): void {
       .getByText(new RegExp(`^(?!${leader}).* leads`))
       .waitFor()
     expect(cluster.process(leader).pid).toBeUndefined()
-    await look(page, 'cluster-election')
     await see(page, '0 failed')
     await press(page, 'Keep writing')
 
@@ -94,8 +97,15 @@ export function clusterPageTests(visit: () => Visit): void {
       /\d/,
     )
     await products.getByText('An election is due').first().waitFor()
+    await click(
+      page.getByRole('log').getByRole('listitem').filter({ hasText: 'starts an election' }).first(),
+      /\d/,
+    )
+    await products.getByRole('button', { name: 'candidate' }).first().waitFor()
     await press(page, '1/10')
     await products.locator('.headline').getByText(/leads/).waitFor()
+    await press(page, 'Live')
+    await look(page, 'cluster-election')
 
     const opened = page.waitForEvent('popup')
     await page
@@ -119,7 +129,10 @@ export function clusterPageTests(visit: () => Visit): void {
     const leader = await findLeader(products)
     await click(products, 'Cut off')
     await told(page, `${leader} steps down`)
-    await told(page, 'The election is over')
+    await products
+      .locator('.headline')
+      .getByText(new RegExp(`^(?!${leader}).* leads`))
+      .waitFor()
     await click(products, 'Bring back')
     await told(page, `${leader} is back`)
 

@@ -17,7 +17,13 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   const visit = () => ({ cluster, windows })
 
   beforeAll(async () => {
-    const environment = { ARGON2_MEMORY_KIB: '1024', ITEM_NAME_MAX: '120' }
+    // A browser keeps a small machine busy. That must not cause elections and view changes.
+    const patient = {
+      RAFT_ELECTION_MIN_MS: '1200',
+      RAFT_ELECTION_MAX_MS: '2000',
+      SEQUENCER_FAILURE_TIMEOUT_MS: '1500',
+    }
+    const environment = { ...patient, ARGON2_MEMORY_KIB: '1024', ITEM_NAME_MAX: '120' }
     cluster = await startCluster({ flags: ['--sellers', '2', '--buyers', '3'], environment })
     windows = await Windows.start()
   })

@@ -119,7 +119,7 @@ function throughRaft(trail: Trail): Step[] {
   const followers = unique(appends.flatMap((append) => receiversOf(append, trail.members)))
   const others =
     followers.length < trail.members.length - 1
-      ? ', which is enough; the others get it a moment later'
+      ? ', which is enough; the others can get it later'
       : ''
   const confirmed = unique(acks.map((ack) => ack.process))
   const forward = sent(trail, 'forward')
