@@ -2,8 +2,9 @@
 import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { newBuyer, newSeller, goodCard } from '../people.ts'
+import { putUp } from '../rules/asking.ts'
 import { createAccount, follow, look, press, see, type Visit } from './browser.ts'
-import { atCheckout, newUsername, putUp, showsPicture } from './shopping.ts'
+import { atCheckout, newUsername, showsPicture } from './shopping.ts'
 
 export function failoverTests(visit: () => Visit): void {
   async function without(

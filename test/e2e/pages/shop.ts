@@ -2,8 +2,9 @@
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { newBuyer, newSeller, usd } from '../people.ts'
+import { putUp } from '../rules/asking.ts'
 import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
-import { atCheckout, newUsername, putUp, showsPicture } from './shopping.ts'
+import { atCheckout, newUsername, showsPicture } from './shopping.ts'
 
 export function shopTests(visit: () => Visit): void {
   it('says so when it is empty, and has pictures after ./agora seed', async () => {
@@ -163,8 +164,12 @@ export function shopTests(visit: () => Visit): void {
     await elsewhere.login({ username: first, password })
     await elsewhere.endOtherSessions()
     await press(page, /^Pay/)
+    await see(page, 'Your session has ended')
+    const sent: string[] = []
+    page.on('request', (request) => sent.push(`${request.method()} ${request.url()}`))
     await logIn(page, second)
     await page.getByRole('button', { name: /^Pay \$/ }).waitFor()
+    expect(sent.filter((request) => /^POST .*purchases$/.test(request))).toEqual([])
     expect((await other.listPurchases()).items).toEqual([])
   })
 

@@ -1,19 +1,9 @@
 /** Steps that many tests of the pages begin with. */
 import { randomUUID } from 'node:crypto'
 import type { Page } from 'playwright-core'
-import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
-import type { ItemBody } from '../../../shop/bodies.ts'
-import { lamp } from '../people.ts'
 import { createAccount, follow, press, see, type Visit } from './browser.ts'
 
 export const newUsername = (): string => `u${randomUUID().slice(0, 8)}`
-
-export async function putUp(
-  seller: SellerClient,
-  fields: Partial<ItemRequest> = {},
-): Promise<ItemBody> {
-  return (await seller.createItem({ ...lamp, ...fields })).item
-}
 
 /** A new buyer with one unit of the item in the cart, before the click that pays. */
 export async function atCheckout(
