@@ -27,7 +27,7 @@ export function sequencerGist({ header, parts }: SequencerMessage): Gist[] {
 
 type Summary = Record<Stage, number> & { standing: Standing; turn: number | undefined }
 
-/** What raft/status.ts and sequencer/status.ts put into `protocolDetails`, as far as it is used here. */
+/** The fields that this file reads of `protocolDetails` (raft/status.ts, sequencer/status.ts). */
 type RaftDetails = { role: string; term: number; leader: number | null } & Record<
   'durableIndex' | 'deliveredIndex',
   number

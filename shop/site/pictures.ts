@@ -1,4 +1,4 @@
-/** `GET /pictures/{hash}`: the picture of an item. It needs no session, because an <img> sends none. */
+/** `GET /pictures/{hash}`: an item's picture. It needs no token, because an <img> sends none. */
 import type { Express } from 'express'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'

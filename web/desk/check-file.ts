@@ -1,4 +1,4 @@
-/** Checks a CSV file line by line, with the reader of the command line and the rules of the servers. */
+/** Checks a CSV file line by line, by the same rules as the command line and the servers. */
 import './without-eval.ts'
 import { batchItem } from '../../seller/bodies.ts'
 import { columnOf, type Line, type Problem, readItems } from '../../seller/import/csv.ts'

@@ -10,7 +10,7 @@ export function counted(count: number, thing: string): string {
 export const listed = (things: readonly string[]): string =>
   new Intl.ListFormat('en-GB').format(things)
 
-/** For a name within a sentence: one that runs from right to left must not take its neighbours along. */
+/** Keeps a right-to-left name from reordering the sentence around it. */
 export const isolated = (name: string): string => `\u2068${name}\u2069`
 
 export function sentence(text: string): string {

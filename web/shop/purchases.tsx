@@ -1,4 +1,4 @@
-/** The history of purchases, with votes. What else one can do about a purchase belongs in `Receipt`. */
+/** The history of purchases, with votes. Further actions, such as refunds, go into `Receipt`. */
 import { signal } from '@preact/signals'
 import { ReceiptText, ThumbsDown, ThumbsUp } from 'lucide-preact'
 import { useEffect } from 'preact/hooks'

@@ -15,7 +15,7 @@ import { Tiles } from './items.tsx'
 
 type Asked = Partial<Record<'q' | 'category' | 'condition' | 'min' | 'max', string>>
 
-/** The search in the address, and a way to change it. Only its first letter is a step in the history. */
+/** Reads and changes the search in the address. A whole search is one entry in the history. */
 function useAsked(): [Asked, (change: Asked) => void] {
   const { path, query, route } = useLocation()
   const isHere = path === '/search'
