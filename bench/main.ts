@@ -14,6 +14,7 @@ import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
 import { raftBench } from './raft.ts'
 import { describeMachine, formatRuns } from './report.ts'
 import { searchBench } from './search/command.ts'
+import { spikeBench } from './spike/command.ts'
 
 const mixNames = Object.keys(mixes) as MixName[]
 const mixHelp = [
@@ -59,6 +60,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     })
     .addCommand(idleBench())
     .addCommand(feedBench())
+    .addCommand(spikeBench())
     .addCommand(raftBench())
     .addCommand(broadcastBench())
     .addCommand(datagramsBench())

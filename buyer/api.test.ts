@@ -16,6 +16,9 @@ const open: PurchaseBody = {
   authorizationId: null,
   failure: null,
   transitions: [],
+  place: null,
+  refunds: [],
+  boughtTogether: [],
 }
 let server: Server | undefined
 

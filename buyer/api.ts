@@ -20,6 +20,7 @@ import {
   pathWithQuery,
 } from '../shop/http-client.ts'
 import type { BuyerBody, CartBody, PurchaseBody, SearchQuery, SellerRatingBody } from './bodies.ts'
+import { LINE_WAIT_MAX_MS } from './purchase/timing.ts'
 
 export type {
   BuyerBody,
@@ -29,10 +30,12 @@ export type {
   SearchQuery,
 } from './bodies.ts'
 
-/** Servers answer a purchase within 10 s, whether it is settled or not. */
+/** After the line, servers answer a purchase within 10 s, whether it is settled or not. */
 const PURCHASE_TIMEOUT_MS = 15_000
-/** How long `buy` polls after an answer of 202. Servers settle purchases within 30 s. */
+/** How long `buy` waits for a purchase that is not in the queue. Servers settle it within 30 s. */
 const SETTLED_WITHIN_MS = 45_000
+/** The server answers as soon as the purchase has ended. The pause is for one that does not wait. */
+const WAIT = { prefer: 'wait=10' }
 const POLL_MS = 300
 
 /** The cart that the buyer has seen: any answer of the cart's operations. */
@@ -42,6 +45,8 @@ export type BuyerClient = AccountClient<BuyerBody> & {
   search(query?: SearchQuery): Promise<PageBody<ItemBody> & { readonly partial?: true }>
   /** What has sold most lately. */
   bestsellers(query?: PageQuery): Promise<readonly ItemBody[]>
+  /** Up to three other items that most buyers have bought with these. */
+  boughtTogether(itemIds: readonly string[]): Promise<readonly ItemBody[]>
   /** ITEM_NOT_FOUND */
   getItem(itemId: string): Promise<ItemBody>
   cart(): Promise<CartBody>
@@ -55,11 +60,11 @@ export type BuyerClient = AccountClient<BuyerBody> & {
   acceptPrices(seen: SeenCart, options?: WriteOptions): Promise<CartBody>
   /**
    * Buys the whole cart and waits for the outcome. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED,
-   * CART_EMPTY, CART_CHANGED (it is not the seen one any more), PURCHASE_IN_PROGRESS,
-   * PURCHASE_ABANDONED.
+   * CART_EMPTY, CART_CHANGED (it is not the seen one any more), PURCHASE_REFUSED,
+   * PURCHASE_ABANDONED. PURCHASE_IN_PROGRESS also if this one is under review, which may take hours.
    */
   buy(seen: SeenCart, card: Card, options?: WriteOptions): Promise<PurchaseBody>
-  /** Like `buy`, but returns after 10 s, even if the purchase is not settled. */
+  /** Like `buy`, but returns as soon as the purchase has to wait in the queue or for a review. */
   startPurchase(seen: SeenCart, card: Card, options?: WriteOptions): Promise<PurchaseBody>
   /** Newest first. */
   listPurchases(query?: PageQuery): Promise<PageBody<PurchaseBody>>
@@ -85,10 +90,12 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
       get<PageBody<ItemBody>>(pathWithQuery('/v1/items', { ...query, keyword: keywords })),
     bestsellers: async (query: PageQuery = {}) =>
       (await get<{ items: ItemBody[] }>(pathWithQuery('/v1/bestsellers', query))).items,
+    boughtTogether: async (item: readonly string[]) =>
+      (await get<{ items: ItemBody[] }>(pathWithQuery('/v1/bought-together', { item }))).items,
     getItem: (itemId: string) => get<ItemBody>(itemPath(itemId)),
     async buy(seen: SeenCart, card: Card, write?: WriteOptions) {
       const started = await startPurchase(api, seen, card, write)
-      return settledPurchase(started, getPurchase)
+      return settledPurchase(api, started)
     },
     startPurchase: (seen: SeenCart, card: Card, write?: WriteOptions) =>
       startPurchase(api, seen, card, write),
@@ -138,25 +145,33 @@ async function startPurchase(
     path: '/v1/purchases',
     body: { card, cartVersion },
     attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
+    lineMs: LINE_WAIT_MAX_MS,
     idempotencyKey: options.idempotencyKey,
   })
   return answer.body
 }
 
 /** Polls a purchase until it is settled. If it fails, throws the problem that says why. */
-async function settledPurchase(
-  started: PurchaseBody,
-  getPurchase: (id: string) => Promise<PurchaseBody>,
-): Promise<PurchaseBody> {
-  const giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
+async function settledPurchase(api: ApiClient, started: PurchaseBody): Promise<PurchaseBody> {
+  const { id: purchaseId } = started
+  const path = `/v1/purchases/${purchaseId}`
+  const request = { path, headers: WAIT, attemptTimeoutMs: PURCHASE_TIMEOUT_MS, isPatient: true }
+  let giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
   let purchase = started
   while (isOpen(purchase.state)) {
-    if (Date.now() >= giveUpAtMs) {
-      const detail = `Purchase ${purchase.id} is still ${purchase.state}. Look it up again later.`
-      throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, purchaseId: purchase.id })
+    if (purchase.state === 'review') {
+      const detail =
+        `We have to check purchase ${purchaseId} first. Its items are set aside for you, ` +
+        'and you pay only if it goes through.'
+      throw new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS', detail, purchaseId })
     }
-    await sleep(POLL_MS)
-    purchase = await getPurchase(purchase.id)
+    if (purchase.state === 'queued') giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
+    if (Date.now() >= giveUpAtMs) {
+      const detail = `Purchase ${purchaseId} is still ${purchase.state}. Look it up again later.`
+      throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, purchaseId })
+    }
+    if (purchase !== started) await sleep(POLL_MS)
+    purchase = (await api.request<PurchaseBody>({ method: 'get', ...request })).body
   }
   const { failure } = purchase
   if (failure === null) return purchase

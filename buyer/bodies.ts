@@ -3,8 +3,9 @@
  */
 import { z } from 'zod'
 import { type ErrorCode, errorTable } from '../common/errors.ts'
+import { tiers } from '../common/fair-queue.ts'
 import { purchaseStates } from '../common/purchase-states.ts'
-import { accountFields, money, rating } from '../shop/bodies.ts'
+import { accountFields, money, rating, refund } from '../shop/bodies.ts'
 
 const itemId = z.string().meta({ examples: ['3-1042'] })
 const units = z
@@ -20,7 +21,8 @@ export const buyer = z
     itemsPurchased: z
       .int()
       .min(0)
-      .meta({ examples: [12] }),
+      .meta({ description: 'Units, without those that were refunded.', examples: [12] }),
+    tier: z.enum(tiers).meta({ description: 'A higher tier is served more often in the queue.' }),
   })
   .meta({ id: 'Buyer' })
 
@@ -98,6 +100,10 @@ const purchaseLine = z
       description:
         'Per unit: the price seen in the cart, and from `reserved` on the price that is paid.',
     }),
+    refunded: z
+      .int()
+      .min(0)
+      .meta({ description: 'Units that are refunded, or being refunded.', examples: [0] }),
   })
   .meta({ id: 'PurchaseLine' })
 
@@ -105,6 +111,14 @@ export const purchase = z
   .object({
     id: purchaseId,
     state,
+    place: z
+      .int()
+      .min(1)
+      .nullable()
+      .meta({
+        description: 'While it is `queued`: 1 is next. Buyers of a higher tier may get ahead.',
+        examples: [null],
+      }),
     lines: z.array(purchaseLine),
     total: money,
     card: z.object({
@@ -130,6 +144,12 @@ export const purchase = z
         at: z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] }),
       }),
     ),
+    refunds: z.array(refund).meta({ description: 'The latest 20, oldest first.' }),
+    boughtTogether: z
+      .array(z.object({ itemId, name: z.string().meta({ examples: ['Red sock'] }) }))
+      .meta({
+        description: 'When it is completed: up to three items that others bought with these.',
+      }),
   })
   .meta({ id: 'Purchase' })
 

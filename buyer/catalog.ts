@@ -41,6 +41,7 @@ const partial = z.literal(true).optional().meta({
 export function addCatalogOperations(api: Api, options: BuyerOptions): void {
   addSearch(api, options)
   addBestsellers(api, options)
+  addBoughtTogether(api, options)
   addShowItem(api, options)
   addSellerRating(api, options)
 }
@@ -111,6 +112,37 @@ function addBestsellers(api: Api, { groups, sessions }: BuyerOptions): void {
       const address = clientAddressOf(request)
       const { items } = await browse(sessions, { request, deadline }, (accountId) =>
         groups.products.listBestsellers({ context: { address, accountId }, limit }, { deadline }),
+      )
+      return { body: { items: items.map(itemBody) } }
+    },
+  )
+}
+
+function addBoughtTogether(api: Api, { groups, sessions }: BuyerOptions): void {
+  const error = 'must be given 1 to 100 times'
+  const item = z
+    .preprocess(
+      (value) => (typeof value === 'string' ? [value] : value),
+      z.array(field.itemId, { error }).min(1, { error }).max(100, { error }),
+    )
+    .meta({ description: 'Repeat it for all items of a cart.', examples: [['3-1042']] })
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/bought-together',
+      id: 'listBoughtTogether',
+      tag: 'Items',
+      summary: 'List up to three other items for sale that most buyers have bought with these',
+      session: 'optional',
+      query: z.strictObject({ item }),
+      replies: {
+        200: { description: 'The best first', schema: z.object({ items: z.array(bodies.item) }) },
+      },
+    },
+    async ({ request, query: { item: ids }, deadline }) => {
+      const address = clientAddressOf(request)
+      const { items } = await browse(sessions, { request, deadline }, (accountId) =>
+        groups.products.listBoughtTogether({ context: { address, accountId }, ids }, { deadline }),
       )
       return { body: { items: items.map(itemBody) } }
     },

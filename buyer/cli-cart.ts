@@ -1,6 +1,7 @@
 /** The commands that show and change the cart. */
 import type { Command } from 'commander'
 import { formatMoney } from '../common/money.ts'
+import { oneLine } from '../platform/terminal/style.ts'
 import { wholeNumber } from '../shop/cli/accounts.ts'
 import type { CliContext } from '../shop/cli/context.ts'
 import { printTable, say, type ShownColumn } from '../shop/cli/output.ts'
@@ -29,7 +30,14 @@ export function addCartCommands(program: Command, context: () => Context): void 
   program
     .command('cart')
     .description('show the cart')
-    .action(() => changed((client) => client.cart()))
+    .action(async () => {
+      const cart = await context().client.cart()
+      printCart(context(), cart)
+      await lookUpBoughtTogether(
+        context(),
+        cart.lines.map(({ itemId }) => itemId),
+      )
+    })
   program
     .command('add')
     .argument('<item>')
@@ -74,6 +82,28 @@ export function unitsIn({ lines }: CartBody): number {
 
 export function sayProblems({ problems }: CartBody): void {
   for (const { message } of problems) say(`! ${message}`)
+}
+
+export function sayBoughtTogether(
+  context: Context,
+  others: readonly { readonly itemId: string; readonly name: string }[],
+): void {
+  if (context.json || others.length === 0) return
+  say('Often bought together:')
+  for (const { itemId, name } of others) {
+    context.seen.add('item', itemId)
+    say(`  ${itemId}  ${oneLine(name)}`)
+  }
+}
+
+/** It is an extra: if it fails, the command has still succeeded. */
+export async function lookUpBoughtTogether(context: Context, itemIds: string[]): Promise<void> {
+  if (context.json || itemIds.length === 0) return
+  const others = await context.client.boughtTogether(itemIds).catch(() => [])
+  sayBoughtTogether(
+    context,
+    others.map(({ id, name }) => ({ itemId: id, name })),
+  )
 }
 
 function printCart(context: Context, cart: CartBody): void {

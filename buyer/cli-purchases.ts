@@ -3,6 +3,7 @@ import type { Command } from 'commander'
 import type { ZodType } from 'zod'
 import type { Card } from '../common/card.ts'
 import { formatMoney } from '../common/money.ts'
+import { isOpen } from '../common/purchase-states.ts'
 import { readSecret, validateWith } from '../platform/terminal/secrets.ts'
 import { readTextOrInput } from '../platform/text-file.ts'
 import { wholeNumber } from '../shop/cli/accounts.ts'
@@ -19,8 +20,8 @@ import {
 import { examples } from '../shop/cli/program.ts'
 import { ApiProblem } from '../shop/api-problem.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from './api.ts'
-import { sayProblems, unitsIn } from './cli-cart.ts'
-import { buyWithProgress } from './cli-waiting.ts'
+import { sayBoughtTogether, sayProblems, unitsIn } from './cli-cart.ts'
+import { buyWithProgress, waitingFor } from './cli-waiting.ts'
 
 type Context = CliContext<BuyerClient>
 
@@ -30,8 +31,14 @@ export const purchaseColumns: readonly ShownColumn<PurchaseBody>[] = [
   { title: 'state', value: ({ state }) => state },
   { title: 'lines', value: ({ lines }) => String(lines.length), align: 'right', mayDrop: true },
   { title: 'total', value: ({ total }) => formatMoney(total), align: 'right' },
+  { title: 'refunded', value: refundedText, align: 'right', mayDrop: true },
   { title: 'card', value: ({ card }) => `…${card.last4}` },
 ]
+
+function refundedText({ lines, total }: PurchaseBody): string {
+  const amount = lines.reduce((sum, { price, refunded }) => sum + price.amount * refunded, 0)
+  return amount > 0 ? formatMoney({ ...total, amount }) : ''
+}
 
 const cardFileHelp = 'JSON {name, number, expiration, securityCode}; - is standard input'
 
@@ -57,6 +64,7 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
       context().seen.add('purchase', purchase.id)
       const text = `Bought for ${formatMoney(purchase.total)}; purchase ${purchase.id}.`
       printResult(context(), purchase, text)
+      sayBoughtTogether(context(), purchase.boughtTogether)
     })
 
   program
@@ -122,12 +130,17 @@ function describePurchase(purchase: PurchaseBody): string {
     ({ quantity, itemId, name, price }) =>
       `${quantity} × ${itemId} ${name ?? ''} at ${formatMoney(price)}`,
   )
+  const refunds = purchase.refunds.map(({ createdAt, total, lines, state }) => {
+    const units = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`).join(', ')
+    return `${shownTime(createdAt)} ${formatMoney(total)} for ${units}: ${state}`
+  })
   return describeFields({
     purchase: purchase.id,
-    state: purchase.state,
+    state: isOpen(purchase.state) ? `${purchase.state}: ${waitingFor(purchase)}` : purchase.state,
     ...(purchase.failure === null ? {} : { failure: purchase.failure.message }),
     lines,
     total: formatMoney(purchase.total),
+    ...(refunds.length === 0 ? {} : { refunds }),
     card: `…${purchase.card.last4}`,
     steps: purchase.transitions.map(({ state, at }) => `${shownTime(at)} ${state}`),
   })

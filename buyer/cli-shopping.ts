@@ -14,6 +14,7 @@ import {
 import { printPage, printResult, type ShownColumn, say } from '../shop/cli/output.ts'
 import { examples } from '../shop/cli/program.ts'
 import type { BuyerClient, PurchaseBody } from './api.ts'
+import { lookUpBoughtTogether } from './cli-cart.ts'
 import { purchaseColumns } from './cli-purchases.ts'
 
 type Context = CliContext<BuyerClient>
@@ -93,6 +94,7 @@ function addLookingCommands(program: Command, context: () => Context): void {
       context().seen.add('item', item.id)
       context().seen.add('seller', String(item.sellerId))
       printResult(context(), item, describeItem(item, { withSeller: true }))
+      await lookUpBoughtTogether(context(), [item.id])
     })
 
   program

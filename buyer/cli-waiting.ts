@@ -4,7 +4,6 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Card } from '../common/card.ts'
-import type { PurchaseState } from '../common/purchase-states.ts'
 import type { CliContext } from '../shop/cli/context.ts'
 import { asTyped } from '../shop/cli/context.ts'
 import { say } from '../shop/cli/output.ts'
@@ -31,14 +30,14 @@ export async function buyWithProgress(
   }
 }
 
-/** Prints the id of the purchase, then each new state, until `settled` is aborted. */
+/** Prints the id of the purchase, then each new state or place, until `settled` is aborted. */
 async function reportProgress(
   context: CliContext<BuyerClient>,
   settled: AbortSignal,
 ): Promise<void> {
   const { client } = context
   let purchaseId: string | undefined
-  let state: PurchaseState | undefined
+  let said: string | undefined
   try {
     await sleep(FIRST_LOOK_MS, undefined, { signal: settled })
     for (; !settled.aborted; await sleep(POLL_MS, undefined, { signal: settled })) {
@@ -46,10 +45,11 @@ async function reportProgress(
       if (purchaseId === undefined) purchaseId = (await client.cart()).purchaseId ?? undefined
       if (purchaseId === undefined) continue
       const purchase = await client.getPurchase(purchaseId)
-      if (settled.aborted || purchase.state === state) continue
-      if (state === undefined) announce(context, purchase.id)
-      state = purchase.state
-      context.waitingFor = `Purchase ${purchase.id} is ${state}: ${waitingFor(state)}`
+      const news = `Purchase ${purchase.id} is ${purchase.state}: ${waitingFor(purchase)}`
+      if (settled.aborted || news === said) continue
+      if (said === undefined) announce(context, purchase.id)
+      said = news
+      context.waitingFor = news
       say(`${context.waitingFor} …`)
     }
   } catch {
@@ -64,11 +64,17 @@ function announce(context: CliContext<BuyerClient>, id: string): void {
   )
 }
 
-function waitingFor(state: PurchaseState): string {
+export function waitingFor({ state, place }: PurchaseBody): string {
   switch (state) {
+    case 'queued':
+      return `many are buying right now; your place is ${place}`
+    case 'review':
+      return 'we are checking it; you pay only if it goes through'
     case 'pending':
+    case 'admitted':
       return 'waiting for the units to be reserved'
     case 'reserved':
+    case 'approved':
       return 'waiting for the payment service'
     case 'paid':
       return 'the card was charged; waiting for the sale to be recorded'

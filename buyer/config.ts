@@ -1,11 +1,20 @@
+import { resolve } from 'node:path'
 import { paymentConfig } from '../payment-soap/config.ts'
+import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { shopConfig } from '../shop/config.ts'
+
+const usualRules = 'buyer/screening/rules.yaml'
 
 export function buyerConfig(read: ConfigReader) {
   const fallback = '127.0.0.1:5020,127.0.0.1:5025,127.0.0.1:5030,127.0.0.1:5035'
   return {
     buyerServers: read.servers('BUYER_SERVERS', fallback),
+    /** How many purchases one server drives at once, and how many may wait for all of them. */
+    purchasesAtOnce: read.integer('PURCHASES_AT_ONCE', 16, [1, 10_000]),
+    queueMax: read.integer('PURCHASE_QUEUE_MAX', 10_000, [1, 1_000_000]),
+    screeningRules: resolve(read.optional('SCREENING_RULES') ?? assetPath(usualRules)),
+    hasBookstoreDoor: read.oneOf('BOOKSTORE_CHECKOUT', ['yes', 'no'], 'no') === 'yes',
     ...paymentConfig(read),
     ...shopConfig(read),
   }

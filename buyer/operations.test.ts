@@ -17,6 +17,7 @@ import {
 } from '../shop/testing/fake-groups.ts'
 import { badFields, type Served, sendExamples, serve, TOKEN } from '../shop/testing/serve.ts'
 import { addBuyerOperations } from './operations.ts'
+import { createBuy } from './purchase/buy.ts'
 import type { Checkout } from './purchase/checkout.ts'
 
 const config = {
@@ -44,14 +45,15 @@ const served: Served[] = []
 
 /** Answers with the purchase as it was opened. */
 const checkout: Checkout = {
-  run: async ({ open, claimedBy }) => ({ ...(await open(claimedBy)), isRepeat: false }),
+  run: async ({ open }) => ({ ...(await open()), isRepeat: false }),
   drain: async () => undefined,
 }
 
 async function buyerServer(groups: FakeGroups, runs = checkout): Promise<Served> {
   const sessions = createSessions(groups.customers, 'BUYER')
+  const buy = createBuy({ ...groups, config, checkout: runs, serverName: 'buyer-0' })
   const one = await serve('buyer', config, (api) =>
-    addBuyerOperations(api, { groups, sessions, config, checkout: runs, serverName: 'buyer-0' }),
+    addBuyerOperations(api, { groups, sessions, config, buy, awaitOutcome: async () => {} }),
   )
   served.push(one)
   return one

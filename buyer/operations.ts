@@ -8,6 +8,7 @@ import { accountBody } from '../shop/wire.ts'
 import type { BuyerBody } from './bodies.ts'
 import { addCartOperations } from './cart.ts'
 import { addCatalogOperations } from './catalog.ts'
+import { tierOf } from './purchase/services.ts'
 import { addPurchaseOperations, type PurchaseOptions } from './purchases.ts'
 import { addVoteOperations } from './votes.ts'
 
@@ -25,5 +26,5 @@ export function addBuyerOperations(api: Api, options: PurchaseOptions): void {
 }
 
 export function buyerBody(account: Account__Output): BuyerBody {
-  return { ...accountBody(account), itemsPurchased: account.itemsPurchased }
+  return { ...accountBody(account), itemsPurchased: account.itemsPurchased, tier: tierOf(account) }
 }

@@ -1,4 +1,5 @@
 /** The process of a buyer server: `node dist/buyer/server.js --index 0`. */
+import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { seededRandom } from '../common/random.ts'
 import { createPaymentClient } from '../payment-soap/client.ts'
@@ -10,12 +11,20 @@ import { createPasswords } from '../shop/passwords.ts'
 import { createShopApp, openShopProcess, serveShop } from '../shop/server.ts'
 import { createSessions } from '../shop/sessions.ts'
 import { buyer } from './bodies.ts'
+import { addBookstoreCheckout } from './bookstore/checkout.ts'
 import { buyerConfig } from './config.ts'
 import { addBuyerOperations, buyerBody } from './operations.ts'
+import { createBoughtTogether } from './purchase/bought-together.ts'
+import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
+import { createOutcomes } from './purchase/outcomes.ts'
 import type { Ports, ReportProblem } from './purchase/ports.ts'
 import { startRecovery } from './purchase/recovery.ts'
 import { purchaseRecords, reservations } from './purchase/services.ts'
+import { ANSWER_WITHIN_MS } from './purchase/timing.ts'
+import { Turns } from './purchase/turns.ts'
+import type { Rules } from './screening/rules.ts'
+import { createScreen, followRules } from './screening/screen.ts'
 
 const PAYMENT_TIMEOUT_MS = 4_000
 /** How long a stopping server waits for its purchases. Another server takes over the rest. */
@@ -34,11 +43,14 @@ const payments = createPaymentClient({
   timeoutMs: PAYMENT_TIMEOUT_MS,
   trusted: paymentTls(config.paymentUrl, config.tls, config.payment.clusterSecret)?.trusted,
 })
+const clock = { nowMs: () => Date.now(), sleep: (durationMs: number) => sleep(durationMs) }
 const ports: Ports = {
   records: purchaseRecords(groups.customers),
   reservations: reservations(groups.products),
   payments,
-  clock: { nowMs: () => Date.now(), sleep: (durationMs: number) => sleep(durationMs) },
+  screen: createScreen(rulesOrExit(), { products: groups.products, clock }),
+  boughtTogether: createBoughtTogether(groups.products),
+  clock,
   random: seededRandom(Math.floor(Math.random() * 2 ** 32)),
 }
 const report: ReportProblem = (purchaseId, error, requestId) => {
@@ -46,9 +58,12 @@ const report: ReportProblem = (purchaseId, error, requestId) => {
     .of(requestId)
     .warn({ err: error, purchaseId }, 'a purchase has stalled; a server will continue it')
 }
-const checkout = createCheckout({ ports, report })
+const { purchasesAtOnce: atOnce, queueMax } = config
+const turns = new Turns({ ports, atOnce, queueMax, claimedBy: `${name}/queue`, report })
+const checkout = createCheckout({ ports, turns, report, answerWithinMs: ANSWER_WITHIN_MS })
 const recovery = startRecovery({
   ports,
+  turns,
   claimedBy: `${name}/recovery`,
   report,
   onSettled: ({ id, state }, requestId) =>
@@ -59,10 +74,22 @@ const recovery = startRecovery({
 const app = createShopApp(shop, (api) => {
   const accounts = { customers: groups.customers, sessions, passwords, config }
   addAccountOperations(api, { ...accounts, role: 'BUYER', body: buyerBody, schema: buyer })
-  addBuyerOperations(api, { groups, sessions, config, checkout, serverName: name })
+  const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
+  const buying = { groups, config, buy, awaitOutcome: createOutcomes(ports) }
+  addBuyerOperations(api, { ...buying, sessions })
+  if (config.hasBookstoreDoor) addBookstoreCheckout(api, { ...buying, passwords })
 })
 
 await serveShop(shop, app, async () => {
   await Promise.all([recovery.stop(), checkout.drain(DRAIN_MS)])
   payments.close()
 })
+
+function rulesOrExit(): () => Rules {
+  try {
+    return followRules(config.screeningRules, logger)
+  } catch (error) {
+    logger.fatal((error as Error).message)
+    process.exit(2)
+  }
+}

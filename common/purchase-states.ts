@@ -2,18 +2,36 @@
  * The states of a purchase and the transitions between them. The customers group refuses all other
  * transitions. The buyer servers drive purchases through these states.
  *
- *   pending ──▶ reserved ──▶ paid ──▶ completed
- *      │ └──────────┴──▶ releasing ──▶ failed
- *      └─────────────────────────────────▲
+ *   pending ───────────────────────▶ reserved ───────────────────────▶ paid ──▶ completed
+ *      └──▶ queued ──▶ admitted ───────▲ └──▶ review ──▶ approved ──────▲
+ *
+ * Most purchases take the upper way. One that cannot complete ends as `failed`. If it may hold
+ * units or money, it goes through `releasing` first.
  */
-export type PurchaseState = 'pending' | 'reserved' | 'paid' | 'completed' | 'releasing' | 'failed'
+export type PurchaseState =
+  | 'pending'
+  | 'queued'
+  | 'admitted'
+  | 'reserved'
+  | 'review'
+  | 'approved'
+  | 'paid'
+  | 'completed'
+  | 'releasing'
+  | 'failed'
 
 export const purchaseTransitions = {
   // Units may be reserved or not. If the reservation is refused, the purchase fails at once. If the
   // purchase is given up, its units are released first.
-  pending: ['reserved', 'failed', 'releasing'],
+  pending: ['reserved', 'queued', 'failed', 'releasing'],
+  // It waits for its turn. Its payment is authorized, so any server can go on with it.
+  queued: ['admitted'],
+  admitted: ['reserved', 'releasing'],
   // The units are reserved. They will be paid for or released.
-  reserved: ['paid', 'releasing'],
+  reserved: ['paid', 'review', 'releasing'],
+  // It waits for a person, with its units and its authorization.
+  review: ['approved', 'releasing'],
+  approved: ['paid', 'releasing'],
   // The buyer has paid: the purchase can only complete.
   paid: ['completed'],
   releasing: ['failed'],
@@ -33,4 +51,34 @@ export type OpenState = Exclude<PurchaseState, 'completed' | 'failed'>
 /** An open purchase has not ended yet. Until then its cart is locked. */
 export function isOpen(state: PurchaseState): state is OpenState {
   return purchaseTransitions[state].length > 0
+}
+
+/** No server drives a purchase while it waits. */
+export function isWaiting(state: PurchaseState): state is 'queued' | 'review' {
+  return state === 'queued' || state === 'review'
+}
+
+/** All that a buyer learns of screening. The reason would teach a thief how to get past it. */
+export const refusedMessage = 'We are sorry, but we cannot accept this purchase.'
+
+/**
+ * A refund has states of its own. Its purchase stays `completed`.
+ *
+ *   pending ──▶ repaid ──▶ completed
+ *      └──▶ failed
+ */
+export const refundStates = ['pending', 'repaid', 'completed', 'failed'] as const
+export type RefundState = (typeof refundStates)[number]
+
+export const refundTransitions: Readonly<Record<RefundState, readonly RefundState[]>> = {
+  // The payment service gives the money back, or declines for good.
+  pending: ['repaid', 'failed'],
+  // The buyer has the money. The units and the counts follow.
+  repaid: ['completed'],
+  completed: [],
+  failed: [],
+}
+
+export function isRefundOpen(state: RefundState): state is 'pending' | 'repaid' {
+  return refundTransitions[state].length > 0
 }

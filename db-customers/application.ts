@@ -7,11 +7,10 @@ import {
   type Handlers,
   type ValueFrom,
 } from '../replication/state-machine/application.ts'
-import { changePassword, createAccount } from './apply/accounts.ts'
+import { changePassword, createAccount, setTier } from './apply/accounts.ts'
 import { recordFailedLogin } from './apply/attempts.ts'
 import { changeCart } from './apply/carts.ts'
 import { prefetch } from './apply/prefetch.ts'
-import { advancePurchase, claimPurchase, openPurchase } from './apply/purchases.ts'
 import {
   createSession,
   endOtherSessions,
@@ -22,10 +21,14 @@ import {
 import { postpone, sweep } from './apply/sweep.ts'
 import type { CustomersCommand } from './commands/command.ts'
 import { customersFeed } from './feed.ts'
+import { admitPurchases } from './purchases/queue.ts'
+import { advancePurchase, claimPurchase, decideReview, openPurchase } from './purchases/records.ts'
+import { advanceRefund, openRefund } from './purchases/refunds.ts'
 import { inVersionBefore, migrations } from './upgrade.ts'
 
 const handlers = {
   createAccount,
+  setTier,
   changePassword,
   recordFailedLogin,
   createSession,
@@ -41,6 +44,10 @@ const handlers = {
   openPurchase,
   advancePurchase,
   claimPurchase,
+  admitPurchases,
+  decideReview,
+  openRefund,
+  advanceRefund,
 } satisfies Handlers<CustomersCommand>
 
 /** The value that a command returns when it succeeds. */

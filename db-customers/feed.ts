@@ -1,9 +1,16 @@
 /**
- * What readers of the feed see of the customers group: accounts and purchases. Passwords, sessions,
- * carts and cards are not for them. docs/feed.md describes it.
+ * What readers of the feed see of the customers group: accounts, purchases and refunds. Passwords,
+ * sessions, carts and cards are not for them. docs/feed.md describes it.
  */
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
-import { type AccountRow, accounts, type PurchaseRow, purchases } from './tables.ts'
+import {
+  type AccountRow,
+  accounts,
+  type PurchaseRow,
+  purchases,
+  type RefundRow,
+  refunds,
+} from './tables.ts'
 
 export const customersFeed: Feed = {
   kinds: [
@@ -13,17 +20,20 @@ export const customersFeed: Feed = {
       show: showAccount,
     }),
     defineKind(purchases, { name: 'purchase', keyOf: ({ id }) => id, show: showPurchase }),
+    defineKind(refunds, { name: 'refund', keyOf: ({ id }) => id, show: showRefund }),
   ],
   ownerCallers: [],
   kept: usuallyKept,
 }
 
-function showAccount({ role, id, username, name, created_at_ms }: AccountRow) {
-  return { role, id, username, name, createdAt: new Date(created_at_ms).toISOString() }
+function showAccount({ role, id, username, name, created_at_ms, tier }: AccountRow) {
+  const createdAt = new Date(created_at_ms).toISOString()
+  return { role, id, username, name, createdAt, tier: tier === 'standard' ? undefined : tier }
 }
 
 /** Without its claim, and without the times that a correction of group time moves with SQL. */
 function showPurchase(purchase: PurchaseRow) {
+  const { screening } = purchase
   return {
     id: purchase.id,
     buyerId: purchase.buyer_id,
@@ -37,6 +47,21 @@ function showPurchase(purchase: PurchaseRow) {
     })),
     total: purchase.total,
     failureCode: purchase.failure_code,
+    screening: screening ? { verdict: screening.verdict, rule: screening.rule } : undefined,
     createdAt: new Date(purchase.transitions[0]?.atMs ?? 0).toISOString(),
+  }
+}
+
+function showRefund(refund: RefundRow) {
+  const { id, purchase_id: purchaseId, seller_id: sellerId, state, total, restock } = refund
+  return {
+    id,
+    purchaseId,
+    sellerId,
+    state,
+    lines: refund.lines.map(({ itemId, quantity }) => ({ itemId, quantity })),
+    total: { amount: total.amount, currency: total.currency },
+    restock,
+    createdAt: new Date(refund.opened_at_ms).toISOString(),
   }
 }

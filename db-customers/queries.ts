@@ -1,6 +1,6 @@
 /**
- * Queries on the state of the customers group. They use rows that are in memory, and otherwise SQL
- * on a read connection. Statements are named, so that each connection plans them once.
+ * Queries on accounts, sessions and carts. They use rows that are in memory, and otherwise SQL on
+ * a read connection. Statements are named, so that each connection plans them once.
  */
 import type { Pool } from 'pg'
 import {
@@ -29,8 +29,6 @@ import {
   accounts,
   type CartRow,
   carts,
-  type PurchaseRow,
-  purchases,
   type Role,
   type SavedCartRow,
   type SessionRow,
@@ -257,78 +255,4 @@ function cartOutcome(
 ): CartOutcome {
   const lines = cart?.lines ?? []
   return { lines, saved: sameLines(lines, saved?.lines ?? []), lockedBy: cart?.locked_by ?? null }
-}
-
-export async function findPurchase(
-  { pool, rows }: ReadSource,
-  id: string,
-): Promise<PurchaseRow | undefined> {
-  const known = rows.find(purchases, { id })
-  if (known !== undefined) return known.row
-  const text = 'SELECT * FROM state.purchases WHERE id = $1'
-  const [purchase] = await selectRows<PurchaseRow>(pool, 'purchase', text, [id])
-  return purchase
-}
-
-export type PurchasePage = {
-  readonly purchases: readonly PurchaseRow[]
-  /** Empty on the last page. */
-  readonly nextCursor: string
-}
-
-/** A usual page has fewer. Without a limit, a page could keep this replica busy for 0.1 s. */
-const PAGE_LINES_MAX = 300
-
-/**
- * Newest first. `before` is the serial of the last purchase on the previous page. A page of large
- * purchases has fewer than `limit`.
- */
-export async function listPurchases(
-  pool: Pool,
-  request: { readonly buyerId: number; readonly before: number; readonly limit: number },
-): Promise<PurchasePage> {
-  // Rows that do not fit are not even read. The first of them shows that there is a next page.
-  const text = `
-    SELECT * FROM (
-      SELECT *, sum(jsonb_array_length(lines)) OVER (ORDER BY serial DESC) AS lines_so_far
-      FROM state.purchases WHERE buyer_id = $1 AND serial < $2
-      ORDER BY serial DESC LIMIT $3
-    ) AS newest
-    WHERE lines_so_far - jsonb_array_length(lines) <= $4
-    ORDER BY serial DESC`
-  const { buyerId, before, limit } = request
-  const values = [buyerId, before, limit + 1, PAGE_LINES_MAX]
-  const found = await selectRows<PurchaseRow>(pool, 'purchases', text, values)
-  const { page, last } = cutPage(found, Math.min(limit, countFitting(found, PAGE_LINES_MAX)))
-  return { purchases: page, nextCursor: last ? String(last.serial) : '' }
-}
-
-/** Open purchases without a step for `idleMs` whose claim has expired, the longest idle first. */
-export async function listStalledPurchases(
-  pool: Pool,
-  request: { readonly idleMs: number; readonly limit: number },
-  groupTimeMs: number,
-): Promise<PurchasePage> {
-  const text = `
-    SELECT * FROM state.purchases
-    WHERE state NOT IN ('completed', 'failed')
-      AND stepped_at_ms < $1 AND claim_expires_at_ms <= $2
-    ORDER BY stepped_at_ms, serial LIMIT $3`
-  const values = [groupTimeMs - request.idleMs, groupTimeMs, request.limit]
-  const stalled = await selectRows<PurchaseRow>(pool, 'stalled', text, values)
-  const count = countFitting(stalled, MESSAGE_LINES_MAX)
-  return { purchases: stalled.slice(0, count), nextCursor: '' }
-}
-
-/** With the longest names, this many lines of purchases are 3 MB. A message may have 4 MiB. */
-const MESSAGE_LINES_MAX = 3_000
-
-/** How many of the purchases have at most `linesMax` lines together. */
-function countFitting(found: readonly PurchaseRow[], linesMax: number): number {
-  let lines = 0
-  const end = found.findIndex((purchase) => {
-    lines += purchase.lines.length
-    return lines > linesMax
-  })
-  return end === -1 ? found.length : end
 }

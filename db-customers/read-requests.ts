@@ -66,3 +66,19 @@ export const listStalledPurchases = z.object({
   idleMs: integer(0, Number.MAX_SAFE_INTEGER),
   limit: pageLimit,
 })
+
+export const listEndedPurchases = z.object({ ids: z.array(field.purchaseId).max(10_000) })
+
+export const browsePurchases = z.object({
+  which: z.enum(['ALL', 'SCREENED', 'UNDER_REVIEW']),
+  cursor: field.ascii(0, 64),
+  limit: pageLimit,
+})
+
+export const countOpenPurchases = z.object({})
+
+/** sellerId 0 means that of anybody. */
+export const getRefund = z.object({
+  refundId: field.purchaseId,
+  sellerId: integer(0, Number.MAX_SAFE_INTEGER),
+})

@@ -21,6 +21,7 @@ CREATE TABLE IF NOT EXISTS state.accounts (
   password_hash   text   COLLATE "C" NOT NULL,
   items_purchased bigint NOT NULL CHECK (items_purchased >= 0),
   created_at_ms   bigint NOT NULL,
+  tier            text   COLLATE "C" NOT NULL,
   PRIMARY KEY (role, id)
 );
 
@@ -78,7 +79,7 @@ CREATE TABLE IF NOT EXISTS state.saved_carts (
 );
 
 -- lines: [{itemId, sellerId, quantity, ceiling, price, name}], transitions: [{state, atMs}].
--- serial: the order in which purchases were opened.
+-- serial: the order in which purchases were opened. tables.ts describes the last four columns.
 CREATE TABLE IF NOT EXISTS state.purchases (
   id                  text   COLLATE "C" PRIMARY KEY,
   serial              bigint NOT NULL,
@@ -95,8 +96,52 @@ CREATE TABLE IF NOT EXISTS state.purchases (
   stepped_at_ms       bigint NOT NULL,
   claim               bigint NOT NULL,
   claimed_by          text   COLLATE "C" NOT NULL,
-  claim_expires_at_ms bigint NOT NULL
+  claim_expires_at_ms bigint NOT NULL,
+  facts               text   COLLATE "C",
+  screening           jsonb,
+  ticket              jsonb,
+  bought_together     jsonb
 );
 CREATE INDEX IF NOT EXISTS purchases_by_buyer ON state.purchases (buyer_id, serial);
 CREATE INDEX IF NOT EXISTS purchases_standing ON state.purchases (stepped_at_ms, serial)
   WHERE state NOT IN ('completed', 'failed');
+CREATE INDEX IF NOT EXISTS purchases_screened ON state.purchases (serial)
+  WHERE screening IS NOT NULL;
+
+-- What each account and address has bought within the last hour, for screening.
+CREATE TABLE IF NOT EXISTS state.activity (
+  subject       text   COLLATE "C" PRIMARY KEY,
+  recent        text   COLLATE "C" NOT NULL,
+  expires_at_ms bigint NOT NULL
+) WITH (fillfactor = 50);
+CREATE INDEX IF NOT EXISTS activity_by_expiry ON state.activity (expires_at_ms, subject);
+
+-- One row: the lanes of the queue of purchases (common/fair-queue.ts).
+CREATE TABLE IF NOT EXISTS state.queues (
+  name  text  COLLATE "C" PRIMARY KEY,
+  lanes jsonb NOT NULL
+) WITH (fillfactor = 10);
+
+-- Which purchase has which number in its lane. Only those that are waiting.
+CREATE TABLE IF NOT EXISTS state.tickets (
+  tier        text   COLLATE "C" NOT NULL,
+  number      bigint NOT NULL,
+  purchase_id text   COLLATE "C" NOT NULL,
+  PRIMARY KEY (tier, number)
+);
+
+-- lines: [{itemId, quantity}]. seller_id: null if the operator has asked for it.
+CREATE TABLE IF NOT EXISTS state.refunds (
+  id           text    COLLATE "C" PRIMARY KEY,
+  serial       bigint  NOT NULL,
+  purchase_id  text    COLLATE "C" NOT NULL,
+  seller_id    bigint,
+  state        text    COLLATE "C" NOT NULL,
+  lines        jsonb   NOT NULL,
+  total        jsonb   NOT NULL,
+  restock      boolean NOT NULL,
+  opened_at_ms bigint  NOT NULL
+);
+CREATE INDEX IF NOT EXISTS refunds_by_purchase ON state.refunds (purchase_id, serial);
+CREATE INDEX IF NOT EXISTS refunds_open ON state.refunds (serial)
+  WHERE state IN ('pending', 'repaid');

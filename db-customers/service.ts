@@ -20,6 +20,7 @@ import type { CustomersCommand } from './commands/command.ts'
 import * as purchases from './commands/purchases.ts'
 import * as sessions from './commands/sessions.ts'
 import type { CustomersHandlers } from './gen/index.ts'
+import * as ofPurchases from './purchases/queries.ts'
 import * as queries from './queries.ts'
 import * as reads from './read-requests.ts'
 import * as wire from './wire.ts'
@@ -38,6 +39,7 @@ export function customersService(context: ServiceContext<CustomersCommand>): Rpc
 
   const implementation: CustomersHandlers = {
     CreateAccount: write(accounts.createAccount, wire.accountReply),
+    SetTier: write(accounts.setTier, wire.accountReply),
     ChangePassword: write(accounts.changePassword, wire.sessionsEnded),
     RecordFailedLogin: write(accounts.recordFailedLogin, wire.writeReply),
     GetAccount: read(reads.getAccount, async (source, asked) =>
@@ -82,17 +84,34 @@ export function customersService(context: ServiceContext<CustomersCommand>): Rpc
     OpenPurchase: write(purchases.openPurchase, wire.purchaseReply),
     AdvancePurchase: write(purchases.advancePurchase, wire.purchaseReply),
     ClaimPurchase: write(purchases.claimPurchase, wire.purchaseReply),
+    AdmitPurchases: write(purchases.admitPurchases, wire.admitted),
+    DecideReview: write(purchases.decideReview, wire.purchaseReply),
     GetPurchase: read(reads.getPurchase, async (source, { purchaseId, buyerId }) => {
-      const purchase = await queries.findPurchase(source, purchaseId)
+      const purchase = await ofPurchases.findPurchase(source, purchaseId)
       const visible = buyerId === 0 || purchase?.buyer_id === buyerId
       return wire.purchaseReply(found(visible ? purchase : undefined, 'PURCHASE_NOT_FOUND'))
     }),
-    ListPurchases: read(reads.listPurchases, async ({ pool }, asked) =>
-      wire.purchaseList(await queries.listPurchases(pool, asked)),
+    ListPurchases: read(reads.listPurchases, async (source, asked) =>
+      wire.purchaseList(await ofPurchases.listPurchases(source, asked)),
     ),
-    ListStalledPurchases: read(reads.listStalledPurchases, async ({ pool }, asked) =>
-      wire.purchaseList(await queries.listStalledPurchases(pool, asked, groupTimeMs())),
+    ListEndedPurchases: read(reads.listEndedPurchases, async ({ pool }, { ids }) => ({
+      ids: await ofPurchases.listEnded(pool, ids),
+    })),
+    BrowsePurchases: read(reads.browsePurchases, async ({ pool }, asked) =>
+      wire.purchaseList(await ofPurchases.browsePurchases(pool, asked)),
     ),
+    ListStalledPurchases: read(reads.listStalledPurchases, async (source, asked) =>
+      wire.unattended(await ofPurchases.listUnattended(source, asked, groupTimeMs())),
+    ),
+    CountOpenPurchases: read(reads.countOpenPurchases, ofPurchases.countOpenPurchases),
+
+    OpenRefund: write(purchases.openRefund, wire.refundReply),
+    AdvanceRefund: write(purchases.advanceRefund, wire.refundReply),
+    GetRefund: read(reads.getRefund, async (source, { refundId, sellerId }) => {
+      const refund = await ofPurchases.findRefund(source, refundId)
+      const visible = sellerId === 0 || refund?.seller_id === sellerId
+      return wire.refundReply(found(visible ? refund : undefined, 'REFUND_NOT_FOUND'))
+    }),
 
     GetStatus: unary((request) => statusReply(context, request), context),
   }
@@ -100,13 +119,22 @@ export function customersService(context: ServiceContext<CustomersCommand>): Rpc
     definition: customersDefinition(),
     implementation,
     callers: ['sellers', 'buyers'],
-    openMethods: ['GetStatus'],
+    callersOf: {
+      AdmitPurchases: ['buyers'],
+      ListEndedPurchases: ['buyers'],
+      AdvanceRefund: ['buyers'],
+      OpenRefund: ['sellers'],
+      SetTier: [],
+      DecideReview: [],
+      BrowsePurchases: [],
+    },
+    openMethods: ['GetStatus', 'CountOpenPurchases'],
   }
 }
 
 function found<T>(
   value: T | undefined,
-  otherwise: 'ACCOUNT_NOT_FOUND' | 'UNAUTHENTICATED' | 'PURCHASE_NOT_FOUND',
+  otherwise: 'ACCOUNT_NOT_FOUND' | 'UNAUTHENTICATED' | 'PURCHASE_NOT_FOUND' | 'REFUND_NOT_FOUND',
 ): T {
   if (value === undefined) throw new AppError(otherwise)
   return value

@@ -1,7 +1,8 @@
 /** The tables of schema.sql, for code that reads and writes rows by primary key. */
 import type { ErrorCode } from '../common/errors.ts'
+import type { FairQueue, Ticket, Tier } from '../common/fair-queue.ts'
 import type { Money } from '../common/money.ts'
-import type { PurchaseState } from '../common/purchase-states.ts'
+import type { PurchaseState, RefundState } from '../common/purchase-states.ts'
 import { defineTable } from '../platform/postgres/tables/tables.ts'
 
 export type Role = 'seller' | 'buyer'
@@ -13,8 +14,10 @@ export type AccountRow = {
   username_key: string
   name: string
   password_hash: string
+  /** Units, without those that were refunded. */
   items_purchased: number
   created_at_ms: number
+  tier: Tier
 }
 
 export const accounts = defineTable<AccountRow>()({
@@ -29,6 +32,7 @@ export const accounts = defineTable<AccountRow>()({
     password_hash: 'text',
     items_purchased: 'bigint',
     created_at_ms: 'bigint',
+    tier: 'text',
   },
 })
 
@@ -134,11 +138,57 @@ export type PurchaseLine = {
   readonly sellerId: number | null
   readonly price: Money | null
   readonly name: string | null
+  /** Units in refunds that have not failed. Missing until the first refund. */
+  readonly refunded?: number
 }
 
 export type PurchaseTransition = { readonly state: PurchaseState; readonly atMs: number }
 
-export type PurchaseRow = {
+/** What an account or an address has done within the last hour, with the purchase itself. */
+export type Activity = {
+  readonly purchases: number
+  readonly declines: number
+  readonly declinedCards: number
+  /** For each of the latest different cards, the total of its latest purchase. */
+  readonly cardTotals: readonly number[]
+}
+
+/** What was known about the buyer when the purchase was opened. Screening rules use it. */
+export type BuyerFacts = {
+  readonly tier: Tier
+  readonly accountAgeSeconds: number
+  readonly ofAccount: Activity
+  /** Empty: it is not known, and `ofAddress` is null. */
+  readonly address: string
+  readonly ofAddress: Activity | null
+}
+
+/** The rule that has fired, and what has become of a review. */
+export type Screening = {
+  readonly verdict: 'allow' | 'decline' | 'review'
+  readonly rule: string
+  /** It has fired because its facts could not be had. */
+  readonly lackedFacts: boolean
+  /** For a review: what the time limit decides. */
+  readonly approvesAtLimit: boolean
+  /** `operator` or `time limit`. Empty until a review is decided. */
+  readonly decidedBy: string
+  readonly note: string
+}
+
+export type Suggestion = { readonly itemId: string; readonly name: string }
+
+/** The columns that version 6 did not have. Each is null until there is something to say. */
+export type PurchaseExtras = {
+  /** BuyerFacts as JSON; text is cheaper to write at each step. Null if version 6 has opened it. */
+  facts: string | null
+  screening: Screening | null
+  /** While it is `queued`. */
+  ticket: Ticket | null
+  bought_together: readonly Suggestion[] | null
+}
+
+export type PurchaseRow = PurchaseExtras & {
   id: string
   serial: number
   buyer_id: number
@@ -156,7 +206,9 @@ export type PurchaseRow = {
   /** When it reached its current state. */
   stepped_at_ms: number
   claim: number
+  /** Empty while no server drives it. */
   claimed_by: string
+  /** Under review, this is the time limit: then a server claims it and decides. */
   claim_expires_at_ms: number
 }
 
@@ -180,5 +232,66 @@ export const purchases = defineTable<PurchaseRow>()({
     claim: 'bigint',
     claimed_by: 'text',
     claim_expires_at_ms: 'bigint',
+    facts: 'text',
+    screening: 'jsonb',
+    ticket: 'jsonb',
+    bought_together: 'jsonb',
+  },
+})
+
+export type ActivityRow = {
+  /** `account 7`, `address 192.0.2.1`. */
+  subject: string
+  /** JSON: see purchases/activity.ts. */
+  recent: string
+  /** From then on it says nothing about the last hour. */
+  expires_at_ms: number
+}
+
+export const activity = defineTable<ActivityRow>()({
+  name: 'state.activity',
+  key: ['subject'],
+  columns: { subject: 'text', recent: 'text', expires_at_ms: 'bigint' },
+})
+
+export const queues = defineTable<{ name: 'purchases'; lanes: FairQueue }>()({
+  name: 'state.queues',
+  key: ['name'],
+  columns: { name: 'text', lanes: 'jsonb' },
+})
+
+export const tickets = defineTable<{ tier: Tier; number: number; purchase_id: string }>()({
+  name: 'state.tickets',
+  key: ['tier', 'number'],
+  columns: { tier: 'text', number: 'bigint', purchase_id: 'text' },
+})
+
+export type RefundRow = {
+  id: string
+  serial: number
+  purchase_id: string
+  /** Null: the operator has asked for it. */
+  seller_id: number | null
+  state: RefundState
+  lines: readonly { readonly itemId: string; readonly quantity: number }[]
+  total: Money
+  /** The units go back on sale. */
+  restock: boolean
+  opened_at_ms: number
+}
+
+export const refunds = defineTable<RefundRow>()({
+  name: 'state.refunds',
+  key: ['id'],
+  columns: {
+    id: 'text',
+    serial: 'bigint',
+    purchase_id: 'text',
+    seller_id: 'bigint',
+    state: 'text',
+    lines: 'jsonb',
+    total: 'jsonb',
+    restock: 'boolean',
+    opened_at_ms: 'bigint',
   },
 })

@@ -21,9 +21,40 @@ export const migrations: readonly Migration[] = [
         ALTER COLUMN address DROP DEFAULT,
         ALTER COLUMN program DROP DEFAULT`,
   },
+  {
+    to: 7,
+    // Buyers have a tier. Purchases are screened, and may wait in the queue.
+    sql: `
+      ALTER TABLE state.accounts ADD COLUMN tier text COLLATE "C" NOT NULL DEFAULT 'standard';
+      ALTER TABLE state.accounts ALTER COLUMN tier DROP DEFAULT;
+      ALTER TABLE state.purchases
+        ADD COLUMN facts text COLLATE "C",
+        ADD COLUMN screening jsonb,
+        ADD COLUMN ticket jsonb,
+        ADD COLUMN bought_together jsonb`,
+  },
 ]
 
-/** Version 5 has the same commands. */
-export function inVersionBefore(command: CustomersCommand): CustomersCommand {
-  return command
+/** Version 6 has no tiers, screening, queue or refunds. */
+export function inVersionBefore(command: CustomersCommand): CustomersCommand | undefined {
+  switch (command.type) {
+    case 'createAccount':
+      return command.tier === undefined ? command : undefined
+    case 'openPurchase': {
+      const { cardTag: _, address: __, ...known } = command
+      return known
+    }
+    case 'advancePurchase': {
+      const { screening: _, boughtTogether: __, queueMax: ___, ...known } = command
+      return ['queued', 'review', 'approved'].includes(command.to) ? undefined : known
+    }
+    case 'setTier':
+    case 'admitPurchases':
+    case 'decideReview':
+    case 'openRefund':
+    case 'advanceRefund':
+      return undefined
+    default:
+      return command
+  }
 }

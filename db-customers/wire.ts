@@ -17,6 +17,10 @@ import type {
   AccountReply__Output,
   CartReply__Output,
   Credentials,
+  Admitted__Output,
+  Refund__Output,
+  RefundReply__Output,
+  Unattended__Output,
   Purchase__Output,
   PurchaseList__Output,
   PurchaseReply__Output,
@@ -25,8 +29,11 @@ import type {
   SessionsEnded__Output,
   WriteReply__Output,
 } from './gen/index.ts'
-import type { CartFound, CredentialsFound, PurchasePage, SessionPage } from './queries.ts'
-import type { PurchaseRow } from './tables.ts'
+import { factsOf } from './purchases/activity.ts'
+import type { PurchasePage, ShownPurchase, Unattended } from './purchases/queries.ts'
+import type { Admitted } from './purchases/queue.ts'
+import type { CartFound, CredentialsFound, SessionPage } from './queries.ts'
+import type { Activity, RefundRow } from './tables.ts'
 
 function accountMessage(account: AccountView): Account__Output {
   return {
@@ -36,6 +43,7 @@ function accountMessage(account: AccountView): Account__Output {
     name: account.name,
     itemsPurchased: account.items_purchased,
     createdAtMs: account.created_at_ms,
+    tier: account.tier ?? 'standard',
   }
 }
 
@@ -107,7 +115,7 @@ export function cartFound(found: CartFound, groupTimeMs: number): CartReply__Out
   return { ...cartReply(found), needsTouch: needsTouch(found.session, groupTimeMs) }
 }
 
-export function purchaseReply(purchase: PurchaseRow, replayed = false): PurchaseReply__Output {
+export function purchaseReply(purchase: ShownPurchase, replayed = false): PurchaseReply__Output {
   return { purchase: purchaseMessage(purchase), replayed }
 }
 
@@ -115,18 +123,41 @@ export function purchaseList({ purchases, nextCursor }: PurchasePage): PurchaseL
   return { purchases: purchases.map(purchaseMessage), nextCursor }
 }
 
-function purchaseMessage(purchase: PurchaseRow): Purchase__Output {
+export function admitted({ purchases, queued }: Admitted): Admitted__Output {
+  return { purchases: purchases.map(purchaseMessage), queued }
+}
+
+export function unattended({ purchases, refunds, queued }: Unattended): Unattended__Output {
+  return { ...admitted({ purchases, queued }), refunds: refunds.map(refundMessage) }
+}
+
+export function refundReply(refund: RefundRow, replayed = false): RefundReply__Output {
+  return { refund: refundMessage(refund), replayed }
+}
+
+function refundMessage(refund: RefundRow): Refund__Output {
+  const { id, purchase_id: purchaseId, state, total, restock, opened_at_ms: openedAtMs } = refund
+  return { id, purchaseId, state, lines: [...refund.lines], total, restock, openedAtMs }
+}
+
+function activityMessage(activity: Activity) {
+  return { ...activity, cardTotals: [...activity.cardTotals] }
+}
+
+function purchaseMessage(purchase: ShownPurchase): Purchase__Output {
+  const facts = factsOf(purchase)
   return {
     id: purchase.id,
     buyerId: purchase.buyer_id,
     state: stateMessage(purchase.state),
-    lines: purchase.lines.map(({ itemId, quantity, ceiling, sellerId, price, name }) => ({
+    lines: purchase.lines.map(({ itemId, quantity, ceiling, sellerId, price, name, refunded }) => ({
       itemId,
       sellerId: sellerId ?? 0,
       quantity,
       ceiling,
       price,
       name: name ?? '',
+      refunded: refunded ?? 0,
     })),
     total: purchase.total,
     cardLast4: purchase.card_last4,
@@ -140,6 +171,15 @@ function purchaseMessage(purchase: PurchaseRow): Purchase__Output {
     claim: purchase.claim,
     claimedBy: purchase.claimed_by,
     claimExpiresAtMs: purchase.claim_expires_at_ms,
+    facts: facts && {
+      ...facts,
+      ofAccount: activityMessage(facts.ofAccount),
+      ofAddress: facts.ofAddress && activityMessage(facts.ofAddress),
+    },
+    screening: purchase.screening ?? null,
+    place: purchase.place ?? 0,
+    boughtTogether: [...(purchase.bought_together ?? [])],
+    refunds: (purchase.refunds ?? []).map(refundMessage),
   }
 }
 

@@ -17,6 +17,7 @@ import {
   setPicture,
 } from './apply/items.ts'
 import { prefetch } from './apply/prefetch.ts'
+import { countRefund } from './apply/refunds.ts'
 import { confirm, release, reserve } from './apply/reservations.ts'
 import { vote } from './apply/votes.ts'
 import type { ProductsCommand } from './commands/command.ts'
@@ -40,6 +41,7 @@ const handlers = {
   reserve,
   confirm,
   release,
+  countRefund,
   putClient,
   deleteClient,
   putProduct,

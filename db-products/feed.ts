@@ -64,6 +64,8 @@ function showSale(sale: SaleRow, currency: string) {
     quantity: sale.quantity,
     price: { amount: sale.price, currency },
     soldAt: new Date(sale.sold_at_ms).toISOString(),
+    refunded: sale.refunded || undefined,
+    returned: sale.returned || undefined,
   }
 }
 

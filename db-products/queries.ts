@@ -16,7 +16,14 @@ import { belongsTo } from './apply/items.ts'
 import type { ItemView } from './apply/outcomes.ts'
 import { newSeller } from './apply/sellers.ts'
 import { encodeCursor } from './cursor.ts'
-import type { GetItems, GetVote, ListSales, ListSellerItems } from './read-requests.ts'
+import type {
+  BoughtTogether,
+  GetItems,
+  GetSale,
+  GetVote,
+  ListSales,
+  ListSellerItems,
+} from './read-requests.ts'
 import {
   type BoughtRow,
   bought,
@@ -25,6 +32,7 @@ import {
   type PictureRow,
   pictures,
   type SaleRow,
+  sales as salesTable,
   type SellerRow,
   sellers,
 } from './tables.ts'
@@ -124,6 +132,13 @@ export async function listSales(
   return { sales, nextCursor: last ? encodeCursor(filters, [last.sale_serial]) : '' }
 }
 
+/** Throws SALE_NOT_FOUND, also for that of another seller. */
+export async function findSale(source: ReadSource, { id, sellerId }: GetSale): Promise<SaleRow> {
+  const [sale] = await findRows(source, salesTable, [{ sale_serial: id }])
+  if (sale?.seller_id === sellerId) return sale
+  throw new AppError('SALE_NOT_FOUND', { message: `You have no sale ${id}.` })
+}
+
 /** Zeros for a seller without votes and sales. */
 export async function findSeller({ pool, rows }: ReadSource, sellerId: number): Promise<SellerRow> {
   const none = newSeller(sellerId)
@@ -142,15 +157,48 @@ export function listBestsellers(pool: Pool, limit: number): Promise<ItemView[]> 
   const text = `
     SELECT items.*
     FROM (
-      SELECT serial, sum(quantity) AS sold, max(sale_serial) AS latest
+      SELECT serial, sum(quantity - refunded) AS sold, max(sale_serial) AS latest
       FROM (SELECT * FROM state.sales ORDER BY sale_serial DESC LIMIT ${salesCounted}) AS sales
       GROUP BY serial
     ) AS counted
     -- OFFSET 0 makes PostgreSQL look each item up, instead of walking through all of them.
     CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
-    WHERE items.quantity > 0
+    WHERE items.quantity > 0 AND sold > 0
     ORDER BY sold DESC, latest DESC LIMIT $1`
   return selectRows<ItemView>(pool, 'bestsellers', text, [limit])
+}
+
+/** The items that are asked about share them. So a long cart costs no more than one item. */
+const salesCompared = 200
+
+/**
+ * Up to three other items for sale that were in the same purchases as the latest sales of these.
+ * It counts buyers, so nobody can lift an item by buying it again and again.
+ */
+export function listBoughtTogether(pool: Pool, { items }: BoughtTogether): Promise<ItemView[]> {
+  const text = `
+    SELECT items.*
+    FROM (
+      SELECT other.serial, count(DISTINCT other.buyer_id) AS buyers, max(other.sale_serial) AS latest
+      FROM unnest($1::bigint[]) AS asked (serial)
+      CROSS JOIN LATERAL (
+        SELECT purchase_id FROM state.sales WHERE serial = asked.serial
+        ORDER BY sale_serial DESC LIMIT $2
+      ) AS own
+      CROSS JOIN LATERAL (
+        SELECT * FROM state.sales WHERE purchase_id = own.purchase_id OFFSET 0
+      ) AS other
+      WHERE other.serial <> ALL ($1) AND other.buyer_id IS NOT NULL
+        AND other.refunded < other.quantity
+      GROUP BY other.serial
+      ORDER BY buyers DESC, latest DESC LIMIT 50
+    ) AS counted
+    CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
+    WHERE items.quantity > 0
+    ORDER BY buyers DESC, latest DESC LIMIT 3`
+  const serials = [...new Set(items.map(({ serial }) => serial))]
+  const each = Math.ceil(salesCompared / serials.length)
+  return selectRows<ItemView>(pool, 'bought together', text, [serials, each])
 }
 
 export async function findPicture(

@@ -59,6 +59,17 @@ export const getSellerRating = z.object({
 
 export const listBestsellers = z.object({ limit: pageLimit })
 
+export const getSale = z.object({
+  id: integer(1, Number.MAX_SAFE_INTEGER),
+  sellerId: field.accountId,
+})
+export type GetSale = z.output<typeof getSale>
+
+export const listBoughtTogether = z
+  .object({ ids: z.array(field.itemReference).min(1).max(100) })
+  .transform(({ ids }) => ({ items: ids }))
+export type BoughtTogether = z.output<typeof listBoughtTogether>
+
 export const getPicture = z.object({ hash: z.string().refine(isPictureHash, 'must be a hash') })
 
 export const getVote = z.object({ buyerId: field.accountId, itemId: field.itemReference })

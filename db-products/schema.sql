@@ -82,7 +82,8 @@ CREATE TABLE IF NOT EXISTS state.reservations (
   changed_at_ms bigint NOT NULL
 ) WITH (fillfactor = 60); -- each row is updated once
 
--- sale_serial: numbers the sales in their order, for which group time is too coarse.
+-- sale_serial: numbers the sales in their order, for which group time is too coarse. refunded: units
+-- whose money the buyer has got back. returned: those of them that went back on sale.
 CREATE TABLE IF NOT EXISTS state.sales (
   sale_serial bigint PRIMARY KEY,
   purchase_id text COLLATE "C" NOT NULL,
@@ -93,9 +94,18 @@ CREATE TABLE IF NOT EXISTS state.sales (
   name        text COLLATE "C" NOT NULL,
   quantity    bigint NOT NULL,
   price       bigint NOT NULL,
-  sold_at_ms  bigint NOT NULL
+  sold_at_ms  bigint NOT NULL,
+  refunded    bigint NOT NULL,
+  returned    bigint NOT NULL
 );
 CREATE INDEX IF NOT EXISTS sales_by_seller ON state.sales (seller_id, sale_serial);
+CREATE INDEX IF NOT EXISTS sales_by_item ON state.sales (serial, sale_serial);
+CREATE INDEX IF NOT EXISTS sales_by_purchase ON state.sales (purchase_id);
+
+-- The refunds that the sales count already. Never deleted, so that none is counted twice.
+CREATE TABLE IF NOT EXISTS state.refunds (
+  refund_id text COLLATE "C" PRIMARY KEY
+);
 
 -- Who has bought which item, and so may vote on it. vote: null until the buyer has voted.
 CREATE TABLE IF NOT EXISTS state.bought (

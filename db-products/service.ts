@@ -61,6 +61,7 @@ export function productsService(
     Reserve: write(purchases.reserve(currency), reservationReply),
     Confirm: write(purchases.confirm, reservationReply),
     Release: write(purchases.release, reservationReply),
+    CountRefund: write(purchases.countRefund, () => ({})),
 
     GetItems: read(reads.getItems, async (source, asked) =>
       wire.itemList({ items: await queries.findItems(source, asked), nextCursor: '' }, currency),
@@ -82,6 +83,18 @@ export function productsService(
     ),
     ListSales: read(reads.listSales, async ({ pool }, asked) =>
       wire.saleList(await queries.listSales(pool, asked), currency),
+    ),
+    GetSale: read(reads.getSale, async (source, asked) =>
+      wire.saleMessage(await queries.findSale(source, asked), currency),
+    ),
+    ListBoughtTogether: read(
+      reads.listBoughtTogether,
+      async ({ pool }, asked) =>
+        wire.itemList(
+          { items: await queries.listBoughtTogether(pool, asked), nextCursor: '' },
+          currency,
+        ),
+      costlyReads,
     ),
     ListBestsellers: read(
       reads.listBestsellers,
@@ -111,6 +124,7 @@ export function productsService(
     definition: productsDefinition(),
     implementation,
     callers: ['sellers', 'buyers'],
+    callersOf: { CountRefund: ['buyers'] },
     openMethods: ['GetStatus'],
     others: [partnersService(context, currency)],
     upkeep: { run: () => follower.catchUp(), isReady: () => follower.isBuilt },

@@ -82,7 +82,7 @@ export type SellerRow = {
   seller_id: number
   up: number
   down: number
-  /** Units. */
+  /** Units, without those that were refunded. */
   items_sold: number
   /** Put up so far, with those that were removed. */
   items: number
@@ -149,6 +149,10 @@ export type SaleRow = {
   /** Per unit, as paid. */
   price: number
   sold_at_ms: number
+  /** Units whose money the buyer has got back. */
+  refunded: number
+  /** Those of them that went back on sale. */
+  returned: number
 }
 
 export const sales = defineTable<SaleRow>()({
@@ -165,7 +169,15 @@ export const sales = defineTable<SaleRow>()({
     quantity: 'bigint',
     price: 'bigint',
     sold_at_ms: 'bigint',
+    refunded: 'bigint',
+    returned: 'bigint',
   },
+})
+
+export const refunds = defineTable<{ refund_id: string }>()({
+  name: 'state.refunds',
+  key: ['refund_id'],
+  columns: { refund_id: 'text' },
 })
 
 export type BoughtRow = { buyer_id: number; serial: number; vote: 'up' | 'down' | null }

@@ -72,15 +72,18 @@ export const migrations: readonly Migration[] = [
       ALTER TABLE state.sellers ADD COLUMN picture_bytes bigint NOT NULL DEFAULT 0;
       ALTER TABLE state.sellers ALTER COLUMN picture_bytes DROP DEFAULT`,
   },
+  {
+    to: 7,
+    // Sales can be refunded.
+    sql: `
+      ALTER TABLE state.sales
+        ADD COLUMN refunded bigint NOT NULL DEFAULT 0,
+        ADD COLUMN returned bigint NOT NULL DEFAULT 0;
+      ALTER TABLE state.sales ALTER COLUMN refunded DROP DEFAULT, ALTER COLUMN returned DROP DEFAULT`,
+  },
 ]
 
-const newCommands: readonly ProductsCommand['type'][] = [
-  'setPicture',
-  'removePicture',
-  'removeItems',
-]
-
-/** Version 5 has no pictures, and its sellers cannot remove items. */
+/** Version 6 has no refunds. */
 export function inVersionBefore(command: ProductsCommand): ProductsCommand | undefined {
-  return newCommands.includes(command.type) ? undefined : command
+  return command.type === 'countRefund' ? undefined : command
 }

@@ -10,11 +10,12 @@ import type {
   ItemList__Output,
   ItemReply__Output,
   ReservationReply__Output,
+  Sale__Output,
   SaleList__Output,
   SellerRating__Output,
 } from './gen/index.ts'
 import type { ItemPage, SalePage } from './queries.ts'
-import type { ReservationRow, SellerRow } from './tables.ts'
+import type { ReservationRow, SaleRow, SellerRow } from './tables.ts'
 
 function itemMessage(item: ItemView, currency: string): Item__Output {
   return {
@@ -60,18 +61,22 @@ export function reservationReply(
   }
 }
 
-export function saleList({ sales, nextCursor }: SalePage, currency: string): SaleList__Output {
+export function saleMessage(sale: SaleRow, currency: string): Sale__Output {
   return {
-    sales: sales.map((sale) => ({
-      purchaseId: sale.purchase_id,
-      itemId: itemId(sale.category, sale.serial),
-      name: sale.name,
-      quantity: sale.quantity,
-      price: { amount: sale.price, currency },
-      soldAtMs: sale.sold_at_ms,
-    })),
-    nextCursor,
+    id: sale.sale_serial,
+    purchaseId: sale.purchase_id,
+    itemId: itemId(sale.category, sale.serial),
+    name: sale.name,
+    quantity: sale.quantity,
+    price: { amount: sale.price, currency },
+    soldAtMs: sale.sold_at_ms,
+    refunded: sale.refunded,
+    returned: sale.returned,
   }
+}
+
+export function saleList({ sales, nextCursor }: SalePage, currency: string): SaleList__Output {
+  return { sales: sales.map((sale) => saleMessage(sale, currency)), nextCursor }
 }
 
 export function sellerRating(seller: SellerRow): SellerRating__Output {

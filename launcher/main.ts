@@ -28,6 +28,7 @@ import { ownDirectory, openDirectory } from './cluster/directory.ts'
 import { type Group, programs, serverUrls } from './cluster/plan.ts'
 import { findServers } from './cluster/servers.ts'
 import { addBackupCommands } from './backup/command-line.ts'
+import { addCheckoutCommands } from './checkout/command-line.ts'
 import { addFeedCommand, addPromptCommands } from './clients.ts'
 import { addCompletionCommand } from './completion/command-line.ts'
 import { addMembersCommands } from './members/command-line.ts'
@@ -129,12 +130,13 @@ addClusterCommand('status', 'show the state of all processes')
     const { formatStatus } = await import('./status/format-status.ts')
     const { printResult } = await import('./status/print.ts')
     const { becomesWhole } = await import('./status/problems.ts')
+    const { withPurchases } = await import('./status/purchases.ts')
     // Also if there is no cluster.
     process.exitCode = nothingWorks
     const cluster = existingCluster(dataDir)
     const incomplete = wait === undefined || (await becomesWhole(cluster, wait * 1_000)) ? 0 : 16
     const look = async (width: number | undefined) => {
-      const status = await readStatus(cluster)
+      const status = await withPurchases(await readStatus(cluster), cluster)
       const text = output === 'json' ? JSON.stringify(status) : formatStatus(status, width)
       return { text, exitCode: statusExitCode(status) | incomplete }
     }
@@ -242,6 +244,7 @@ async function wipeReplica(
 
 addMembersCommands(program, dataDirOption)
 addBackupCommands(addClusterCommand)
+addCheckoutCommands(program, dataDirOption)
 
 addClusterCommand('logs <process>', 'show the log of a process')
   .option('-f, --follow', 'continue as the log grows')

@@ -32,6 +32,8 @@ export type PaymentAppOptions = {
 
 /** Shorter than `./agora status` waits. */
 const diskTimeoutMs = 1_000
+/** For the payments of a backup. Each refund takes some 100 bytes. */
+const ledgerBodyMaxBytes = 4 * 2 ** 20
 const hangs = { ready: false, detail: 'its disk has not answered for 1 s' }
 
 export function createPaymentApp(options: PaymentAppOptions): Express {
@@ -44,7 +46,8 @@ export function createPaymentApp(options: PaymentAppOptions): Express {
     return { ready: ledger.ready, checks: { ledger } }
   }
   const bodiesAt = (path: string) => (path === ledgerPath ? 'json' : 'xml')
-  return createHttpApp({ requestLog, metrics, bodiesAt, readiness }, (app) => {
+  const bodyLimitBytesAt = (path: string) => (path === ledgerPath ? ledgerBodyMaxBytes : undefined)
+  return createHttpApp({ requestLog, metrics, bodiesAt, bodyLimitBytesAt, readiness }, (app) => {
     const { pathname } = new URL(url)
     const needsKey = requireKey(apiKey)
     // The WSDL is open: it contains no secret, and clients read it first.
@@ -82,8 +85,7 @@ function serveSoap(payments: Payments): RequestHandler {
   return async (request, response) => {
     const xml = typeof request.body === 'string' ? request.body : ''
     const message = readRequest(xml, request.get('SOAPAction'))
-    const payment = await perform(payments, message)
-    sendXml(response, 200, answerXml(message.operation, payment))
+    sendXml(response, 200, answerXml(message.operation, await perform(payments, message)))
   }
 }
 

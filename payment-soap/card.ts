@@ -4,13 +4,15 @@ import { AppError, type FieldProblem } from '../common/errors.ts'
 import { AMOUNT_MAX, isAmount } from '../common/money.ts'
 import { codePointLength, isPlainText } from '../common/unicode.ts'
 
-export type ChargeRequest = Card & {
-  /** Identifies the payment. */
+export type AmountRequest = {
+  /** Identifies the payment, or the refund. */
   readonly reference: string
   /** Minor units. */
   readonly amount: number
   readonly currency: string
 }
+
+export type ChargeRequest = Card & AmountRequest
 
 export type DeclineReason =
   | 'CARD_DECLINED'
@@ -68,8 +70,20 @@ export function chargeProblems(
   if (expiresAtMs === undefined) require('expiration', false, 'must be MM/YY')
   else require('expiration', expiresAtMs > rules.nowUnixMs, 'is in the past')
   require('securityCode', /^\d{3,4}$/.test(request.securityCode), 'must be 3 or 4 digits')
-  require('amount', isAmount(request.amount), `must be a whole number from 1 to ${AMOUNT_MAX}`)
-  require('currency', request.currency === rules.currency, `must be ${rules.currency}`)
+  return [...problems, ...amountProblems(request, rules)]
+}
+
+export function amountProblems(
+  { amount, currency }: AmountRequest,
+  rules: { readonly currency: string },
+): FieldProblem[] {
+  const problems: FieldProblem[] = []
+  if (!isAmount(amount)) {
+    problems.push({ path: 'amount', message: `must be a whole number from 1 to ${AMOUNT_MAX}` })
+  }
+  if (currency !== rules.currency) {
+    problems.push({ path: 'currency', message: `must be ${rules.currency}` })
+  }
   return problems
 }
 

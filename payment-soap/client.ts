@@ -25,8 +25,19 @@ export type PaymentRequest = {
   readonly amount: Money
 }
 
-/** The state of a payment. `charged` is from the first request with this reference. */
+export type CaptureRequest = Omit<PaymentRequest, 'card'>
+
+export type RefundRequest = {
+  /** The refund's id. */
+  readonly reference: string
+  readonly paymentReference: string
+  readonly amount: Money
+}
+
+/** The state of a payment. `charged`: what was captured, or else what was first asked for. */
 export type PaymentResult =
+  /** The amount is held on the card. */
+  | { readonly status: 'AUTHORIZED'; readonly authorizationId: string; readonly charged: Charged }
   | { readonly status: 'APPROVED'; readonly authorizationId: string; readonly charged: Charged }
   | { readonly status: 'DECLINED'; readonly reason: DeclineReason; readonly charged: Charged }
   /** Reversed, or refused before anybody charged it. */
@@ -44,10 +55,14 @@ export type Charged = { readonly amount: Money; readonly last4: string }
 export type PaymentClient = {
   /** Charges once per reference. A repeat gets the first answer; after a void it gets VOIDED. */
   processPayment(request: PaymentRequest, deadline?: Deadline): Promise<PaymentResult>
+  /** The same, but the amount is only held. */
+  authorizePayment(request: PaymentRequest, deadline?: Deadline): Promise<PaymentResult>
+  /** Takes up to the amount that is held, once. It needs no card. */
+  capturePayment(request: CaptureRequest, deadline?: Deadline): Promise<PaymentResult>
+  /** Once per reference. DECLINED, for good, unless the payment has that much left. */
+  refundPayment(request: RefundRequest, deadline?: Deadline): Promise<'REFUNDED' | 'DECLINED'>
   getPayment(reference: string, deadline?: Deadline): Promise<PaymentResult>
-  /**
-   * Reverses an approved payment. An unknown reference is refused from then on. A decline stays.
-   */
+  /** Reverses a payment. An unknown reference is refused from then on. A decline stays. */
   voidPayment(reference: string, deadline?: Deadline): Promise<PaymentResult>
   close(): void
 }
@@ -86,7 +101,7 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
     operation: Name,
     fields: RequestValues<Name>,
     deadline: Deadline | undefined,
-  ): Promise<PaymentResult> =>
+  ): Promise<unknown> =>
     inSpan({ name: `payment ${operation}`, kind: 'client' }, deadline, () =>
       send(operation, fields, deadline),
     )
@@ -95,7 +110,7 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
     operation: Name,
     fields: RequestValues<Name>,
     deadline: Deadline | undefined,
-  ): Promise<PaymentResult> {
+  ): Promise<unknown> {
     connecting ??= connect()
     const client = await connecting
     const leftMs = deadline === undefined ? timeoutMs : remainingMs(deadline, Date.now())
@@ -108,9 +123,9 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
       // The library would send text that looks like XML as it is.
       const message = { _xml: requestXml(operation, fields) }
       const [answer] = await client[`${operation}Async`](message, { timeout }, headers)
-      return readAnswer(answer)
+      return answer
     } catch (error) {
-      throw error instanceof AppError ? error : translate(error)
+      throw translate(error)
     } finally {
       // The library keeps its last request, with the card.
       Object.assign(client, { lastRequest: undefined, lastMessage: undefined })
@@ -119,14 +134,28 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
 
   return {
     processPayment: ({ reference, card, amount }, deadline) =>
-      call('ProcessPayment', { reference, ...card, ...amount }, deadline),
-    getPayment: (reference, deadline) => call('GetPayment', { reference }, deadline),
-    voidPayment: (reference, deadline) => call('VoidPayment', { reference }, deadline),
+      call('ProcessPayment', { reference, ...card, ...amount }, deadline).then(readPayment),
+    authorizePayment: ({ reference, card, amount }, deadline) =>
+      call('AuthorizePayment', { reference, ...card, ...amount }, deadline).then(readPayment),
+    capturePayment: ({ reference, amount }, deadline) =>
+      call('CapturePayment', { reference, ...amount }, deadline).then(readPayment),
+    refundPayment: ({ amount, ...references }, deadline) =>
+      call('RefundPayment', { ...references, ...amount }, deadline).then(readRefund),
+    getPayment: (reference, deadline) =>
+      call('GetPayment', { reference }, deadline).then(readPayment),
+    voidPayment: (reference, deadline) =>
+      call('VoidPayment', { reference }, deadline).then(readPayment),
     close,
   }
 }
 
-function readAnswer(answer: unknown): PaymentResult {
+function readRefund(answer: unknown): 'REFUNDED' | 'DECLINED' {
+  const status = childOf(childOf(answer, 'refund'), 'status')
+  if (status === 'REFUNDED' || status === 'DECLINED') return status
+  throw unavailable('the answer has an unknown status')
+}
+
+function readPayment(answer: unknown): PaymentResult {
   const payment = childOf(answer, 'payment')
   const text = (name: string): string => String(childOf(payment, name) ?? '')
   const charged = (): Charged => ({
@@ -135,6 +164,7 @@ function readAnswer(answer: unknown): PaymentResult {
   })
   const status = text('status')
   switch (status) {
+    case 'AUTHORIZED':
     case 'APPROVED':
       return { status, authorizationId: text('authorizationId'), charged: charged() }
     case 'DECLINED':

@@ -8,20 +8,17 @@ import { appErrorFrom } from '../platform/http/problem.ts'
 export const PAYMENT_NAMESPACE = 'urn:agora:payment:v1'
 export const SOAP_1_1 = 'http://schemas.xmlsoap.org/soap/envelope/'
 
+const cardFields = ['name', 'number', 'expiration', 'securityCode'] as const
+
 /**
  * The elements of each request, in order. Each occurs once and holds text. A test compares this
  * with the WSDL.
  */
 export const requestFields = {
-  ProcessPayment: [
-    'reference',
-    'name',
-    'number',
-    'expiration',
-    'securityCode',
-    'amount',
-    'currency',
-  ],
+  ProcessPayment: ['reference', ...cardFields, 'amount', 'currency'],
+  AuthorizePayment: ['reference', ...cardFields, 'amount', 'currency'],
+  CapturePayment: ['reference', 'amount', 'currency'],
+  RefundPayment: ['reference', 'paymentReference', 'amount', 'currency'],
   GetPayment: ['reference'],
   VoidPayment: ['reference'],
 } as const satisfies Record<string, readonly string[]>
@@ -110,8 +107,9 @@ export function requestXml<Name extends OperationName>(
   return `<p:${operation} ${declared}>${elementsXml(content)}</p:${operation}>`
 }
 
-export function answerXml(operation: OperationName, payment: Content): string {
-  const inner = `<p:payment>${elementsXml(payment)}</p:payment>`
+export function answerXml(operation: OperationName, answer: Content): string {
+  const name = operation === 'RefundPayment' ? 'refund' : 'payment'
+  const inner = `<p:${name}>${elementsXml(answer)}</p:${name}>`
   return envelopeXml(`<p:${operation}Response ${declared}>${inner}</p:${operation}Response>`)
 }
 

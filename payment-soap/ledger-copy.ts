@@ -1,6 +1,6 @@
 /**
- * The ledger over HTTP, for operators and backups: every payment as in the WSDL, and when it was
- * charged and voided.
+ * The ledger over HTTP, for operators and backups: every payment as in the WSDL, and all that
+ * has happened to it.
  */
 import { setImmediate } from 'node:timers/promises'
 import type { RequestHandler } from 'express'
@@ -8,7 +8,8 @@ import { z } from 'zod'
 import { AppError } from '../common/errors.ts'
 import type { DeclineReason } from './card.ts'
 import { paymentElement } from './operations.ts'
-import type { LedgerRecord, Payment, Payments } from './payments.ts'
+import type { Payments } from './payments.ts'
+import type { LedgerRecord, Payment } from './records.ts'
 
 export const ledgerPath = '/ledger'
 
@@ -18,23 +19,40 @@ const PAYMENTS_AT_ONCE = 500
 const time = z.number().int().nullable()
 const listedPayment = z.strictObject({
   reference: z.string().min(1),
-  status: z.enum(['APPROVED', 'DECLINED', 'VOIDED']),
+  status: z.enum(['AUTHORIZED', 'APPROVED', 'DECLINED', 'VOIDED']),
   reason: z.string().optional(),
   authorizationId: z.string().optional(),
   amount: z.number().int().optional(),
   currency: z.string().optional(),
   last4: z.string().optional(),
+  refunded: z.int().optional(),
   chargedAtMs: time,
   voidedAtMs: time,
+  /** What was held, if it was a payment in two steps. */
+  authorized: z.int().optional(),
+  capturedAtMs: z.int().optional(),
+  refunds: z
+    .array(
+      z.strictObject({
+        refundReference: z.string().min(1),
+        amount: z.int(),
+        approved: z.boolean(),
+        atMs: z.int(),
+      }),
+    )
+    .optional(),
 })
 export type ListedPayment = z.infer<typeof listedPayment>
 
 function listed(payment: Payment) {
-  const { charge, voidedAtMs } = payment
+  const { charge, capture, refunds, voidedAtMs } = payment
   return {
     ...paymentElement(payment),
     chargedAtMs: charge?.atMs ?? null,
     voidedAtMs: voidedAtMs ?? null,
+    authorized: charge?.isHold && charge.amount,
+    capturedAtMs: capture?.atMs,
+    refunds: refunds?.map(({ type: _, reference: __, ...refund }) => refund),
   }
 }
 
@@ -68,7 +86,7 @@ export function addToLedger(payments: Payments): RequestHandler {
 
 function recordsOf(payment: ListedPayment): LedgerRecord[] {
   const { reference, reason, authorizationId, chargedAtMs, voidedAtMs } = payment
-  const { amount = 0, currency = '', last4 = '' } = payment
+  const { amount = 0, currency = '', last4 = '', authorized, capturedAtMs, refunds = [] } = payment
   const records: LedgerRecord[] = []
   if (chargedAtMs !== null) {
     const decision =
@@ -76,8 +94,15 @@ function recordsOf(payment: ListedPayment): LedgerRecord[] {
         ? { approved: false as const, reason: reason as DeclineReason }
         : { approved: true as const, authorizationId }
     const charge = { type: 'charge', reference, decision, amount, currency, last4 } as const
-    records.push({ ...charge, atMs: chargedAtMs })
+    const hold = authorized === undefined ? {} : ({ amount: authorized, isHold: true } as const)
+    records.push({ ...charge, ...hold, atMs: chargedAtMs })
   }
-  if (voidedAtMs !== null) records.push({ type: 'void', reference, atMs: voidedAtMs })
+  if (capturedAtMs !== undefined) {
+    records.push({ type: 'capture', reference, amount, atMs: capturedAtMs })
+  }
+  const voids = voidedAtMs === null ? [] : [{ type: 'void', reference, atMs: voidedAtMs } as const]
+  const given = refunds.map((refund) => ({ type: 'refund', reference, ...refund }) as const)
+  // A void ends a payment, unless there is nothing else to it.
+  records.push(...(chargedAtMs === null ? [...voids, ...given] : [...given, ...voids]))
   return records
 }

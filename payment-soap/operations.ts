@@ -1,38 +1,58 @@
 /** The operations of payment.wsdl: from the fields of a request to the elements of its answer. */
 import { unreachable } from '../common/assert.ts'
-import { type ChargeRequest, SLOW_ANSWER_MS, testCards } from './card.ts'
-import type { PaymentMessage, RequestFields } from './envelope.ts'
-import { type Payment, type Payments, statusOf } from './payments.ts'
+import { SLOW_ANSWER_MS, testCards } from './card.ts'
+import type { PaymentMessage } from './envelope.ts'
+import type { Payments } from './payments.ts'
+import { amountOf, type Payment, type PaymentStatus, refundedOf, statusOf } from './records.ts'
 
 /** The elements of a payment, in the order of the WSDL. */
 export type PaymentElement = {
   readonly reference: string
-  readonly status: ReturnType<typeof statusOf> | 'UNKNOWN'
+  readonly status: PaymentStatus | 'UNKNOWN'
   readonly reason?: string | undefined
   readonly authorizationId?: string | undefined
   readonly amount?: number
   readonly currency?: string
   readonly last4?: string
+  readonly refunded?: number | undefined
+}
+
+type RefundElement = {
+  readonly reference: string
+  readonly paymentReference: string
+  readonly status: 'REFUNDED' | 'DECLINED'
+  readonly amount: number
+  readonly currency: string
 }
 
 export async function perform(
   payments: Payments,
   message: PaymentMessage,
-): Promise<PaymentElement> {
+): Promise<PaymentElement | RefundElement> {
+  const { reference } = message.fields
+  const shown = (payment: Payment | undefined): PaymentElement =>
+    payment ? paymentElement(payment) : { reference, status: 'UNKNOWN' }
   switch (message.operation) {
-    case 'ProcessPayment': {
-      const request = chargeRequest(message.fields)
-      const { payment, first } = await payments.process(request)
+    case 'ProcessPayment':
+    case 'AuthorizePayment': {
+      const request = withAmount(message.fields)
+      const isHold = message.operation === 'AuthorizePayment'
+      const { payment, first } = await payments[isHold ? 'authorize' : 'process'](request)
       if (first) await delayAnswer(request.number)
-      return paymentElement(payment)
+      return shown(payment)
     }
-    case 'GetPayment': {
-      const { reference } = message.fields
-      const payment = await payments.get(reference)
-      return payment ? paymentElement(payment) : { reference, status: 'UNKNOWN' }
+    case 'CapturePayment':
+      return shown(await payments.capture(withAmount(message.fields)))
+    case 'RefundPayment': {
+      const { paymentReference, currency } = message.fields
+      const { approved, amount } = await payments.refund(withAmount(message.fields))
+      const status = approved ? 'REFUNDED' : 'DECLINED'
+      return { reference, paymentReference, status, amount, currency }
     }
+    case 'GetPayment':
+      return shown(await payments.get(reference))
     case 'VoidPayment':
-      return paymentElement(await payments.void(message.fields.reference))
+      return shown(await payments.void(reference))
     default:
       return unreachable(message)
   }
@@ -42,15 +62,16 @@ export function paymentElement(payment: Payment): PaymentElement {
   const { reference, charge } = payment
   const status = statusOf(payment)
   if (charge === undefined) return { reference, status }
-  const { decision, amount, currency, last4 } = charge
+  const { decision, currency, last4 } = charge
   return {
     reference,
     status,
     reason: decision.approved ? undefined : decision.reason,
     authorizationId: decision.approved ? decision.authorizationId : undefined,
-    amount,
+    amount: amountOf(payment),
     currency,
     last4,
+    refunded: refundedOf(payment) || undefined,
   }
 }
 
@@ -63,7 +84,7 @@ async function delayAnswer(number: string): Promise<void> {
   if (behaviour?.kind === 'approve silently') await new Promise<never>(() => {})
 }
 
-function chargeRequest(fields: RequestFields<'ProcessPayment'>): ChargeRequest {
+function withAmount<Fields extends { readonly amount: string }>(fields: Fields) {
   const { amount, ...rest } = fields
   // An xsd:long may have white space around it, a sign and leading zeros. Number() also accepts ''
   // and '1e3'.

@@ -3,7 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { ChargeRequest } from './card.ts'
-import { Payments, type PaymentsOptions, statusOf } from './payments.ts'
+import { Payments, type PaymentsOptions } from './payments.ts'
+import { statusOf } from './records.ts'
 
 let folder: string
 let path: string

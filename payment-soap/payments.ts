@@ -4,9 +4,10 @@
  */
 import { createHash } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
-import { assert } from '../common/assert.ts'
 import { AppError } from '../common/errors.ts'
 import {
+  type AmountRequest,
+  amountProblems,
   assertNoProblems,
   type ChargeRequest,
   chargeProblems,
@@ -15,45 +16,20 @@ import {
   testCards,
 } from './card.ts'
 import { Ledger } from './ledger.ts'
+import {
+  amountOf,
+  type ChargeRecord,
+  canFollow,
+  findRefund,
+  type LedgerRecord,
+  type Payment,
+  type RefundRecord,
+  statusOf,
+  withRecord,
+} from './records.ts'
 
-/**
- * A line of the ledger. It has the last four digits of the card, never the whole number or the
- * code.
- */
-export type LedgerRecord = ChargeRecord | VoidRecord
-
-export type ChargeRecord = {
-  readonly type: 'charge'
-  readonly reference: string
-  readonly decision:
-    | { readonly approved: true; readonly authorizationId: string }
-    | { readonly approved: false; readonly reason: DeclineReason }
-  /** Minor units. */
-  readonly amount: number
-  readonly currency: string
-  readonly last4: string
-  readonly atMs: number
-}
-
-/** Reverses an approved charge. Without a charge, it refuses any later one. */
-export type VoidRecord = {
-  readonly type: 'void'
-  readonly reference: string
-  readonly atMs: number
-}
-
-export type Payment = {
-  readonly reference: string
-  /** Undefined when it was voided before anybody charged it. */
-  readonly charge?: ChargeRecord
-  readonly voidedAtMs?: number
-}
-
-export function statusOf({ charge, voidedAtMs }: Payment): 'APPROVED' | 'DECLINED' | 'VOIDED' {
-  if (voidedAtMs !== undefined) return 'VOIDED'
-  assert(charge !== undefined, 'a payment was charged or voided')
-  return charge.decision.approved ? 'APPROVED' : 'DECLINED'
-}
+/** `first` is false for a repeat, which gets the payment of the first request as it is now. */
+type Charged = { readonly payment: Payment; readonly first: boolean }
 
 export type PaymentsOptions = {
   /** The file of the ledger. */
@@ -90,16 +66,64 @@ export class Payments {
   }
 
   /**
-   * Charges once per reference. A repeat gets the payment of the first request, and `first` is
-   * false. INVALID_ARGUMENT with all bad fields; OVERLOADED when the disk cannot keep up.
+   * Charges once per reference. INVALID_ARGUMENT with all bad fields; OVERLOADED when the disk
+   * cannot keep up.
    */
-  async process(request: ChargeRequest): Promise<{ payment: Payment; first: boolean }> {
+  process(request: ChargeRequest): Promise<Charged> {
+    return this.#charge(request, {})
+  }
+
+  /** Like process(), but the amount is only held until it is captured. */
+  authorize(request: ChargeRequest): Promise<Charged> {
+    return this.#charge(request, { isHold: true })
+  }
+
+  async #charge(request: ChargeRequest, kind: Pick<ChargeRecord, 'isHold'>): Promise<Charged> {
     const known = this.#payments.get(request.reference)
     if (known !== undefined) return { payment: await this.#durable(known), first: false }
     const nowUnixMs = this.#options.nowUnixMs()
     assertNoProblems(chargeProblems(request, { currency: this.#options.currency, nowUnixMs }))
-    const record = decideCharge(request, this.#options, nowUnixMs)
+    const record = { ...decideCharge(request, this.#options, nowUnixMs), ...kind }
     return { payment: await this.#record(record), first: true }
+  }
+
+  /**
+   * Takes up to the amount that is held, once, and lets the rest go. A payment that holds nothing
+   * stays as it is. Undefined when there is none.
+   */
+  async capture(request: AmountRequest): Promise<Payment | undefined> {
+    const { reference, amount } = request
+    assertNoProblems([...referenceProblems(reference), ...amountProblems(request, this.#options)])
+    const known = this.#payments.get(reference)
+    if (known === undefined) return undefined
+    if (statusOf(known) !== 'AUTHORIZED') return await this.#durable(known)
+    if (amount > amountOf(known)) {
+      assertNoProblems([{ path: 'amount', message: 'must not be more than was authorized' }])
+    }
+    const atMs = this.#options.nowUnixMs()
+    return await this.#record({ type: 'capture', reference, amount, atMs })
+  }
+
+  /**
+   * Gives money back, once per reference of the refund. It is declined unless the payment is
+   * approved and has that much left. An unknown payment is voided first, so that it stays declined.
+   */
+  async refund(request: AmountRequest & { paymentReference: string }): Promise<RefundRecord> {
+    const { reference: refundReference, paymentReference: reference, amount } = request
+    assertNoProblems([
+      ...referenceProblems(refundReference),
+      ...referenceProblems(reference).map((one) => ({ ...one, path: 'paymentReference' })),
+      ...amountProblems(request, this.#options),
+    ])
+    if (!this.#payments.has(reference)) await this.void(reference)
+    const known = this.#payments.get(reference)
+    const earlier = findRefund(known, refundReference)
+    if (earlier !== undefined) return await this.#durable(earlier)
+    const atMs = this.#options.nowUnixMs()
+    const asked = { type: 'refund', reference, refundReference, amount, atMs } as const
+    const refund = { ...asked, approved: canFollow(known, { ...asked, approved: true }) }
+    await this.#record(refund)
+    return refund
   }
 
   /** Undefined when nobody has charged or voided it. */
@@ -109,14 +133,13 @@ export class Payments {
     return known === undefined ? undefined : await this.#durable(known)
   }
 
-  /**
-   * Reverses an approved payment. An unknown reference is refused from then on. A decline stays.
-   */
+  /** Reverses a payment. An unknown reference is refused from then on. A decline stays. */
   async void(reference: string): Promise<Payment> {
     assertNoProblems(referenceProblems(reference))
     const known = this.#payments.get(reference)
-    if (known !== undefined && statusOf(known) !== 'APPROVED') return await this.#durable(known)
-    return await this.#record({ type: 'void', reference, atMs: this.#options.nowUnixMs() })
+    const record = { type: 'void', reference, atMs: this.#options.nowUnixMs() } as const
+    if (known !== undefined && !canFollow(known, record)) return await this.#durable(known)
+    return await this.#record(record)
   }
 
   /**
@@ -130,10 +153,11 @@ export class Payments {
 
   async #restoreOne(record: LedgerRecord): Promise<void> {
     const { type, reference, atMs } = record
-    const { charge, voidedAtMs } = this.#payments.get(reference) ?? {}
-    const isThere = type === 'charge' ? isDeepStrictEqual(charge, record) : voidedAtMs === atMs
-    if (isThere) return
-    if (voidedAtMs !== undefined || (type === 'charge' && charge !== undefined)) {
+    const known = this.#payments.get(reference)
+    const lines = [known?.charge, known?.capture, ...(known?.refunds ?? [])]
+    if (type === 'void' && known?.voidedAtMs === atMs) return
+    if (lines.some((line) => isDeepStrictEqual(line, record))) return
+    if (!canFollow(known, record)) {
       const message = `There is another payment with the reference ${reference}`
       throw new AppError('FORBIDDEN', { message })
     }
@@ -167,20 +191,14 @@ export class Payments {
     return payment
   }
 
-  async #durable(payment: Payment): Promise<Payment> {
+  async #durable<Answer>(answer: Answer): Promise<Answer> {
     await this.#ledger.settled()
-    return payment
+    return answer
   }
 
   #apply(record: LedgerRecord): Payment {
-    const { type, reference, atMs } = record
-    const before = this.#payments.get(reference)
-    const isVoidable = before === undefined || statusOf(before) === 'APPROVED'
-    if (type === 'charge') assert(before === undefined, `a reference is charged once: ${reference}`)
-    else assert(isVoidable, `only an approved or unknown payment is voided: ${reference}`)
-    const payment: Payment =
-      type === 'charge' ? { reference, charge: record } : { reference, ...before, voidedAtMs: atMs }
-    this.#payments.set(reference, payment)
+    const payment = withRecord(this.#payments.get(record.reference), record)
+    this.#payments.set(record.reference, payment)
     return payment
   }
 }

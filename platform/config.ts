@@ -81,7 +81,7 @@ export function loadConfigOrExit<Own extends object>(
   }
 }
 
-const pathVariables = ['DATA_DIR', 'TLS_CA', 'TLS_CERT', 'TLS_KEY']
+const pathVariables = ['DATA_DIR', 'TLS_CA', 'TLS_CERT', 'TLS_KEY', 'SCREENING_RULES']
 
 /**
  * process.env, completed by the `.env` file in Agora's folder. A file of this name where the user

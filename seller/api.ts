@@ -9,7 +9,7 @@ import {
   type WriteOptions,
 } from '../shop/account-client.ts'
 import { batchLimits } from '../shop/batch-limits.ts'
-import type { ItemBody, PageBody, PageQuery, RatingBody } from '../shop/bodies.ts'
+import type { ItemBody, PageBody, PageQuery, RatingBody, RefundBody } from '../shop/bodies.ts'
 import {
   type ApiAnswer,
   type ClientOptions,
@@ -36,6 +36,9 @@ export type ChangesQuery = {
   readonly wait?: boolean
 }
 
+/** `restock`: the units go back on sale. */
+export type RefundRequest = { readonly quantity: number; readonly restock?: boolean }
+
 export type SellerClient = AccountClient<SellerBody> & {
   rating(): Promise<RatingBody>
   createItem(item: ItemRequest, options?: WriteOptions): Promise<ItemVersion>
@@ -60,6 +63,10 @@ export type SellerClient = AccountClient<SellerBody> & {
   removeItems(itemIds: readonly string[], options?: WriteOptions): Promise<number>
   /** Newest first. */
   listSales(query?: PageQuery): Promise<PageBody<SaleBody>>
+  /** Returns once it has begun; followRefund() waits for its end. SALE_NOT_FOUND, NOT_REFUNDABLE. */
+  refund(saleId: string, what: RefundRequest, options?: WriteOptions): Promise<RefundBody>
+  /** REFUND_NOT_FOUND */
+  getRefund(refundId: string): Promise<RefundBody>
   /** Without a cursor, the present state first. CURSOR_EXPIRED: begin again without one. */
   listChanges(query?: ChangesQuery): Promise<ChangePageBody>
 }
@@ -115,6 +122,14 @@ export function createSellerClient(options: ClientOptions): SellerClient {
     async listChanges({ wait = false, ...query }: ChangesQuery = {}) {
       const path = pathWithQuery('/v1/changes', { ...query, wait: String(wait) })
       return (await api.request<ChangePageBody>({ method: 'get', path, isPatient: wait })).body
+    },
+    async refund(saleId: string, body: RefundRequest, write?: WriteOptions) {
+      const path = `/v1/sales/${encodeURIComponent(saleId)}/refunds`
+      return (await api.request<RefundBody>({ method: 'post', path, body, ...write })).body
+    },
+    async getRefund(refundId: string) {
+      const path = `/v1/refunds/${encodeURIComponent(refundId)}`
+      return (await api.request<RefundBody>({ method: 'get', path })).body
     },
     async listSales(query: PageQuery = {}) {
       const path = pathWithQuery('/v1/sales', query)

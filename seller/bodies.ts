@@ -60,6 +60,7 @@ export type BatchResult = z.infer<typeof batchResult>
 
 export const sale = z
   .object({
+    id: z.string().meta({ examples: ['17'] }),
     purchaseId: z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] }),
     itemId: z.string().meta({ examples: ['3-1042'] }),
     name: z.string().meta({ examples: ['Red shoe'] }),
@@ -69,6 +70,8 @@ export const sale = z
       .meta({ examples: [2] }),
     price: money.meta({ description: 'What the buyer paid for each unit.' }),
     soldAt: z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] }),
+    refunded: z.int().min(0).meta({ description: 'Units whose money the buyer has got back.' }),
+    returned: z.int().min(0).meta({ description: 'Those of them that went back on sale.' }),
   })
   .meta({ id: 'Sale' })
 

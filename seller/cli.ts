@@ -15,15 +15,18 @@ import { problemOf } from '../platform/terminal/secrets.ts'
 import { createSellerClient, type SaleBody, type SellerClient } from './api.ts'
 import { addWatchCommand } from './changes/command.ts'
 import { addImportCommand } from './import/command.ts'
+import { addRefundCommand } from './refunds/command.ts'
 
 type Context = CliContext<SellerClient>
 
 const saleColumns: readonly ShownColumn<SaleBody>[] = [
+  { title: 'sale', value: ({ id }) => id, align: 'right' },
   { title: 'sold at', value: ({ soldAt }) => shownTime(soldAt) },
   { title: 'item', value: ({ itemId }) => itemId, idOf: 'item' },
   { title: 'name', value: ({ name }) => name, mayCut: true },
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
   { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
+  { title: 'refunded', value: ({ refunded }) => String(refunded || ''), align: 'right' },
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
 ]
 
@@ -58,6 +61,7 @@ function addCommands(program: Command, context: () => Context): void {
   addPictureAndRemoval(program, context)
   addImportCommand(program, context)
   addReadingCommands(program, context)
+  addRefundCommand(program, context)
   addWatchCommand(program, context)
 }
 

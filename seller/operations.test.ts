@@ -434,7 +434,9 @@ describe('the documentation', () => {
       '/v1/me',
       '/v1/me/password',
       '/v1/me/rating',
+      '/v1/refunds/{id}',
       '/v1/sales',
+      '/v1/sales/{id}/refunds',
       '/v1/sessions',
       '/v1/sessions/current',
       '/v1/sessions/others',
@@ -451,6 +453,7 @@ describe('the documentation', () => {
       'createItem 503',
       'createItems 503',
       'logIn 503',
+      'refundSale 503',
       'removeItems 503',
       'setPicture 503',
     ])

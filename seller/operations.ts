@@ -22,6 +22,7 @@ import {
 import { addBatch, addRemoval } from './batch.ts'
 import { itemRequest, type SaleBody, sale } from './bodies.ts'
 import { addEdits, itemOf, itemParams, itemReply } from './edits.ts'
+import { addRefunds } from './refunds/operations.ts'
 import { conditions, keyOf, type SellerOptions } from './requests.ts'
 
 const availabilities = { all: 'ALL', onSale: 'ON_SALE', soldOut: 'SOLD_OUT' } as const
@@ -32,6 +33,7 @@ export function addSellerOperations(api: Api, options: SellerOptions): void {
   addRemoval(api, options)
   addEdits(api, options)
   addLists(api, options)
+  addRefunds(api, options)
 }
 
 function addOwnItems(api: Api, { groups, sessions, config }: SellerOptions): void {
@@ -168,7 +170,18 @@ function locationOf(reply: ItemReply__Output): string {
 }
 
 function saleBody(sale: Sale__Output): SaleBody {
-  const { purchaseId, itemId, name, quantity } = sale
+  const { purchaseId, itemId, name, quantity, refunded, returned } = sale
   const price = moneyOf(sale.price)
-  return { purchaseId, itemId, name, quantity, price, soldAt: timeOf(sale.soldAtMs) }
+  const soldAt = timeOf(sale.soldAtMs)
+  return {
+    id: String(sale.id),
+    purchaseId,
+    itemId,
+    name,
+    quantity,
+    price,
+    soldAt,
+    refunded,
+    returned,
+  }
 }

@@ -51,11 +51,20 @@ export class AttemptCounter {
     this.#refusal = refusal
   }
 
-  /** RATE_LIMITED. Returns a function that takes the attempt back. */
-  count(request: Request): () => void {
-    const address = clientAddressOf(request)
-    const waitMs = this.#limiter?.take(address, performance.now()).waitMs ?? 0
+  /** RATE_LIMITED. */
+  count(request: Request): void {
+    const waitMs = this.#limiter?.take(clientAddressOf(request), performance.now()).waitMs ?? 0
     if (waitMs > 0) throw tooMany(this.#refusal, waitMs)
-    return () => this.#limiter?.giveBack(address)
+  }
+
+  /** RATE_LIMITED. For attempts that count only if they fail: then call add(). */
+  requireRoom(request: Request): void {
+    this.count(request)
+    this.#limiter?.adjust(clientAddressOf(request), 1)
+  }
+
+  /** If many were under way at once, this goes beyond the limit, and the address waits longer. */
+  add(address: string): void {
+    this.#limiter?.adjust(address, -1)
   }
 }

@@ -4,6 +4,7 @@
  */
 import { z } from 'zod'
 import { picturePath } from '../common/pictures.ts'
+import { refundStates } from '../common/purchase-states.ts'
 
 const time = z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] })
 const count = z
@@ -127,6 +128,23 @@ export const rating = z
   })
   .meta({ id: 'Rating' })
 
+export const refund = z
+  .object({
+    id: z.string().meta({ examples: ['rQ2mZ7c0aLw9TbVn4xYk1Ds'] }),
+    purchaseId: z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] }),
+    state: z.enum(refundStates).meta({
+      description:
+        'From `repaid` on, the buyer has the money. When it is `completed`, the units and the ' +
+        'counts have followed. `failed`: the payment service has declined it.',
+      examples: ['completed'],
+    }),
+    lines: z.array(z.object({ itemId: item.shape.id, quantity: count })),
+    total: money,
+    restock: z.boolean().meta({ description: 'Whether the units go back on sale.' }),
+    createdAt: time,
+  })
+  .meta({ id: 'Refund' })
+
 export function page<Entry extends z.ZodType>(entry: Entry) {
   return z.object({
     items: z.array(entry),
@@ -160,4 +178,5 @@ export type ListedSessionBody = z.infer<typeof listedSession>
 export type SessionsEndedBody = z.infer<typeof sessionsEnded>
 export type ItemBody = z.infer<typeof item>
 export type RatingBody = z.infer<typeof rating>
+export type RefundBody = z.infer<typeof refund>
 export type PageBody<Entry> = { readonly items: readonly Entry[]; readonly next: string | null }

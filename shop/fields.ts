@@ -141,6 +141,18 @@ export const purchaseId = z
   .refine((value) => parsePurchaseId(value) !== undefined, { error: 'must be a purchase id' })
   .meta({ pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$', examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] })
 
+export const refundId = z
+  .string()
+  .refine((value) => parsePurchaseId(value) !== undefined, { error: 'must be a refund id' })
+  .meta({ pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$', examples: ['rQ2mZ7c0aLw9TbVn4xYk1Ds'] })
+
+/** Without leading zeros: another spelling would give an idempotency key another meaning. */
+export const saleId = z
+  .string()
+  .regex(/^[1-9]\d{0,14}$/, { error: 'must be the number of a sale' })
+  .transform(Number)
+  .meta({ examples: ['17'] })
+
 export const sessionId = z
   .string()
   .regex(/^[0-9a-f]{16}$/, { error: 'must be a session id' })

@@ -42,6 +42,11 @@ export type ApiRequest = {
   readonly headers?: Readonly<Record<string, string>>
   /** For one attempt at one server. Default: 8,000. */
   readonly attemptTimeoutMs?: number
+  /**
+   * The server may keep it in a line for this long first. Meanwhile the client checks that the
+   * server is alive, each time that `attemptTimeoutMs` has passed.
+   */
+  readonly lineMs?: number
   /** The server may wait for news before it answers, so `onCall` is not told. */
   readonly isPatient?: boolean
   /** For writes. Default: a new one. */
@@ -107,14 +112,16 @@ export function createApiClient(options: ClientOptions): ApiClient {
   }
 
   const ask = async <Body>(request: ApiRequest): Promise<ApiAnswer<Body>> => {
-    const giveUpAtMs = Date.now() + giveUpAfterMs
+    let giveUpAtMs = Date.now() + giveUpAfterMs
+    let mayStartOver = request.lineMs !== undefined
     const headers = headersOf(request, client.token)
     const signal = options.signal?.()
     let pauseMs = FIRST_PAUSE_MS
     let answered: ApiProblem | undefined
     for (let attempts = 1; ; attempts += 1) {
       const index = current
-      const leftMs = giveUpAtMs - Date.now()
+      const sentAtMs = Date.now()
+      const leftMs = giveUpAtMs - sentAtMs
       const result = await attempt(http, serverAt(index), request, {
         headers,
         leftMs,
@@ -123,6 +130,11 @@ export function createApiClient(options: ClientOptions): ApiClient {
       })
       if (!(result instanceof ApiProblem)) return finalAnswer<Body>(result, attempts)
       changeServer(index, result.detail)
+      // The time in the line of a server that has then died must not count. Once is enough.
+      if (mayStartOver && Date.now() - sentAtMs > ATTEMPT_TIMEOUT_MS) {
+        giveUpAtMs += Date.now() - sentAtMs
+        mayStartOver = false
+      }
       // The reason that a server gave tells more than a timeout of the last attempt.
       if (!(result.cause instanceof NotReached)) answered = result
       const isLast = attempts === options.attemptsMax || Date.now() + pauseMs >= giveUpAtMs
@@ -177,12 +189,12 @@ type AttemptOptions = {
 async function attempt(
   http: AxiosInstance,
   server: string,
-  { method, path, body, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS }: ApiRequest,
+  { method, path, body, attemptTimeoutMs = ATTEMPT_TIMEOUT_MS, lineMs }: ApiRequest,
   { headers, leftMs, signal, probeIntervalMs }: AttemptOptions,
 ): Promise<AxiosResponse | ApiProblem> {
   signal?.throwIfAborted()
-  const watch =
-    probeIntervalMs === undefined ? undefined : watchServer(http, server, probeIntervalMs)
+  const intervalMs = probeIntervalMs ?? (lineMs && attemptTimeoutMs)
+  const watch = intervalMs ? watchServer(http, server, intervalMs) : undefined
   const signals = [watch?.gone, signal].filter((one) => one !== undefined)
   try {
     const response = await http.request({
@@ -190,7 +202,7 @@ async function attempt(
       url: server + path,
       ...(body === undefined ? {} : { data: body }),
       headers,
-      timeout: Math.max(1, Math.min(attemptTimeoutMs, leftMs)),
+      timeout: Math.max(1, Math.min(attemptTimeoutMs, leftMs)) + (lineMs ?? 0),
       ...(signals.length > 0 && { signal: AbortSignal.any(signals) }),
     })
     return tryElsewhere.has(response.status) ? problemOf(response) : response

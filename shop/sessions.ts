@@ -29,6 +29,8 @@ export type SessionHolder = { readonly accountId: number; readonly tokenHash: Bu
  */
 export type Sessions = {
   check(request: Request, deadline: RequestDeadline): Promise<Session>
+  /** Cheaper, but it may be a moment out of date. A command must check the session afterwards. */
+  glance(request: Request, deadline: RequestDeadline): Promise<Session>
   /**
    * Checks the session, and at the same time reads something else. The read waits for the check if
    * this server does not know the token, or already reads for it. So a session that has ended
@@ -109,13 +111,13 @@ export function createSessions(customers: Customers, role: Role): Sessions {
    * A local read is enough to find the account, because the command that follows checks the
    * session.
    */
-  async function findAccount(hash: Buffer, deadline: RequestDeadline): Promise<number> {
+  async function glance(hash: Buffer, deadline: RequestDeadline): Promise<Session> {
     try {
-      return (await lookUp(hash, deadline, true)).account.id
+      return await lookUp(hash, deadline, true)
     } catch (error) {
       // The replica may not know a new session yet.
       if (!(error instanceof AppError && error.code === 'UNAUTHENTICATED')) throw error
-      return (await lookUp(hash, deadline)).account.id
+      return await lookUp(hash, deadline)
     }
   }
   const hashIn = (request: Request): Buffer => tokenHash(bearerToken(request))
@@ -123,6 +125,7 @@ export function createSessions(customers: Customers, role: Role): Sessions {
     async check(request, deadline) {
       return await lookUp(hashIn(request), deadline)
     },
+    glance: async (request, deadline) => await glance(hashIn(request), deadline),
     async checkAndRead(request, deadline, read) {
       const hash = hashIn(request)
       const key = keyOf(hash)
@@ -147,7 +150,7 @@ export function createSessions(customers: Customers, role: Role): Sessions {
     },
     async command(request, deadline, command) {
       const hash = hashIn(request)
-      const accountId = accountIds.get(keyOf(hash)) ?? (await findAccount(hash, deadline))
+      const accountId = accountIds.get(keyOf(hash)) ?? (await glance(hash, deadline)).account.id
       try {
         const outcome = await forgetIfEnded(hash, command({ accountId, tokenHash: hash }))
         // The stored outcome says that the session was valid at the first request, not that it

@@ -5,9 +5,17 @@ import { assert } from '../common/assert.ts'
 import { AppError } from '../common/errors.ts'
 import type { Money } from '../common/money.ts'
 import { picturePath } from '../common/pictures.ts'
-import type { Account__Output, ListedSession__Output } from '../db-customers/api.ts'
+import type { RefundState } from '../common/purchase-states.ts'
+import type { Account__Output, ListedSession__Output, Refund__Output } from '../db-customers/api.ts'
 import type { Item__Output, SellerRating__Output } from '../db-products/api.ts'
-import type { AccountBody, ItemBody, ListedSessionBody, PageBody, RatingBody } from './bodies.ts'
+import type {
+  AccountBody,
+  ItemBody,
+  ListedSessionBody,
+  PageBody,
+  RatingBody,
+  RefundBody,
+} from './bodies.ts'
 
 export function moneyOf(money: Money | null): Money {
   assert(money !== null, 'every price is set')
@@ -53,6 +61,21 @@ export function itemBody(item: Item__Output): ItemBody {
 
 export function ratingBody({ sellerId, up, down, itemsSold }: SellerRating__Output): RatingBody {
   return { sellerId, up, down, itemsSold }
+}
+
+type Refund = Omit<Refund__Output, 'lines'> & { lines: Readonly<Refund__Output['lines']> }
+
+export function refundBody(refund: Refund | null): RefundBody {
+  assert(refund !== null, 'a reply about a refund contains it')
+  return {
+    id: refund.id,
+    purchaseId: refund.purchaseId,
+    state: refund.state as RefundState,
+    lines: [...refund.lines],
+    total: moneyOf(refund.total),
+    restock: refund.restock,
+    createdAt: timeOf(refund.openedAtMs),
+  }
 }
 
 /** `next` is the path and query of the request, with the cursor of the next page. */

@@ -24,6 +24,7 @@ const readyTimeoutMs = 600_000
 const dropTimeoutMs = 30_000
 
 export type Target = {
+  readonly cluster: Cluster
   readonly sellers: readonly string[]
   readonly buyers: readonly string[]
   readonly portals: readonly string[]
@@ -158,6 +159,7 @@ function targetOf(cluster: Cluster): Target {
     directory.readRecord()?.processes.length === planCluster(config).length &&
     !Object.values(config.engines).includes('postgres')
   return {
+    cluster,
     ...serverUrls(config),
     portals: portalAddresses(config).adminPortals,
     ca: config.tls && readText(config.tls.caPath),

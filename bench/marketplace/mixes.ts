@@ -31,6 +31,7 @@ export const mixes = {
   search: { about: 'five kinds of searches', buyer: searchOnly },
   reads: { about: 'the reads and searches of "shop"', buyer: readOnly },
   writes: { about: 'sellers change prices, buyers their carts', seller: reprice, buyer: fillCart },
+  buy: { about: 'buyers put one item into the cart and buy it', buyer: buyOnly },
 } as const satisfies Record<string, Mix>
 
 export type MixName = keyof typeof mixes
@@ -186,5 +187,16 @@ async function fillCart(client: BuyerClient, task: Task): Promise<never> {
   for (;;) {
     await task.measure('add to cart', () => client.addToCart(id, 1))
     await task.measure('remove from cart', () => client.removeFromCart(id, 1))
+  }
+}
+
+/** For generated items (--items), of which there are enough. */
+async function buyOnly(client: BuyerClient, task: Task): Promise<never> {
+  for (;;) {
+    const { id } = await findItem(client, task)
+    for (let left = 10; left > 0; left -= 1) {
+      const cart = await task.measure('add to cart', () => client.addToCart(id, 1))
+      if (cart) await task.measure('buy', () => client.buy(cart, card))
+    }
   }
 }

@@ -5,33 +5,40 @@
 import type { Card } from '../../common/card.ts'
 import { type RequestDeadline, remainingMs } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import type { Tier } from '../../common/fair-queue.ts'
 import { AddressSlots } from '../../platform/http/rate-limit.ts'
 import type { Ports, Purchase, ReportProblem } from './ports.ts'
 import { settle } from './settle.ts'
 import { DRIVE_WITHIN_MS } from './timing.ts'
+import type { Permit, Turns } from './turns.ts'
 
 /**
  * Purchases in progress, and half as many for one address. Further ones are refused before anything
  * is recorded. Repeats count, too: they wait for the outcome, also when their client has gone.
+ * Purchases in the line and in the queue do not count.
  */
 const IN_PROGRESS_MAX = 1_000
 /** For reading the record once more when the time to answer is up. */
 const LATEST_TIMEOUT_MS = 500
+/** By then, a purchase that another server was opening when it died is on record. */
+const REPEAT_CHECK_AFTER_MS = 2_000
+const DRAIN_POLL_MS = 20
 
 export type CheckoutRequest = {
   /** Opens the purchase, or finds the one that an earlier request with the same key has opened. */
-  readonly open: (claimedBy: string) => Promise<{ purchase: Purchase; replayed: boolean }>
+  readonly open: () => Promise<{ purchase: Purchase; replayed: boolean }>
+  /** Called if no turn is free. */
+  readonly beforeWaiting: () => Promise<{ readonly tier: Tier; isOpened(): Promise<boolean> }>
   readonly card: Card
   /** Names this request as the holder of a claim. */
   readonly claimedBy: string
   /** Of the client. */
   readonly address: string
-  /** The client gets its answer by then, settled or not. */
-  readonly answerBy: RequestDeadline
+  readonly deadline: RequestDeadline
 }
 
 export type CheckoutAnswer = {
-  /** Settled, or as it was when the time was up. */
+  /** Ended, waiting, or as it was when the time was up. */
   readonly purchase: Purchase
   /** True when an earlier request with the same key opened it. */
   readonly isRepeat: boolean
@@ -44,9 +51,16 @@ export type Checkout = {
   drain(graceMs: number): Promise<void>
 }
 
-export type CheckoutOptions = { readonly ports: Ports; readonly report: ReportProblem }
+export type CheckoutOptions = {
+  readonly ports: Ports
+  readonly turns: Turns
+  readonly report: ReportProblem
+  /** After the line, the client gets its answer within this time, settled or not. */
+  readonly answerWithinMs: number
+}
 
-export function createCheckout({ ports, report }: CheckoutOptions): Checkout {
+export function createCheckout(options: CheckoutOptions): Checkout {
+  const { ports, turns, report, answerWithinMs } = options
   const { clock, records } = ports
   const inProgress = new Set<Promise<unknown>>()
   const slots = new AddressSlots(IN_PROGRESS_MAX / 2)
@@ -57,30 +71,58 @@ export function createCheckout({ ports, report }: CheckoutOptions): Checkout {
     return work
   }
 
-  return {
-    async run({ open, card, claimedBy, address, answerBy }) {
-      if (inProgress.size >= IN_PROGRESS_MAX || !slots.take(address)) {
-        throw new AppError('OVERLOADED')
-      }
-      const release = (): void => slots.release(address)
-      const { purchase, replayed } = await track(open(claimedBy)).catch((error: unknown) => {
-        release()
-        throw error
-      })
-      const deadline = { ...answerBy, atUnixMs: clock.nowMs() + DRIVE_WITHIN_MS }
-      const work = { purchase, claimedBy, card, ports, report, deadline }
-      const settling = track(settle(work).finally(release))
+  async function runWith(permit: Permit, request: CheckoutRequest): Promise<CheckoutAnswer> {
+    const { open, card, claimedBy, address } = request
+    const answerBy = { ...request.deadline, atUnixMs: clock.nowMs() + answerWithinMs }
+    if (inProgress.size >= IN_PROGRESS_MAX || !slots.take(address)) {
+      permit.end()
+      throw new AppError('OVERLOADED')
+    }
+    const release = (): void => {
+      slots.release(address)
+      permit.end()
+    }
+    const { purchase, replayed } = await track(open()).catch((error: unknown) => {
+      release()
+      throw error
+    })
+    const deadline = { ...answerBy, atUnixMs: clock.nowMs() + DRIVE_WITHIN_MS }
+    const work = { purchase, claimedBy, card, permit, ports, report, deadline }
+    const settling = track(settle(work).finally(release))
+    settling.then(
+      (settled) => settled?.state === 'queued' && turns.notice(),
       // If the client has its answer already, this is the only way to learn of a bug.
-      settling.catch((error: unknown) => report(purchase.id, error, deadline.requestId))
-      const settled = await within(settling, remainingMs(answerBy, clock.nowMs()))
-      const isRepeat = replayed && purchase.claimedBy !== claimedBy
-      return { purchase: settled ?? (await latest(purchase, answerBy)), isRepeat }
+      (error: unknown) => report(purchase.id, error, deadline.requestId),
+    )
+    const settled = await within(settling, remainingMs(answerBy, clock.nowMs()))
+    const isRepeat = replayed && purchase.claimedBy !== claimedBy
+    return { purchase: settled ?? (await latest(purchase, answerBy)), isRepeat }
+  }
+
+  async function waitForPermit({ beforeWaiting, address }: CheckoutRequest): Promise<Permit> {
+    const { tier, isOpened } = await beforeWaiting()
+    const waiting = turns.waitInLine(tier, address)
+    const early = await within(waiting, REPEAT_CHECK_AFTER_MS)
+    if (early !== undefined) return early
+    const isRepeat = await Promise.race([isOpened().catch(() => false), waiting.then(() => false)])
+    if (!isRepeat) return await waiting
+    // It skips the line. If its first server has died, the card must come before recovery does.
+    waiting.then(
+      (permit) => permit.end(),
+      () => undefined,
+    )
+    return { queue: undefined, end: () => undefined }
+  }
+
+  return {
+    async run(request) {
+      return await runWith(turns.takeFree() ?? (await waitForPermit(request)), request)
     },
     async drain(graceMs) {
       const untilMs = clock.nowMs() + graceMs
-      // A purchase that is still being opened adds itself to the set later.
-      while (inProgress.size > 0 && clock.nowMs() < untilMs) {
-        await within(Promise.all(inProgress), untilMs - clock.nowMs())
+      turns.stop()
+      while ((inProgress.size > 0 || !turns.isIdle) && clock.nowMs() < untilMs) {
+        await clock.sleep(DRAIN_POLL_MS)
       }
     },
   }

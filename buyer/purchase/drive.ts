@@ -1,82 +1,79 @@
 /**
- * Drives a purchase through its states (common/purchase-states.ts) until it is completed or
- * failed.
+ * Drives a purchase through its states (common/purchase-states.ts) until it has ended, or waits.
  *
  * Two rules keep this safe, whichever process dies and however late a message arrives:
  * - *Decide first.* The record decides between `paid` and `releasing`, once, under the current
  *   claim. Only then does the server do what cannot be undone: the sale after `paid`, the void and
  *   the release after `releasing`. So a server that has lost its claim cannot undo what its
  *   successor completes.
- * - *Charge only after `reserved` is recorded.* While a purchase is `pending`, nothing was
- *   charged.
+ * - *Charge only after `reserved` is recorded.* Before that, a card is at most authorized.
  */
 import { assert } from '../../common/assert.ts'
-import type { Card } from '../../common/card.ts'
-import type { Deadline } from '../../common/deadline.ts'
-import { AppError, type ErrorCode, isRetryable } from '../../common/errors.ts'
-import { isOpen, type OpenState } from '../../common/purchase-states.ts'
-import type { PaymentResult } from '../../payment-soap/client.ts'
-import type { Ports, Purchase, PurchaseFailure, ReservedLine, Step } from './ports.ts'
+import { AppError, type ErrorCode } from '../../common/errors.ts'
+import { isOpen, isWaiting, type OpenState } from '../../common/purchase-states.ts'
+import {
+  type Action,
+  abandonAfter,
+  type Context,
+  type DriveOptions,
+  interrupted,
+} from './action.ts'
+import { capture, endReview, joinQueue, screenAndPay } from './pay.ts'
+import type { Purchase, PurchaseFailure, ReservedLine, Step } from './ports.ts'
 import { withRetry } from './retry.ts'
 
-export type DriveOptions = {
-  /** Only the buyer's own request brings a card. Without one nothing is charged. */
-  readonly card?: Card | undefined
-  readonly ports: Ports
-  /** Until then, steps that fail for a passing reason are repeated. */
-  readonly deadline: Deadline
-}
-
-type Context = Pick<DriveOptions, 'card' | 'ports'> & {
-  readonly retry: <T>(call: (attempt: Deadline) => Promise<T>) => Promise<T>
-}
-/** Does what a state calls for, and returns the step to record. */
-type Action = (purchase: Purchase, context: Context) => Promise<Step | 'lost'>
-
-const actions: Readonly<
-  Record<OpenState, { readonly withCard: Action; readonly withoutCard: Action }>
-> = {
-  pending: { withCard: reserve, withoutCard: abandon },
-  reserved: { withCard: charge, withoutCard: findPayment },
-  paid: { withCard: confirm, withoutCard: confirm },
-  releasing: { withCard: compensate, withoutCard: compensate },
+const actions: Readonly<Record<Exclude<OpenState, 'queued'>, Action>> = {
+  pending: begin,
+  admitted: reserve,
+  reserved: screenAndPay,
+  review: endReview,
+  approved: capture,
+  paid: confirm,
+  releasing: compensate,
 }
 
 /**
  * The caller must hold the purchase's claim. Returns the purchase once it is recorded as
- * `completed` or `failed`, or 'lost' when another server has taken the claim and drives on. When
- * the deadline passes, it throws the last AppError; the purchase then stalls until a server claims
- * it.
+ * `completed`, `failed`, `queued` or `review`, or 'lost' when another server has taken the claim
+ * and drives on. When the deadline passes, it throws the last AppError; the purchase then stalls
+ * until a server claims it.
  */
-export async function drive(
-  purchase: Purchase,
-  { card, ports, deadline }: DriveOptions,
-): Promise<Purchase | 'lost'> {
-  const context: Context = { card, ports, retry: (call) => withRetry(call, ports, deadline) }
-  let current = purchase
-  while (isOpen(current.state)) {
-    const { withCard, withoutCard } = actions[current.state]
-    const act = card === undefined ? withoutCard : withCard
-    const step = await act(current, context)
+export async function drive(purchase: Purchase, options: DriveOptions): Promise<Purchase | 'lost'> {
+  const { ports, deadline } = options
+  const retry: Context['retry'] = (call) => withRetry(call, ports, deadline)
+  // So that they are known by the end.
+  ports.boughtTogether(purchase)
+  for (let current = purchase; isOpen(current.state); ) {
+    assert(current.state !== 'queued', 'nobody has the claim on a queued purchase')
+    const context = { ...options, retry, isFirstStep: current === purchase }
+    const step = await actions[current.state](current, context)
     if (step === 'lost') return 'lost'
     const advanced = await record(current, step, context)
-    if (advanced === 'lost') return 'lost'
-    assert(advanced.state === step.to, `a recorded step leads to its state: ${step.to}`)
+    if (advanced === 'lost' || !isOpen(advanced.state) || isWaiting(advanced.state)) return advanced
     current = advanced
   }
-  return current
+  return purchase
+}
+
+const noRoom: PurchaseFailure = {
+  code: 'PURCHASE_ABANDONED',
+  message: 'Too many purchases are waiting; nothing was charged. Try again in a few minutes.',
 }
 
 async function record(
   purchase: Purchase,
   step: Step,
-  { ports, retry }: Context,
+  context: Context,
 ): Promise<Purchase | 'lost'> {
+  const { ports, retry } = context
   try {
-    return await retry((attempt) => ports.records.advance(purchase, step, attempt))
+    const advanced = await retry((attempt) => ports.records.advance(purchase, step, attempt))
+    assert(advanced.state === step.to, `a recorded step leads to its state: ${step.to}`)
+    return advanced
   } catch (error) {
     if (isClaimLost(error)) return 'lost'
-    throw error
+    if (!(error instanceof AppError && error.code === 'QUANTITY_LIMIT')) throw error
+    return await record(purchase, { to: 'releasing', failure: noRoom }, context)
   }
 }
 
@@ -84,6 +81,14 @@ async function record(
 export function isClaimLost(error: unknown): boolean {
   if (!(error instanceof AppError)) return false
   return error.code === 'STALE_CLAIM' || error.code === 'ILLEGAL_TRANSITION'
+}
+
+async function begin(purchase: Purchase, context: Context): Promise<Step | 'lost'> {
+  if (context.card === undefined) return { to: 'releasing', failure: interrupted }
+  // Nobody should wait, with money held on the card, for what is sold out already.
+  const mustWait =
+    context.queue && (await context.ports.reservations.seemInStock(purchase, context.deadline))
+  return await (mustWait ? joinQueue : reserve)(purchase, context)
 }
 
 /** These refusals are final: no late copy of the request can reserve anything. */
@@ -110,7 +115,9 @@ async function reserve(purchase: Purchase, { ports, retry }: Context): Promise<S
     // Another server, with a later claim, has released the purchase already.
     if (code === 'PURCHASE_ABANDONED') return 'lost'
     if (code === undefined || !reservationRefusals.has(code)) return abandonAfter(error)
-    return { to: 'failed', failure: { code, message: (error as AppError).message } }
+    // Under a later claim, an earlier holder may have authorized the card. That must be voided.
+    const to = purchase.claim === 1 ? 'failed' : 'releasing'
+    return { to, failure: { code, message: (error as AppError).message } }
   }
 }
 
@@ -124,74 +131,9 @@ function withTerms(purchase: Purchase, reserved: readonly ReservedLine[]) {
   })
 }
 
-/**
- * Charges the card until the outcome is known, always under the same reference. After a charge
- * without an answer it looks the payment up, and charges again only if the payment service has no
- * record of it.
- */
-async function charge(
-  { id: reference, total: amount }: Purchase,
-  { card, ports, retry }: Context,
-): Promise<Step | 'lost'> {
-  assert(card !== undefined, 'charging takes a card')
-  assert(amount !== undefined, 'a reserved purchase has a total')
-  let isInDoubt = false
-  try {
-    const payment = await retry(async (attempt) => {
-      if (isInDoubt) {
-        const found = await ports.payments.getPayment(reference, attempt)
-        if (found.status !== 'UNKNOWN') return found
-      }
-      isInDoubt = true
-      return ports.payments.processPayment({ reference, card, amount }, attempt)
-    })
-    // Another server, with a later claim, has given the purchase up already.
-    if (payment.status === 'VOIDED') return 'lost'
-    if (payment.status === 'APPROVED') {
-      assert(payment.charged.amount.amount === amount.amount, 'the total is what was charged')
-    }
-    return stepAfter(payment)
-  } catch (error) {
-    return abandonAfter(error)
-  }
-}
-
-/** Without a card there is no second charge: a payment that is not approved is voided. */
-async function findPayment({ id }: Purchase, { ports, retry }: Context): Promise<Step> {
-  try {
-    return stepAfter(await retry((attempt) => ports.payments.getPayment(id, attempt)))
-  } catch (error) {
-    return abandonAfter(error)
-  }
-}
-
-function stepAfter(payment: PaymentResult): Step {
-  switch (payment.status) {
-    case 'APPROVED':
-      return { to: 'paid', authorizationId: payment.authorizationId }
-    case 'DECLINED': {
-      const message = declineMessages[payment.reason]
-      return { to: 'releasing', failure: { code: 'PAYMENT_DECLINED', message } }
-    }
-    case 'VOIDED':
-    case 'UNKNOWN':
-      return { to: 'releasing', failure: interrupted }
-  }
-}
-
-const declineMessages: Readonly<
-  Record<Extract<PaymentResult, { readonly status: 'DECLINED' }>['reason'], string>
-> = {
-  CARD_DECLINED: 'The card was declined.',
-  INSUFFICIENT_FUNDS: 'The card was declined: insufficient funds.',
-  EXPIRED_CARD: 'The card was declined: it has expired.',
-  INCORRECT_SECURITY_CODE: 'The card was declined: the security code is wrong.',
-  PROCESSING_ERROR: 'The card was declined: it could not be processed.',
-}
-
-async function confirm({ id }: Purchase, { ports, retry }: Context): Promise<Step> {
-  await retry((attempt) => ports.reservations.confirm(id, attempt))
-  return { to: 'completed' }
+async function confirm(purchase: Purchase, { ports, retry }: Context): Promise<Step> {
+  await retry((attempt) => ports.reservations.confirm(purchase.id, attempt))
+  return { to: 'completed', boughtTogether: ports.boughtTogether(purchase) }
 }
 
 /**
@@ -207,23 +149,4 @@ async function compensate({ id, failure }: Purchase, { ports, retry }: Context):
   }
   await retry((attempt) => ports.reservations.release(id, attempt))
   return { to: 'failed', failure }
-}
-
-const interrupted: PurchaseFailure = {
-  code: 'PURCHASE_ABANDONED',
-  message: 'The purchase was interrupted and given up; nothing was charged.',
-}
-
-async function abandon(): Promise<Step> {
-  return { to: 'releasing', failure: interrupted }
-}
-
-/**
- * For an error that does not go away with a retry and that decides nothing, such as a SOAP fault.
- * An earlier attempt may still take effect, so the purchase is given up and compensated.
- */
-function abandonAfter(error: unknown): Step {
-  if (!(error instanceof AppError) || isRetryable(error)) throw error
-  const message = `The purchase was given up; nothing was charged. The reason: ${error.message}`
-  return { to: 'releasing', failure: { code: 'PURCHASE_ABANDONED', message } }
 }

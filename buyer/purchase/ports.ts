@@ -7,9 +7,11 @@
  */
 import type { Deadline } from '../../common/deadline.ts'
 import type { ErrorCode } from '../../common/errors.ts'
+import type { Lengths } from '../../common/fair-queue.ts'
 import type { Money } from '../../common/money.ts'
-import type { PurchaseState } from '../../common/purchase-states.ts'
+import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
 import type { Random } from '../../common/random.ts'
+import type { BuyerFacts__Output } from '../../db-customers/api.ts'
 import type { PaymentClient } from '../../payment-soap/client.ts'
 
 export type PurchaseLine = {
@@ -19,6 +21,8 @@ export type PurchaseLine = {
   readonly ceiling: Money
   /** Known once the units are reserved. */
   readonly reserved?: ReservedTerms
+  /** Units in refunds that have not failed. */
+  readonly refunded: number
 }
 
 export type ReservedTerms = {
@@ -30,14 +34,42 @@ export type ReservedTerms = {
 
 export type PurchaseFailure = { readonly code: ErrorCode; readonly message: string }
 
+/** The rule that has fired for a purchase, and what has become of a review. */
+export type Screening = {
+  readonly verdict: 'allow' | 'decline' | 'review'
+  readonly rule: string
+  /** It has fired because its facts could not be had. */
+  readonly lackedFacts: boolean
+  /** For a review: what the time limit decides. */
+  readonly approvesAtLimit: boolean
+  /** `operator` or `time limit`. Empty until a review is decided. */
+  readonly decidedBy: string
+  readonly note: string
+}
+
+export type Verdict = { readonly screening: Screening; readonly reviewSeconds: number }
+
+export type Suggestion = { readonly itemId: string; readonly name: string }
+
+export type Refund = {
+  readonly id: string
+  readonly purchaseId: string
+  readonly state: RefundState
+  readonly lines: readonly { readonly itemId: string; readonly quantity: number }[]
+  readonly total: Money
+  /** The units go back on sale. */
+  readonly restock: boolean
+  readonly openedAtMs: number
+}
+
 /** A purchase as the customers group records it. Times are group time. */
 export type Purchase = {
   readonly id: string
   readonly buyerId: number
   readonly state: PurchaseState
   readonly lines: readonly PurchaseLine[]
-  /** Known from `reserved` on. */
-  readonly total?: Money
+  /** Of the ceilings until `reserved`, then of the prices. */
+  readonly total: Money
   readonly cardLast4: string
   readonly authorizationId?: string
   readonly failure?: PurchaseFailure
@@ -46,21 +78,39 @@ export type Purchase = {
   readonly claim: number
   readonly claimedBy: string
   readonly claimExpiresAtMs: number
+  /** Missing if it was opened during an upgrade from a version without screening and queue. */
+  readonly facts?: BuyerFacts__Output
+  readonly screening?: Screening
+  /** In the queue, from 1. */
+  readonly place?: number
+  readonly boughtTogether: readonly Suggestion[]
+  /** The latest ones. */
+  readonly refunds: readonly Refund[]
 }
 
 /** A transition, and what is recorded with it. */
-export type Step =
+export type Step = { readonly screening?: Screening | undefined } & (
+  | { readonly to: 'queued'; readonly authorizationId: string; readonly queueMax: number }
   | {
       readonly to: 'reserved'
       readonly lines: readonly (PurchaseLine & { readonly reserved: ReservedTerms })[]
     }
+  | { readonly to: 'review'; readonly authorizationId: string; readonly limitSeconds: number }
+  | { readonly to: 'approved' }
   | { readonly to: 'paid'; readonly authorizationId: string }
-  | { readonly to: 'completed' }
+  | { readonly to: 'completed'; readonly boughtTogether: readonly Suggestion[] }
   | { readonly to: 'releasing' | 'failed'; readonly failure: PurchaseFailure }
+)
+
+/** `queued`: how many purchases are still in the queue. */
+export type Claimable = { readonly purchases: readonly Purchase[]; readonly queued: Lengths }
 
 /** The records of purchases, kept by the customers group. */
 export type PurchaseRecords = {
-  /** STALE_CLAIM when the claim is not the current one, ILLEGAL_TRANSITION. Renews the claim. */
+  /**
+   * Renews the claim. STALE_CLAIM when the claim is not the current one, ILLEGAL_TRANSITION,
+   * QUANTITY_LIMIT when the queue is full.
+   */
   advance(purchase: Purchase, step: Step, deadline: Deadline): Promise<Purchase>
   /**
    * Takes claim number `expected + 1`, if `expected` is the current claim and has expired.
@@ -71,11 +121,20 @@ export type PurchaseRecords = {
     deadline: Deadline,
   ): Promise<Purchase>
   get(purchaseId: string, deadline: Deadline): Promise<Purchase>
-  /** Open purchases that have not moved for `idleMs` and whose claim has expired. */
+  /** Those of them that are completed or have failed. */
+  listEnded(purchaseIds: readonly string[], deadline: Deadline): Promise<readonly string[]>
+  /** Claims the next purchases of the queue. A repeat with the same `id` gets the same ones. */
+  admit(
+    request: { readonly id: string; readonly count: number; readonly claimedBy: string },
+    deadline: Deadline,
+  ): Promise<Claimable>
+  /** Open purchases that have not moved for `idleMs` and whose claim has expired; open refunds. */
   listStalled(
     request: { readonly idleMs: number; readonly limit: number },
     deadline: Deadline,
-  ): Promise<readonly Purchase[]>
+  ): Promise<Claimable & { readonly refunds: readonly Refund[] }>
+  /** Returns the refund as it is then, which may be further. */
+  advanceRefund(refund: Refund, to: RefundState, deadline: Deadline): Promise<Refund>
 }
 
 export type ReserveRequest = {
@@ -92,11 +151,14 @@ export type ReservedLine = ReservedTerms & { readonly itemId: string; readonly q
 
 /** The stock, kept by the products group. */
 export type Reservations = {
+  /** Only a hint, which may be out of date. True if it cannot be had at once. */
+  seemInStock(purchase: Purchase, deadline: Deadline): Promise<boolean>
   /** Reserves all lines or none. PURCHASE_ABANDONED after a release. */
   reserve(request: ReserveRequest, deadline: Deadline): Promise<readonly ReservedLine[]>
   confirm(purchaseId: string, deadline: Deadline): Promise<void>
   /** If nothing is reserved yet, a later `reserve` is refused. */
   release(purchaseId: string, deadline: Deadline): Promise<void>
+  countRefund(refund: Refund, deadline: Deadline): Promise<void>
 }
 
 /** The payment service. The purchase's id is the payment's reference. */
@@ -112,6 +174,10 @@ export type Ports = {
   readonly records: PurchaseRecords
   readonly reservations: Reservations
   readonly payments: Payments
+  /** Undefined: no rule fires. It does not fail: each rule says what to do without its facts. */
+  screen(purchase: Purchase, deadline: Deadline): Promise<Verdict | undefined>
+  /** What is known right now. If nothing is, it starts to find out, for the next call. */
+  boughtTogether(purchase: Purchase): readonly Suggestion[]
   readonly clock: Clock
   readonly random: Random
 }

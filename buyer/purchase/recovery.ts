@@ -1,13 +1,17 @@
 /**
- * Every buyer server runs this loop. It finds purchases whose server has stopped driving them,
- * claims them one by one, and brings them to their end. It has no card, so it never charges.
+ * Every buyer server runs this loop. It finds what no server is driving: purchases that have stalled
+ * or whose review is over, refunds, and a queue. It has no card, so it can only capture a payment
+ * that is authorized already.
  */
 import { randomUUID } from 'node:crypto'
+import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { shuffled } from '../../common/random.ts'
 import { drive, isClaimLost } from './drive.ts'
-import type { Ports, Purchase, ReportProblem } from './ports.ts'
+import type { Ports, Purchase, Refund, ReportProblem } from './ports.ts'
+import { driveRefund } from './refund.ts'
 import { RECOVERY_INTERVAL_MS, RECOVERY_WORK_MS, STALLED_AFTER_MS } from './timing.ts'
+import type { Turns } from './turns.ts'
 
 /** Per round. If there are more, later rounds and other servers take them. */
 const PURCHASES_MAX = 32
@@ -16,10 +20,11 @@ const LIST_TIMEOUT_MS = 5_000
 
 export type RecoveryOptions = {
   readonly ports: Ports
+  readonly turns: Turns
   /** Names this process as the holder of its claims. */
   readonly claimedBy: string
   readonly report: ReportProblem
-  /** Called for each purchase that was brought to its end here. */
+  /** Called for each purchase that was driven here until it ended or had to wait. */
   readonly onSettled?: (purchase: Purchase, requestId: string) => void
   /**
    * Called when the stalled purchases cannot be listed for a reason that will not pass by itself.
@@ -29,21 +34,34 @@ export type RecoveryOptions = {
 
 /** Runs rounds until `stop` is called, which resolves once the current round has ended. */
 export function startRecovery(options: RecoveryOptions): { stop(): Promise<void> } {
-  const { clock, random } = options.ports
+  const { records, clock, random } = options.ports
   const stopping = new AbortController()
   const { signal } = stopping
   const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve))
+  let refunding: Promise<unknown> | undefined
   const rounds = async (): Promise<void> => {
     let isQuiet = true
+    let isBehind = false
     for (;;) {
       // Without work, all servers ask at the same moment, so that an idle group wakes only once.
       const pauseMs = isQuiet
         ? RECOVERY_INTERVAL_MS - (clock.nowMs() % RECOVERY_INTERVAL_MS)
         : random.integer(RECOVERY_INTERVAL_MS / 2, RECOVERY_INTERVAL_MS)
-      await Promise.race([clock.sleep(pauseMs), stopped])
+      await Promise.race([clock.sleep(isBehind ? 0 : pauseMs), stopped])
       if (signal.aborted) return
+      isBehind = false
       try {
-        isQuiet = (await recoverStalled(options)) === 0
+        const { purchases, refunds, queued } = await records.listStalled(
+          { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX },
+          { atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS },
+        )
+        if (Object.values(queued).some((length) => length > 0)) options.turns.notice(queued)
+        // Beside the rounds, so that refunds which cannot be made now hold up no purchase.
+        refunding ??= workOff(refunds, options).finally(() => {
+          refunding = undefined
+        })
+        isQuiet = purchases.length + refunds.length === 0
+        isBehind = (await workOff(purchases, options)) >= PURCHASES_MAX
       } catch (error) {
         if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
       }
@@ -51,44 +69,55 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
   }
   const running = rounds()
   return {
-    stop: () => {
+    async stop() {
       stopping.abort()
-      return running
+      await running
+      await refunding
     },
   }
 }
 
-/** Resolves with how many it has found. */
-async function recoverStalled(options: RecoveryOptions): Promise<number> {
-  const { records, clock, random } = options.ports
-  const stalled = await records.listStalled(
-    { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX },
-    { atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS },
-  )
-  // Shuffled, so that servers that list at the same time do not compete for the same purchases.
-  const waiting = shuffled(stalled, random)
+/** Resolves with how many of them were attended to without an error. */
+async function workOff(all: readonly (Purchase | Refund)[], options: RecoveryOptions) {
+  // Shuffled, so that servers that list at the same time do not compete for the same ones.
+  const waiting = shuffled(all, options.ports.random)
+  let done = 0
   const worker = async (): Promise<void> => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      await recover(next, options)
+      if (await attend(next, options)) done += 1
     }
   }
-  await Promise.all(Array.from({ length: Math.min(CONCURRENCY, stalled.length) }, worker))
-  return stalled.length
+  await Promise.all(Array.from({ length: Math.min(CONCURRENCY, all.length) }, worker))
+  return done
 }
 
-async function recover({ id, claim }: Purchase, options: RecoveryOptions): Promise<void> {
-  const { ports, claimedBy, report, onSettled } = options
+/** False if it has failed. */
+async function attend(work: Purchase | Refund, options: RecoveryOptions): Promise<boolean> {
+  const { ports, report } = options
   // There is no HTTP request. An id of its own still connects the log lines of all processes.
   const requestId = randomUUID()
   const deadline = { atUnixMs: ports.clock.nowMs() + RECOVERY_WORK_MS, requestId }
+  const isRefund = 'purchaseId' in work
   try {
-    const request = { purchaseId: id, expected: claim, claimedBy }
-    // The claim returns the current state: the purchase may have moved since it was listed.
-    const purchase = await ports.records.claim(request, deadline)
-    const driven = await drive(purchase, { ports, deadline })
-    if (driven !== 'lost') onSettled?.(driven, requestId)
+    await (isRefund ? driveRefund(work, ports, deadline) : recover(work, options, deadline))
+    return true
   } catch (error) {
     // Bugs are reported like any other error: one broken record must not hold up the others.
-    if (!isClaimLost(error)) report(id, error, requestId)
+    if (!isClaimLost(error)) report(isRefund ? work.purchaseId : work.id, error, requestId)
+    return false
   }
+}
+
+async function recover(
+  { id, claim }: Purchase,
+  { ports, claimedBy, onSettled }: RecoveryOptions,
+  deadline: RequestDeadline,
+): Promise<void> {
+  // The claim returns the current state: the purchase may have moved since it was listed.
+  const claimed = await ports.records.claim(
+    { purchaseId: id, expected: claim, claimedBy },
+    deadline,
+  )
+  const driven = await drive(claimed, { ports, deadline })
+  if (driven !== 'lost') onSettled?.(driven, deadline.requestId)
 }

@@ -7,29 +7,37 @@ import { createHash, randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { AppError, isErrorCode } from '../../common/errors.ts'
+import { noneQueued, type Tier } from '../../common/fair-queue.ts'
 import { formatMoney } from '../../common/money.ts'
-import type { PurchaseState } from '../../common/purchase-states.ts'
-import type { Purchase__Output, PurchaseReply__Output } from '../../db-customers/api.ts'
+import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
+import type {
+  Purchase__Output,
+  PurchaseReply__Output,
+  Refund__Output,
+} from '../../db-customers/api.ts'
 import type { Customers, Products } from '../../shop/groups.ts'
 import { moneyOf } from '../../shop/wire.ts'
-import type { Purchase, PurchaseRecords, Reservations, Step } from './ports.ts'
+import type { Purchase, PurchaseRecords, Refund, Reservations, Screening, Step } from './ports.ts'
 import { CLAIM_SECONDS } from './timing.ts'
 
 /** Code points of a failure's message that the record has room for. */
 const MESSAGE_LENGTH_MAX = 500
+const HINT_WITHIN_MS = 1_000
 
 export function purchaseRecords(customers: Customers): PurchaseRecords {
   return {
-    async advance({ id, claim }, step, deadline) {
+    async advance({ id, claim, facts }, step, deadline) {
       const request = {
         context: contextOf('advance', id, String(claim), step.to),
         purchaseId: id,
         claim,
         to: step.to.toUpperCase() as Uppercase<Step['to']>,
         claimSeconds: CLAIM_SECONDS,
+        screening: step.screening ?? null,
         ...recordedWith(step),
       }
-      return purchaseIn(await customers.advancePurchase(request, { deadline }))
+      const advanced = purchaseIn(await customers.advancePurchase(request, { deadline }))
+      return facts ? { ...advanced, facts } : advanced
     },
     async claim(claim, deadline) {
       // The group keeps refusals, too. So each attempt to claim is a request of its own.
@@ -41,9 +49,26 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
       const request = { context: {}, purchaseId, buyerId: 0 }
       return purchaseIn(await customers.getPurchase(request, { deadline }))
     },
+    async listEnded(ids, deadline) {
+      return (await customers.listEndedPurchases({ context: {}, ids: [...ids] }, { deadline })).ids
+    },
+    async admit({ id, ...wanted }, deadline) {
+      const request = { ...wanted, context: contextOf('admit', id), claimSeconds: CLAIM_SECONDS }
+      const { purchases, queued } = await customers.admitPurchases(request, { deadline })
+      return { purchases: purchases.map(purchaseOf), queued: queued ?? noneQueued }
+    },
     async listStalled(request, deadline) {
       const list = await customers.listStalledPurchases({ context: {}, ...request }, { deadline })
-      return list.purchases.map(purchaseOf)
+      const { purchases, refunds, queued } = list
+      return {
+        purchases: purchases.map(purchaseOf),
+        refunds: refunds.map(refundOf),
+        queued: queued ?? noneQueued,
+      }
+    },
+    async advanceRefund({ id: refundId }, to, deadline) {
+      const request = { context: contextOf('advance refund', refundId, to), refundId, to }
+      return refundOf((await customers.advanceRefund(request, { deadline })).refund)
     },
   }
 }
@@ -58,10 +83,16 @@ function recordedWith(step: Step) {
       }))
       return { lines }
     }
+    case 'queued':
+      return { authorizationId: step.authorizationId, queueMax: step.queueMax }
+    case 'review':
+      return { authorizationId: step.authorizationId, claimSeconds: step.limitSeconds }
+    case 'approved':
+      return {}
     case 'paid':
       return { authorizationId: step.authorizationId }
     case 'completed':
-      return {}
+      return { boughtTogether: [...step.boughtTogether] }
     case 'releasing':
     case 'failed': {
       const { code, message } = step.failure
@@ -74,6 +105,13 @@ function recordedWith(step: Step) {
 
 export function reservations(products: Products): Reservations {
   return {
+    async seemInStock({ lines }, ofPurchase) {
+      const asked = { context: { local: true }, ids: lines.map(({ itemId }) => itemId) }
+      const deadline = { ...ofPurchase, atUnixMs: Date.now() + HINT_WITHIN_MS }
+      const { items } = await products.getItems(asked, { deadline }).catch(() => ({ items: [] }))
+      const leftOf = (itemId: string) => items.find(({ id }) => id === itemId)?.quantity ?? Infinity
+      return lines.every(({ itemId, quantity }) => leftOf(itemId) >= quantity)
+    },
     async reserve({ purchaseId, buyerId, lines }, deadline) {
       const context = contextOf('reserve', purchaseId)
       const request = { context, purchaseId, buyerId, lines: [...lines] }
@@ -93,6 +131,11 @@ export function reservations(products: Products): Reservations {
         { context: contextOf('release', purchaseId), purchaseId },
         { deadline },
       )
+    },
+    async countRefund({ id: refundId, purchaseId, lines, restock }, deadline) {
+      const context = contextOf('count refund', refundId)
+      const request = { context, refundId, purchaseId, lines: [...lines], restock }
+      await products.countRefund(request, { deadline })
     },
   }
 }
@@ -131,19 +174,20 @@ export function purchaseIn({ purchase }: PurchaseReply__Output): Purchase {
 }
 
 export function purchaseOf(purchase: Purchase__Output): Purchase {
-  const { total, authorizationId, failureCode, failureMessage } = purchase
+  const { authorizationId, failureCode, failureMessage, facts, screening, place } = purchase
   assert(failureCode === '' || isErrorCode(failureCode), `a known code: ${failureCode}`)
   return {
     id: purchase.id,
     buyerId: purchase.buyerId,
     state: stateOf(purchase.state),
-    lines: purchase.lines.map(({ itemId, quantity, ceiling, sellerId, price, name }) => ({
+    lines: purchase.lines.map(({ itemId, quantity, ceiling, sellerId, price, name, refunded }) => ({
       itemId,
       quantity,
+      refunded,
       ceiling: moneyOf(ceiling),
       ...(price === null ? {} : { reserved: { sellerId, name, price: moneyOf(price) } }),
     })),
-    ...(total === null ? {} : { total: moneyOf(total) }),
+    total: moneyOf(purchase.total),
     cardLast4: purchase.cardLast4,
     ...(authorizationId === '' ? {} : { authorizationId }),
     ...(failureCode === '' ? {} : { failure: { code: failureCode, message: failureMessage } }),
@@ -151,7 +195,22 @@ export function purchaseOf(purchase: Purchase__Output): Purchase {
     claim: purchase.claim,
     claimedBy: purchase.claimedBy,
     claimExpiresAtMs: purchase.claimExpiresAtMs,
+    ...(facts && { facts }),
+    ...(screening && { screening: screening as Screening }),
+    ...(place > 0 && { place }),
+    boughtTogether: purchase.boughtTogether,
+    refunds: purchase.refunds.map(refundOf),
   }
+}
+
+function refundOf(refund: Refund__Output | null): Refund {
+  assert(refund !== null, 'a reply about a refund contains it')
+  return { ...refund, state: refund.state as RefundState, total: moneyOf(refund.total) }
+}
+
+/** Replicas of the version before do not tell. */
+export function tierOf({ tier }: { readonly tier: string }): Tier {
+  return (tier || 'standard') as Tier
 }
 
 function stateOf(state: Purchase__Output['state']): PurchaseState {

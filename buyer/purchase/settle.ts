@@ -6,10 +6,11 @@
 import type { Card } from '../../common/card.ts'
 import { type RequestDeadline, remainingMs } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
-import { isOpen } from '../../common/purchase-states.ts'
+import { isOpen, isWaiting } from '../../common/purchase-states.ts'
 import { drive, isClaimLost } from './drive.ts'
 import type { Ports, Purchase, ReportProblem } from './ports.ts'
 import { CLAIM_SECONDS } from './timing.ts'
+import type { Permit } from './turns.ts'
 
 const FIRST_POLL_MS = 50
 const POLL_MAX_MS = 400
@@ -21,14 +22,16 @@ export type SettleOptions = {
   /** Names this request as the holder of a claim. */
   readonly claimedBy: string
   readonly card: Card
+  /** For a purchase that this request has opened. It is ended when it is no longer needed. */
+  readonly permit: Permit
   readonly ports: Ports
   readonly report: ReportProblem
   readonly deadline: RequestDeadline
 }
 
 /**
- * Returns the purchase once it is `completed` or `failed`; undefined when `deadline` passes first
- * (then recovery settles it). Throws only when there is a bug.
+ * Returns the purchase once it has ended, or waits in the queue or for a review. Undefined when
+ * `deadline` passes first (then recovery settles it). Throws only when there is a bug.
  */
 export async function settle(options: SettleOptions): Promise<Purchase | undefined> {
   const { purchase, claimedBy, deadline } = options
@@ -42,8 +45,10 @@ export async function settle(options: SettleOptions): Promise<Purchase | undefin
       const settled = await driveOrReport(claimed, options)
       if (settled !== undefined) return settled
     }
+    options.permit.end()
     const current = await getCurrent(options)
-    if (current !== undefined && !isOpen(current.state)) return current
+    if (current !== undefined && (!isOpen(current.state) || isWaiting(current.state)))
+      return current
     claimed =
       current !== undefined && isStalled(current) ? await takeOver(current, options) : undefined
     if (claimed !== undefined) continue
@@ -58,8 +63,11 @@ async function driveOrReport(
   purchase: Purchase,
   options: SettleOptions,
 ): Promise<Purchase | undefined> {
+  const { permit } = options
+  // One that is taken over has waited long enough. One without facts is from an upgrade.
+  const queue = purchase.claim === 1 && purchase.facts !== undefined ? permit.queue : undefined
   try {
-    const driven = await drive(purchase, options)
+    const driven = await drive(purchase, { ...options, queue, onSlowCard: permit.end })
     return driven === 'lost' ? undefined : driven
   } catch (error) {
     if (!(error instanceof AppError)) throw error
@@ -83,9 +91,9 @@ async function getCurrent({
 }
 
 /**
- * Returns a function that is true of a purchase that has not changed for as long as a claim lasts.
- * It measures the time that has passed here, so no two machines' clocks are compared. Whether the
- * claim has expired is still decided by the group.
+ * Returns a function that is true of a purchase that has not changed for half as long as a claim
+ * lasts. By then it may have expired, because group time moves in steps. It measures the time that
+ * has passed here, so no two machines' clocks are compared. The group still decides.
  */
 function stallDetector({ card, ports }: SettleOptions): (purchase: Purchase) => boolean {
   let lastSeen = ''
@@ -99,7 +107,7 @@ function stallDetector({ card, ports }: SettleOptions): (purchase: Purchase) => 
       lastSeen = seen
       sinceMs = nowMs
     }
-    return nowMs - sinceMs >= CLAIM_SECONDS * 1_000
+    return nowMs - sinceMs >= (CLAIM_SECONDS * 1_000) / 2
   }
 }
 

@@ -2,7 +2,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import type { ChangePassword, CreateAccount } from '../commands/command.ts'
+import type { ChangePassword, CreateAccount, SetTier } from '../commands/command.ts'
 import { type AccountRow, accounts, attempts, usernames } from '../tables.ts'
 import { countAttempt, currentCount, accountCreationKey } from './attempts.ts'
 import { type AccountView, accountView, type SessionsEnded } from './outcomes.ts'
@@ -44,6 +44,7 @@ export async function createAccount(
     password_hash: body.passwordHash,
     items_purchased: 0,
     created_at_ms: groupTimeMs,
+    tier: body.tier ?? 'standard',
   }
   tables.put(accounts, account)
   tables.put(usernames, { ...name, account_id: account.id })
@@ -69,4 +70,15 @@ export async function changePassword(
   recordActivity(found.value, tables, groupTimeMs)
   tables.put(accounts, { ...account, password_hash: body.passwordHash })
   return succeed({ ended })
+}
+
+/** It counts from the buyer's next purchase on. ACCOUNT_NOT_FOUND. */
+export async function setTier(
+  { accountId, tier }: SetTier,
+  tables: TableSession,
+): Promise<Outcome<AccountView>> {
+  const buyer = await tables.get(accounts, { role: 'buyer', id: accountId })
+  if (buyer === undefined) return refuse('ACCOUNT_NOT_FOUND')
+  tables.put(accounts, { ...buyer, tier })
+  return succeed(accountView({ ...buyer, tier }))
 }

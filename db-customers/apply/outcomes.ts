@@ -2,13 +2,29 @@
  * The values that commands return when they succeed. They are stored with the request id and sent
  * to callers, so they are JSON and contain no password hash.
  */
-import type { AccountRow, CartLine, SessionRow } from '../tables.ts'
+import type { AccountRow, CartLine, PurchaseExtras, PurchaseRow, SessionRow } from '../tables.ts'
 
-export type AccountView = Omit<AccountRow, 'password_hash'>
+/** Without the tier if it is `standard`. During an upgrade, all replicas must store the same. */
+export type AccountView = Omit<AccountRow, 'password_hash' | 'tier'> &
+  Partial<Pick<AccountRow, 'tier'>>
 
 export function accountView(account: AccountRow): AccountView {
-  const { password_hash: _, ...view } = account
-  return view
+  const { password_hash: _, tier, ...view } = account
+  return tier === 'standard' ? view : { ...view, tier }
+}
+
+/** Without the extras that are null, for the same reason. `place`: in the queue. */
+export type PurchaseView = Omit<PurchaseRow, keyof PurchaseExtras> &
+  Partial<PurchaseExtras> & { readonly place?: number }
+
+export function purchaseView(purchase: PurchaseRow): PurchaseView {
+  const { facts, screening, ticket: _, bought_together, ...view } = purchase
+  return {
+    ...view,
+    ...(facts && { facts }),
+    ...(screening && { screening }),
+    ...(bought_together && { bought_together }),
+  }
 }
 
 /** As in version 1. During an upgrade, all replicas must store the same results. */

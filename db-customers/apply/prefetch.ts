@@ -3,8 +3,10 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { prefetchWith, type RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { CustomersCommand } from '../commands/command.ts'
+import { accountKey, addressKey } from '../purchases/activity.ts'
 import {
   accounts,
+  activity,
   attempts,
   carts,
   purchases,
@@ -35,6 +37,7 @@ function addNamed(command: CustomersCommand, keys: RowKeys): void {
       break
     case 'openPurchase':
       keys.add(counters, { name: 'purchase' })
+      if (command.address) keys.add(activity, addressKey(command.address))
       break
     default:
   }
@@ -53,6 +56,8 @@ async function addFound(
   else if ('tokenHash' in command) {
     const session = await tables.get(sessions, { token_hash: command.tokenHash })
     if (session !== undefined) addAccount(session.role, session.account_id)
+    if (session && command.type === 'openPurchase')
+      keys.add(activity, accountKey(session.account_id))
   }
   if ('purchaseId' in command) {
     const purchase = await tables.get(purchases, { id: command.purchaseId })

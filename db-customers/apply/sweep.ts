@@ -1,12 +1,12 @@
 /**
  * What happens when group time moves on, or is corrected.
  *
- * sweep() removes what has expired: old sessions with their carts, and ended attempt windows. It
- * removes a limited number of rows at a time, oldest first, so that all replicas remove the same
- * rows at the same position in the log.
+ * sweep() removes what has expired: old sessions with their carts, ended attempt windows and old
+ * activity. It removes a limited number of rows at a time, oldest first, so that all replicas
+ * remove the same rows at the same position in the log.
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { attempts, carts, purchases, type SessionRow, sessions } from '../tables.ts'
+import { activity, attempts, carts, purchases, type SessionRow, sessions } from '../tables.ts'
 import type { AttemptKey } from './attempts.ts'
 
 /** Rows of each kind that one run removes. The rest waits for the next run. */
@@ -26,17 +26,25 @@ const endedAttemptsSql = `
   ORDER BY window_ends_at_ms, kind, address, role, username_key
   LIMIT ${SWEEP_ROWS_MAX}`
 
+const oldActivitySql = `
+  SELECT subject FROM state.activity
+  WHERE expires_at_ms <= $1
+  ORDER BY expires_at_ms, subject
+  LIMIT ${SWEEP_ROWS_MAX}`
+
 /** Usually there is nothing to remove, so it looks first. Reading needs no transaction. */
 export async function sweep(tables: TableSession, groupTimeMs: number): Promise<'more' | 'done'> {
   const expired = await tables.select(expiredSessionsSql, [groupTimeMs - EXPIRED_KEPT_MS])
   const ended = await tables.select(endedAttemptsSql, [groupTimeMs])
+  const old = await tables.select(oldActivitySql, [groupTimeMs])
   for (const { token_hash } of expired.rows as Pick<SessionRow, 'token_hash'>[]) {
     tables.remove(sessions, { token_hash })
     // An open purchase does not need its session or cart: its own row has all that it uses.
     tables.remove(carts, { token_hash })
   }
   for (const key of ended.rows as AttemptKey[]) tables.remove(attempts, key)
-  return Math.max(expired.rows.length, ended.rows.length) === SWEEP_ROWS_MAX ? 'more' : 'done'
+  for (const key of old.rows as { subject: string }[]) tables.remove(activity, key)
+  return [expired, ended, old].some(({ rows }) => rows.length === SWEEP_ROWS_MAX) ? 'more' : 'done'
 }
 
 const postponeSql = [

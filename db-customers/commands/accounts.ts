@@ -1,5 +1,6 @@
 /** Commands about accounts, and about failed logins, which are counted. */
 import { z } from 'zod'
+import { tiers } from '../../common/fair-queue.ts'
 import { command } from '../../replication/replica/requests.ts'
 import * as field from './fields.ts'
 
@@ -15,11 +16,17 @@ export const createAccount = command(
       address: field.clientAddress,
       limit: field.attemptLimit,
       windowSeconds: z.number(),
+      tier: field.unlessEmpty(z.enum(tiers)),
     })
     .refine(({ limit, windowSeconds }) => limit === 0 || isWindow(windowSeconds), {
       path: ['windowSeconds'],
       error: 'must be an integer from 1 to 86400 when there is a limit',
     }),
+)
+
+export const setTier = command(
+  'setTier',
+  z.object({ accountId: field.accountId, tier: z.enum(tiers) }),
 )
 
 function isWindow(seconds: number): boolean {

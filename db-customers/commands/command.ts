@@ -6,6 +6,7 @@ import type * as purchases from './purchases.ts'
 import type * as sessions from './sessions.ts'
 
 export type CreateAccount = z.output<typeof accounts.createAccount>
+export type SetTier = z.output<typeof accounts.setTier>
 export type ChangePassword = z.output<typeof accounts.changePassword>
 export type RecordFailedLogin = z.output<typeof accounts.recordFailedLogin>
 export type CreateSession = z.output<typeof sessions.createSession>
@@ -23,9 +24,14 @@ export type CartCommand =
 export type OpenPurchase = z.output<typeof purchases.openPurchase>
 export type AdvancePurchase = z.output<typeof purchases.advancePurchase>
 export type ClaimPurchase = z.output<typeof purchases.claimPurchase>
+export type AdmitPurchases = z.output<typeof purchases.admitPurchases>
+export type DecideReview = z.output<typeof purchases.decideReview>
+export type OpenRefund = z.output<typeof purchases.openRefund>
+export type AdvanceRefund = z.output<typeof purchases.advanceRefund>
 
 export type CustomersCommand =
   | CreateAccount
+  | SetTier
   | ChangePassword
   | RecordFailedLogin
   | CreateSession
@@ -37,3 +43,7 @@ export type CustomersCommand =
   | OpenPurchase
   | AdvancePurchase
   | ClaimPurchase
+  | AdmitPurchases
+  | DecideReview
+  | OpenRefund
+  | AdvanceRefund

@@ -122,6 +122,16 @@ export const cartVersion = z
   .transform((version) => (version === '' ? undefined : version))
   .optional()
 
-export const claimSeconds = integer(1, 3_600)
+/**
+ * For a field that older versions did not have. If the message has no value for it, the command
+ * lacks it, as theirs do.
+ */
+export function unlessEmpty<Value>(shape: z.ZodType<Value>) {
+  const isEmpty = (value: unknown) => !value || (Array.isArray(value) && value.length === 0)
+  return z.preprocess((value) => (isEmpty(value) ? undefined : value), shape.optional()).optional()
+}
+
+/** Up to a week, which is the longest review. */
+export const claimSeconds = integer(1, 7 * 86_400)
 /** Shows people which process holds a claim: `buyer-0/recovery`. */
 export const processName = ascii(1, 128)

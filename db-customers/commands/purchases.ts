@@ -1,8 +1,7 @@
-/** Commands about purchases: open one, record a step, claim one that has stalled. */
+/** Commands about purchases and their refunds: open one, record a step, take one over. */
 import { z } from 'zod'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { type ErrorCode, isErrorCode } from '../../common/errors.ts'
-import type { PurchaseState } from '../../common/purchase-states.ts'
 import { command, integer } from '../../replication/replica/requests.ts'
 import * as field from './fields.ts'
 
@@ -15,6 +14,8 @@ export const openPurchase = command(
     claimedBy: field.processName,
     claimSeconds: field.claimSeconds,
     cartVersion: field.cartVersion,
+    cardTag: field.unlessEmpty(field.ascii(1, 16)),
+    address: field.unlessEmpty(field.clientAddress),
   }),
 )
 
@@ -26,12 +27,31 @@ const reservedLine = z.object({
   name: field.itemName,
 })
 
-/** No step leads to `pending`: that is how a purchase is opened. */
+/** Other commands lead to `pending` and `admitted`. */
+const steps = [
+  'QUEUED',
+  'RESERVED',
+  'REVIEW',
+  'APPROVED',
+  'PAID',
+  'COMPLETED',
+  'RELEASING',
+  'FAILED',
+] as const
 const step = z
-  .enum(['RESERVED', 'PAID', 'COMPLETED', 'RELEASING', 'FAILED'], {
-    error: 'must be RESERVED, PAID, COMPLETED, RELEASING or FAILED',
-  })
-  .transform((wire) => wire.toLowerCase() as Exclude<PurchaseState, 'pending'>)
+  .enum(steps, { error: `must be one of ${steps.join(', ')}` })
+  .transform((wire) => wire.toLowerCase() as Lowercase<typeof wire>)
+
+const screening = z.object({
+  verdict: z.enum(['allow', 'decline', 'review']),
+  rule: field.message,
+  lackedFacts: z.boolean(),
+  approvesAtLimit: z.boolean(),
+  decidedBy: field.message,
+  note: field.message,
+})
+
+const suggestion = z.object({ itemId: field.itemId, name: field.itemName })
 
 const failureCode = z
   .string()
@@ -50,14 +70,19 @@ export const advancePurchase = command(
       failureCode,
       failureMessage: field.message,
       claimSeconds: field.claimSeconds,
+      queueMax: field.unlessEmpty(integer(1, 1_000_000)),
+      screening: field.unlessEmpty(screening),
+      boughtTogether: field.unlessEmpty(z.array(suggestion).max(3)),
     })
-    .superRefine(({ to, lines, authorizationId }, context) => {
+    .superRefine(({ to, lines, authorizationId, queueMax, screening }, context) => {
       const problem = (path: string, message: string) =>
         context.addIssue({ code: 'custom', path: [path], message })
       if (to === 'reserved' && lines.length === 0) problem('lines', 'are required for RESERVED')
       if (to !== 'reserved' && lines.length > 0) problem('lines', 'are only allowed for RESERVED')
-      if (to === 'paid' && authorizationId === '')
-        problem('authorizationId', 'is required for PAID')
+      if (['queued', 'review', 'paid'].includes(to) && authorizationId === '')
+        problem('authorizationId', `is required for ${to.toUpperCase()}`)
+      if (to === 'queued' && !queueMax) problem('queueMax', 'is required for QUEUED')
+      if (to === 'review' && !screening) problem('screening', 'is required for REVIEW')
     }),
 )
 
@@ -70,4 +95,40 @@ export const claimPurchase = command(
     claimedBy: field.processName,
     claimSeconds: field.claimSeconds,
   }),
+)
+
+export const admitPurchases = command(
+  'admitPurchases',
+  z.object({
+    count: integer(1, 100),
+    claimedBy: field.processName,
+    claimSeconds: field.claimSeconds,
+  }),
+)
+
+export const decideReview = command(
+  'decideReview',
+  z.object({ purchaseId: field.purchaseId, approve: z.boolean(), note: field.message }),
+)
+
+/** Without lines: all that is left of the purchase. sellerId 0: the operator. */
+export const openRefund = command(
+  'openRefund',
+  z
+    .object({
+      refundId: field.purchaseId,
+      purchaseId: field.purchaseId,
+      sellerId: integer(0, Number.MAX_SAFE_INTEGER),
+      lines: z.array(z.object({ itemId: field.itemId, quantity: field.quantity })).max(1),
+      restock: z.boolean(),
+    })
+    .refine(({ sellerId, lines }) => sellerId === 0 || lines.length > 0, {
+      path: ['lines'],
+      error: 'are required for a seller',
+    }),
+)
+
+export const advanceRefund = command(
+  'advanceRefund',
+  z.object({ refundId: field.purchaseId, to: z.enum(['repaid', 'completed', 'failed']) }),
 )

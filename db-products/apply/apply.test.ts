@@ -237,6 +237,8 @@ describe('reservations', () => {
         quantity: 2,
         price: 100,
         sold_at_ms: clockMs,
+        refunded: 0,
+        returned: 0,
       },
       expect.objectContaining({ sale_serial: 2, serial: 2, seller_id: 8, quantity: 1, price: 30 }),
     ])

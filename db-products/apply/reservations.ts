@@ -153,6 +153,8 @@ async function recordSale(
     quantity,
     price,
     sold_at_ms: groupTimeMs,
+    refunded: 0,
+    returned: 0,
   })
   await countForSeller(sellerId, { items_sold: quantity }, tables)
   if (buyer_id === null) return

@@ -16,6 +16,7 @@ export type Reserve = z.output<ReturnType<typeof purchases.reserve>>
 export type ReserveLine = Reserve['lines'][number]
 export type Confirm = z.output<typeof purchases.confirm>
 export type Release = z.output<typeof purchases.release>
+export type CountRefund = z.output<typeof purchases.countRefund>
 
 export type ProductsCommand =
   | CreateItem
@@ -29,4 +30,5 @@ export type ProductsCommand =
   | Reserve
   | Confirm
   | Release
+  | CountRefund
   | PartnerCommand

@@ -62,3 +62,18 @@ const settled = z.object({ purchaseId: field.purchaseId })
 
 export const confirm = command('confirm', settled)
 export const release = command('release', settled)
+
+export const countRefund = command(
+  'countRefund',
+  z.object({
+    refundId: field.purchaseId,
+    purchaseId: field.purchaseId,
+    lines: z
+      .array(z.object({ itemId: field.itemReference, quantity: field.lineQuantity }))
+      .max(LINES_MAX)
+      .refine((lines) => new Set(lines.map(({ itemId }) => itemId.serial)).size === lines.length, {
+        error: 'must name each item once',
+      }),
+    restock: z.boolean(),
+  }),
+)

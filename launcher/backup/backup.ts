@@ -9,7 +9,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { allReady, GroupCopy } from './copy-group.ts'
 import { BackupWriter, formatVersion, type Totals } from './file.ts'
 import { GroupCalls } from './group-calls.ts'
-import { PaymentLedger, paymentsAtOnce } from './payments.ts'
+import { inBatches, PaymentLedger } from './payments.ts'
 import { takeSnapshots } from './snapshots.ts'
 
 /** Throws UsageError, AppError, or the error of the file system. Then there is no file. */
@@ -66,10 +66,7 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
     }
     // At the same time, because a replica soon deletes an export that nobody fetches.
     await Promise.all([copyRows(ofCustomers), copyRows(ofProducts)])
-    const payments = await snapshots.payments
-    for (let from = 0; from < payments.length; from += paymentsAtOnce) {
-      await writer.write({ payments: payments.slice(from, from + paymentsAtOnce) })
-    }
+    for (const payments of inBatches(await snapshots.payments)) await writer.write({ payments })
     return snapshots.pausedMs
   } finally {
     done()

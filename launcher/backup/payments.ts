@@ -9,8 +9,22 @@ import { createHttpClient, type HttpClient } from '../../platform/http/client.ts
 import type { Cluster } from '../cluster/cluster.ts'
 
 const timeoutMs = 10_000
-/** In a line of a backup, and in a request when they are restored. */
-export const paymentsAtOnce = 200
+/** Payments and their refunds. */
+const batchMax = 200
+
+/** For a line of a backup, and for a request when they are restored. */
+export function* inBatches(payments: readonly ListedPayment[]): Generator<ListedPayment[]> {
+  const batch: ListedPayment[] = []
+  let size = 0
+  for (const payment of payments) {
+    batch.push(payment)
+    size += 1 + (payment.refunds?.length ?? 0)
+    if (size < batchMax) continue
+    size = 0
+    yield batch.splice(0)
+  }
+  if (batch.length > 0) yield batch
+}
 
 export class PaymentLedger {
   readonly #client: HttpClient

@@ -24,7 +24,7 @@ import type { DatabaseGroup } from '../cluster/plan.ts'
 import { summaryOf } from './backup.ts'
 import { formatVersion, type Header, readBackup, type Row, type Totals } from './file.ts'
 import { GroupCalls } from './group-calls.ts'
-import { PaymentLedger, paymentsAtOnce } from './payments.ts'
+import { inBatches, PaymentLedger } from './payments.ts'
 
 type Contents = {
   readonly header: Header
@@ -166,9 +166,7 @@ async function fillLedger(
         'and nothing was changed. Start it with an empty ledger, or keep its own: --keep-payments',
     )
   }
-  for (let from = 0; from < payments.length; from += paymentsAtOnce) {
-    await ledger.add(payments.slice(from, from + paymentsAtOnce))
-  }
+  for (const some of inBatches(payments)) await ledger.add(some)
 }
 
 type StoredRows = { readonly type: 'storeRows'; readonly rows: readonly Row[] }

@@ -19,14 +19,14 @@ export type RollingOptions = {
   readonly timeoutMs: number
 }
 
-/** As in an upgrade: servers may call what only new replicas know. */
+/** As in an upgrade: servers may call what only the new version of a service knows. */
 const order: readonly Group[] = [
   'customers',
   'products',
+  'payment',
   'sellers',
   'buyers',
   'partners',
-  'payment',
 ]
 
 /** Resolves with the exit code. */

@@ -1,6 +1,7 @@
 /** The state of a cluster for people: one line for each process, and notes on the groups. */
 import stringWidth from 'string-width'
 import { unreachable } from '../../common/assert.ts'
+import { tiers } from '../../common/fair-queue.ts'
 import { styled } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { notMemberReason } from '../../replication/replica/status.ts'
@@ -27,14 +28,38 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
     const { state, details } = describeProcess(process)
     const { restarts } = process
     const again = restarts === 0 ? [] : [restarts === 1 ? '1 restart' : `${restarts} restarts`]
-    return { ...process, state, details: [...details, ...again].join(', ') }
+    return {
+      ...process,
+      state,
+      details: [...details, ...describeDriven(process), ...again].join(', '),
+    }
   })
   const full = formatTable(rows, columns)
   const isTooWide = full.split('\n').some((line) => stringWidth(line) > width)
   const withoutPid = columns.filter(({ title }) => title !== 'pid')
   const table = isTooWide ? formatTable(rows, withoutPid) : full
-  const notes = [...new Set(processes.flatMap(describeComparison))]
+  const notes = [
+    ...new Set([...processes.flatMap(describeComparison), ...processes.flatMap(describeWaiting)]),
+  ]
   return notes.length === 0 ? table : `${table}\n\n${notes.join('\n')}`
+}
+
+function describeDriven({ purchases }: ProcessStatus): string[] {
+  const { drives = 0 } = purchases ?? {}
+  return drives === 0 ? [] : [`drives ${drives} ${drives === 1 ? 'purchase' : 'purchases'}`]
+}
+
+function describeWaiting({ purchases }: ProcessStatus): string[] {
+  if (purchases === undefined) return []
+  const { waiting } = purchases
+  const queued = tiers.reduce((sum, tier) => sum + waiting[tier], 0)
+  const byTier = tiers.map((tier) => `${waiting[tier]} ${tier}`).join(', ')
+  const parts = [
+    `${queued} in the queue${queued > 0 ? ` (${byTier})` : ''}`,
+    `${waiting.reviews} under review`,
+    ...(waiting.refunds > 0 ? [`${waiting.refunds} being refunded`] : []),
+  ]
+  return [`purchases: ${parts.join(', ')}`]
 }
 
 type Description = {

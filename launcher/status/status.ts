@@ -1,4 +1,5 @@
 /** `./agora status`: asks all processes of a cluster for their state. */
+import type { Tier } from '../../common/fair-queue.ts'
 import { formatHostPort } from '../../common/host-port.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
 import { createProductsClient } from '../../db-products/api.ts'
@@ -26,6 +27,11 @@ export type ProcessStatus = {
   readonly replication: ReplicaStatus | undefined
   /** How far the clock of its machine is ahead of this one. Only of replicas that answer. */
   readonly clockAheadMs?: number
+  /** Of buyer servers. `waiting` is the same for all: the queue by tier, reviews and refunds. */
+  readonly purchases?: {
+    readonly drives: number
+    readonly waiting: Readonly<Record<Tier | 'reviews' | 'refunds', number>>
+  }
 }
 
 const statusTimeoutMs = 2_000

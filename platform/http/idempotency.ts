@@ -39,6 +39,7 @@ const secretFields: ReadonlySet<string> = new Set([
   'currentPassword',
   'newPassword',
   'card',
+  'creditCard',
   'securityCode',
   'token',
 ])

@@ -48,11 +48,14 @@ export class AddressLimiter {
     }
   }
 
-  /** Returns a token that was taken. */
-  giveBack(address: string): void {
+  /** Returns tokens that were taken, or takes more than there are. */
+  adjust(address: string, tokens: number): void {
     const bucket = this.#buckets.get(address)
     if (bucket === undefined) return
-    this.#buckets.set(address, { ...bucket, tokens: Math.min(this.capacity, bucket.tokens + 1) })
+    this.#buckets.set(address, {
+      ...bucket,
+      tokens: Math.min(this.capacity, bucket.tokens + tokens),
+    })
   }
 }
 

@@ -15,7 +15,8 @@ export type ExitCode = (typeof exitCodes)[keyof typeof exitCodes]
 export const exitCodesHelp = `Exit codes:
   0 ok   1 error   2 usage   3 not logged in   4 not found
   5 conflict: sold out, changed by somebody else, or not allowed in this state
-  6 payment declined   7 unavailable or too many attempts: try again later`
+  6 payment declined, or purchase refused
+  7 unavailable or too many attempts: try again later`
 
 /** The exit code for an HTTP status; undefined: no server answered. */
 export function exitCodeOfStatus(status: number | undefined): ExitCode {

@@ -25,7 +25,11 @@ const change = z
       kind: z.literal('sale'),
       op,
       key: z.string().meta({ examples: ['17'] }),
-      data: sale,
+      data: z
+        .object(sale.shape)
+        .omit({ id: true })
+        .partial({ refunded: true, returned: true })
+        .meta({ description: '`key` is its id. `refunded` and `returned` are left out while 0.' }),
     }),
   ])
   .meta({ id: 'Change' })

@@ -86,8 +86,9 @@ async function nextPage({ client }: Context, cursor: string | undefined, wait: b
 function describe(change: ChangeBody): string {
   if (change.op === 'DELETE') return `item  ${change.key}  removed`
   if (change.kind === 'sale') {
-    const { itemId, name, quantity, price, soldAt } = change.data
-    return `sale  ${itemId}  ${name}: ${quantity} sold at ${formatMoney(price)}, ${shownTime(soldAt)}`
+    const { itemId, name, quantity, price, soldAt, refunded } = change.data
+    const sold = `${quantity} sold at ${formatMoney(price)}, ${shownTime(soldAt)}`
+    return `sale  ${itemId}  ${name}: ${sold}${refunded ? `, ${refunded} refunded` : ''}`
   }
   const { id, name, quantity, held, price, feedback } = change.data
   const details = [

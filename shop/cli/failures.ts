@@ -85,6 +85,10 @@ export function hintFor(
       return `See the new prices: ${typed('cart')}   Accept them: ${typed('accept-prices')}`
     case 'PAYMENT_DECLINED':
       return `Your cart has not changed. Try another card: ${typed('buy')}`
+    case 'PURCHASE_REFUSED':
+      return 'You were not charged, and your cart has not changed.'
+    case 'SALE_NOT_FOUND':
+      return `The numbers of your sales: ${typed('sales')}`
     case 'CURSOR_EXPIRED':
       return `Begin again: ${typed('watch')}`
     case 'NOT_IN_CART':

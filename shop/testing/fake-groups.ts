@@ -58,6 +58,7 @@ export function account(fields: Partial<Account__Output> = {}): Account__Output 
     username: 'ada',
     name: 'Ada',
     itemsPurchased: 0,
+    tier: 'standard',
     createdAtMs: 1_000,
     ...fields,
   }

@@ -12,7 +12,7 @@ import {
 } from './agreement.ts'
 import type { Outcome } from './history.ts'
 
-const line = { itemId: '4-1', quantity: 2, price: usd(100), sellerId: 1, name: 'Lamp' }
+const line = { itemId: '4-1', quantity: 2, price: usd(100), sellerId: 1, name: 'Lamp', refunded: 0 }
 const purchase: PurchaseBody = {
   id: 'p1',
   state: 'completed',
@@ -22,6 +22,9 @@ const purchase: PurchaseBody = {
   authorizationId: 'a',
   failure: null,
   transitions: [],
+  place: null,
+  refunds: [],
+  boughtTogether: [],
 }
 const failed: PurchaseBody = { ...purchase, id: 'p2', state: 'failed' }
 const paid = { reference: 'p1', status: 'APPROVED', amount: 200 }

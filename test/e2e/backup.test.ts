@@ -7,6 +7,7 @@ import { createBuyerClient } from '../../buyer/api.ts'
 import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
 import { until } from '../until.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
+import { begin, cardNumber, offer } from './checkout/market.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { differences } from './databases.ts'
 import { png, goodCard, lamp, newBuyer, newSeller, password, uniqueName } from './people.ts'
@@ -85,6 +86,20 @@ async function addLargestPicture({ report }: TestCluster): Promise<void> {
   await seller.setPicture((await seller.createItem(lamp)).item.id, png('red', PICTURE_MAX_BYTES))
 }
 
+/** A payment in two steps, with a refund. The usual rules review an account's eleventh card. */
+async function addReviewAndRefund(cluster: TestCluster): Promise<void> {
+  const item = await offer(await newSeller(cluster.report), { quantity: 20 })
+  const buyer = await newBuyer(cluster.report)
+  for (let n = 0; n < 10; n += 1) {
+    await begin(buyer, item.id, 1, { ...goodCard, number: cardNumber(n) }).catch(() => undefined)
+  }
+  const { id } = await begin(buyer, item.id)
+  expect((await cluster.agoraMeanwhile(['screening', 'approve', id])).status).toBe(0)
+  await until(async () => (await buyer.getPurchase(id)).state === 'completed', 'it is completed')
+  expect((await cluster.agoraMeanwhile(['refund', id])).status).toBe(0)
+  await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
+}
+
 describe('a backup of a busy marketplace', () => {
   const username = uniqueName('b')
   let path: string
@@ -100,6 +115,7 @@ describe('a backup of a busy marketplace', () => {
     expect(workload.failures).toEqual([])
     expect(halfPurchases(busy.contents)).toEqual([])
 
+    await addReviewAndRefund(cluster)
     await interruptPurchase(cluster, username)
     const latest = await backUp(cluster)
     expect(openPurchases(latest.contents)).toBe(1)

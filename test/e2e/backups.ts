@@ -52,13 +52,17 @@ const fitting: Readonly<
     { readonly reservations: readonly Reservation[]; readonly payments: readonly Payment[] }
   >
 > = {
-  pending: { reservations: ['none', 'held'], payments: ['none'] },
-  reserved: { reservations: ['held'], payments: ['none', 'APPROVED', 'DECLINED'] },
+  pending: { reservations: ['none', 'held'], payments: ['none', 'AUTHORIZED', 'DECLINED'] },
+  queued: { reservations: ['none'], payments: ['AUTHORIZED'] },
+  admitted: { reservations: ['none', 'held'], payments: ['AUTHORIZED'] },
+  reserved: { reservations: ['held'], payments: ['none', 'AUTHORIZED', 'APPROVED', 'DECLINED'] },
+  review: { reservations: ['held'], payments: ['AUTHORIZED'] },
+  approved: { reservations: ['held'], payments: ['AUTHORIZED', 'APPROVED'] },
   paid: { reservations: ['held', 'confirmed'], payments: ['APPROVED'] },
   completed: { reservations: ['confirmed'], payments: ['APPROVED'] },
   releasing: {
     reservations: ['none', 'held', 'released'],
-    payments: ['none', 'APPROVED', 'DECLINED', 'VOIDED'],
+    payments: ['none', 'AUTHORIZED', 'APPROVED', 'DECLINED', 'VOIDED'],
   },
   failed: { reservations: ['none', 'released'], payments: ['none', 'DECLINED', 'VOIDED'] },
 }

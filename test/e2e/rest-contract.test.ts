@@ -53,6 +53,8 @@ const notHere = [
   'buyCart 400 CURRENCY_MISMATCH',
   // Only after a server died in a purchase: see the rules of purchases (P12).
   'buyCart 409 PURCHASE_ABANDONED',
+  // Only for a buyer with many cards: see the rules of screening (G7).
+  'buyCart 402 PURCHASE_REFUSED',
   // Only for a seller with thousands of items: see the limits (I11).
   'createItem 409 QUANTITY_LIMIT',
   'createItems 409 QUANTITY_LIMIT',
@@ -63,7 +65,7 @@ const notHere = [
 describe('the documents', () => {
   it('promise no outcome that did not occur above', () => {
     const unseen = market.callers.flatMap(({ contract }) => contract.unseen())
-    expect(unseen.sort()).toEqual(notHere)
+    expect(unseen.sort()).toEqual(notHere.toSorted())
   })
 })
 

@@ -126,7 +126,7 @@ export const bugs: Readonly<Record<string, PlantedBug>> = {
       const getPayment: typeof payments.getPayment = async (reference, deadline) => {
         const found = await payments.getPayment(reference, deadline)
         const { total: amount } = await records.get(reference, deadline ?? { atUnixMs: Infinity })
-        if (found.status !== 'UNKNOWN' || amount === undefined) return found
+        if (found.status !== 'UNKNOWN') return found
         return payments.processPayment({ reference, amount, card: anyCard }, deadline)
       }
       return { ...ports, payments: { ...payments, getPayment } }
@@ -173,17 +173,20 @@ const anyCard: Card = { name: 'A', number: '4242', expiration: '12/99', security
 
 /** A state from which each state can be reached. */
 const before = {
+  queued: 'pending',
   reserved: 'pending',
+  review: 'reserved',
+  approved: 'review',
   paid: 'reserved',
   completed: 'paid',
   releasing: 'reserved',
   failed: 'releasing',
-} as const satisfies Record<Exclude<PurchaseState, 'pending'>, PurchaseState>
+} as const satisfies Record<Exclude<PurchaseState, 'pending' | 'admitted'>, PurchaseState>
 
 type Typed = { readonly type: string }
 
 /** Replaces how commands of one type are applied. */
-function replacing<Body extends Typed, Type extends Body['type']>(
+export function replacing<Body extends Typed, Type extends Body['type']>(
   type: Type,
   other: (
     apply: Apply<Body>,

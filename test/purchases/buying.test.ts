@@ -1,7 +1,9 @@
 /** POST /v1/purchases, through the buyer server and the real services of both groups. */
 import { afterEach, describe, expect, it } from 'vitest'
 import { addBuyerOperations } from '../../buyer/operations.ts'
+import { createBuy } from '../../buyer/purchase/buy.ts'
 import { createCheckout } from '../../buyer/purchase/checkout.ts'
+import { createOutcomes } from '../../buyer/purchase/outcomes.ts'
 import { AppError } from '../../common/errors.ts'
 import { purchases } from '../../db-customers/tables.ts'
 import { items } from '../../db-products/tables.ts'
@@ -9,7 +11,7 @@ import type { PaymentResult } from '../../payment-soap/client.ts'
 import type { Customers } from '../../shop/groups.ts'
 import { createSessions } from '../../shop/sessions.ts'
 import { type Served, serve } from '../../shop/testing/serve.ts'
-import { card, openMarket } from './market.ts'
+import { card, openMarket, turnsOf } from './market.ts'
 
 const config = {
   clusterSecret: 'a secret of the tests',
@@ -33,13 +35,19 @@ async function buyerServer(
   failedPurchasesPerWindow = 0,
 ): Promise<Served> {
   const rateLimits = { ...config.rateLimits, failedPurchasesPerWindow }
-  const checkout = createCheckout({ ports, report: () => undefined })
+  const checkout = createCheckout({
+    ports,
+    turns: turnsOf(ports),
+    report: () => undefined,
+    answerWithinMs: 10_000,
+  })
   const sessions = createSessions(groups.customers, 'BUYER')
+  const buy = createBuy({
+    ...{ customers: groups.customers, checkout, serverName: 'buyer-0' },
+    config: { ...config, rateLimits },
+  })
   const one = await serve('buyer', config, (api) =>
-    addBuyerOperations(api, {
-      ...{ groups, sessions, checkout, serverName: 'buyer-0' },
-      config: { ...config, rateLimits },
-    }),
+    addBuyerOperations(api, { groups, sessions, config, buy, awaitOutcome: createOutcomes(ports) }),
   )
   served.push(one)
   return one
@@ -92,6 +100,13 @@ describe('buying a cart', () => {
     const declined = 'PAYMENT_DECLINED'
     expect(codes).toEqual([declined, declined, declined, declined, 'RATE_LIMITED', declined])
     expect(market.customers.all(purchases)).toHaveLength(2)
+  })
+
+  it('does not count the first time that a buyer is too late for an item [L9]', async () => {
+    const { http } = await buyerServer(await openMarket({ stock: 1 }), 1)
+    const codes: string[] = []
+    for (const _ of [1, 2, 3]) codes.push((await http.post('/v1/purchases', { card })).data.code)
+    expect(codes).toEqual(['OUT_OF_STOCK', 'OUT_OF_STOCK', 'RATE_LIMITED'])
   })
 
   it('does not count towards that limit if it succeeds', async () => {

@@ -8,7 +8,7 @@ import { isOpen } from '../../common/purchase-states.ts'
 import { purchases } from '../../db-customers/tables.ts'
 import { tokenHash } from '../../shop/sessions.ts'
 import { TOKEN } from '../../shop/testing/serve.ts'
-import { card, openMarket } from './market.ts'
+import { card, openMarket, turnsOf } from './market.ts'
 
 type Call = readonly [method: string, requestId: string | undefined]
 
@@ -16,7 +16,7 @@ type Call = readonly [method: string, requestId: string | undefined]
  * The payment service answers once `letPay` is called. `calls` are those to all services, in
  * order.
  */
-async function openStore({ isUnreadable = false } = {}) {
+async function openStore({ isUnreadable = false, answerWithinMs = 300 } = {}) {
   const { ports, groups, customers } = await openMarket()
   const { promise: paid, resolve: letPay } = gate()
   const calls: Call[] = []
@@ -45,7 +45,12 @@ async function openStore({ isUnreadable = false } = {}) {
   const report = (_purchaseId: string, _error: unknown, requestId: string) => {
     reported.push(requestId)
   }
-  const checkout = createCheckout({ ports: watched, report })
+  const checkout = createCheckout({
+    ports: watched,
+    turns: turnsOf(watched, { atOnce: 2_000 }),
+    report,
+    answerWithinMs,
+  })
   const open = async (claimedBy: string) => {
     const context = { requestId: 'open', fingerprint: '', keepForADay: true }
     const opening = { purchaseId: 'p1', cardLast4: '4242', claimedBy, claimSeconds: CLAIM_SECONDS }
@@ -55,9 +60,11 @@ async function openStore({ isUnreadable = false } = {}) {
     )
     return { purchase: purchaseIn(reply), replayed: reply.replayed }
   }
-  const buy = (claimedBy: string, withinMs = 300, address = '192.0.2.1') => {
-    const answerBy = { atUnixMs: Date.now() + withinMs, requestId: `r-${claimedBy}` }
-    return checkout.run({ open, card, claimedBy, address, answerBy })
+  const buy = (claimedBy: string, address = '192.0.2.1') => {
+    const deadline = { atUnixMs: Date.now(), requestId: `r-${claimedBy}` }
+    const beforeWaiting = async () => ({ tier: 'standard', isOpened: async () => false }) as const
+    const request = { beforeWaiting, card, claimedBy, address, deadline }
+    return checkout.run({ ...request, open: () => open(claimedBy) })
   }
   const state = () => customers.all(purchases)[0]?.state
   return { checkout, buy, state, letPay, calls, reported }
@@ -93,8 +100,8 @@ describe('a purchase that takes long', () => {
   })
 
   it('delays the end of its server, but only for a limited time', async () => {
-    const { checkout, buy, state, letPay } = await openStore()
-    await buy('me', 10)
+    const { checkout, buy, state, letPay } = await openStore({ answerWithinMs: 10 })
+    await buy('me')
     const startedAtMs = Date.now()
     await checkout.drain(50)
     expect(Date.now() - startedAtMs).toBeGreaterThanOrEqual(45)
@@ -105,14 +112,14 @@ describe('a purchase that takes long', () => {
 })
 
 it('an address that repeats a purchase a thousand times leaves room for others [L6]', async () => {
-  const { checkout, buy, letPay } = await openStore()
-  const repeats = Array.from({ length: 1_000 }, (_, n) => buy(`thief-${n}`, 0))
+  const { checkout, buy, letPay } = await openStore({ answerWithinMs: 0 })
+  const repeats = Array.from({ length: 1_000 }, (_, n) => buy(`thief-${n}`))
   const refused = (await Promise.allSettled(repeats)).filter(({ status }) => status === 'rejected')
   expect(refused).toHaveLength(500)
-  await expect(buy('other', 0, '192.0.2.2')).resolves.toMatchObject({ isRepeat: true })
+  await expect(buy('other', '192.0.2.2')).resolves.toMatchObject({ isRepeat: true })
   letPay()
   await checkout.drain(5_000)
-  await expect(buy('thief', 0)).resolves.toMatchObject({ isRepeat: true })
+  await expect(buy('thief')).resolves.toMatchObject({ isRepeat: true })
 })
 
 describe('the id of the HTTP request', () => {

@@ -45,14 +45,16 @@ export type GroupOptions<Body extends { readonly type: string }> = {
 export type Carry = <T>(deadline: Deadline, effect: () => Promise<T>) => Promise<T>
 
 export class Group<Body extends { readonly type: string }> {
-  readonly tables = new MemoryTables()
+  readonly tables: MemoryTables = new MemoryTables((_sql, values) => ({
+    rows: this.#answer('SQL of a command', values) as Record<string, unknown>[],
+  }))
   readonly #outcomes = new Map<string, Outcome<unknown>>()
   readonly #options: GroupOptions<Body>
   readonly #service: RpcService
 
   constructor(options: GroupOptions<Body>) {
     this.#options = options
-    const { groupTimeMs, complain, answers = {} } = options
+    const { groupTimeMs, complain } = options
     const context = {
       log: {
         submit: (command: Command<Body>) => this.#once(command),
@@ -78,11 +80,9 @@ export class Group<Body extends { readonly type: string }> {
         },
         pool: {
           waitingCount: 0,
-          query: async ({ name, values }: { name: string; values: readonly unknown[] }) => {
-            const answer = answers[name]
-            assert(answer !== undefined, `the test knows the answer to the query ${name}`)
-            return { rows: answer(this.tables, values) }
-          },
+          query: async ({ name, values }: { name: string; values: readonly unknown[] }) => ({
+            rows: this.#answer(name, values),
+          }),
         },
       },
     }
@@ -120,6 +120,12 @@ export class Group<Body extends { readonly type: string }> {
     const outcome = await this.#options.apply(body, this.tables, this.#options.groupTimeMs())
     this.#options.applied?.(body, outcome)
     return outcome
+  }
+
+  #answer(name: string, values: readonly unknown[]): object[] {
+    const answer = this.#options.answers?.[name]
+    assert(answer !== undefined, `the test knows the answer to the query ${name}`)
+    return answer(this.tables, values)
   }
 
   async #once({ request, body }: Command<Body>): Promise<AppliedResult> {

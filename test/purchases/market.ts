@@ -5,6 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Ports } from '../../buyer/purchase/ports.ts'
 import { purchaseRecords, reservations } from '../../buyer/purchase/services.ts'
+import { Turns } from '../../buyer/purchase/turns.ts'
 import { assert } from '../../common/assert.ts'
 import type { Card } from '../../common/card.ts'
 import type { ItemId } from '../../common/ids.ts'
@@ -18,6 +19,7 @@ import { productsService } from '../../db-products/service.ts'
 import { tokenHash } from '../../shop/sessions.ts'
 import type { Customers, Products } from '../../shop/groups.ts'
 import { TOKEN } from '../../shop/testing/serve.ts'
+import { customersAnswers } from './answers.ts'
 import { type Carry, Group } from './group.ts'
 import { createPaymentsModel } from './payments.ts'
 
@@ -48,6 +50,7 @@ export async function openMarket(options: MarketOptions = {}) {
   const customers = new Group<CustomersCommand>({
     ...shared,
     apply: applyToCustomers,
+    answers: customersAnswers,
     service: customersService,
   })
   const products = new Group<ProductsCommand>({
@@ -55,10 +58,7 @@ export async function openMarket(options: MarketOptions = {}) {
     apply: applyToProducts,
     service: (parts) => productsService(parts, 'USD'),
   })
-  const payments = createPaymentsModel(
-    () => isCardGood,
-    () => undefined,
-  )
+  const payments = createPaymentsModel({ isCardGood: () => isCardGood })
   await fillCart(customers, products)
   await offer(products, { stock, price })
 
@@ -73,17 +73,19 @@ export async function openMarket(options: MarketOptions = {}) {
   const ports: Ports = {
     records: purchaseRecords(groups.customers),
     reservations: reservations(groups.products),
-    payments: {
-      processPayment: async ({ reference, amount }) => payments.processPayment(reference, amount),
-      getPayment: async (reference) => payments.getPayment(reference),
-      voidPayment: async (reference) => payments.voidPayment(reference),
-    },
+    payments: payments.clientOver(async (_deadline, effect) => effect()),
+    screen: async () => undefined,
+    boughtTogether: () => [],
     clock: { nowMs: () => Date.now(), sleep: (durationMs) => sleep(durationMs) },
     random: seededRandom(1),
   }
   const changePrice = (to: number) => offer(products, { stock: 2, price: to })
   const tables = { customers: customers.tables, products: products.tables }
   return { groups, ports, payments, changePrice, ...tables }
+}
+
+export function turnsOf(ports: Ports, { atOnce = 64, queueMax = 100 } = {}): Turns {
+  return new Turns({ ports, atOnce, queueMax, claimedBy: 'buyer-0/queue', report: () => undefined })
 }
 
 async function fillCart(

@@ -1,9 +1,11 @@
 /** Purchases over the real code of both groups and of the buyer servers: see run.ts. */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { purchaseStates } from '../../common/purchase-states.ts'
 import { bugs } from './bugs.ts'
 import { run } from './run.ts'
 import { alive, type Cart, type Request, type Scenario, scenarios } from './scenario.ts'
+import { waitingBugs } from './waiting-bugs.ts'
 
 const request: Request = { afterMs: 0, key: 0, diesAfter: alive }
 const cart: Cart = {
@@ -15,6 +17,10 @@ const cart: Cart = {
   isCardGood: true,
   requests: [request],
   changedAfterMs: undefined,
+  rules: ['none', 'none'],
+  approvesAtLimit: false,
+  decision: undefined,
+  refunds: [],
 }
 const calm: Scenario = {
   seed: 1,
@@ -26,17 +32,39 @@ const calm: Scenario = {
   edits: [],
   carts: [cart],
   recovering: [alive],
+  tiers: ['standard'],
+  queueMax: 100,
 }
 const within30s = { untilMs: 30_000 }
 
 describe('purchases, whatever dies and however late messages arrive', () => {
-  it('keep the rules [P1, P2, P3, P4, P5, P6, P7, P8, P9, P12, P13, P15]', async () => {
+  it('keep the rules [P1, P2, P3, P4, P5, P6, P7, P8, P9, P12, P13, P15, P18, R2, R3]', async () => {
+    const seen = new Set<string>()
     await fc.assert(
       fc.asyncProperty(scenarios, async (scenario) => {
-        expect((await run(scenario)).problems).toEqual([])
+        const { problems, reached } = await run(scenario)
+        expect(problems).toEqual([])
+        for (const state of reached) seen.add(state)
       }),
-      { numRuns: 200 },
+      { numRuns: Number(process.env.PURCHASE_RUNS ?? 400) },
     )
+    const all = [...purchaseStates, 'refund completed', 'refund failed']
+    expect([...seen].sort()).toEqual(all.sort())
+  })
+
+  it('complete without the card once they are in the queue, wherever their server dies [W4]', async () => {
+    for (let diesAfter = 8; diesAfter <= 24; diesAfter += 1) {
+      const requests = [{ ...request, diesAfter, busyForMs: 500 }]
+      const result = await run(
+        { ...calm, seed: diesAfter, carts: [{ ...cart, requests }] },
+        within30s,
+      )
+      expect(result, `dies at point ${diesAfter}`).toMatchObject({
+        problems: [],
+        endings: ['completed'],
+      })
+      expect(result.reached).toContain('queued')
+    }
   })
 
   it('are settled within 30 s when a server dies, at whatever point [P12, P13]', async () => {
@@ -63,14 +91,14 @@ describe('purchases, whatever dies and however late messages arrive', () => {
         { ...request, afterMs: 500 },
       ]
       const scenario = { ...calm, seed: diesAfter, carts: [{ ...cart, requests }] }
-      expect(await run(scenario, within30s)).toEqual({ problems: [], endings: ['completed'] })
+      expect(await run(scenario, within30s)).toMatchObject({ problems: [], endings: ['completed'] })
     }
   })
 
   it('complete after a short outage of the payment service', async () => {
     const outages = [{ service: 'payments' as const, fromMs: 0, toMs: 5_000 }]
     const result = await run({ ...calm, outages }, within30s)
-    expect(result).toEqual({ problems: [], endings: ['completed'] })
+    expect(result).toMatchObject({ problems: [], endings: ['completed'] })
   })
 
   it('sell each unit once when twelve carts compete for five [P2, P9]', async () => {
@@ -90,12 +118,12 @@ describe('purchases, whatever dies and however late messages arrive', () => {
 
 // A test that cannot fail proves nothing.
 describe('the property test finds each planted bug, and replays it', () => {
-  it.each(Object.entries(bugs))('%s', async (_what, bug) => {
+  it.each(Object.entries({ ...bugs, ...waitingBugs }))('%s', async (_what, bug) => {
     const property = fc.asyncProperty(scenarios, async (scenario) => {
       expect((await run(scenario, { bug })).problems).toEqual([])
     })
-    const found = await fc.check(property, { seed: 1, numRuns: 400, endOnFailure: true })
-    expect(found.failed, 'within 400 runs').toBe(true)
+    const found = await fc.check(property, { seed: 1, numRuns: 1_500, endOnFailure: true })
+    expect(found.failed, 'within 1,500 runs').toBe(true)
     const [scenario] = found.counterexample ?? []
     if (scenario === undefined) throw new Error('a failure has a counterexample')
     const again = await run(scenario, { bug })

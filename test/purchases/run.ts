@@ -3,16 +3,24 @@ import { startRecovery } from '../../buyer/purchase/recovery.ts'
 import { purchaseIn } from '../../buyer/purchase/services.ts'
 import { settle } from '../../buyer/purchase/settle.ts'
 import { ANSWER_WITHIN_MS, CLAIM_SECONDS, DRIVE_WITHIN_MS } from '../../buyer/purchase/timing.ts'
+import { Turns } from '../../buyer/purchase/turns.ts'
 import { assert } from '../../common/assert.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
-import type { ItemId } from '../../common/ids.ts'
-import { isOpen } from '../../common/purchase-states.ts'
-import { purchases } from '../../db-customers/tables.ts'
+import type { ItemId, PurchaseId } from '../../common/ids.ts'
+import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
+import { purchases, refunds } from '../../db-customers/tables.ts'
 import type { AccountView } from '../../db-customers/apply/outcomes.ts'
 import { items } from '../../db-products/tables.ts'
 import type { PlantedBug } from './bugs.ts'
 import { LATEST_MS, ModelServer } from './network.ts'
-import type { Cart, Edit, Request, Scenario } from './scenario.ts'
+import {
+  type Cart,
+  type Edit,
+  type Refund,
+  type Request,
+  reviewSeconds,
+  type Scenario,
+} from './scenario.ts'
 import { type Told, verdict } from './verdict.ts'
 import { category, idOf } from './watch.ts'
 import { createWorld, faultsUntilMs, type World } from './world.ts'
@@ -26,14 +34,14 @@ export type Run = {
   readonly problems: readonly string[]
   /** How each purchase ended: `completed`, a failure's code, or the open state. */
   readonly endings: readonly string[]
+  /** All states that purchases and refunds have been in. */
+  readonly reached: readonly string[]
 }
 
 export type RunOptions = { readonly bug?: PlantedBug; readonly untilMs?: number }
 
 export async function run(scenario: Scenario, options: RunOptions = {}): Promise<Run> {
-  const cartOf = (purchaseId: string) => scenario.carts[Number(purchaseId.split('-')[1])]
-  const isCardGood = (purchaseId: string) => cartOf(purchaseId)?.isCardGood ?? false
-  const world = createWorld(scenario, isCardGood, options.bug)
+  const world = createWorld(scenario, options.bug)
   const { time } = world.network
   const told: Told[] = []
   const complain = (problem: unknown) => world.watch.complain(String(problem))
@@ -51,20 +59,75 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
     if (cart.changedAfterMs !== undefined) {
       time.after(openedAtMs + cart.changedAfterMs, () => void putIn(world, index, 1, 1))
     }
+    const { decision } = cart
+    if (decision)
+      time.after(openedAtMs + decision.afterMs, () => void decide(world, index, decision))
+    for (const [n, refund] of cart.refunds.entries()) {
+      time.after(openedAtMs + refund.afterMs, () => void openRefund(world, index, { ...refund, n }))
+    }
   }
   for (const diesAfter of scenario.recovering) recoverUntil(diesAfter, world)
-  await untilSettled(world, scenario, options.untilMs ?? allSettledByMs)
+  const hasReviews = scenario.carts.some(({ rules }) => rules.includes('review'))
+  const reviewMs = hasReviews ? reviewSeconds * 1_000 + 10_000 : 0
+  await untilSettled(world, scenario, options.untilMs ?? allSettledByMs + reviewMs)
   const endings = world.customers.tables
     .all(purchases)
     .map(({ state, failure_code }) => failure_code ?? state)
-  return { problems: [...world.watch.problems, ...verdict(world, told)], endings }
+  const { tables } = world.customers
+  const reached = [
+    ...tables.all(purchases).flatMap(({ transitions }) => transitions.map(({ state }) => state)),
+    ...tables.all(refunds).map(({ state }) => `refund ${state}`),
+  ]
+  return { problems: [...world.watch.problems, ...verdict(world, told)], endings, reached }
+}
+
+function turnsOf(server: ModelServer, { scenario, watch, portsFrom }: World): Turns {
+  const report = (id: string, error: unknown): void => {
+    if (!(error instanceof AppError)) watch.complain(`${id} was not served: ${error}`)
+  }
+  const { queueMax } = scenario
+  return new Turns({
+    ports: portsFrom(server),
+    atOnce: 2,
+    queueMax,
+    claimedBy: server.name,
+    report,
+  })
+}
+
+const purchasesOf = ({ customers }: World, index: number) =>
+  customers.tables.all(purchases).filter(({ id }) => id.startsWith(`p-${index}-`))
+
+async function decide(world: World, index: number, { approve }: { approve: boolean }) {
+  for (const { id } of purchasesOf(world, index)) {
+    const purchaseId = id as PurchaseId
+    await world.customers.apply({ type: 'decideReview', purchaseId, approve, note: '' })
+  }
+}
+
+/** May be refused: the purchase need not be completed, or have that many units left. */
+async function openRefund(world: World, index: number, refund: Refund & { n: number }) {
+  const all = purchasesOf(world, index)
+  const purchase = all.find(({ state }) => state === 'completed') ?? all[0]
+  if (purchase === undefined) return
+  const { n, units: quantity, restock } = refund
+  const lines = quantity === 0 ? [] : [{ itemId: purchase.lines[0]?.itemId as ItemId, quantity }]
+  await world.customers.apply({
+    type: 'openRefund',
+    refundId: `r-${index}-${n}` as PurchaseId,
+    purchaseId: purchase.id as PurchaseId,
+    sellerId: quantity === 0 ? 0 : sellerId,
+    ...{ lines, restock },
+  })
 }
 
 /** A server that runs recovery. One second after it has died, a new one starts. */
-function recoverUntil(diesAfter: number, { network, watch, portsFrom }: World): void {
+function recoverUntil(diesAfter: number, world: World): void {
+  const { network, watch, portsFrom } = world
   const begin = (server: ModelServer): void => {
     startRecovery({
       ports: portsFrom(server),
+      turns: turnsOf(server, world),
       claimedBy: server.name,
       report: (id, error) => {
         if (!(error instanceof AppError)) watch.complain(`${id} was not recovered: ${error}`)
@@ -86,20 +149,23 @@ async function untilSettled(world: World, scenario: Scenario, untilMs: number): 
   const { time } = world.network
   const isCalm = scenario.mishapRate === 0 && scenario.outages.length === 0
   const begunByMs = Math.max(
-    ...scenario.carts.flatMap(({ filledAtMs, boughtAfterMs, requests }) =>
-      requests.map(({ afterMs }) => filledAtMs + boughtAfterMs + afterMs),
+    ...scenario.carts.flatMap(({ filledAtMs, boughtAfterMs, requests, refunds }) =>
+      [...requests, ...refunds].map(({ afterMs }) => filledAtMs + boughtAfterMs + afterMs),
     ),
   )
   const lastMs = begunByMs + (isCalm ? ANSWER_WITHIN_MS : ANSWER_WITHIN_MS + LATEST_MS)
   for (let atMs = Math.min(lastMs, untilMs); ; atMs = Math.min(atMs + 5_000, untilMs)) {
     await time.run(atMs)
-    const isOver = world.customers.tables.all(purchases).every(({ state }) => !isOpen(state))
+    const { tables } = world.customers
+    const isOver =
+      tables.all(purchases).every(({ state }) => !isOpen(state)) &&
+      tables.all(refunds).every(({ state }) => !isRefundOpen(state))
     if (isOver || atMs === untilMs) return
   }
 }
 
 /** Creates items and accounts. Returns the ids of the accounts. */
-async function populate(world: World, { items: stock }: Scenario): Promise<number[]> {
+async function populate(world: World, { items: stock, tiers }: Scenario): Promise<number[]> {
   for (const { quantity, price } of stock) {
     await world.products.apply({
       type: 'createItem',
@@ -125,6 +191,7 @@ async function populate(world: World, { items: stock }: Scenario): Promise<numbe
       address: '',
       limit: 0,
       windowSeconds: 60,
+      tier: tiers[n],
     })
     assert(outcome.ok, 'an account is created')
     ids.push((outcome.value as AccountView).id)
@@ -184,9 +251,13 @@ async function buy(world: World, { index, n, request }: Buying, told: Told[]): P
     tokenHash: tokenOf(index),
     purchaseId,
     cardLast4: '4242',
+    cardTag: '4242aa',
     claimedBy,
     claimSeconds: CLAIM_SECONDS,
   }
+  const turns = turnsOf(server, world)
+  const { busyForMs } = request
+  const queue = busyForMs === undefined ? undefined : { max: world.scenario.queueMax }
   const answerBy = { atUnixMs: server.nowMs() + ANSWER_WITHIN_MS }
   try {
     const reply = await world.customersFrom(server).openPurchase(opening, { deadline: answerBy })
@@ -194,11 +265,13 @@ async function buy(world: World, { index, n, request }: Buying, told: Told[]): P
       purchase: purchaseIn(reply),
       claimedBy,
       card: { name: 'A', number: '4242424242424242', expiration: '12/99', securityCode: '123' },
+      permit: { queue, end: () => undefined },
       ports: world.portsFrom(server),
       report: () => undefined,
       deadline: { atUnixMs: server.nowMs() + DRIVE_WITHIN_MS, requestId: claimedBy },
     })
-    if (settled === undefined) return
+    if (settled?.state === 'queued') void server.sleep(busyForMs ?? 0).then(() => turns.notice())
+    if (settled === undefined || isOpen(settled.state)) return
     told.push({ purchaseId, code: settled.failure?.code ?? 'completed' })
   } catch (error) {
     if (!(error instanceof AppError)) throw error

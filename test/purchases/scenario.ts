@@ -2,6 +2,7 @@
  * Everything that happens in one run of the property test, as a value that fast-check can shrink.
  */
 import fc from 'fast-check'
+import { type Tier, tiers } from '../../common/fair-queue.ts'
 import type { Faults } from './network.ts'
 
 export type Request = {
@@ -11,7 +12,11 @@ export type Request = {
   readonly key: number
   /** Its server dies at this point: see ModelServer. */
   readonly diesAfter: number
+  /** Its server has no free turn for this long, so the purchase joins the queue. */
+  readonly busyForMs?: number | undefined
 }
+
+export type Rule = 'none' | 'allow' | 'decline' | 'review'
 
 /** The cart of one session. A buyer may have several sessions. */
 export type Cart = {
@@ -25,6 +30,22 @@ export type Cart = {
   readonly requests: readonly Request[]
   /** After the first request. The buyer tries to add an item then. */
   readonly changedAfterMs: number | undefined
+  /** What screening says at the servers of its requests, and at others: their files may differ. */
+  readonly rules: readonly [own: Rule, others: Rule]
+  readonly approvesAtLimit: boolean
+  /** After the first request. The operator tries to decide its review then. */
+  readonly decision: { readonly afterMs: number; readonly approve: boolean } | undefined
+  readonly refunds: readonly Refund[]
+}
+
+export type Refund = {
+  /** After the first request. */
+  readonly afterMs: number
+  /** Of the first line, by its seller. 0: the operator refunds all that is left. */
+  readonly units: number
+  readonly restock: boolean
+  /** Whether the payment service makes it. */
+  readonly isGood: boolean
 }
 
 /** A change that the seller makes to an item. */
@@ -47,7 +68,19 @@ export type Scenario = {
   readonly carts: readonly Cart[]
   /** For each server that runs recovery, the point at which it dies. */
   readonly recovering: readonly number[]
+  /** By buyer. */
+  readonly tiers: readonly Tier[]
+  readonly queueMax: number
 }
+
+/** Ids of purchases are `p-CART-KEY`, and those of refunds `r-CART-NUMBER`. */
+export function cartOf({ carts }: Scenario, id: string): Cart {
+  const cart = carts[Number(id.split('-')[1])]
+  if (cart === undefined) throw new Error(`${id} belongs to no cart`)
+  return cart
+}
+
+export const reviewSeconds = 15
 
 export const alive = 1_000_000
 
@@ -57,6 +90,9 @@ const diesAfter = fc.oneof(
 )
 const item = fc.nat({ max: 2 })
 const soonMs = fc.integer({ min: 0, max: 3_000 })
+const laterMs = fc.integer({ min: 0, max: 20_000 })
+const mostlyTrue = fc.oneof({ weight: 3, arbitrary: fc.constant(true) }, fc.boolean())
+const rule = fc.constantFrom<Rule>('none', 'none', 'none', 'allow', 'decline', 'review', 'review')
 
 const cart: fc.Arbitrary<Cart> = fc.record({
   buyer: fc.nat({ max: 2 }),
@@ -67,12 +103,32 @@ const cart: fc.Arbitrary<Cart> = fc.record({
   filledAtMs: soonMs,
   isSaved: fc.boolean(),
   boughtAfterMs: soonMs,
-  isCardGood: fc.oneof({ weight: 3, arbitrary: fc.constant(true) }, fc.boolean()),
+  isCardGood: mostlyTrue,
   requests: fc.array(
-    fc.record({ afterMs: fc.integer({ min: 0, max: 15_000 }), key: fc.nat({ max: 1 }), diesAfter }),
+    fc.record({
+      afterMs: fc.integer({ min: 0, max: 15_000 }),
+      key: fc.nat({ max: 1 }),
+      diesAfter,
+      busyForMs: fc.option(laterMs, { nil: undefined, freq: 2 }),
+    }),
     { minLength: 1, maxLength: 3 },
   ),
   changedAfterMs: fc.option(soonMs, { nil: undefined }),
+  rules: fc.oneof(
+    { weight: 4, arbitrary: rule.map((one) => [one, one] as const) },
+    fc.tuple(rule, rule),
+  ),
+  approvesAtLimit: fc.boolean(),
+  decision: fc.option(fc.record({ afterMs: laterMs, approve: fc.boolean() }), { nil: undefined }),
+  refunds: fc.array(
+    fc.record({
+      afterMs: fc.integer({ min: 0, max: 30_000 }),
+      units: fc.nat({ max: 2 }),
+      restock: fc.boolean(),
+      isGood: mostlyTrue,
+    }),
+    { maxLength: 4 },
+  ),
 })
 
 export const scenarios: fc.Arbitrary<Scenario> = fc.record({
@@ -109,4 +165,6 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
     minLength: 1,
     maxLength: 2,
   }),
+  tiers: fc.array(fc.constantFrom(...tiers), { minLength: 3, maxLength: 3 }),
+  queueMax: fc.constantFrom(1, 100, 100),
 })

@@ -1,8 +1,9 @@
 /** Checks the rules of docs/domain.md at the end of a run. Each violation is a sentence. */
 import type { ErrorCode } from '../../common/errors.ts'
-import { isLegalTransition, isOpen } from '../../common/purchase-states.ts'
-import { accounts, type PurchaseRow, purchases } from '../../db-customers/tables.ts'
+import { isLegalTransition, isOpen, isRefundOpen } from '../../common/purchase-states.ts'
+import { accounts, type PurchaseRow, purchases, refunds } from '../../db-customers/tables.ts'
 import { bought, items, reservations, sales, sellers } from '../../db-products/tables.ts'
+import { cartOf, reviewSeconds } from './scenario.ts'
 import { idOf, unitsOf } from './watch.ts'
 import type { World } from './world.ts'
 
@@ -14,6 +15,7 @@ const failures: ReadonlySet<string> = new Set([
   'OUT_OF_STOCK',
   'PRICE_CHANGED',
   'PAYMENT_DECLINED',
+  'PURCHASE_REFUSED',
   'PURCHASE_ABANDONED',
 ])
 
@@ -24,6 +26,8 @@ export function verdict(world: World, told: readonly Told[]): readonly string[] 
   }
   const rows = world.customers.tables.all(purchases)
   for (const row of rows) checkPurchase(world, row, expect)
+  for (const row of rows) checkScreening(world, row, expect)
+  checkRefunds(world, rows, expect)
   checkCounts(world, rows, expect)
   checkTold(rows, told, expect)
   const references = new Set(rows.map(({ id }) => id))
@@ -68,20 +72,82 @@ function checkPurchase({ payments, products, watch }: World, row: PurchaseRow, e
     expect(sold.length === 0, `P2: ${id} is ${state}, its units are sold`)
     const { failure_code: code } = row
     expect(code !== null && failures.has(code), `${id} is ${state} because of ${code}`)
-    const refused = code === 'OUT_OF_STOCK' || code === 'PRICE_CHANGED'
-    expect(!refused || charged === undefined, `P9: ${id} failed with ${code}, and was charged`)
+    expect(status !== 'AUTHORIZED', `P18: ${id} is ${state}, and money is still held on its card`)
+    const isRefused = code === 'OUT_OF_STOCK' || code === 'PRICE_CHANGED'
+    const isUntouched = charged === undefined || states.includes('releasing')
+    expect(!isRefused || isUntouched, `P9: ${id} failed with ${code}, and was charged`)
   }
 }
+
+/** G1, G4, G5. */
+function checkScreening({ scenario, payments }: World, row: PurchaseRow, expect: Expect) {
+  const { id, state, screening, transitions } = row
+  const { rules, decision, approvesAtLimit } = cartOf(scenario, id)
+  const wasApproved = transitions.some((transition) => transition.state === 'approved')
+  if (rules.every((rule) => rule === 'decline')) {
+    expect(!payments.ledger.get(id)?.amount, `G1: ${id} is declined, and its card was used`)
+  }
+  if (rules.every((rule) => rule === 'review')) {
+    expect(state !== 'completed' || wasApproved, `G4: ${id} is completed without its review`)
+  }
+  if (row.failure_code === 'PURCHASE_REFUSED') expect(screening !== null, `G6: ${id} has no reason`)
+  if (!transitions.some((transition) => transition.state === 'review')) return
+  const [since, until] = transitions.slice(transitions.findIndex((one) => one.state === 'review'))
+  const byOperator = screening?.decidedBy === 'operator'
+  const wanted = byOperator ? decision?.approve : approvesAtLimit
+  expect(wasApproved === wanted, `G5: the review of ${id} should end with ${wanted}`)
+  const waitedMs = (until?.atMs ?? 0) - (since?.atMs ?? 0)
+  expect(byOperator || waitedMs >= reviewSeconds * 1_000, `G5: ${id} had ${waitedMs} ms of review`)
+}
+
+const sumOf = (amounts: readonly number[]): number => amounts.reduce((sum, one) => sum + one, 0)
+
+/** R2, R3: payments = purchases − refunds, and the sales count what the refunds say. */
+function checkRefunds(world: World, rows: readonly PurchaseRow[], expect: Expect) {
+  const { customers, products, payments } = world
+  const all = customers.tables.all(refunds)
+  for (const { id, state } of all) expect(!isRefundOpen(state), `R3: ${id} is still ${state}`)
+  const made = all.filter(({ state }) => state === 'completed')
+  const taken = [...payments.ledger.values()].filter(({ payment }) => payment.status === 'APPROVED')
+  const repaid = sumOf(payments.repaid.map(({ amount }) => amount.amount))
+  const paid = sumOf(taken.map(({ amount }) => amount)) - repaid
+  const totalOf = (some: readonly Pick<PurchaseRow, 'total'>[]) =>
+    sumOf(some.map(({ total }) => total.amount))
+  const owed = totalOf(rows.filter(({ state }) => state === 'completed')) - totalOf(made)
+  expect(paid === owed, `R3: ${paid} was paid, purchases less refunds are ${owed}`)
+
+  for (const sale of products.tables.all(sales)) {
+    const { purchase_id: id, serial, quantity, refunded, returned } = sale
+    const isOfItem = ({ itemId }: { readonly itemId: string }) => itemId === idOf(serial)
+    const own = made.filter(({ purchase_id }) => purchase_id === id)
+    const unitsIn = (some: typeof own) =>
+      unitsOf(some.flatMap(({ lines }) => lines.filter(isOfItem)))
+    const inPurchase = rows.find((row) => row.id === id)?.lines.find(isOfItem)?.refunded ?? 0
+    const counts = [refunded, inPurchase, returned].join()
+    const wanted = [
+      unitsIn(own),
+      unitsIn(own),
+      unitsIn(own.filter(({ restock }) => restock)),
+    ].join()
+    expect(counts === wanted, `R3: item ${serial} of ${id} counts ${counts}, not ${wanted}`)
+    expect(refunded <= quantity, `R2: ${refunded} of ${quantity} units of ${id} are refunded`)
+  }
+  const worth = sumOf(products.tables.all(sales).map(({ refunded, price }) => refunded * price))
+  expect(worth === repaid, `R1: units for ${worth} are refunded with ${repaid}`)
+}
+
+const keptOf = (rows: readonly PurchaseRow[]): number =>
+  sumOf(rows.flatMap(({ lines }) => lines.map(({ quantity, refunded = 0 }) => quantity - refunded)))
 
 /** P15, F1. */
 function checkCounts(world: World, rows: readonly PurchaseRow[], expect: Expect) {
   const { customers, products, payments } = world
   const completed = rows.filter(({ state }) => state === 'completed')
   for (const { id, items_purchased } of customers.tables.all(accounts)) {
-    const own = unitsOf(completed.filter((row) => row.buyer_id === id).flatMap((row) => row.lines))
+    const own = keptOf(completed.filter((row) => row.buyer_id === id))
     expect(items_purchased === own, `P15: buyer ${id} bought ${own}, counted ${items_purchased}`)
   }
-  const all = unitsOf(completed.flatMap(({ lines }) => lines))
+  const all = keptOf(completed)
   const counted = products.tables.all(sellers)[0]?.items_sold ?? 0
   expect(counted === all, `P15: ${all} units sold, counted ${counted}`)
   for (const { serial, held } of products.tables.all(items)) {

@@ -14,7 +14,7 @@ import {
   savedCarts,
 } from '../../db-customers/tables.ts'
 import type { ProductsCommand, Reserve } from '../../db-products/commands/command.ts'
-import { items, reservations } from '../../db-products/tables.ts'
+import { items, reservations, sales } from '../../db-products/tables.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 
 type Tables = { readonly customers: MemoryTables; readonly products: MemoryTables }
@@ -31,8 +31,13 @@ export class Watch {
   /** By buyer: the saved cart before the current command. */
   #saved = new Map<number, readonly CartLine[]>()
 
-  constructor(tables: () => Tables) {
+  readonly #queueMax: number
+  /** The purchases in the queue, in the order in which they have joined it. */
+  #queued: readonly PurchaseRow[] = []
+
+  constructor(tables: () => Tables, queueMax: number) {
     this.#tables = tables
+    this.#queueMax = queueMax
   }
 
   get problems(): readonly string[] {
@@ -107,7 +112,9 @@ export class Watch {
         held === sum('held'),
         `P2: ${held} units of ${serial} held, ${sum('held')} asked`,
       )
-      const all = quantity + held + sum('confirmed')
+      const ofItem = products.all(sales).filter((sale) => sale.serial === serial)
+      const returned = ofItem.reduce((units, sale) => units + sale.returned, 0)
+      const all = quantity + held + sum('confirmed') - returned
       const putUp = this.#putUp.get(serial)
       this.#expect(all === putUp, `P2: ${putUp} units of ${serial} put up, there are ${all}`)
     }
@@ -123,7 +130,24 @@ export class Watch {
       if (isOpen(purchase.state)) this.#checkOpen(purchase, customers)
       else if (!this.#ended.has(purchase.id)) this.#checkEnded(purchase, customers)
     }
+    this.#checkQueue(customers.all(purchases))
     this.#saved = new Map(customers.all(savedCarts).map((row) => [row.buyer_id, row.lines]))
+  }
+
+  /** W1, W2: it is bounded, and nobody overtakes a buyer of the same tier. */
+  #checkQueue(rows: readonly PurchaseRow[]): void {
+    const now = rows.filter(({ state }) => state === 'queued')
+    const isIn = (some: readonly PurchaseRow[]) => (one: PurchaseRow) =>
+      some.some(({ id }) => id === one.id)
+    for (const [place, served] of this.#queued.entries()) {
+      if (isIn(now)(served)) continue
+      const ahead = this.#queued.slice(0, place).filter(isIn(now))
+      const isFair = ahead.every(({ ticket }) => ticket?.tier !== served.ticket?.tier)
+      this.#expect(isFair, `W2: ${served.id} has overtaken another purchase of its tier`)
+    }
+    const joined = now.filter((one) => !isIn(this.#queued)(one))
+    this.#queued = [...this.#queued.filter(isIn(now)), ...joined]
+    this.#expect(now.length <= this.#queueMax, `W1: ${now.length} purchases are in the queue`)
   }
 
   /** P5: the cart is locked by this purchase and has not changed. */

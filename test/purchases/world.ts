@@ -9,17 +9,16 @@ import { seededRandom } from '../../common/random.ts'
 import { apply as applyToCustomers } from '../../db-customers/application.ts'
 import type { CustomersCommand } from '../../db-customers/commands/command.ts'
 import { customersService } from '../../db-customers/service.ts'
-import { purchases } from '../../db-customers/tables.ts'
 import { apply as applyToProducts } from '../../db-products/application.ts'
 import type { ProductsCommand } from '../../db-products/commands/command.ts'
 import { productsService } from '../../db-products/service.ts'
-import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import type { Customers, Products } from '../../shop/groups.ts'
+import { customersAnswers, productsAnswers } from './answers.ts'
 import type { PlantedBug } from './bugs.ts'
 import { Group } from './group.ts'
 import { call, type Faults, type ModelServer, type Network, type Service } from './network.ts'
 import { createPaymentsModel, type PaymentsModel } from './payments.ts'
-import type { Scenario } from './scenario.ts'
+import { cartOf, reviewSeconds, type Scenario } from './scenario.ts'
 import { VirtualTime } from './virtual-time.ts'
 import { Watch } from './watch.ts'
 
@@ -29,6 +28,7 @@ const epochMs = 1_700_000_000_000
 export const faultsUntilMs = 25_000
 
 export type World = {
+  readonly scenario: Scenario
   readonly network: Network
   readonly customers: Group<CustomersCommand>
   readonly products: Group<ProductsCommand>
@@ -40,11 +40,7 @@ export type World = {
   portsFrom(server: ModelServer): Ports
 }
 
-export function createWorld(
-  scenario: Scenario,
-  isCardGood: (purchaseId: string) => boolean,
-  bug: PlantedBug | undefined,
-): World {
+export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): World {
   const random = seededRandom(scenario.seed)
   const time = new VirtualTime(random)
   const { mishapRate, outages, forgets } = scenario
@@ -52,12 +48,15 @@ export function createWorld(
   const network = { time, random, faults }
   const groupTimeMs = () =>
     epochMs + Math.floor(Math.max(0, time.nowMs() - scenario.groupTimeLagMs))
-  const watch: Watch = new Watch(() => ({ customers: customers.tables, products: products.tables }))
+  const watch: Watch = new Watch(
+    () => ({ customers: customers.tables, products: products.tables }),
+    scenario.queueMax,
+  )
   const complain = (problem: string): void => watch.complain(problem)
 
   const customers = new Group<CustomersCommand>({
     apply: bug?.customers?.(applyToCustomers) ?? applyToCustomers,
-    answers: { stalled: findStalled },
+    answers: customersAnswers,
     groupTimeMs,
     forgets,
     service: customersService,
@@ -66,17 +65,19 @@ export function createWorld(
   })
   const products = new Group<ProductsCommand>({
     apply: bug?.products?.(applyToProducts) ?? applyToProducts,
+    answers: productsAnswers,
     groupTimeMs,
     forgets,
     service: (parts) => productsService(parts, 'USD'),
     applied: (body, outcome) => watch.productsApplied(body, outcome),
     complain,
   })
-  const payments = createPaymentsModel(
-    isCardGood,
-    (reference, { amount }) => watch.charged(reference, amount),
-    bug?.payments,
-  )
+  const payments = createPaymentsModel({
+    isCardGood: (id) => cartOf(scenario, id).isCardGood,
+    isRefundGood: (id) => cartOf(scenario, id).refunds[Number(id.split('-')[2])]?.isGood === true,
+    onApproved: (reference, { amount }) => watch.charged(reference, amount),
+    bug: bug?.payments,
+  })
 
   const carrier =
     (from: ModelServer, to: Service) =>
@@ -86,6 +87,7 @@ export function createWorld(
     customers.clientOver<Customers>(carrier(server, 'customers'))
 
   return {
+    scenario,
     network,
     customers,
     products,
@@ -94,34 +96,29 @@ export function createWorld(
     customersFrom,
     portsFrom: (server) => {
       const pay = carrier(server, 'payments')
-      const inTime = (deadline: Deadline | undefined) => deadline ?? { atUnixMs: Infinity }
+      const client = payments.clientOver((by, effect) => pay(by ?? { atUnixMs: Infinity }, effect))
       const ports: Ports = {
         records: purchaseRecords(customersFrom(server)),
         reservations: reservations(products.clientOver<Products>(carrier(server, 'products'))),
         payments: {
-          processPayment: ({ reference, amount }, deadline) => {
-            watch.asked(server.name, reference)
-            return pay(inTime(deadline), () => payments.processPayment(reference, amount))
+          ...client,
+          processPayment: (request, deadline) => {
+            watch.asked(server.name, request.reference)
+            return client.processPayment(request, deadline)
           },
-          getPayment: (reference, deadline) =>
-            pay(inTime(deadline), () => payments.getPayment(reference)),
-          voidPayment: (reference, deadline) =>
-            pay(inTime(deadline), () => payments.voidPayment(reference)),
         },
+        screen: async ({ id }) => {
+          const { rules, approvesAtLimit } = cartOf(scenario, id)
+          const verdict = rules[server.name.startsWith('recovery') ? 1 : 0]
+          if (verdict === 'none') return undefined
+          const rule = { verdict, rule: 'a rule', lackedFacts: false, approvesAtLimit }
+          return { screening: { ...rule, decidedBy: '', note: '' }, reviewSeconds }
+        },
+        boughtTogether: () => [],
         clock: server,
         random,
       }
       return bug?.ports?.(ports, server) ?? ports
     },
-  }
-
-  /** What the SQL of listStalledPurchases() finds. */
-  function findStalled(tables: MemoryTables, [before, now, limit]: readonly unknown[]) {
-    return tables
-      .all(purchases)
-      .filter(({ state }) => state !== 'completed' && state !== 'failed')
-      .filter((row) => row.stepped_at_ms < Number(before) && row.claim_expires_at_ms <= Number(now))
-      .sort((a, b) => a.stepped_at_ms - b.stepped_at_ms || a.serial - b.serial)
-      .slice(0, Number(limit))
   }
 }

@@ -36,6 +36,8 @@ export const customersRefusals: Refusals = {
   openPurchase: [...ofCart, 'CART_EMPTY', 'CART_CHANGED'],
   getPurchase: ['PURCHASE_NOT_FOUND'],
   listPurchases: [],
+  openRefund: ['NOT_REFUNDABLE', 'IDEMPOTENCY_MISMATCH'],
+  getRefund: ['REFUND_NOT_FOUND'],
 }
 
 export const productsRefusals: Refusals = {
@@ -58,22 +60,29 @@ export const productsRefusals: Refusals = {
   search: ['OVERLOADED'],
   listSellerItems: ['TOO_BROAD'],
   listSales: [],
+  getSale: ['SALE_NOT_FOUND'],
+  listBoughtTogether: ['OVERLOADED'],
   readFeed: ['CURSOR_EXPIRED'],
   getSellerRating: [],
   vote: ['ITEM_NOT_FOUND', 'NOT_PURCHASED', 'ALREADY_VOTED', 'IDEMPOTENCY_MISMATCH'],
 }
 
-/** Why an open purchase can fail: the reservation or the payment. */
+/** Why an open purchase can fail: the reservation, screening or the payment. */
 export const purchaseFailures: readonly ErrorCode[] = [
   'OUT_OF_STOCK',
   'PRICE_CHANGED',
   'CURRENCY_MISMATCH',
   'PAYMENT_DECLINED',
+  'PURCHASE_REFUSED',
   'PURCHASE_ABANDONED',
 ]
 
-/** Codes that only the servers see while they process a purchase. */
-export const amongDrivers: readonly ErrorCode[] = ['STALE_CLAIM', 'ILLEGAL_TRANSITION']
+/** Codes that only the servers see while they process a purchase or a refund. */
+export const amongDrivers: readonly ErrorCode[] = [
+  'STALE_CLAIM',
+  'ILLEGAL_TRANSITION',
+  'NOT_REFUNDABLE',
+]
 
 /** Codes that only the portals get. */
 export const forPortals: readonly ErrorCode[] = ['CLIENT_NOT_FOUND', 'ORDER_NOT_FOUND', 'ID_TAKEN']

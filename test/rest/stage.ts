@@ -2,6 +2,7 @@
 import axios from 'axios'
 import { buyer as buyerSchema } from '../../buyer/bodies.ts'
 import { addBuyerOperations, buyerBody } from '../../buyer/operations.ts'
+import { createBuy } from '../../buyer/purchase/buy.ts'
 import type { Checkout } from '../../buyer/purchase/checkout.ts'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import type { AppError, ErrorCode } from '../../common/errors.ts'
@@ -88,11 +89,16 @@ export function exampleCall(placed: PlacedOperation, document: ApiDocument): Sta
   const { method, path, operation } = placed
   const schema = operation.requestBody?.content['application/json'].schema as Schema | undefined
   const schemas = document.components.schemas as Readonly<Record<string, Schema>>
-  const ids = { sellers: '7', purchases: 'pAAAAAAAAAAAAAAAAAAAAAA', sessions: '5f2b9c0de1a47386' }
+  const ids = {
+    sales: '7',
+    sellers: '7',
+    purchases: 'pAAAAAAAAAAAAAAAAAAAAAA',
+    sessions: '5f2b9c0de1a47386',
+  }
   const id = ids[path.split('/')[2] as keyof typeof ids]
   return {
     method,
-    path: path.replace('{id}', id ?? '3-1'),
+    path: path.replace('{id}', id ?? '3-1') + (path === '/v1/bought-together' ? '?item=3-1' : ''),
     body: schema === undefined ? undefined : exampleOf(schema, schemas),
     token: TOKEN,
   }
@@ -112,8 +118,8 @@ async function openRole(role: Role) {
   }
   // Only opens the purchase. The operation itself makes no further calls.
   const checkout: Checkout = {
-    run: async ({ open, claimedBy }) => {
-      const { purchase } = await open(claimedBy)
+    run: async ({ open }) => {
+      const { purchase } = await open()
       return { purchase: settled(purchase, failure.fails), isRepeat: false }
     },
     drain: async () => undefined,
@@ -129,7 +135,8 @@ async function openRole(role: Role) {
       addChanges(api, { feed: { read: Reflect.get(groups.products, 'readFeed') }, sessions })
     } else {
       addAccountOperations(api, { ...accounts, body: buyerBody, schema: buyerSchema })
-      addBuyerOperations(api, { groups, sessions, config, checkout, serverName: 'buyer-0' })
+      const buy = createBuy({ ...groups, config, checkout, serverName: 'buyer-0' })
+      addBuyerOperations(api, { groups, sessions, config, buy, awaitOutcome: async () => {} })
     }
   })
   return {
@@ -207,6 +214,10 @@ function replyTo(role: Role, nothingFound: boolean) {
       claim: 1,
       claimedBy: 'buyer-0',
       claimExpiresAtMs: 0,
+      boughtTogether: [],
+      refunds: [],
     },
+    purchaseId: 'pAAAAAAAAAAAAAAAAAAAAAA',
+    refund: { id: 'r1', state: 'pending', lines: [], total: price, openedAtMs: 0 },
   }
 }

@@ -1,11 +1,14 @@
-/** The seller's sales, as they happen. */
-import { ReceiptText } from 'lucide-preact'
+/** The seller's sales, as they happen, and their refunds. */
+import { ReceiptText, Undo2 } from 'lucide-preact'
+import { useState } from 'preact/hooks'
 import type { SaleBody } from '../../seller/api.ts'
-import { Empty } from '../kit/components.tsx'
+import { Badge, Button, Empty } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { Loaded, Paged, useLoad } from '../kit/loading.tsx'
 import { moneyText, timeText } from '../kit/market.ts'
+import { isolated } from '../kit/words.ts'
 import { LiveBadge, Rating } from './overview.tsx'
+import { RefundDialog } from './refund.tsx'
 import { news, seller, session } from './seller.ts'
 
 function useSales(limit: number) {
@@ -14,12 +17,14 @@ function useSales(limit: number) {
 
 export function SalesPage() {
   const sales = useSales(50)
+  const [refunding, setRefunding] = useState<SaleBody>()
   return (
     <>
       <Heading title="Your sales">
         <LiveBadge />
       </Heading>
       <Rating />
+      {refunding && <RefundDialog sale={refunding} onClose={() => setRefunding(undefined)} />}
       <Loaded from={sales}>
         {(first) => (
           <Paged
@@ -33,7 +38,7 @@ export function SalesPage() {
                 </Empty>
               ) : (
                 <div class="card">
-                  <Sales sales={all} />
+                  <Sales sales={all} onRefund={setRefunding} />
                 </div>
               )
             }
@@ -66,19 +71,42 @@ export function LatestSales() {
   )
 }
 
-function Sales({ sales }: { readonly sales: readonly SaleBody[] }) {
+type SalesProps = {
+  readonly sales: readonly SaleBody[]
+  readonly onRefund?: (sale: SaleBody) => void
+}
+
+function Sales({ sales, onRefund }: SalesProps) {
   return (
     <ul class="lines">
-      {sales.map(({ purchaseId, itemId, name, quantity, price, soldAt }) => (
-        <li key={`${purchaseId} ${itemId}`} class="sale">
-          <bdi>{name}</bdi>
-          <strong class="figure">{moneyText({ amount: price.amount * quantity })}</strong>
-          <small class="muted">{timeText(soldAt)}</small>
-          <small class="muted figure">
-            {quantity} × {moneyText(price)}
-          </small>
-        </li>
-      ))}
+      {sales.map((sale) => {
+        const { id, name, quantity, price, soldAt, refunded } = sale
+        return (
+          <li key={id} class="sale">
+            <bdi>{name}</bdi>
+            <strong class="figure">{moneyText({ amount: price.amount * quantity })}</strong>
+            <div class="row">
+              <small class="muted">{timeText(soldAt)}</small>
+              {refunded > 0 && (
+                <Badge>{refunded === quantity ? 'Refunded' : `${refunded} refunded`}</Badge>
+              )}
+              {onRefund && refunded < quantity && (
+                <Button
+                  look="quiet"
+                  icon={Undo2}
+                  aria-label={`Refund ${isolated(name)}`}
+                  onClick={() => onRefund(sale)}
+                >
+                  Refund
+                </Button>
+              )}
+            </div>
+            <small class="muted figure">
+              {quantity} × {moneyText(price)}
+            </small>
+          </li>
+        )
+      })}
     </ul>
   )
 }

@@ -39,7 +39,8 @@ function apply(changes: readonly ChangeBody[]): void {
   if (sales.length > 0) news.sales.value += 1
   // A vote is a change of its item.
   if (changes.length > 0) news.rating.value += 1
-  for (const { data } of sales.slice(-3)) {
+  // A refund changes its sale.
+  for (const { data } of sales.filter(({ op }) => op === 'ADD').slice(-3)) {
     toast(`Sold: ${data.quantity} × ${isolated(data.name)} at ${moneyText(data.price)}`)
   }
 }

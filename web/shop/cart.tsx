@@ -12,7 +12,7 @@ import { moneyText } from '../kit/market.ts'
 import { counted, isolated } from '../kit/words.ts'
 import { buyer, cart, changeCart, loadCart, session, unitsInCart } from './buyer.ts'
 import { isUnanswered } from './buying.ts'
-import { Line } from './items.tsx'
+import { BoughtTogether, Line } from './items.tsx'
 import { Stepper } from './stepper.tsx'
 
 type Props = { readonly seen: CartBody }
@@ -31,22 +31,25 @@ export function CartPage() {
   return (
     <WithCart title="Your cart">
       {(seen) => (
-        <div class="with-side">
-          <div class="card">
-            <CartLines seen={seen} canEdit />
+        <>
+          <div class="with-side">
+            <div class="card">
+              <CartLines seen={seen} canEdit />
+            </div>
+            <div class="card stack">
+              <Total seen={seen} />
+              {isBlocked(seen) ? (
+                <p class="muted">You can check out once the notes beside your items are settled.</p>
+              ) : (
+                <a class="button primary" href="/checkout">
+                  Check out
+                </a>
+              )}
+              <small class="muted">Nothing is reserved until you pay.</small>
+            </div>
           </div>
-          <div class="card stack">
-            <Total seen={seen} />
-            {isBlocked(seen) ? (
-              <p class="muted">You can check out once the notes beside your items are settled.</p>
-            ) : (
-              <a class="button primary" href="/checkout">
-                Check out
-              </a>
-            )}
-            <small class="muted">Nothing is reserved until you pay.</small>
-          </div>
-        </div>
+          <BoughtTogether itemIds={seen.lines.map(({ itemId }) => itemId)} />
+        </>
       )}
     </WithCart>
   )

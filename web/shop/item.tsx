@@ -1,4 +1,4 @@
-/** The page of one item. More shelves, such as "bought together", belong below it. */
+/** The page of one item. */
 import { ShoppingBag, Store } from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
 import type { ItemBody } from '../../shop/bodies.ts'
@@ -10,7 +10,7 @@ import { categoryName, moneyText } from '../kit/market.ts'
 import { Picture, shareUp, Votes } from '../kit/picture.tsx'
 import { counted, hasCode, isUndecided, problemText } from '../kit/words.ts'
 import { buyer, cart, changeCart, rememberItem, session } from './buyer.ts'
-import { fewUnits, Shelf, Tiles } from './items.tsx'
+import { BoughtTogether, fewUnits, Shelf, Tiles } from './items.tsx'
 import { Stepper } from './stepper.tsx'
 
 export function ItemPage({ id }: { readonly id: string }) {
@@ -24,6 +24,7 @@ export function ItemPage({ id }: { readonly id: string }) {
         {(item) => (
           <>
             <Offer key={item.id} item={item} reload={loading.reload} />
+            <BoughtTogether key={`with ${item.id}`} itemIds={[item.id]} />
             <Similar item={item} />
           </>
         )}

@@ -2,9 +2,10 @@
 import type { ComponentChildren } from 'preact'
 import type { ItemBody } from '../../shop/bodies.ts'
 import { Badge } from '../kit/components.tsx'
+import { useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { Picture, Votes } from '../kit/picture.tsx'
-import { rememberItem, useSeenItem } from './buyer.ts'
+import { buyer, rememberItem, session, useSeenItem } from './buyer.ts'
 
 /** From here down, buyers are told how few are left. */
 export const fewUnits = 5
@@ -48,6 +49,21 @@ export function Shelf({
       </div>
       {children}
     </section>
+  )
+}
+
+/** Shows nothing if there is nothing to show, or the marketplace does not answer. */
+export function BoughtTogether({ itemIds }: { readonly itemIds: readonly string[] }) {
+  const { value = [] } = useLoad(itemIds.join(), () =>
+    session.browse(() => buyer.boughtTogether(itemIds)),
+  )
+  // Until the answer for other items arrives, it still has the one before.
+  const others = value.filter(({ id }) => !itemIds.includes(id))
+  if (others.length === 0) return null
+  return (
+    <Shelf title="Often bought together">
+      <Tiles items={others} />
+    </Shelf>
   )
 }
 

@@ -1,4 +1,4 @@
-/** The history of purchases, with votes. Further actions, such as refunds, go into `Receipt`. */
+/** The history of purchases, with their votes and refunds, and the page of one that is under way. */
 import { signal } from '@preact/signals'
 import { ReceiptText, ThumbsDown, ThumbsUp } from 'lucide-preact'
 import { useEffect } from 'preact/hooks'
@@ -9,9 +9,9 @@ import { Badge, Button, Empty, Notice } from '../kit/components.tsx'
 import { Heading, NotFound, toastProblem } from '../kit/frame.tsx'
 import { Loaded, Paged, useAction, useLoad } from '../kit/loading.tsx'
 import { moneyText, timeText } from '../kit/market.ts'
-import { hasCode, sentence } from '../kit/words.ts'
+import { hasCode, isolated, listed, sentence } from '../kit/words.ts'
 import { buyer, loadCart, session } from './buyer.ts'
-import { Line } from './items.tsx'
+import { BoughtTogether, Line } from './items.tsx'
 
 export function PurchasesPage() {
   return (
@@ -60,7 +60,16 @@ export function PurchasePage({ id }: { readonly id: string }) {
   )
 }
 
-const askAgainMs = 700
+/** Thousands may be waiting. Those who have long to wait ask less often. */
+function askAgainMs({ state, place }: PurchaseBody): number {
+  return state === 'review' ? 3_000 : Math.min(700 + 10 * (place ?? 0), 5_000)
+}
+
+const headings: Partial<Record<PurchaseBody['state'], string>> = {
+  queued: 'You are in the queue',
+  review: 'We are checking your purchase',
+  completed: 'Thank you. It is yours.',
+}
 
 function Outcome({ id }: { readonly id: string }) {
   const loading = useLoad(id, async () => {
@@ -69,24 +78,20 @@ function Outcome({ id }: { readonly id: string }) {
     return purchase
   })
   const { value, error, isBusy, reload } = loading
-  const isWaiting = !isBusy && value !== undefined && isOpen(value.state)
+  const waitMs = !isBusy && value !== undefined && isOpen(value.state) ? askAgainMs(value) : 0
   useEffect(() => {
-    const timer = isWaiting ? setTimeout(reload, askAgainMs) : undefined
+    const timer = waitMs > 0 ? setTimeout(reload, waitMs) : undefined
     return () => clearTimeout(timer)
-  }, [isWaiting, reload])
+  }, [waitMs, reload])
   if (hasCode(error, 'PURCHASE_NOT_FOUND') || hasCode(error, 'INVALID_ARGUMENT'))
     return <NotFound />
   return (
     <>
-      <Heading title={value?.state === 'completed' ? 'Thank you. It is yours.' : 'Your purchase'} />
+      <Heading title={(value && headings[value.state]) ?? 'Your purchase'} />
       <Loaded from={loading}>
         {(purchase) => (
           <>
-            {isOpen(purchase.state) && (
-              <Notice tone="plain">
-                This takes longer than usual. The purchase goes on even if you close this page.
-              </Notice>
-            )}
+            {isOpen(purchase.state) && <Progress purchase={purchase} />}
             <Receipt purchase={purchase} />
             <div class="row">
               <a class="button primary" href="/">
@@ -94,6 +99,9 @@ function Outcome({ id }: { readonly id: string }) {
               </a>
               <a href="/purchases">All your purchases</a>
             </div>
+            {purchase.state === 'completed' && (
+              <BoughtTogether itemIds={purchase.lines.map(({ itemId }) => itemId)} />
+            )}
           </>
         )}
       </Loaded>
@@ -101,7 +109,59 @@ function Outcome({ id }: { readonly id: string }) {
   )
 }
 
-function Receipt({ purchase }: { readonly purchase: PurchaseBody }) {
+type Props = { readonly purchase: PurchaseBody }
+
+function Progress({ purchase: { state, place, authorizationId } }: Props) {
+  const goesOn = 'The purchase goes on even if you close this page.'
+  if (state === 'queued') {
+    return (
+      <Notice tone="plain">
+        Many people are buying right now. <strong>Your place is {place?.toLocaleString()}.</strong>{' '}
+        You pay only if your items are still there when it is your turn. {goesOn}
+      </Notice>
+    )
+  }
+  if (state === 'review') {
+    return (
+      <Notice tone="plain">
+        Somebody will look at it shortly. Your items are set aside for you, and you pay only if it
+        goes through. {goesOn}
+      </Notice>
+    )
+  }
+  const hasWaited = authorizationId !== null
+  return (
+    <Notice tone="plain">
+      {hasWaited ? 'Almost done.' : 'This takes longer than usual.'} {goesOn}
+    </Notice>
+  )
+}
+
+function StateBadge({ purchase: { state, lines, refunds } }: Props) {
+  if (state === 'failed') return <Badge tone="bad">Not bought</Badge>
+  if (state === 'queued') return <Badge tone="warning">In the queue</Badge>
+  if (state === 'review') return <Badge tone="warning">Being checked</Badge>
+  if (isOpen(state)) return <Badge tone="warning">Under way</Badge>
+  if (refunds.some((refund) => refund.state === 'pending')) return <Badge>Being refunded</Badge>
+  if (lines.every(({ quantity, refunded }) => refunded === quantity)) return <Badge>Refunded</Badge>
+  if (lines.some(({ refunded }) => refunded > 0)) return <Badge>Partly refunded</Badge>
+  return <Badge tone="good">Paid</Badge>
+}
+
+function Refunds({ purchase: { lines, refunds } }: Props) {
+  const unitsText = ({ itemId, quantity }: { itemId: string; quantity: number }): string =>
+    `${quantity} × ${isolated(lines.find((line) => line.itemId === itemId)?.name ?? itemId)}`
+  return refunds
+    .filter(({ state }) => state !== 'failed')
+    .map(({ id, state, total, createdAt, lines: given }) => (
+      <Notice key={id} tone={state === 'pending' ? 'plain' : 'good'}>
+        {moneyText(total)} {state === 'pending' ? 'is on its way' : 'went'} back to your card, for{' '}
+        {listed(given.map(unitsText))}. <small>{timeText(createdAt)}</small>
+      </Notice>
+    ))
+}
+
+function Receipt({ purchase }: Props) {
   const { id, state, lines, total, card, failure, transitions } = purchase
   const isBought = state === 'completed'
   return (
@@ -114,9 +174,7 @@ function Receipt({ purchase }: { readonly purchase: PurchaseBody }) {
           </small>
         </div>
         <div class="row">
-          {isBought && <Badge tone="good">Paid</Badge>}
-          {state === 'failed' && <Badge tone="bad">Not bought</Badge>}
-          {isOpen(state) && <Badge tone="warning">Under way</Badge>}
+          <StateBadge purchase={purchase} />
           <strong class="figure">{moneyText(total)}</strong>
         </div>
       </div>
@@ -130,6 +188,7 @@ function Receipt({ purchase }: { readonly purchase: PurchaseBody }) {
           </Line>
         ))}
       </ul>
+      <Refunds purchase={purchase} />
     </article>
   )
 }

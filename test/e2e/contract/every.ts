@@ -41,7 +41,13 @@ export function everyOperationContract(market: () => Market): void {
     const needing = operations('session')
     expect(needing.length).toBeGreaterThan(20)
     const others = ({ call }: Sided) => (call === sell ? present.buyer : present.seller)
-    const open = ['searchItems', 'listBestsellers', 'showItem', 'showSellerRating']
+    const open = [
+      'searchItems',
+      'listBestsellers',
+      'listBoughtTogether',
+      'showItem',
+      'showSellerRating',
+    ]
     const isOpen = ({ call, id }: Sided) => call !== sell && open.includes(id)
     const without = (options: CallOptions) => ({ ...options, token: undefined })
     expect(await outcomesOf(without, needing.filter(isOpen))).toEqual(new Set(['200']))

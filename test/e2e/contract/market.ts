@@ -73,6 +73,9 @@ export async function openMarket(cluster: TestCluster) {
     giveFeedback: () => ({ params: { id: itemId }, body: { vote: 'up' } }),
     showSellerRating: () => ({ params: { id: '1' } }),
     buyCart: () => ({ body: { card: goodCard } }),
+    listBoughtTogether: () => ({ query: `item=${itemId}` }),
+    refundSale: () => ({ params: { id: '999999' }, body: { quantity: 1 } }),
+    showRefund: () => ({ params: { id: 'rAAAAAAAAAAAAAAAAAAAAAA' } }),
     showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
   }
   const goodOptions = (id: string): CallOptions => good[id]?.() ?? {}

@@ -42,7 +42,22 @@ export function purchaseContract(market: () => Market): void {
     expect(await statusOf(good('showSellerRating'))).toBe(200)
     // On a slow machine the seller's session has expired by now.
     await market().logInAgain()
-    expect(await statusOf(sell('listSales'))).toBe(200)
+    expect(await statusOf(good('listBoughtTogether'))).toBe(200)
+    const [{ id: saleId }] = (await sell('listSales')).body.items
+    const refund = (quantity: number, key = newKey()) =>
+      sell('refundSale', { params: { id: saleId }, body: { quantity }, key })
+    const opened = await refund(1, key)
+    expect(opened.headers.location).toBe(`/v1/refunds/${opened.body.id}`)
+    expect(await statusOf(sell('showRefund', { params: { id: opened.body.id } }))).toBe(200)
+    expect((await refund(1, key)).text).toBe(opened.text)
+    expect(outcomeOf(await refund(2, key))).toBe('422 IDEMPOTENCY_MISMATCH')
+    expect(outcomeOf(await refund(2))).toBe('409 NOT_REFUNDABLE')
+    expect(outcomeOf(await sell('refundSale', goodOptions('refundSale')))).toBe(
+      '404 SALE_NOT_FOUND',
+    )
+    expect(outcomeOf(await sell('showRefund', goodOptions('showRefund')))).toBe(
+      '404 REFUND_NOT_FOUND',
+    )
   })
 
   it('is refused if units are missing, a price has risen, or the total is too high', async () => {

@@ -4,6 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { assetPath } from '../../../platform/assets.ts'
 import { freePort } from '../../ports.ts'
 import { until } from '../../until.ts'
+import type { OperationName } from '../../../payment-soap/envelope.ts'
 
 export type PaymentProcess = {
   readonly url: string
@@ -50,7 +51,7 @@ export async function startPayment(
 }
 
 export type ZeepStep = {
-  readonly operation: 'ProcessPayment' | 'GetPayment' | 'VoidPayment'
+  readonly operation: OperationName
   readonly arguments: Readonly<Record<string, string | number>>
   readonly remove?: readonly string[]
   readonly append?: Readonly<Record<string, string>>

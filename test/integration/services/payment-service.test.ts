@@ -275,3 +275,72 @@ describe('kill -9 while it charges', () => {
     expect(new Set(references).size).toBe(references.length)
   })
 })
+
+describe('a payment in two steps', () => {
+  const usd = (amount: number) => ({ amount, currency: 'USD' })
+  const hold = (client: PaymentClient, reference: string, number = card.number) =>
+    client.authorizePayment({ reference, card: { ...card, number }, amount: usd(1_000) })
+
+  it('is captured once, up to what is held, also after a restart [Y10, Y5, Y8]', async () => {
+    const service = await start('two-steps')
+    const client = connect(service)
+    const capture = (reference: string, amount: number) =>
+      client.capturePayment({ reference, amount: usd(amount) })
+    const held = await hold(client, 'a')
+    expect([held.status, await hold(client, 'a')]).toEqual(['AUTHORIZED', held])
+    await service.kill()
+    await service.start()
+    await expect(capture('a', 1_001)).rejects.toMatchObject({ fields: [{ path: 'amount' }] })
+    const taken = await capture('a', 800)
+    expect(taken).toMatchObject({ status: 'APPROVED', charged: { amount: usd(800) } })
+    expect([await capture('a', 900), await hold(client, 'a')]).toEqual([taken, taken])
+
+    await hold(client, 'voided')
+    await client.voidPayment('voided')
+    await hold(client, 'declined', '4000000000000002')
+    for (const reference of ['voided', 'declined', 'unknown']) {
+      expect((await capture(reference, 1)).status).toBe(reference.toUpperCase())
+    }
+  })
+
+  it('is refunded in parts, each once, and no further than its amount [Y11, Y8]', async () => {
+    const service = await start('refunds')
+    const client = connect(service)
+    const refund = (reference: string, amount: number, paymentReference = 'a') =>
+      client.refundPayment({ reference, paymentReference, amount: usd(amount) })
+    await hold(client, 'a')
+    expect(await refund('early', 1)).toBe('DECLINED')
+    await client.capturePayment({ reference: 'a', amount: usd(900) })
+    expect(await Promise.all([refund('r1', 500), refund('r1', 500)])).toEqual([
+      'REFUNDED',
+      'REFUNDED',
+    ])
+    await service.kill()
+    await service.start()
+    const later = { early: 1, r1: 500, tooMuch: 401, rest: 400, more: 1 }
+    const answers = []
+    for (const [reference, amount] of Object.entries(later))
+      answers.push(await refund(reference, amount))
+    expect(answers).toEqual(['DECLINED', 'REFUNDED', 'DECLINED', 'REFUNDED', 'DECLINED'])
+    expect(await refund('r', 1, 'unknown')).toBe('DECLINED')
+  })
+
+  it.skipIf(pythonWithZeep === undefined)(
+    'works with another client, by the WSDL alone [Y1]',
+    () => {
+      const money = { reference: 'z', amount: 1_500, currency: 'USD' }
+      const results = zeep(
+        { ...charge('z'), operation: 'AuthorizePayment' },
+        { operation: 'CapturePayment', arguments: money },
+        { operation: 'RefundPayment', arguments: { ...money, paymentReference: 'z', amount: 400 } },
+        lookUp('z'),
+      )
+      expect(results.map(({ answer }) => answer)).toMatchObject([
+        { status: 'AUTHORIZED', amount: 1_999 },
+        { status: 'APPROVED', amount: 1_500 },
+        { status: 'REFUNDED', amount: 400 },
+        { status: 'APPROVED', refunded: 400 },
+      ])
+    },
+  )
+})

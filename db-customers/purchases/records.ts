@@ -4,16 +4,29 @@
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { isLegalTransition, isOpen } from '../../common/purchase-states.ts'
+import {
+  isLegalTransition,
+  isOpen,
+  isWaiting,
+  refusedMessage,
+} from '../../common/purchase-states.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { getSavedLines, putSavedLines, totalOfLines, withoutUnits } from '../apply/cart-lines.ts'
+import { putCart, unlockedCart } from '../apply/carts.ts'
+import { type PurchaseView, purchaseView } from '../apply/outcomes.ts'
+import { liveSession, recordActivity } from '../apply/sessions.ts'
 import { cartVersion } from '../cart-version.ts'
-import type { AdvancePurchase, ClaimPurchase, OpenPurchase } from '../commands/command.ts'
+import type {
+  AdvancePurchase,
+  ClaimPurchase,
+  DecideReview,
+  OpenPurchase,
+} from '../commands/command.ts'
 import { accounts, carts, type PurchaseRow, purchases } from '../tables.ts'
-import { getSavedLines, putSavedLines, withoutUnits, totalOfLines } from './cart-lines.ts'
-import { putCart, unlockedCart } from './carts.ts'
-import { recordedWith } from './purchase-steps.ts'
-import { liveSession, recordActivity } from './sessions.ts'
+import { countDecline, countPurchase } from './activity.ts'
+import { afterStep, joinQueue } from './queue.ts'
+import { inState, recordedWith } from './steps.ts'
 
 /**
  * Copies the cart's lines, with their prices as ceilings, and locks the cart. The caller gets
@@ -23,7 +36,7 @@ export async function openPurchase(
   body: OpenPurchase,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<Outcome<PurchaseRow>> {
+): Promise<Outcome<PurchaseView>> {
   const { tokenHash, purchaseId } = body
   const found = await liveSession({ role: 'buyer', tokenHash }, tables, groupTimeMs)
   if (!found.ok) return found
@@ -42,7 +55,7 @@ export async function openPurchase(
     })
   }
 
-  const purchase: PurchaseRow = {
+  const opened: PurchaseRow = {
     id: purchaseId,
     serial: await nextNumber('purchase', tables),
     buyer_id: found.value.account_id,
@@ -66,11 +79,16 @@ export async function openPurchase(
     claim: 1,
     claimed_by: body.claimedBy,
     claim_expires_at_ms: groupTimeMs + body.claimSeconds * 1000,
+    facts: null,
+    screening: null,
+    ticket: null,
+    bought_together: null,
   }
+  const purchase = { ...opened, facts: await countPurchase(opened, body, tables, groupTimeMs) }
   recordActivity(found.value, tables, groupTimeMs)
   tables.put(purchases, purchase)
   putCart({ ...cart.value, locked_by: purchaseId }, tables)
-  return succeed(purchase)
+  return succeed(purchaseView(purchase))
 }
 
 /**
@@ -82,16 +100,17 @@ export async function advancePurchase(
   body: AdvancePurchase,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<Outcome<PurchaseRow>> {
+): Promise<Outcome<PurchaseView>> {
   const purchase = await tables.get(purchases, { id: body.purchaseId })
   if (!purchase) return refuse('PURCHASE_NOT_FOUND')
   if (body.claim !== purchase.claim) return staleClaim(purchase)
+  // For a review this is its time limit: until then, no server can claim the purchase.
   const claim = { claim_expires_at_ms: groupTimeMs + body.claimSeconds * 1000 }
   if (body.to === purchase.state) {
-    if (!isOpen(purchase.state)) return succeed(purchase)
+    if (!isOpen(body.to) || isWaiting(body.to)) return succeed(await afterStep(purchase, tables))
     const renewed = { ...purchase, ...claim }
     tables.put(purchases, renewed)
-    return succeed(renewed)
+    return succeed(await afterStep(renewed, tables))
   }
   if (!isLegalTransition(purchase.state, body.to)) {
     return refuse('ILLEGAL_TRANSITION', {
@@ -101,35 +120,40 @@ export async function advancePurchase(
   }
   const recorded = recordedWith(body, purchase)
   if (!recorded.ok) return recorded
+  const joined = body.to === 'queued' ? await joinQueue(purchase, body, tables) : succeed(null)
+  if (!joined.ok) return joined
 
   const stepped: PurchaseRow = {
-    ...purchase,
+    ...inState(purchase, body.to, groupTimeMs),
     ...claim,
     ...recorded.value,
-    state: body.to,
-    transitions: [...purchase.transitions, { state: body.to, atMs: groupTimeMs }],
-    stepped_at_ms: groupTimeMs,
+    ticket: joined.value,
+    claimed_by: isWaiting(body.to) ? '' : purchase.claimed_by,
   }
   tables.put(purchases, stepped)
+  if (stepped.state === 'releasing' && stepped.failure_code === 'PAYMENT_DECLINED') {
+    await countDecline(stepped, tables, groupTimeMs)
+  }
   if (stepped.state === 'completed') await recordBoughtUnits(stepped, tables)
   if (!isOpen(stepped.state)) await unlockCart(stepped, tables)
-  return succeed(stepped)
+  return succeed(await afterStep(stepped, tables))
 }
 
 /**
  * Takes claim number `expected + 1`, if `expected` is the current claim and has expired on group
- * time. PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION (the purchase has ended), STALE_CLAIM.
+ * time. PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION (the purchase has ended or is queued),
+ * STALE_CLAIM.
  */
 export async function claimPurchase(
   body: ClaimPurchase,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<Outcome<PurchaseRow>> {
+): Promise<Outcome<PurchaseView>> {
   const purchase = await tables.get(purchases, { id: body.purchaseId })
   if (!purchase) return refuse('PURCHASE_NOT_FOUND')
-  if (!isOpen(purchase.state)) {
+  if (!isOpen(purchase.state) || purchase.state === 'queued') {
     return refuse('ILLEGAL_TRANSITION', {
-      message: `Purchase ${purchase.id} has ended: ${purchase.state}`,
+      message: `Purchase ${purchase.id} is ${purchase.state}; nobody can claim it`,
       details: { from: purchase.state },
     })
   }
@@ -142,7 +166,37 @@ export async function claimPurchase(
     claim_expires_at_ms: groupTimeMs + body.claimSeconds * 1000,
   }
   tables.put(purchases, claimed)
-  return succeed(claimed)
+  return succeed(purchaseView(claimed))
+}
+
+/**
+ * Ends a review, and leaves the purchase to the next server that looks. It takes the claim, so a
+ * server that is applying the time limit right now finds out. PURCHASE_NOT_FOUND,
+ * ILLEGAL_TRANSITION.
+ */
+export async function decideReview(
+  { purchaseId: id, approve, note }: DecideReview,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<PurchaseView>> {
+  const purchase = await tables.get(purchases, { id })
+  if (!purchase) return refuse('PURCHASE_NOT_FOUND', { message: `There is no purchase ${id}` })
+  if (purchase.state !== 'review') {
+    const message = `Purchase ${id} is not under review. It is ${purchase.state}`
+    return refuse('ILLEGAL_TRANSITION', { message })
+  }
+  assert(purchase.screening !== null, 'a rule has asked for the review')
+  const decided: PurchaseRow = {
+    ...inState(purchase, approve ? 'approved' : 'releasing', groupTimeMs),
+    failure_code: approve ? null : 'PURCHASE_REFUSED',
+    failure_message: approve ? null : refusedMessage,
+    screening: { ...purchase.screening, decidedBy: 'operator', note },
+    claim: purchase.claim + 1,
+    claimed_by: '',
+    claim_expires_at_ms: groupTimeMs,
+  }
+  tables.put(purchases, decided)
+  return succeed(purchaseView(decided))
 }
 
 function staleClaim(purchase: PurchaseRow): Outcome<never> {

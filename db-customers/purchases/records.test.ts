@@ -9,10 +9,12 @@ import {
 } from '../../common/purchase-states.ts'
 import { accounts, carts, type PurchaseRow, purchases, savedCarts } from '../tables.ts'
 import { cartVersion } from '../cart-version.ts'
-import { addToCart, advance, openPurchase, reservedLines, usd, World } from './test-world.ts'
+import { addToCart, advance, openPurchase, reservedLines, usd, World } from '../apply/test-world.ts'
 
-type Step = Exclude<PurchaseState, 'pending'>
-const steps = purchaseStates.filter((state): state is Step => state !== 'pending')
+type Step = Exclude<PurchaseState, 'pending' | 'admitted'>
+const steps = purchaseStates.filter(
+  (state): state is Step => !['pending', 'admitted'].includes(state),
+)
 
 async function opened(): Promise<{ world: World; purchase: PurchaseRow }> {
   const world = new World()
@@ -148,15 +150,18 @@ describe('the steps of a purchase', () => {
   })
 
   test('only the transitions in the table are accepted, and repeats of the last step', async () => {
-    const paths: Record<PurchaseState, readonly Step[]> = {
+    const paths: Record<Step | 'pending', readonly Step[]> = {
       pending: [],
+      queued: ['queued'],
+      review: ['reserved', 'review'],
+      approved: ['reserved', 'review', 'approved'],
       reserved: ['reserved'],
       paid: ['reserved', 'paid'],
       completed: ['reserved', 'paid', 'completed'],
       releasing: ['releasing'],
       failed: ['failed'],
     }
-    for (const from of purchaseStates) {
+    for (const from of ['pending', ...steps] as const) {
       for (const to of steps) {
         const { world, purchase } = await opened()
         const more = (step: Step) => (step === 'reserved' ? { lines: reservedLines(purchase) } : {})
@@ -308,6 +313,7 @@ describe('in any sequence of commands', () => {
       const next =
         purchase.state === 'pending' ? 'reserved' : purchaseTransitions[purchase.state][0]
       const to = taken.to === 'next' ? (next ?? 'completed') : taken.to
+      if (to === 'admitted' || to === 'queued') return
       const lines = to === 'reserved' ? reservedLines(purchase) : []
       const claim = purchase.claim - taken.behindBy
       const outcome = await this.world.apply(advance(id, to, { claim, lines }))

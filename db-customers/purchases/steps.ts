@@ -2,22 +2,36 @@
 import { assert, unreachable } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type Money, totalOf } from '../../common/money.ts'
+import type { PurchaseState } from '../../common/purchase-states.ts'
 import type { AdvancePurchase } from '../commands/command.ts'
 import type { PurchaseLine, PurchaseRow } from '../tables.ts'
 
-type Recorded = Partial<
-  Pick<PurchaseRow, 'lines' | 'total' | 'authorization_id' | 'failure_code' | 'failure_message'>
->
+type Recorded = Partial<PurchaseRow>
+
+export function inState(purchase: PurchaseRow, state: PurchaseState, atMs: number): PurchaseRow {
+  const transitions = [...purchase.transitions, { state, atMs }]
+  return { ...purchase, state, transitions, stepped_at_ms: atMs }
+}
 
 /** INVALID_ARGUMENT or PRICE_CHANGED when the step does not fit the purchase. */
 export function recordedWith(step: AdvancePurchase, purchase: PurchaseRow): Outcome<Recorded> {
+  const recorded = ownPartOf(step, purchase)
+  const { screening } = step
+  return recorded.ok && screening ? succeed({ ...recorded.value, screening }) : recorded
+}
+
+function ownPartOf(step: AdvancePurchase, purchase: PurchaseRow): Outcome<Recorded> {
   switch (step.to) {
     case 'reserved':
       return reservedAt(step.lines, purchase)
+    case 'queued':
+    case 'review':
     case 'paid':
       return succeed({ authorization_id: step.authorizationId })
-    case 'completed':
+    case 'approved':
       return succeed({})
+    case 'completed':
+      return succeed({ bought_together: step.boughtTogether ?? null })
     case 'releasing':
     case 'failed':
       return failedBecause(step, purchase)

@@ -1,0 +1,205 @@
+/**
+ * POST /checkout, for programs that were written for the bookstore. It does in one call what a
+ * buyer does: it finds the items, gets a guest's account and a session, fills the cart and buys.
+ * Each of these steps has its id from the idempotency key, so a repeat buys once.
+ */
+import { randomBytes } from 'node:crypto'
+import type { Request, Response } from 'express'
+import { assert } from '../../common/assert.ts'
+import type { RequestDeadline } from '../../common/deadline.ts'
+import { AppError, type ErrorCode } from '../../common/errors.ts'
+import { isOpen } from '../../common/purchase-states.ts'
+import { foldCase } from '../../common/unicode.ts'
+import { deriveKey, signText } from '../../platform/cluster-key.ts'
+import type { Api } from '../../platform/http/api.ts'
+import { type Idempotency, idempotencyOf } from '../../platform/http/idempotency.ts'
+import { beginWaiting } from '../../platform/http/limits.ts'
+import { clientAddressOf } from '../../platform/http/rate-limit.ts'
+import type { ShopConfig } from '../../shop/config.ts'
+import { type Groups, writeContext, writeOnce } from '../../shop/groups.ts'
+import type { Passwords } from '../../shop/passwords.ts'
+import { tokenHash } from '../../shop/sessions.ts'
+import { moneyOf } from '../../shop/wire.ts'
+import { type Buy, findOpened, type Order, purchaseIdFrom } from '../purchase/buy.ts'
+import type { AwaitOutcome } from '../purchase/outcomes.ts'
+import type { Purchase } from '../purchase/ports.ts'
+import { ANSWER_WITHIN_MS } from '../purchase/timing.ts'
+import { answer, type BookAnswer, type BookOrder, order } from './bodies.ts'
+
+export type BookstoreOptions = {
+  readonly groups: Groups
+  readonly buy: Buy
+  readonly awaitOutcome: AwaitOutcome
+  readonly passwords: Passwords
+  readonly config: Pick<ShopConfig, 'clusterSecret' | 'rateLimits' | 'sessionIdleSeconds'>
+}
+
+type Call = BookstoreOptions & {
+  readonly request: Request
+  readonly response: Response
+  readonly body: BookOrder
+  readonly idempotency: Idempotency
+  readonly deadline: RequestDeadline
+}
+
+/** These reject the order. All others are errors of the request or of the marketplace. */
+const rejections: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+  'ITEM_NOT_FOUND',
+  'OUT_OF_STOCK',
+  'QUANTITY_LIMIT',
+])
+
+export function addBookstoreCheckout(api: Api, options: BookstoreOptions): void {
+  api.operation(
+    {
+      method: 'post',
+      path: '/checkout',
+      id: 'bookstoreCheckout',
+      tag: 'Purchases',
+      summary: 'Find items by their names and buy them as a guest, in one call',
+      idempotent: true,
+      body: order,
+      replies: {
+        200: { description: 'Approved or rejected', schema: answer },
+        202: {
+          description: 'Pending. Repeat it with the same key for the outcome',
+          schema: answer,
+        },
+      },
+      problems: ['IDEMPOTENCY_MISMATCH'],
+    },
+    async ({ request, response, body, deadline }) => {
+      const secret = options.config.clusterSecret
+      const scope = { role: 'GUEST', accountScope: foldCase(body.user.contact), secret }
+      const idempotency = idempotencyOf(request, scope)
+      const reply = await checkOut({ ...options, request, response, body, idempotency, deadline })
+      return { status: reply.status === 'Order Pending' ? 202 : 200, body: reply }
+    },
+  )
+}
+
+async function checkOut(call: Call): Promise<BookAnswer> {
+  const { request, response, body, idempotency, groups } = call
+  const orderId = purchaseIdFrom(idempotency)
+  const rejected = (reason: string): BookAnswer => {
+    return { orderId, status: 'Order Rejected', reason, suggestedBooks: [] }
+  }
+  if (!body.termsAndConditionsAccepted) return rejected('The terms were not accepted.')
+  const untilMs = Date.now() + ANSWER_WITHIN_MS
+  const { number, expirationDate: expiration, cvv: securityCode } = body.creditCard
+  const card = { name: body.user.name, number, expiration, securityCode }
+  const inSession: Order['inSession'] = async (open, deadline) => {
+    // A repeat must not search again: the first request may have bought the last unit.
+    const isRepeat = (await findOpened(groups.customers, idempotency, deadline)) !== undefined
+    return await open(
+      isRepeat ? sessionOf(idempotency) : await fillCart({ ...call, deadline }),
+      idempotency,
+    )
+  }
+  try {
+    const identify = async () => ({ tier: 'guest', idempotency }) as const
+    const { deadline } = call
+    const bought = await call.buy({
+      request,
+      response,
+      deadline,
+      card,
+      cartVersion: '',
+      identify,
+      inSession,
+    })
+    const { state, failure, boughtTogether } = await outcomeOf(bought.purchase, untilMs, call)
+    if (bought.isRepeat) response.setHeader('Idempotent-Replayed', 'true')
+    if (failure !== undefined) return rejected(failure.message)
+    return {
+      orderId,
+      status: state === 'completed' ? 'Order Approved' : 'Order Pending',
+      suggestedBooks: boughtTogether.map(({ itemId, name }) => {
+        return { bookId: itemId, title: name, author: '' }
+      }),
+    }
+  } catch (error) {
+    if (error instanceof AppError && rejections.has(error.code)) return rejected(error.message)
+    throw error
+  }
+}
+
+async function outcomeOf(purchase: Purchase, untilMs: number, call: Call): Promise<Purchase> {
+  if (!isOpen(purchase.state)) return purchase
+  beginWaiting(call.response)
+  await call.awaitOutcome({ id: purchase.id, address: clientAddressOf(call.request), untilMs })
+  const deadline = { ...call.deadline, atUnixMs: Date.now() + 1_000 }
+  const found = findOpened(call.groups.customers, call.idempotency, deadline)
+  // An error would hide that there is a purchase.
+  return (await found.catch(() => undefined)) ?? purchase
+}
+
+/** Nobody gets its token. The session ends by itself. */
+const sessionOf = (idempotency: Idempotency): Buffer => tokenHash(idempotency.requestIdFor('token'))
+
+/** Resolves with the session whose cart it is. */
+async function fillCart(call: Call): Promise<Buffer> {
+  const { groups, body, idempotency, deadline, config } = call
+  const lines = await Promise.all(body.items.map((wanted) => findLine(wanted, call)))
+  const session = { role: 'BUYER', tokenHash: sessionOf(idempotency) } as const
+  await groups.customers.createSession(
+    {
+      ...session,
+      context: writeContext(idempotency, 'session'),
+      accountId: await guestAccount(call),
+      idleTimeoutSeconds: config.sessionIdleSeconds,
+    },
+    { deadline },
+  )
+  for (const [place, line] of lines.entries()) {
+    const context = writeContext(idempotency, `line ${place}`)
+    await groups.customers.addToCart({ ...session, ...line, context }, { deadline })
+  }
+  return session.tokenHash
+}
+
+/** The cheapest item of exactly this name that has enough units. Case does not matter. */
+async function findLine({ name, quantity }: BookOrder['items'][number], call: Call) {
+  const context = { address: clientAddressOf(call.request) }
+  const asked = { context, keywords: [name], limit: 100 }
+  const { items } = await call.groups.products.search(asked, { deadline: call.deadline })
+  const [item] = items
+    .filter((one) => foldCase(one.name) === foldCase(name) && one.quantity >= quantity)
+    .sort((a, b) => moneyOf(a.price).amount - moneyOf(b.price).amount)
+  if (item === undefined) {
+    const message = `"${name}" is not for sale${quantity > 1 ? `, or not ${quantity} times` : ''}.`
+    throw new AppError('ITEM_NOT_FOUND', { message })
+  }
+  return { itemId: item.id, quantity, price: moneyOf(item.price), available: item.quantity }
+}
+
+/**
+ * There is one for each contact and address. Anybody can name any contact, and must not be able to
+ * give its owner a bad record in screening. Nobody knows the password.
+ */
+async function guestAccount(call: Call): Promise<number> {
+  const { groups, request, body, idempotency, deadline, config, passwords } = call
+  const address = clientAddressOf(request)
+  const guest = JSON.stringify(['guest', foldCase(body.user.contact), address])
+  const signed = signText(deriveKey(config.clusterSecret, 'fingerprint'), guest)
+  const username = `guest-${Buffer.from(signed, 'base64url').toString('hex', 0, 12)}`
+  const named = { role: 'BUYER', usernameKey: username } as const
+  const find = async () =>
+    (await groups.customers.getCredentials({ ...named, context: {} }, { deadline })).account
+  const create = async () => {
+    const { accountsPerWindow: limit, windowSeconds } = config.rateLimits
+    const passwordHash = await passwords.hash(randomBytes(32).toString('base64url'), address)
+    const wanted = { ...named, username, name: 'Guest', tier: 'guest', passwordHash, address }
+    const created = await writeOnce(idempotency, 'account', (context) =>
+      groups.customers.createAccount({ ...wanted, context, limit, windowSeconds }, { deadline }),
+    )
+    return created.account
+  }
+  const findIfTaken = (error: unknown) => {
+    if (error instanceof AppError && error.code === 'USERNAME_TAKEN') return find()
+    throw error
+  }
+  const account = (await find()) ?? (await create().catch(findIfTaken))
+  assert(account !== null, 'a username that is taken has an account')
+  return account.id
+}

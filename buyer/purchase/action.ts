@@ -1,0 +1,41 @@
+/** What the actions of a purchase have in common: what they get, and how they give up. */
+import type { Card } from '../../common/card.ts'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError, isRetryable } from '../../common/errors.ts'
+import type { Ports, Purchase, PurchaseFailure, Step } from './ports.ts'
+
+export type DriveOptions = {
+  /** Only the buyer's own request brings a card. Others can only capture an authorization. */
+  readonly card?: Card | undefined
+  /** Set if the server has no turn for this new purchase. It then joins the queue. */
+  readonly queue?: { readonly max: number } | undefined
+  /** Called if the payment service is slow to answer about the card. */
+  readonly onSlowCard?: () => void
+  readonly ports: Ports
+  /** Until then, steps that fail for a passing reason are repeated. */
+  readonly deadline: Deadline
+}
+
+export type Context = DriveOptions & {
+  readonly retry: <T>(call: (attempt: Deadline) => Promise<T>) => Promise<T>
+  /** Of this call of drive(). Another server may then have acted on the present state already. */
+  readonly isFirstStep: boolean
+}
+
+/** Does what a state calls for, and returns the step to record. */
+export type Action = (purchase: Purchase, context: Context) => Promise<Step | 'lost'>
+
+export const interrupted: PurchaseFailure = {
+  code: 'PURCHASE_ABANDONED',
+  message: 'The purchase was interrupted and given up; nothing was charged.',
+}
+
+/**
+ * For an error that does not go away with a retry and that decides nothing, such as a SOAP fault.
+ * An earlier attempt may still take effect, so the purchase is given up and compensated.
+ */
+export function abandonAfter(error: unknown): Step {
+  if (!(error instanceof AppError) || isRetryable(error)) throw error
+  const message = `The purchase was given up; nothing was charged. The reason: ${error.message}`
+  return { to: 'releasing', failure: { code: 'PURCHASE_ABANDONED', message } }
+}

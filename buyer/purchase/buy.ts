@@ -1,0 +1,165 @@
+/** From a request to a purchase: the limit on failures, opening it once, and running it. */
+import { randomUUID } from 'node:crypto'
+import type { Request, Response } from 'express'
+import type { Card } from '../../common/card.ts'
+import type { RequestDeadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import type { Tier } from '../../common/fair-queue.ts'
+import { deriveKey, signText } from '../../platform/cluster-key.ts'
+import type { Idempotency } from '../../platform/http/idempotency.ts'
+import { beginWaiting } from '../../platform/http/limits.ts'
+import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
+import { AttemptCounter } from '../../shop/attempt-limits.ts'
+import type { ShopConfig } from '../../shop/config.ts'
+import { type Customers, writeOnce } from '../../shop/groups.ts'
+import { requireBoughtCart } from '../same-cart.ts'
+import type { Checkout, CheckoutAnswer } from './checkout.ts'
+import type { Purchase } from './ports.ts'
+import { purchaseIn } from './services.ts'
+import { CLAIM_SECONDS } from './timing.ts'
+
+type Opened = { readonly purchase: Purchase; readonly replayed: boolean }
+/** Opens a purchase of this session's cart, once for this key. */
+type Open = (tokenHash: Buffer, idempotency: Idempotency) => Promise<Opened>
+
+export type Order = {
+  readonly request: Request
+  readonly response: Response
+  readonly deadline: RequestDeadline
+  readonly card: Card
+  /** Empty: any cart. */
+  readonly cartVersion: string
+  /** Only asked if no turn is free. */
+  readonly identify: () => Promise<{ readonly tier: Tier; readonly idempotency: Idempotency }>
+  /** Finds the session, and calls `open` with it. After a wait, it has a later deadline. */
+  readonly inSession: (open: Open, deadline: RequestDeadline) => Promise<Opened>
+}
+
+/** Throws RATE_LIMITED, OVERLOADED, and why the purchase was not opened. */
+export type Buy = (order: Order) => Promise<CheckoutAnswer>
+
+export type BuyOptions = {
+  readonly customers: Customers
+  readonly checkout: Checkout
+  readonly config: Pick<ShopConfig, 'rateLimits' | 'clusterSecret'>
+  /** Names this server in claims. */
+  readonly serverName: string
+}
+
+export function createBuy({ customers, checkout, config, serverName }: BuyOptions): Buy {
+  const { failedPurchasesPerWindow, windowSeconds } = config.rateLimits
+  // A purchase that fails costs a charge and leaves its record behind for good, but nobody pays.
+  const failures = new AttemptCounter(
+    failedPurchasesPerWindow,
+    windowSeconds,
+    'Too many purchases from this address have failed',
+  )
+  /** By buyer. Many who share an address may be too late for the same item, each of them once. */
+  const tooLate = new AddressLimiter(1 / windowSeconds, 1)
+  const isExcused = ({ state, failure, buyerId }: Purchase): boolean =>
+    (state !== 'failed' && state !== 'releasing') ||
+    (failure?.code === 'OUT_OF_STOCK' && tooLate.take(`${buyerId}`, performance.now()).waitMs === 0)
+
+  return async (order) => {
+    const { request, card, cartVersion } = order
+    const timeoutMs = order.deadline.atUnixMs - Date.now()
+    const fromNow = () => ({ ...order.deadline, atUnixMs: Date.now() + timeoutMs })
+    const address = clientAddressOf(request)
+    const claimedBy = `${serverName}/${randomUUID()}`
+    const ofCard = { cardLast4: card.number.slice(-4), cardTag: tagOf(card, config.clusterSecret) }
+    const open = () => {
+      const deadline = fromNow()
+      return order.inSession(async (tokenHash, idempotency) => {
+        try {
+          failures.requireRoom(request)
+        } catch (error) {
+          // A repeat gets the first answer even now.
+          if (!(await findOpened(customers, idempotency, deadline))) throw error
+        }
+        const opening = { tokenHash, cartVersion, ...ofCard, address, claimedBy }
+        return await openOnce(customers, idempotency, opening, deadline)
+      }, deadline)
+    }
+    const beforeWaiting = async () => {
+      const { tier, idempotency } = await order.identify()
+      beginWaiting(order.response)
+      const isOpened = async () =>
+        (await findOpened(customers, idempotency, fromNow())) !== undefined
+      return { tier, isOpened }
+    }
+    const { deadline } = order
+    const answer = await checkout.run({ open, beforeWaiting, card, claimedBy, address, deadline })
+    if (!answer.isRepeat && !isExcused(answer.purchase)) failures.add(address)
+    return answer
+  }
+}
+
+/**
+ * Tells cards apart for screening: the last four digits, and 12 bits of a keyed hash. That is too
+ * little to find the number from it, even with the key.
+ */
+function tagOf({ number }: Card, secret: string): string {
+  return number.slice(-4) + signText(deriveKey(secret, 'fingerprint'), `card ${number}`).slice(0, 2)
+}
+
+type Opening = {
+  readonly tokenHash: Buffer
+  /** Empty: any cart. */
+  readonly cartVersion: string
+  readonly cardLast4: string
+  readonly cardTag: string
+  readonly address: string
+  readonly claimedBy: string
+}
+
+/** Derived from the key, so that every repeat, at any server, is the same purchase and charge. */
+export function purchaseIdFrom(idempotency: Idempotency): string {
+  return `p${idempotency.requestIdFor('purchase').slice(0, 22)}`
+}
+
+/** The purchase that an earlier request with this key has opened. */
+export async function findOpened(
+  customers: Customers,
+  idempotency: Idempotency,
+  deadline: RequestDeadline,
+): Promise<Purchase | undefined> {
+  const asked = { context: {}, purchaseId: purchaseIdFrom(idempotency), buyerId: 0 }
+  try {
+    return purchaseIn(await customers.getPurchase(asked, { deadline }))
+  } catch (error) {
+    if (error instanceof AppError && error.code === 'PURCHASE_NOT_FOUND') return undefined
+    throw error
+  }
+}
+
+/** Opens a purchase of the session's cart, or finds the one that an earlier request has opened. */
+async function openOnce(
+  customers: Customers,
+  idempotency: Idempotency,
+  opening: Opening,
+  deadline: RequestDeadline,
+): Promise<Opened> {
+  const { tokenHash, cartVersion, claimedBy } = opening
+  const purchaseId = purchaseIdFrom(idempotency)
+  const terms = { ...opening, purchaseId, claimSeconds: CLAIM_SECONDS }
+  const requireSameCart = async ({ wasOpened }: { wasOpened: boolean }): Promise<void> => {
+    const cart = await customers.getCart({ context: {}, tokenHash }, { deadline })
+    if (cart.lines.length === 0 || cart.lockedByPurchase !== '') return
+    const asked = { context: {}, purchaseId, buyerId: 0 }
+    const purchase = wasOpened && purchaseIn(await customers.getPurchase(asked, { deadline }))
+    requireBoughtCart(cart, purchase || undefined, cartVersion)
+  }
+  const reply = await writeOnce(idempotency, 'open', (context) =>
+    customers.openPurchase({ ...terms, context }, { deadline }),
+  ).catch(async (error: unknown) => {
+    const isKnown = error instanceof AppError && error.details.replayed === true
+    if (isKnown && error.code === 'CART_EMPTY') await requireSameCart({ wasOpened: false })
+    throw error
+  })
+  const purchase = purchaseIn(reply)
+  // If this request opened the purchase itself and only got the answer by a repeat, then its
+  // session was checked already, and nothing may keep the purchase from being driven.
+  const replayed = reply.replayed && purchase.claimedBy !== claimedBy
+  if (replayed) await requireSameCart({ wasOpened: true })
+  return { purchase, replayed }
+}

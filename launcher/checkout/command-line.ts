@@ -1,0 +1,68 @@
+/** The operator's commands about purchases: `./agora screening`, `refund` and `tier`. */
+import { Argument, type Command, Option } from 'commander'
+import { tiers } from '../../common/fair-queue.ts'
+import { wholeNumber } from '../../shop/cli/accounts.ts'
+import type { Desk } from './desk.ts'
+
+type Flags = { readonly dataDir?: string; readonly json?: boolean }
+
+async function atDesk(flags: Flags, work: (desk: Desk) => Promise<void>): Promise<void> {
+  const { withDesk } = await import('./desk.ts')
+  process.exitCode = await withDesk(flags, work)
+}
+
+export function addCheckoutCommands(program: Command, dataDirOption: () => Option): void {
+  const add = (parent: Command, name: string, description: string): Command =>
+    parent
+      .command(name)
+      .description(description)
+      .addOption(dataDirOption())
+      .addOption(new Option('--json', 'print the result as JSON'))
+
+  const screening = program
+    .command('screening')
+    .description('review suspicious purchases, and try rules; see docs/screening.md')
+  add(screening, 'list', 'list the purchases under review, newest first')
+    .option('--all', 'all purchases for which a rule has fired')
+    .option('--limit <n>', 'how many to show at most', wholeNumber(1), 50)
+    .action((flags) => atDesk(flags, async (desk) => (await reviews()).list(desk, flags)))
+  add(screening, 'show <purchase>', 'show any purchase, with the facts that the rules saw').action(
+    (id: string, flags) => atDesk(flags, async (desk) => (await reviews()).show(desk, id)),
+  )
+  const decisions = {
+    approve: 'let a purchase under review go through',
+    refuse: 'refuse a purchase under review; its buyer is not charged',
+  }
+  for (const [name, description] of Object.entries(decisions)) {
+    add(screening, `${name} <purchase>`, description)
+      .option('--note <text>', 'why; the buyer does not see it', '')
+      .action((purchaseId: string, { note, ...flags }) => {
+        const decision = { purchaseId, approve: name === 'approve', note: note.normalize() }
+        return atDesk(flags, async (desk) => (await reviews()).decide(desk, decision))
+      })
+  }
+  add(screening, 'test <file>', 'check a file of rules, and replay past purchases against it')
+    .option(
+      '--limit <n>',
+      'if there are more purchases, a sample of this many',
+      wholeNumber(1),
+      10_000,
+    )
+    .action((file: string, flags) =>
+      atDesk(flags, async (desk) => (await import('./replay.ts')).replay(desk, file, flags.limit)),
+    )
+
+  add(program, 'refund <purchase>', 'give the buyer back all that is left of a purchase')
+    .option('--restock', 'put the units back on sale')
+    .action((purchaseId: string, { restock = false, ...flags }) =>
+      atDesk(flags, async (desk) => (await buyers()).refund(desk, { purchaseId, restock })),
+    )
+  add(program, 'tier <username>', "show or set a buyer's tier in the queue of purchases")
+    .addArgument(new Argument('[tier]').choices(tiers))
+    .action((username: string, tier: string | undefined, flags) =>
+      atDesk(flags, async (desk) => (await buyers()).tier(desk, { username, tier })),
+    )
+}
+
+const reviews = () => import('./reviews.ts')
+const buyers = () => import('./buyers.ts')

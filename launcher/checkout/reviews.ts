@@ -1,0 +1,114 @@
+/** `./agora screening list`, `show`, `approve` and `refuse`. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Purchase } from '../../buyer/purchase/ports.ts'
+import { purchaseIn } from '../../buyer/purchase/services.ts'
+import { factTypes, gatherFacts, type Subject } from '../../buyer/screening/facts.ts'
+import { formatMoney } from '../../common/money.ts'
+import { isOpen } from '../../common/purchase-states.ts'
+import { terminalWidth } from '../../platform/terminal/style.ts'
+import { type Column, formatTable } from '../../platform/terminal/table.ts'
+import { describeFields, printResult, say, shownTime } from '../../shop/cli/output.ts'
+import { timeOf } from '../../shop/wire.ts'
+import { browse, type Desk, newWrite, soon } from './desk.ts'
+
+/** A buyer server finds a decided review within 2.5 s. */
+const patienceMs = 15_000
+const pollMs = 200
+
+const timeText = (unixMs = 0): string => shownTime(timeOf(unixMs))
+
+export const purchaseColumns: readonly Column<Purchase>[] = [
+  { title: 'purchase', value: ({ id }) => id },
+  { title: 'when', value: ({ transitions }) => timeText(transitions[0]?.atMs), mayDrop: true },
+  { title: 'buyer', value: ({ buyerId }) => String(buyerId), align: 'right', mayDrop: true },
+  { title: 'total', value: ({ total }) => formatMoney(total), align: 'right' },
+]
+
+function ruleText({ screening }: Purchase): string {
+  if (screening === undefined) return 'none has fired'
+  return screening.lackedFacts ? `${screening.rule} (its facts were unknown)` : screening.rule
+}
+
+function outcomeText({ state, screening, claimExpiresAtMs }: Purchase): string {
+  if (screening === undefined) return state
+  const { verdict, decidedBy, approvesAtLimit } = screening
+  if (state === 'review') {
+    return `${approvesAtLimit ? 'approved' : 'refused'} at ${timeText(claimExpiresAtMs)}`
+  }
+  if (verdict === 'decline') return 'declined'
+  return decidedBy === '' ? state : `${state}, by the ${decidedBy}`
+}
+
+export async function list(
+  desk: Desk,
+  { all = false, limit }: { readonly all?: boolean; readonly limit: number },
+): Promise<void> {
+  const found: Purchase[] = []
+  for await (const one of browse(desk, all ? 'SCREENED' : 'UNDER_REVIEW', limit)) found.push(one)
+  if (found.length === 0 && !desk.json) {
+    return say(all ? 'No rule has fired yet.' : 'No purchase is under review. For others: --all')
+  }
+  const columns = [
+    ...purchaseColumns,
+    { title: 'rule', value: ruleText, mayCut: true },
+    { title: all ? 'outcome' : 'if nobody decides', value: outcomeText },
+  ]
+  printResult(desk, found, formatTable(found, columns, { width: terminalWidth() }))
+  if (found.length === limit) say('There may be more: --limit')
+}
+
+async function find({ customers }: Desk, purchaseId: string): Promise<Purchase> {
+  return purchaseIn(await customers.getPurchase({ context: {}, purchaseId }, soon()))
+}
+
+export async function show(desk: Desk, purchaseId: string): Promise<void> {
+  const purchase = await find(desk, purchaseId)
+  const { state, screening, failure, buyerId: id } = purchase
+  const { account } = await desk.customers.getAccount({ context: {}, role: 'BUYER', id }, soon())
+  const subjects = Object.keys(factTypes) as Subject[]
+  const facts = await gatherFacts(subjects, { purchase, products: desk.products, ...soon() })
+  const text = describeFields({
+    purchase: purchase.id,
+    buyer: account?.username ?? '',
+    state: failure ? `${state}: ${failure.code}` : state,
+    rule: ruleText(purchase),
+    ...(screening && {
+      [state === 'review' ? 'if nobody decides' : 'outcome']: outcomeText(purchase),
+    }),
+    ...(screening?.note && { note: screening.note }),
+    lines: purchase.lines.map(({ quantity, itemId, reserved, refunded }) =>
+      [`${quantity} ×`, itemId, reserved?.name, refunded > 0 && `(${refunded} refunded)`]
+        .filter(Boolean)
+        .join(' '),
+    ),
+    total: formatMoney(purchase.total),
+    card: `…${purchase.cardLast4}`,
+    facts: Object.entries(facts).flatMap(([subject, about]) =>
+      Object.entries(about).map(([name, value]) => `${subject}.${name} = ${JSON.stringify(value)}`),
+    ),
+  })
+  printResult(desk, { ...purchase, facts }, text)
+}
+
+export async function decide(
+  desk: Desk,
+  decision: { readonly purchaseId: string; readonly approve: boolean; readonly note: string },
+): Promise<void> {
+  const request = { ...decision, context: newWrite() }
+  let purchase = purchaseIn(await desk.customers.decideReview(request, soon()))
+  const untilMs = Date.now() + patienceMs
+  while (isOpen(purchase.state) && Date.now() < untilMs) {
+    await sleep(pollMs)
+    purchase = await find(desk, purchase.id).catch(() => purchase)
+  }
+  const decided = `Purchase ${purchase.id} is ${decision.approve ? 'approved' : 'refused'}.`
+  printResult(desk, purchase, `${decided} ${consequence(purchase)}`)
+}
+
+function consequence({ state, total, failure }: Purchase): string {
+  if (state === 'completed') return `The buyer has paid ${formatMoney(total)}.`
+  if (state !== 'failed')
+    return 'A buyer server will finish it. Check that one runs: ./agora status'
+  if (failure?.code !== 'PURCHASE_REFUSED') return `But it has failed: ${failure?.message}`
+  return 'Nothing was charged, and its units are for sale again.'
+}

@@ -1,0 +1,97 @@
+/** The rules of docs/domain.md about POST /checkout. */
+import { randomUUID } from 'node:crypto'
+import { expect, it } from 'vitest'
+import { type CallOptions, createCaller } from '../../rest/caller.ts'
+import { readContract } from '../../rest/contract.ts'
+import { until } from '../../until.ts'
+import { decliningCard, newSeller, uniqueName, usd } from '../people.ts'
+import { type Market, offer, paymentOf, rule } from './market.ts'
+
+const creditCard = { number: '4242424242424242', expirationDate: '12/39', cvv: '123' }
+
+function orderOf(quantities: Readonly<Record<string, number>>, more: object = {}) {
+  return {
+    user: { name: 'Ada Lovelace', contact: 'ada@example.com' },
+    creditCard,
+    items: Object.entries(quantities).map(([name, quantity]) => ({ name, quantity })),
+    billingAddress: { street: '1 Main St', city: 'Tartu', zip: '50090', country: 'Estonia' },
+    shippingMethod: 'Standard',
+    termsAndConditionsAccepted: true,
+    ...more,
+  }
+}
+
+export function bookstoreRules(market: () => Market): void {
+  async function scene() {
+    const { report } = market()
+    const call = createCaller(report.buyers, await readContract(report.buyers[0] ?? ''))
+    const checkOut = (body: object, options: CallOptions = {}) =>
+      call('bookstoreCheckout', { body, from: '127.4.0.1', ...options })
+    return { checkOut, seller: await newSeller(report), name: uniqueName('Book') }
+  }
+
+  it('buys the cheapest items of these names in one call, as a guest [D1]', async () => {
+    const { checkOut, seller, name } = await scene()
+    const other = await offer(seller, { price: usd(700) })
+    await offer(seller, { name, price: usd(2_000) })
+    await offer(seller, { name, price: usd(1_500) })
+    await offer(seller, { name, price: usd(900), quantity: 1 })
+    await offer(seller, { name: `${name} II`, price: usd(100) })
+    const { status, body } = await checkOut(orderOf({ [name.toUpperCase()]: 2, [other.name]: 1 }))
+    expect([status, body.status, body.suggestedBooks]).toEqual([200, 'Order Approved', []])
+    expect(await paymentOf(market(), body.orderId)).toMatchObject({
+      status: 'APPROVED',
+      amount: 3_700,
+    })
+    expect(market().agora(['screening', 'show', body.orderId]).stdout).toContain('tier = "guest"')
+
+    await seller.changeUnits(other.id, 990)
+    const suggested = async () => (await checkOut(orderOf({ [other.name]: 1 }))).body.suggestedBooks
+    await until(async () => (await suggested())[0]?.title === name, 'it suggests the book')
+  })
+
+  it('rejects what cannot be bought, and refuses what is not an order [D2]', async () => {
+    const { checkOut, seller, name } = await scene()
+    const { id } = await offer(seller, { name, quantity: 2 })
+    const declined = { creditCard: { ...creditCard, number: decliningCard.number } }
+    const orders = [
+      orderOf({ [name]: 3 }),
+      orderOf({ [name]: 1, 'No such book': 1 }),
+      orderOf({ [name]: 1 }, declined),
+      orderOf({ [name]: 1 }, { termsAndConditionsAccepted: false }),
+    ]
+    for (const order of orders) {
+      expect((await checkOut(order)).body).toMatchObject({
+        status: 'Order Rejected',
+        reason: expect.any(String),
+      })
+    }
+    expect((await seller.getItem(id)).item.quantity).toBe(2)
+    const { status, body } = await checkOut(orderOf({ [name]: 1 }, { billingAddress: {} }))
+    expect([status, body.errors[0].path]).toEqual([400, 'billingAddress.street'])
+  })
+
+  it('buys once when it is repeated with its key, even the last unit [D3]', async () => {
+    const { checkOut, seller, name } = await scene()
+    await offer(seller, { name, quantity: 1 })
+    const order = orderOf({ [name]: 1 }, { user: { name: 'New', contact: randomUUID() } })
+    const repeat = () => checkOut(order, { key: 'once' })
+    const answers = [...(await Promise.all([repeat(), repeat(), repeat()])), await repeat()]
+    expect(answers.map(({ body }) => body.status)).toEqual(Array(4).fill('Order Approved'))
+    expect(new Set(answers.map(({ text }) => text)).size).toBe(1)
+    expect((await seller.listSales()).items).toHaveLength(1)
+    const another = await checkOut({ ...order, shippingMethod: 'Express' }, { key: 'once' })
+    expect(another.status).toBe(422)
+  })
+
+  it('says that an order under review is pending, and later what became of it [D2]', async () => {
+    await market().useRules(rule('account.tier == "guest"', 'review'))
+    const { checkOut, seller, name } = await scene()
+    await offer(seller, { name })
+    const repeat = () => checkOut(orderOf({ [name]: 1 }), { key: name })
+    const { status, body } = await repeat()
+    expect([status, body.status]).toEqual([202, 'Order Pending'])
+    market().agora(['screening', 'approve', body.orderId])
+    await until(async () => (await repeat()).body.status === 'Order Approved', 'it is approved')
+  })
+}

@@ -1,0 +1,97 @@
+/** The rules that Agora ships, against a thousand attempts of thieves and a thousand honest ones. */
+import { expect, it } from 'vitest'
+import { pick, seededRandom } from '../../../common/random.ts'
+import { demoSellers } from '../../../launcher/demo/items.ts'
+import { type Caller, createCaller, newSession } from '../../rest/caller.ts'
+import { readContract } from '../../rest/contract.ts'
+import { goodCard, newSeller, usd } from '../people.ts'
+import { cardNumber, type Market, offer } from './market.ts'
+
+const times = (count: number): number[] => Array.from({ length: count }, (_, n) => n)
+
+type Attempt = { token: string; from: string; itemId: string; card: number }
+
+/** Resolves with `completed`, or the code of the refusal. */
+async function attempt(call: Caller, { token, from, itemId, card }: Attempt): Promise<string> {
+  await call('addToCart', { token, body: { itemId, quantity: 1 } })
+  const body = { card: { ...goodCard, number: cardNumber(card) } }
+  let answer = (await call('buyCart', { token, from, body })).body
+  const following = { token, params: { id: answer.id }, headers: { Prefer: 'wait=10' } }
+  while (answer.state && !['completed', 'failed', 'review'].includes(answer.state)) {
+    answer = (await call('showPurchase', following)).body
+  }
+  if (answer.state !== 'completed') await call('clearCart', { token })
+  return answer.code ?? answer.failure?.code ?? answer.state
+}
+
+export function cardTestingRules(market: () => Market): void {
+  const caller = async (): Promise<Caller> => {
+    const { buyers } = market().report
+    return createCaller(buyers, await readContract(buyers[0] ?? ''))
+  }
+
+  it('stop 95 % of 1,000 attempts to test cards after the fifth card [G7]', async () => {
+    const call = await caller()
+    const seller = await newSeller(market().report)
+    const cheap = await Promise.all(
+      [50, 100, 199, 450].map((amount) => offer(seller, { price: usd(amount), quantity: 1_000 })),
+    )
+    // Twenty thieves with fifty cards each. One in two makes a new account for every other card,
+    // and one in four changes its address all the time instead.
+    const thieves = times(20).map(async (thief) => {
+      const outcomes: string[] = []
+      let token = ''
+      for (const n of times(50)) {
+        if (n === 0 || (thief % 2 === 1 && n % 2 === 0)) token = (await newSession(call)).token
+        const from = `127.1.${thief}.${thief % 4 === 0 ? n + 1 : 1}`
+        const itemId = cheap[(thief + n) % cheap.length]?.id ?? ''
+        outcomes.push(await attempt(call, { token, from, itemId, card: thief * 50 + n }))
+      }
+      return outcomes.slice(5)
+    })
+    const later = (await Promise.all(thieves)).flat()
+    const stopped = later.filter((outcome) => outcome === 'PURCHASE_REFUSED').length
+    console.error(`Card testing: ${stopped} of ${later.length} stopped after the fifth card.`)
+    expect(stopped / later.length).toBeGreaterThanOrEqual(0.95)
+  })
+
+  it('stop none of 1,000 honest purchases of the demo items [G7]', async () => {
+    const call = await caller()
+    const seller = await newSeller(market().report)
+    const demo = demoSellers().flatMap(({ items }) => items)
+    const results = await seller.createItems(
+      demo.map(({ name, category, condition, amount }, n) => {
+        return {
+          name,
+          category,
+          condition,
+          keywords: [],
+          price: usd(amount),
+          quantity: 50,
+          sku: `${n}`,
+        }
+      }),
+    )
+    const ids = results.map((result) => ('id' in result ? result.id : ''))
+    const outcomes: Record<string, number> = {}
+    // 200 new buyers with five purchases each, and up to three cards. Half of them share the
+    // address of an office, and the others that of a household.
+    const tills = times(20).map(async (till) => {
+      const random = seededRandom(till)
+      for (const buyer of times(10).map((n) => till * 10 + n)) {
+        const { token } = await newSession(call)
+        const from = buyer % 2 === 0 ? '127.2.0.1' : `127.3.0.${1 + Math.floor(buyer / 6)}`
+        let declines = 0
+        for (const _ of times(5)) {
+          const card = 10_000 + buyer * 3 + (declines % 3)
+          const outcome = await attempt(call, { token, from, itemId: pick(ids, random), card })
+          if (outcome === 'PAYMENT_DECLINED') declines += 1
+          outcomes[outcome] = (outcomes[outcome] ?? 0) + 1
+        }
+      }
+    })
+    await Promise.all(tills)
+    console.error(`Honest purchases: ${JSON.stringify(outcomes)}`)
+    expect((outcomes.completed ?? 0) + (outcomes.PAYMENT_DECLINED ?? 0)).toBe(1_000)
+  })
+}

@@ -1,0 +1,113 @@
+/** The rules of docs/domain.md about refunds. */
+import { expect, it } from 'vitest'
+import { followRefund } from '../../../shop/refunds.ts'
+import { until } from '../../until.ts'
+import { buyCart, newBuyer, newSeller, password, uniqueName, usd } from '../people.ts'
+import { type Market, offer, paymentOf } from './market.ts'
+
+export function refundRules(market: () => Market): void {
+  /** A purchase of three lamps of one seller, at 10.00, and two of another one, at 3.00. */
+  async function sold() {
+    const { report } = market()
+    const username = uniqueName('s')
+    const [seller, other] = [await newSeller(report, username), await newSeller(report)]
+    const buyer = await newBuyer(report)
+    const lamp = await offer(seller, { price: usd(1_000), quantity: 5 })
+    const bulb = await offer(other, { price: usd(300), quantity: 5 })
+    await buyer.addToCart(lamp.id, 3)
+    await buyer.addToCart(bulb.id, 2)
+    const { id } = await buyCart(buyer)
+    const saleId = (await seller.listSales()).items[0]?.id ?? ''
+    const counts = async () => ({
+      left: (await buyer.getItem(lamp.id)).quantity,
+      sold: (await seller.rating()).itemsSold,
+      purchased: (await buyer.me()).itemsPurchased,
+      repaid: (await paymentOf(market(), id))?.refunded ?? 0,
+    })
+    return { username, seller, other, buyer, lamp, bulb, id, saleId, counts }
+  }
+
+  it('a seller refunds units at the price paid, and both sides see it [R1, R3, R4]', async () => {
+    const { username, seller, buyer, lamp, id, saleId, counts } = await sold()
+    await seller.changePrice(lamp.id, usd(5_000))
+    const { cursor } = await seller.listChanges({ cursor: 'now' })
+    const { agora } = market()
+    agora(['seller', 'login', username, '--password-file', '-'], { input: password })
+    const restocked = agora(['seller', 'refund', saleId, '2', '--restock'])
+    expect(restocked.stdout).toContain('20.00 USD for 2 units')
+    await until(async () => (await counts()).purchased === 3, 'it is completed')
+    expect(await counts()).toEqual({ left: 4, sold: 1, purchased: 3, repaid: 2_000 })
+    expect((await seller.listChanges({ cursor })).items).toMatchObject([
+      { op: 'UPDATE', key: lamp.id },
+      { op: 'UPDATE', key: saleId },
+    ])
+
+    await seller.refund(saleId, { quantity: 1 })
+    await until(async () => (await counts()).purchased === 2, 'it is completed')
+    expect(await counts()).toEqual({ left: 4, sold: 0, purchased: 2, repaid: 3_000 })
+    expect((await seller.listSales()).items).toMatchObject([
+      { quantity: 3, refunded: 3, returned: 2 },
+    ])
+    const purchase = await buyer.getPurchase(id)
+    expect(purchase).toMatchObject({
+      state: 'completed',
+      total: usd(3_600),
+      lines: [{ refunded: 3 }, { refunded: 0 }],
+      refunds: [2_000, 1_000].map((amount) => ({ state: 'completed', total: usd(amount) })),
+    })
+    expect((await buyer.listPurchases()).items).toEqual([purchase])
+  })
+
+  it('no unit is refunded twice, and nobody refunds the sale of another seller [R2]', async () => {
+    const { seller, other, saleId, counts } = await sold()
+    const codeOf = (refund: Promise<unknown>) =>
+      refund.then(
+        () => 'ok',
+        ({ code }) => code,
+      )
+    expect(await codeOf(other.refund(saleId, { quantity: 1 }))).toBe('SALE_NOT_FOUND')
+    expect(await codeOf(seller.refund(saleId, { quantity: 4 }))).toBe('NOT_REFUNDABLE')
+    const once = () => seller.refund(saleId, { quantity: 1 }, { idempotencyKey: 'once' })
+    const [first, ...repeats] = await Promise.all([once(), once(), once()])
+    expect(repeats).toEqual([first, first])
+    expect(await codeOf(other.getRefund(first.id))).toBe('REFUND_NOT_FOUND')
+    const more = [1, 2, 3, 4].map(() => codeOf(seller.refund(saleId, { quantity: 1 })))
+    expect((await Promise.all(more)).sort()).toEqual([
+      'NOT_REFUNDABLE',
+      'NOT_REFUNDABLE',
+      'ok',
+      'ok',
+    ])
+    await until(async () => (await counts()).purchased === 2, 'all are completed')
+    expect(await counts()).toMatchObject({ sold: 0, repaid: 3_000 })
+  })
+
+  it('an operator refunds all that is left of a purchase [R5]', async () => {
+    const { seller, other, buyer, bulb, id, saleId, counts } = await sold()
+    await followRefund(await seller.refund(saleId, { quantity: 1 }), seller.getRefund)
+    const { stdout, status } = market().agora(['refund', id, '--restock'])
+    expect([status, stdout]).toEqual([0, expect.stringContaining('26.00 USD for 4 units')])
+    await until(async () => (await counts()).purchased === 0, 'it is completed')
+    expect(await counts()).toEqual({ left: 4, sold: 0, purchased: 0, repaid: 3_600 })
+    expect((await other.listSales()).items).toMatchObject([{ refunded: 2, returned: 2 }])
+    expect((await buyer.getItem(bulb.id)).quantity).toBe(5)
+    expect(market().agora(['refund', id])).toMatchObject({
+      status: 5,
+      stderr: expect.stringContaining('refunded already'),
+    })
+  })
+
+  it('a refund is finished although the payment service and all buyer servers die [R3]', async () => {
+    const { seller, saleId, counts } = await sold()
+    const { agora } = market()
+    agora(['pause', 'payment'])
+    const { id } = await seller.refund(saleId, { quantity: 3, restock: true })
+    expect(agora(['status']).stdout).toContain('1 being refunded')
+    for (const name of ['buyer-0', 'buyer-1', 'payment']) agora(['kill', name])
+    expect((await seller.getRefund(id)).state).toBe('pending')
+    for (const name of ['payment', 'buyer-0', 'buyer-1']) agora(['restart', name])
+    await until(async () => (await seller.getRefund(id)).state === 'completed', 'it is completed')
+    expect(agora(['status', '--wait', '300']).status).toBe(0)
+    expect(await counts()).toEqual({ left: 5, sold: 0, purchased: 2, repaid: 3_000 })
+  })
+}

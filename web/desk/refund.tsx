@@ -1,0 +1,68 @@
+/** The dialog in which a seller refunds units of a sale. */
+import { useRef, useState } from 'preact/hooks'
+import type { SaleBody } from '../../seller/api.ts'
+import { followRefund } from '../../shop/refunds.ts'
+import { newKey } from '../kit/client-runtime.ts'
+import { Button, Choice, Dialog, Field, Form, Notice } from '../kit/components.tsx'
+import { toast, toastProblem } from '../kit/frame.tsx'
+import { useAction } from '../kit/loading.tsx'
+import { moneyText } from '../kit/market.ts'
+import { isolated, isUndecided, problemText } from '../kit/words.ts'
+import { news, seller, session } from './seller.ts'
+
+type Props = { readonly sale: SaleBody; readonly onClose: () => void }
+
+const fates = [
+  ['restock', 'Sell them again'],
+  ['gone', 'Do not sell them again'],
+] as const
+
+export function RefundDialog({ sale, onClose }: Props) {
+  const left = sale.quantity - sale.refunded
+  const [units, setUnits] = useState(String(left))
+  const [fate, setFate] = useState('restock')
+  const quantity = Number(units)
+  const isValid = Number.isInteger(quantity) && quantity >= 1 && quantity <= left
+  // One for the whole dialog, so that trying again after no answer cannot refund twice.
+  const idempotencyKey = useRef(newKey())
+  const { isBusy, error, run } = useAction((error) => {
+    if (!isUndecided(error)) idempotencyKey.current = newKey()
+  })
+  const send = () =>
+    run(async () => {
+      const asked = { quantity, restock: fate === 'restock' }
+      const write = { idempotencyKey: idempotencyKey.current }
+      const opened = await session.call(() => seller.refund(sale.id, asked, write))
+      const ended = await followRefund(opened, seller.getRefund).catch(toastProblem)
+      const how = ended?.state === 'completed' ? 'went' : 'is on its way'
+      if (ended) toast(`${moneyText(ended.total)} ${how} back to the buyer.`)
+      news.sales.value += 1
+      onClose()
+    })
+  const isFixed = isBusy || isUndecided(error)
+  return (
+    <Dialog title={`Refund ${isolated(sale.name)}`} onClose={onClose}>
+      <Form onSubmit={() => isValid && send()}>
+        <Field
+          label="Units"
+          inputMode="numeric"
+          value={units}
+          readOnly={isFixed}
+          hint={`The buyer has paid for ${left}, at ${moneyText(sale.price)} each.`}
+          problem={isValid || isFixed ? undefined : `Write a number from 1 to ${left}.`}
+          onInput={(event) => setUnits(event.currentTarget.value)}
+        />
+        <Choice
+          label="The units"
+          value={fate}
+          options={fates}
+          onChange={(chosen) => isFixed || setFate(chosen)}
+        />
+        {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
+        <Button type="submit" look="primary" isBusy={isBusy} isOff={!isValid}>
+          Refund {isValid && moneyText({ amount: sale.price.amount * quantity })}
+        </Button>
+      </Form>
+    </Dialog>
+  )
+}
