@@ -41,6 +41,9 @@ const POLL_MS = 300
 /** The cart that the buyer has seen: any answer of the cart's operations. */
 export type SeenCart = Pick<CartBody, 'version' | 'pricesVersion'>
 
+/** `onQueued` is called if the purchase has to wait in the queue. */
+type BuyOptions = WriteOptions & { readonly onQueued?: (purchase: PurchaseBody) => void }
+
 export type BuyerClient = AccountClient<BuyerBody> & {
   search(query?: SearchQuery): Promise<PageBody<ItemBody> & { readonly partial?: true }>
   /** What has sold most lately. */
@@ -63,7 +66,7 @@ export type BuyerClient = AccountClient<BuyerBody> & {
    * CART_EMPTY, CART_CHANGED (it is not the seen one any more), PURCHASE_REFUSED,
    * PURCHASE_ABANDONED. PURCHASE_IN_PROGRESS also if this one is under review, which may take hours.
    */
-  buy(seen: SeenCart, card: Card, options?: WriteOptions): Promise<PurchaseBody>
+  buy(seen: SeenCart, card: Card, options?: BuyOptions): Promise<PurchaseBody>
   /** Like `buy`, but returns as soon as the purchase has to wait in the queue or for a review. */
   startPurchase(seen: SeenCart, card: Card, options?: WriteOptions): Promise<PurchaseBody>
   /** Newest first. */
@@ -93,8 +96,9 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
     boughtTogether: async (item: readonly string[]) =>
       (await get<{ items: ItemBody[] }>(pathWithQuery('/v1/bought-together', { item }))).items,
     getItem: (itemId: string) => get<ItemBody>(itemPath(itemId)),
-    async buy(seen: SeenCart, card: Card, write?: WriteOptions) {
-      const started = await startPurchase(api, seen, card, write)
+    async buy(seen: SeenCart, card: Card, options?: BuyOptions) {
+      const started = await startPurchase(api, seen, card, options)
+      if (started.state === 'queued') options?.onQueued?.(started)
       return settledPurchase(api, started)
     },
     startPurchase: (seen: SeenCart, card: Card, write?: WriteOptions) =>

@@ -128,7 +128,7 @@ function cartChanged(): ApiProblem {
 function describePurchase(purchase: PurchaseBody): string {
   const lines = purchase.lines.map(
     ({ quantity, itemId, name, price }) =>
-      `${quantity} × ${itemId} ${name ?? ''} at ${formatMoney(price)}`,
+      `${quantity} × ${itemId}${name === null ? '' : ` ${name}`} at ${formatMoney(price)}`,
   )
   const refunds = purchase.refunds.map(({ createdAt, total, lines, state }) => {
     const units = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`).join(', ')

@@ -21,36 +21,37 @@ export async function buyWithProgress(
   // The cart may change, so the prompt has to count its units again.
   context.unitsInCart = undefined
   const settled = new AbortController()
-  void reportProgress(context, settled.signal)
+  let said: string | undefined
+  const tell = (purchase: PurchaseBody): void => {
+    const news = `Purchase ${purchase.id} is ${purchase.state}: ${waitingFor(purchase)}`
+    if (settled.signal.aborted || news === said) return
+    if (said === undefined) announce(context, purchase.id)
+    said = news
+    context.waitingFor = news
+    say(`${news} …`)
+  }
+  void watchPurchase(context.client, tell, settled.signal)
   try {
-    return await context.client.buy(seen, card)
+    return await context.client.buy(seen, card, { onQueued: tell })
   } finally {
     settled.abort()
     context.waitingFor = undefined
   }
 }
 
-/** Prints the id of the purchase, then each new state or place, until `settled` is aborted. */
-async function reportProgress(
-  context: CliContext<BuyerClient>,
+/** Looks at the purchase of the cart once a second, until `settled` is aborted. */
+async function watchPurchase(
+  client: BuyerClient,
+  tell: (purchase: PurchaseBody) => void,
   settled: AbortSignal,
 ): Promise<void> {
-  const { client } = context
   let purchaseId: string | undefined
-  let said: string | undefined
   try {
     await sleep(FIRST_LOOK_MS, undefined, { signal: settled })
     for (; !settled.aborted; await sleep(POLL_MS, undefined, { signal: settled })) {
       // An open purchase locks the cart, which names it.
-      if (purchaseId === undefined) purchaseId = (await client.cart()).purchaseId ?? undefined
-      if (purchaseId === undefined) continue
-      const purchase = await client.getPurchase(purchaseId)
-      const news = `Purchase ${purchase.id} is ${purchase.state}: ${waitingFor(purchase)}`
-      if (settled.aborted || news === said) continue
-      if (said === undefined) announce(context, purchase.id)
-      said = news
-      context.waitingFor = news
-      say(`${context.waitingFor} …`)
+      purchaseId ??= (await client.cart()).purchaseId ?? undefined
+      if (purchaseId !== undefined) tell(await client.getPurchase(purchaseId))
     }
   } catch {
     // The wait is over, or a server did not answer. `buy` reports the outcome in any case.

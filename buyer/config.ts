@@ -4,7 +4,9 @@ import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { shopConfig } from '../shop/config.ts'
 
-const usualRules = 'buyer/screening/rules.yaml'
+export const usualRules = assetPath('buyer/screening/rules.yaml')
+/** What /readyz says, and so `./agora status`. */
+export const invalidRulesNote = 'its screening file is not valid, so the earlier rules stay'
 
 export function buyerConfig(read: ConfigReader) {
   const fallback = '127.0.0.1:5020,127.0.0.1:5025,127.0.0.1:5030,127.0.0.1:5035'
@@ -13,7 +15,7 @@ export function buyerConfig(read: ConfigReader) {
     /** How many purchases one server drives at once, and how many may wait for all of them. */
     purchasesAtOnce: read.integer('PURCHASES_AT_ONCE', 16, [1, 10_000]),
     queueMax: read.integer('PURCHASE_QUEUE_MAX', 10_000, [1, 1_000_000]),
-    screeningRules: resolve(read.optional('SCREENING_RULES') ?? assetPath(usualRules)),
+    screeningRules: resolve(read.optional('SCREENING_RULES') ?? usualRules),
     hasBookstoreDoor: read.oneOf('BOOKSTORE_CHECKOUT', ['yes', 'no'], 'no') === 'yes',
     ...paymentConfig(read),
     ...shopConfig(read),

@@ -12,7 +12,7 @@ import { createShopApp, openShopProcess, serveShop } from '../shop/server.ts'
 import { createSessions } from '../shop/sessions.ts'
 import { buyer } from './bodies.ts'
 import { addBookstoreCheckout } from './bookstore/checkout.ts'
-import { buyerConfig } from './config.ts'
+import { buyerConfig, invalidRulesNote } from './config.ts'
 import { addBuyerOperations, buyerBody } from './operations.ts'
 import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
@@ -23,7 +23,6 @@ import { startRecovery } from './purchase/recovery.ts'
 import { purchaseRecords, reservations } from './purchase/services.ts'
 import { ANSWER_WITHIN_MS } from './purchase/timing.ts'
 import { Turns } from './purchase/turns.ts'
-import type { Rules } from './screening/rules.ts'
 import { createScreen, followRules } from './screening/screen.ts'
 
 const PAYMENT_TIMEOUT_MS = 4_000
@@ -44,11 +43,12 @@ const payments = createPaymentClient({
   trusted: paymentTls(config.paymentUrl, config.tls, config.payment.clusterSecret)?.trusted,
 })
 const clock = { nowMs: () => Date.now(), sleep: (durationMs: number) => sleep(durationMs) }
+const screening = rulesOrExit()
 const ports: Ports = {
   records: purchaseRecords(groups.customers),
   reservations: reservations(groups.products),
   payments,
-  screen: createScreen(rulesOrExit(), { products: groups.products, clock }),
+  screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),
   clock,
   random: seededRandom(Math.floor(Math.random() * 2 ** 32)),
@@ -71,7 +71,12 @@ const recovery = startRecovery({
   onError: (error) => logger.error({ err: error }, 'stalled purchases cannot be listed'),
 })
 
-const app = createShopApp(shop, (api) => {
+const readiness: typeof shop.readiness = async () => {
+  const { ready, checks } = await shop.readiness()
+  const note = screening.isValid ? {} : { screening: { ready: true, detail: invalidRulesNote } }
+  return { ready, checks: { ...checks, ...note } }
+}
+const app = createShopApp({ ...shop, readiness }, (api) => {
   const accounts = { customers: groups.customers, sessions, passwords, config }
   addAccountOperations(api, { ...accounts, role: 'BUYER', body: buyerBody, schema: buyer })
   const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
@@ -85,7 +90,7 @@ await serveShop(shop, app, async () => {
   payments.close()
 })
 
-function rulesOrExit(): () => Rules {
+function rulesOrExit() {
   try {
     return followRules(config.screeningRules, logger)
   } catch (error) {

@@ -127,8 +127,9 @@ export function customersService(context: ServiceContext<CustomersCommand>): Rpc
       SetTier: [],
       DecideReview: [],
       BrowsePurchases: [],
+      CountOpenPurchases: ['monitoring', 'sellers', 'buyers'],
     },
-    openMethods: ['GetStatus', 'CountOpenPurchases'],
+    openMethods: ['GetStatus'],
   }
 }
 

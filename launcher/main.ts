@@ -208,6 +208,11 @@ addClusterCommand('restart [process]', 'restart a process, or start it again aft
       'who uses the marketplace notices. Example: ./agora restart --rolling customers',
   )
   .action(async (target: string | undefined, { dataDir, rolling, wipe: isWiped, timeout }) => {
+    if (target?.startsWith('buyer') ?? rolling) {
+      const { whyNoRestart } = await import('./checkout/rules-file.ts')
+      const problem = await whyNoRestart(plannedCluster(dataDir), target)
+      if (problem !== undefined) throw new UsageError(problem)
+    }
     if (rolling) {
       if (isWiped) throw new UsageError('Use either --rolling or --wipe.')
       const { restartRolling } = await import('./processes/rolling-restart.ts')

@@ -33,6 +33,6 @@ export function refundText({ id, state, total, lines, restock }: RefundBody): st
   const units = lines.reduce((sum, { quantity }) => sum + quantity, 0)
   const what = `${formatMoney(total)} for ${units} ${units === 1 ? 'unit' : 'units'}`
   if (state === 'completed')
-    return `Refunded ${what}${restock ? ', to be sold again' : ''}; refund ${id}.`
+    return `Refunded ${what}${restock ? ', to be sold again' : ', without restocking'}; refund ${id}.`
   return `Refund ${id} of ${what} has begun. It goes on without you, so do not repeat it.`
 }

@@ -167,7 +167,8 @@ async function findLine({ name, quantity }: BookOrder['items'][number], call: Ca
     .filter((one) => foldCase(one.name) === foldCase(name) && one.quantity >= quantity)
     .sort((a, b) => moneyOf(a.price).amount - moneyOf(b.price).amount)
   if (item === undefined) {
-    const message = `"${name}" is not for sale${quantity > 1 ? `, or not ${quantity} times` : ''}.`
+    const message =
+      quantity > 1 ? `Nobody has ${quantity} of "${name}" for sale.` : `"${name}" is not for sale.`
     throw new AppError('ITEM_NOT_FOUND', { message })
   }
   return { itemId: item.id, quantity, price: moneyOf(item.price), available: item.quantity }

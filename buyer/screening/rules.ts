@@ -97,6 +97,8 @@ function compile({ name, when }: z.output<typeof ruleShape>, cel: Environment) {
   if (error !== undefined) throw new RulesError(`rule "${name}": ${error.message}`)
   if (type !== 'bool')
     throw new RulesError(`rule "${name}": when: must be true or false, not ${type}`)
+  if (/\b(total|highestPrice)\s*[<>=!]=?\s*\d+\.\d/.test(when))
+    throw new RulesError(`rule "${name}": amounts are in minor units. Write 10000 for 100.00`)
   const evaluate = cel.parse(when)
   return (values: Record<string, unknown>): boolean | undefined => {
     try {

@@ -1,5 +1,5 @@
 /** Screens purchases by the rules in a file, and notices when an operator changes it. */
-import { watchFile } from 'node:fs'
+import { existsSync, watchFile } from 'node:fs'
 import type { Logger } from '../../platform/log.ts'
 import { readText } from '../../platform/text-file.ts'
 import type { Clock, Ports } from '../purchase/ports.ts'
@@ -24,6 +24,7 @@ export function createScreen(
 /** Throws RulesError, which names the file. */
 export function readRules(path: string): Rules {
   try {
+    if (!existsSync(path)) throw new Error('There is no such file.')
     return parseRules(readText(path))
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause)
@@ -31,19 +32,28 @@ export function readRules(path: string): Rules {
   }
 }
 
+export type RulesFile = {
+  /** The latest valid ones. */
+  rules: Rules
+  /** Of what is in the file now. */
+  isValid: boolean
+}
+
 /**
- * Returns a function for the latest valid rules in the file. Throws RulesError if there are none at
- * the start: a server must not let everything through because of a typo.
+ * Keeps the result up to date. Throws RulesError if the file is not valid at the start: a server
+ * must not let everything through because of a typo.
  */
-export function followRules(path: string, logger: Logger): () => Rules {
-  let rules = readRules(path)
+export function followRules(path: string, logger: Logger): Readonly<RulesFile> {
+  const file: RulesFile = { rules: readRules(path), isValid: true }
   watchFile(path, { interval: LOOK_EVERY_MS, persistent: false }, () => {
     try {
-      rules = readRules(path)
-      logger.info({ path, rules: rules.names.length }, 'the screening rules have changed')
+      file.rules = readRules(path)
+      file.isValid = true
+      logger.info({ path, rules: file.rules.names.length }, 'the screening rules have changed')
     } catch (error) {
+      file.isValid = false
       logger.error({ reason: (error as RulesError).message }, 'the earlier screening rules stay')
     }
   })
-  return () => rules
+  return file
 }

@@ -88,6 +88,7 @@ it.each([
   ['rules: [{name: a, when: "true", then: allow}]', 'rule 1: ifUnknown: must be'],
   [fileOf(['account.crads > 1', 'review']), /rule "r0".*crads/],
   [fileOf(['purchase.total', 'review']), 'must be true or false, not int'],
+  [fileOf(['purchase.total > 100.00', 'review']), 'Write 10000 for 100.00'],
   [fileOf(['purchase.total >', 'review']), 'rule "r0"'],
   ['rules: []\nreview: {limitMinutes: 0}', 'review: limitMinutes: must be'],
   ['rules: []\nrevue: {}', 'revue'],

@@ -182,7 +182,7 @@ export async function decideReview(
   const purchase = await tables.get(purchases, { id })
   if (!purchase) return refuse('PURCHASE_NOT_FOUND', { message: `There is no purchase ${id}` })
   if (purchase.state !== 'review') {
-    const message = `Purchase ${id} is not under review. It is ${purchase.state}`
+    const message = `Purchase ${id} is not under review. Its state is: ${purchase.state}`
     return refuse('ILLEGAL_TRANSITION', { message })
   }
   assert(purchase.screening !== null, 'a rule has asked for the review')

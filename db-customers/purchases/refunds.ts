@@ -61,7 +61,7 @@ function linesToRefund(
   { id, state, lines }: PurchaseRow,
 ): Outcome<RefundRow['lines']> {
   const no = (message: string) => refuse('NOT_REFUNDABLE', { message })
-  if (state !== 'completed') return no(`Purchase ${id} is ${state}, not completed`)
+  if (state !== 'completed') return no(`Purchase ${id} is not completed. Its state is: ${state}`)
   if (asked === undefined) {
     const rest = lines.filter((line) => leftOf(line) > 0)
     if (rest.length === 0) return no(`All of purchase ${id} is refunded already`)

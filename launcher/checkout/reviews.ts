@@ -20,7 +20,7 @@ const timeText = (unixMs = 0): string => shownTime(timeOf(unixMs))
 export const purchaseColumns: readonly Column<Purchase>[] = [
   { title: 'purchase', value: ({ id }) => id },
   { title: 'when', value: ({ transitions }) => timeText(transitions[0]?.atMs), mayDrop: true },
-  { title: 'buyer', value: ({ buyerId }) => String(buyerId), align: 'right', mayDrop: true },
+  { title: 'buyer id', value: ({ buyerId }) => String(buyerId), align: 'right', mayDrop: true },
   { title: 'total', value: ({ total }) => formatMoney(total), align: 'right' },
 ]
 
@@ -33,7 +33,7 @@ function outcomeText({ state, screening, claimExpiresAtMs }: Purchase): string {
   if (screening === undefined) return state
   const { verdict, decidedBy, approvesAtLimit } = screening
   if (state === 'review') {
-    return `${approvesAtLimit ? 'approved' : 'refused'} at ${timeText(claimExpiresAtMs)}`
+    return `will be ${approvesAtLimit ? 'approved' : 'refused'} at ${timeText(claimExpiresAtMs)}`
   }
   if (verdict === 'decline') return 'declined'
   return decidedBy === '' ? state : `${state}, by the ${decidedBy}`
@@ -69,7 +69,7 @@ export async function show(desk: Desk, purchaseId: string): Promise<void> {
   const facts = await gatherFacts(subjects, { purchase, products: desk.products, ...soon() })
   const text = describeFields({
     purchase: purchase.id,
-    buyer: account?.username ?? '',
+    buyer: `${account?.username} (id ${id})`,
     state: failure ? `${state}: ${failure.code}` : state,
     rule: ruleText(purchase),
     ...(screening && {

@@ -1,5 +1,7 @@
 /** Checks the ports before a cluster runs, and its processes, connections and clocks while it does. */
+import { invalidRulesNote } from '../../buyer/config.ts'
 import { parseHostPort } from '../../common/host-port.ts'
+import { howToCheckRules, rulesProblems, withInvalidRules } from '../checkout/rules-file.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { isDatabaseGroup, type PlannedProcess } from '../cluster/plan.ts'
 import { portProblems } from '../processes/ports.ts'
@@ -20,10 +22,16 @@ export async function checkCluster(
   const running = new Set(status.filter(isRunning).map(({ name }) => name))
   const runsHere = local.some(({ name }) => running.has(name))
   const ports = runsHere ? [] : [checkPorts(await portProblems(local), local.length)]
-  if (running.size === 0) return [...ports, ok('cluster', 'not started')]
+  const hasBuyers = local.some(({ group }) => group === 'buyers')
+  const rules = (hasBuyers ? rulesProblems(cluster) : []).map((problem) =>
+    error('screening', problem, 'mend the file, or unset SCREENING_RULES'),
+  )
+  if (running.size === 0) return [...ports, ...rules, ok('cluster', 'not started')]
   return [
     ...ports,
+    ...rules,
     ...checkProcesses(status),
+    ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
     ...(await checkConnections(cluster, status)),
     ...checkClocks(status),
   ]

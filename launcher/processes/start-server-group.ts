@@ -5,6 +5,7 @@
 import { formatHostPort } from '../../common/host-port.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../shop/cli/output.ts'
+import { rulesProblems } from '../checkout/rules-file.ts'
 import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster/cluster.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { engineProblems } from '../cluster/made-with.ts'
@@ -44,7 +45,11 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   }
   if (isDatabaseGroup(group) && plans.length > 1) refuseSharedDatabase()
   const own = directory.ofGroup(group)
-  const problems = [...engineProblems(cluster), ...(await startProblems(own, plans))]
+  const problems = [
+    ...engineProblems(cluster),
+    ...(group === 'buyers' ? rulesProblems(cluster) : []),
+    ...(await startProblems(own, plans)),
+  ]
   if (problems.length > 0) {
     for (const problem of problems) say(problem)
     return exitCodes.error

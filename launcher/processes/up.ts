@@ -1,6 +1,7 @@
 /** `./agora up`: starts a whole cluster on this machine and keeps it running until Ctrl-C. */
 import { accessSync, constants, existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
+import { usualRules } from '../../buyer/config.ts'
 import { formatHostPort } from '../../common/host-port.ts'
 import { paymentAddress } from '../../payment-soap/config.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
@@ -8,6 +9,7 @@ import { whyForeign } from '../../platform/private-folder.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { canRedraw } from '../../platform/terminal/style.ts'
 import { say } from '../../shop/cli/output.ts'
+import { rulesProblems } from '../checkout/rules-file.ts'
 import { type Cluster, environmentOf } from '../cluster/cluster.ts'
 import type { ProcessRecord } from '../cluster/directory.ts'
 import { dataProblems } from '../cluster/made-with.ts'
@@ -89,7 +91,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
         writeFileAtomically(options.readyFile, `${JSON.stringify(report, undefined, 2)}\n`)
       }
       if (options.json) process.stdout.write(`${JSON.stringify(report)}\n`)
-      announce(report, Date.now() - startedAtUnixMs)
+      announce(report, cluster, Date.now() - startedAtUnixMs)
       return true
     },
   })
@@ -121,7 +123,7 @@ async function startProblems(
   }
   const unwritable = readyFile === undefined ? undefined : whyUnwritable(readyFile)
   if (unwritable !== undefined) return [`The ready file cannot be written: ${unwritable}`]
-  const unfit = dataProblems(cluster)
+  const unfit = [...dataProblems(cluster), ...rulesProblems(cluster)]
   if (unfit.length > 0) return unfit
   directory.create()
   const { stopped, elsewhere } = await stopLeftovers(directory)
@@ -197,12 +199,14 @@ function readyReport(
   }
 }
 
-function announce(report: ReadyReport, tookMs: number): void {
+function announce(report: ReadyReport, { config }: Cluster, tookMs: number): void {
+  const rules = config.screeningRules === usualRules ? 'the usual rules' : config.screeningRules
   say(`
 Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
   seller servers   ${shortUrls(report.sellers)}   (REST API: /docs)
   buyer servers    ${shortUrls(report.buyers)}   (REST API: /docs)
   payment          ${report.payment}   (SOAP)${portalLines(report)}
+  screening        ${rules}
 
 Open in a browser:
   the shop         ${report.buyers[0]}

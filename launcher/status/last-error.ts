@@ -12,7 +12,9 @@ export function lastFatalError(logPath: string, nowUnixMs: number): string | und
   for (const line of readTail(logPath).split('\n').reverse()) {
     const { level, time, msg } = parseLine(line)
     if (level === fatalLevel && typeof time === 'string' && typeof msg === 'string') {
-      return nowUnixMs - Date.parse(time) <= recentMs ? msg : undefined
+      return nowUnixMs - Date.parse(time) <= recentMs
+        ? msg.split('\n').slice(0, 2).join(' ')
+        : undefined
     }
   }
   return undefined

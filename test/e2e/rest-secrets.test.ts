@@ -207,7 +207,12 @@ describe.skipIf(!isInstalled('openssl'))('a call to a replica', () => {
         (await allowedTo(role)).map((path) => path.split('.').at(-1))
       const getStatus = `${service}/GetStatus`
       expect(await methodsFor('payment')).toEqual([getStatus, 'Calls/Open'])
-      expect(await methodsFor('monitoring')).toEqual([getStatus, 'Recordings/Read', 'Calls/Open'])
+      const counts = group === 'customers' ? ['Customers/CountOpenPurchases'] : []
+      const watching = [...counts, getStatus, 'Recordings/Read', 'Calls/Open']
+      expect(await methodsFor('monitoring')).toEqual(watching)
+      for (const role of ['sellers', 'buyers'] as const) {
+        expect((await allowedTo(role)).join()).not.toMatch(/SetTier|DecideReview|BrowsePurchases/)
+      }
     }
   })
 })

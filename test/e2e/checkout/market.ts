@@ -3,16 +3,14 @@ import { copyFileSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileS
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
+import { usualRules } from '../../../buyer/config.ts'
 import { isCardNumber } from '../../../common/card.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
-import { assetPath } from '../../../platform/assets.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
 import { until } from '../../until.ts'
 import { startCluster, type TestCluster } from '../cluster.ts'
 import { goodCard, lamp, readLedger, uniqueName } from '../people.ts'
-
-export const usualRules = assetPath('buyer/screening/rules.yaml')
 
 export type Market = TestCluster & {
   readonly rulesFile: string

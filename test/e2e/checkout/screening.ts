@@ -1,9 +1,11 @@
 /** The rules of docs/domain.md about screening and reviews. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { invalidRulesNote, usualRules } from '../../../buyer/config.ts'
 import { refusedMessage } from '../../../common/purchase-states.ts'
+import { until } from '../../until.ts'
 import { newBuyer, newSeller, usd } from '../people.ts'
-import { begin, type Market, offer, outcomeOf, paymentOf, rule, usualRules } from './market.ts'
+import { begin, type Market, offer, outcomeOf, paymentOf, rule } from './market.ts'
 
 export function screeningRules(market: () => Market): void {
   /** A new buyer, and an item of which there are five, at 900.00. */
@@ -33,6 +35,17 @@ export function screeningRules(market: () => Market): void {
     await market().useRules('rules: [{name: a, when: purchase.totl > 1}]')
     const { buyer, item } = await scene()
     await expect(begin(buyer, item.id)).rejects.toMatchObject({ code: 'PURCHASE_REFUSED' })
+    const { agora, rulesFile } = market()
+    const notes = () => agora(['status']).stdout.split(invalidRulesNote).length - 1
+    await until(() => notes() === 2, 'both servers say so')
+    expect(agora(['doctor']).stdout).toContain(invalidRulesNote)
+    for (const what of ['buyer-0', '--rolling']) {
+      expect(agora(['restart', what]).stderr).toContain('Nothing was restarted')
+    }
+    expect(agora(['up', '--data-dir', `${rulesFile}.data`])).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/totl.*Nothing was started/s),
+    })
   })
 
   it('a review holds units and money until a person decides [G4, G5, P18]', async () => {

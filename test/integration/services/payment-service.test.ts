@@ -93,6 +93,7 @@ describe.skipIf(pythonWithZeep === undefined)('zeep, which knows only the WSDL',
       amount: 1999,
       currency: 'USD',
       last4: '4242',
+      refunded: null,
     }
     expect(answers.slice(0, 3)).toEqual([{ answer: paid }, { answer: paid }, { answer: paid }])
     expect(answers.slice(3).map(({ answer }) => [answer?.reference, answer?.status])).toEqual([

@@ -426,12 +426,15 @@ describe('purchases', () => {
     const { sales } = await client.listSales({ context: anyReplica, sellerId: 50 }, soon())
     expect(sales).toEqual([
       {
+        id: expect.any(Number),
         purchaseId: 'clock',
         itemId: id,
         name: 'Clock',
         quantity: 2,
         price: usd(900),
         soldAtMs: expect.any(Number),
+        refunded: 0,
+        returned: 0,
       },
     ])
     expect((await vote(id, true)).item).toMatchObject({ up: 1, down: 0, version: 1 })

@@ -88,7 +88,7 @@ it('sales without numbers, from the first databases, are numbered', async () => 
     DELETE FROM state.counters WHERE name = 'sale_serial'`)
   await SqlStateMachine.open(client, productsApplication('USD'))
   const { rows } = await client.query('SELECT * FROM state.sales ORDER BY sale_serial')
-  expect(rows).toEqual(before.rows)
+  expect(rows).toEqual(before.rows.map((row) => ({ ...row, refunded: 0, returned: 0 })))
   const counted = await client.query("SELECT value FROM state.counters WHERE name = 'sale_serial'")
   expect(counted.rows).toEqual([{ value: before.rows.length }])
 })
