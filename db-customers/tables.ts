@@ -149,7 +149,7 @@ export type Activity = {
   readonly purchases: number
   readonly declines: number
   readonly declinedCards: number
-  /** For each of the latest different cards, the total of its latest purchase. */
+  /** For each of the latest different cards, the total of its smallest purchase. */
   readonly cardTotals: readonly number[]
 }
 

@@ -20,7 +20,14 @@ import { type Groups, writeContext, writeOnce } from '../../shop/groups.ts'
 import type { Passwords } from '../../shop/passwords.ts'
 import { tokenHash } from '../../shop/sessions.ts'
 import { moneyOf } from '../../shop/wire.ts'
-import { type Buy, findOpened, type Order, purchaseIdFrom } from '../purchase/buy.ts'
+import {
+  type Buy,
+  findOpened,
+  type Open,
+  type Opened,
+  purchaseIdFrom,
+  tagOf,
+} from '../purchase/buy.ts'
 import type { AwaitOutcome } from '../purchase/outcomes.ts'
 import type { Purchase } from '../purchase/ports.ts'
 import { ANSWER_WITHIN_MS } from '../purchase/timing.ts'
@@ -31,7 +38,10 @@ export type BookstoreOptions = {
   readonly buy: Buy
   readonly awaitOutcome: AwaitOutcome
   readonly passwords: Passwords
-  readonly config: Pick<ShopConfig, 'clusterSecret' | 'rateLimits' | 'sessionIdleSeconds'>
+  readonly config: Pick<
+    ShopConfig,
+    'clusterSecret' | 'rateLimits' | 'sessionIdleSeconds' | 'sessionsMax'
+  >
 }
 
 type Call = BookstoreOptions & {
@@ -42,12 +52,16 @@ type Call = BookstoreOptions & {
   readonly deadline: RequestDeadline
 }
 
-/** These reject the order. All others are errors of the request or of the marketplace. */
-const rejections: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
-  'ITEM_NOT_FOUND',
-  'OUT_OF_STOCK',
-  'QUANTITY_LIMIT',
-])
+/** Nothing is bought. The message is for the buyer. */
+class Rejection extends Error {}
+
+const refusalsOfCart: readonly ErrorCode[] = ['OUT_OF_STOCK', 'QUANTITY_LIMIT']
+const sessionEnded: readonly ErrorCode[] = ['UNAUTHENTICATED', 'SESSION_EXPIRED']
+const hasCode = (error: unknown, codes: readonly ErrorCode[]): error is AppError =>
+  error instanceof AppError && codes.includes(error.code)
+
+/** No token has this hash. */
+const noSession: Buffer = Buffer.alloc(32)
 
 export function addBookstoreCheckout(api: Api, options: BookstoreOptions): void {
   api.operation(
@@ -70,7 +84,9 @@ export function addBookstoreCheckout(api: Api, options: BookstoreOptions): void 
     },
     async ({ request, response, body, deadline }) => {
       const secret = options.config.clusterSecret
-      const scope = { role: 'GUEST', accountScope: foldCase(body.user.contact), secret }
+      // Anybody can name any contact. With the card, nobody can take the key of another guest.
+      const guest = `${tagOf(body.creditCard, secret)} ${foldCase(body.user.contact)}`
+      const scope = { role: 'GUEST', accountScope: guest, secret }
       const idempotency = idempotencyOf(request, scope)
       const reply = await checkOut({ ...options, request, response, body, idempotency, deadline })
       return { status: reply.status === 'Order Pending' ? 202 : 200, body: reply }
@@ -79,23 +95,14 @@ export function addBookstoreCheckout(api: Api, options: BookstoreOptions): void 
 }
 
 async function checkOut(call: Call): Promise<BookAnswer> {
-  const { request, response, body, idempotency, groups } = call
+  const { request, response, body, idempotency } = call
   const orderId = purchaseIdFrom(idempotency)
   const rejected = (reason: string): BookAnswer => {
     return { orderId, status: 'Order Rejected', reason, suggestedBooks: [] }
   }
-  if (!body.termsAndConditionsAccepted) return rejected('The terms were not accepted.')
   const untilMs = Date.now() + ANSWER_WITHIN_MS
   const { number, expirationDate: expiration, cvv: securityCode } = body.creditCard
   const card = { name: body.user.name, number, expiration, securityCode }
-  const inSession: Order['inSession'] = async (open, deadline) => {
-    // A repeat must not search again: the first request may have bought the last unit.
-    const isRepeat = (await findOpened(groups.customers, idempotency, deadline)) !== undefined
-    return await open(
-      isRepeat ? sessionOf(idempotency) : await fillCart({ ...call, deadline }),
-      idempotency,
-    )
-  }
   try {
     const identify = async () => ({ tier: 'guest', idempotency }) as const
     const { deadline } = call
@@ -104,9 +111,9 @@ async function checkOut(call: Call): Promise<BookAnswer> {
       response,
       deadline,
       card,
-      cartVersion: '',
+      cartVersion: null,
       identify,
-      inSession,
+      inSession: (open, by) => openOrder(open, { ...call, deadline: by }),
     })
     const { state, failure, boughtTogether } = await outcomeOf(bought.purchase, untilMs, call)
     if (bought.isRepeat) response.setHeader('Idempotent-Replayed', 'true')
@@ -119,8 +126,33 @@ async function checkOut(call: Call): Promise<BookAnswer> {
       }),
     }
   } catch (error) {
-    if (error instanceof AppError && rejections.has(error.code)) return rejected(error.message)
+    if (error instanceof Rejection) return rejected(error.message)
     throw error
+  }
+}
+
+/**
+ * A rejection is final, too. It tries to open the purchase without a session, and the group stores
+ * that refusal under the key. If another copy of the request was first, it gets that purchase.
+ */
+async function openOrder(open: Open, call: Call): Promise<Opened> {
+  const find = () => findOpened(call.groups.customers, call.idempotency, call.deadline)
+  let session = noSession
+  let reason = 'This order was rejected or given up before. To try again, use a new key.'
+  try {
+    if (!(await find())) session = await fillCart(call)
+  } catch (error) {
+    if (error instanceof Rejection || hasCode(error, refusalsOfCart)) reason = error.message
+    else if (!hasCode(error, sessionEnded)) throw error
+  }
+  try {
+    return await open(session, call.idempotency)
+  } catch (error) {
+    if (!hasCode(error, sessionEnded)) throw error
+    // The group keeps outcomes for a day, but a review may take longer.
+    const purchase = await find()
+    if (purchase === undefined) throw new Rejection(reason)
+    return { purchase, replayed: true }
   }
 }
 
@@ -134,20 +166,22 @@ async function outcomeOf(purchase: Purchase, untilMs: number, call: Call): Promi
   return (await found.catch(() => undefined)) ?? purchase
 }
 
-/** Nobody gets its token. The session ends by itself. */
-const sessionOf = (idempotency: Idempotency): Buffer => tokenHash(idempotency.requestIdFor('token'))
-
-/** Resolves with the session whose cart it is. */
+/** Resolves with the session whose cart it is. Nobody gets its token, and it ends by itself. */
 async function fillCart(call: Call): Promise<Buffer> {
   const { groups, body, idempotency, deadline, config } = call
+  if (!body.termsAndConditionsAccepted) throw new Rejection('The terms were not accepted.')
   const lines = await Promise.all(body.items.map((wanted) => findLine(wanted, call)))
-  const session = { role: 'BUYER', tokenHash: sessionOf(idempotency) } as const
+  const session = {
+    role: 'BUYER',
+    tokenHash: tokenHash(idempotency.requestIdFor('token')),
+  } as const
   await groups.customers.createSession(
     {
       ...session,
       context: writeContext(idempotency, 'session'),
       accountId: await guestAccount(call),
       idleTimeoutSeconds: config.sessionIdleSeconds,
+      sessionsMax: config.sessionsMax,
     },
     { deadline },
   )
@@ -169,7 +203,7 @@ async function findLine({ name, quantity }: BookOrder['items'][number], call: Ca
   if (item === undefined) {
     const message =
       quantity > 1 ? `Nobody has ${quantity} of "${name}" for sale.` : `"${name}" is not for sale.`
-    throw new AppError('ITEM_NOT_FOUND', { message })
+    throw new Rejection(message)
   }
   return { itemId: item.id, quantity, price: moneyOf(item.price), available: item.quantity }
 }

@@ -11,24 +11,24 @@ import { beginWaiting } from '../../platform/http/limits.ts'
 import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { AttemptCounter } from '../../shop/attempt-limits.ts'
 import type { ShopConfig } from '../../shop/config.ts'
-import { type Customers, writeOnce } from '../../shop/groups.ts'
+import { type Customers, type WriteContext, writeContext, writeOnce } from '../../shop/groups.ts'
 import { requireBoughtCart } from '../same-cart.ts'
 import type { Checkout, CheckoutAnswer } from './checkout.ts'
 import type { Purchase } from './ports.ts'
 import { purchaseIn } from './services.ts'
 import { CLAIM_SECONDS } from './timing.ts'
 
-type Opened = { readonly purchase: Purchase; readonly replayed: boolean }
+export type Opened = { readonly purchase: Purchase; readonly replayed: boolean }
 /** Opens a purchase of this session's cart, once for this key. */
-type Open = (tokenHash: Buffer, idempotency: Idempotency) => Promise<Opened>
+export type Open = (tokenHash: Buffer, idempotency: Idempotency) => Promise<Opened>
 
 export type Order = {
   readonly request: Request
   readonly response: Response
   readonly deadline: RequestDeadline
   readonly card: Card
-  /** Empty: any cart. */
-  readonly cartVersion: string
+  /** Empty: any cart. Null: the request fills a cart of its own, which nobody else can change. */
+  readonly cartVersion: string | null
   /** Only asked if no turn is free. */
   readonly identify: () => Promise<{ readonly tier: Tier; readonly idempotency: Idempotency }>
   /** Finds the session, and calls `open` with it. After a wait, it has a later deadline. */
@@ -67,9 +67,12 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
     const address = clientAddressOf(request)
     const claimedBy = `${serverName}/${randomUUID()}`
     const ofCard = { cardLast4: card.number.slice(-4), cardTag: tagOf(card, config.clusterSecret) }
-    const open = () => {
+    let hasWaited = false
+    const open = async () => {
+      // Its client has left the line. Nothing is recorded, and the cart may be another one by now.
+      if (hasWaited && order.response.destroyed) throw new AppError('OVERLOADED')
       const deadline = fromNow()
-      return order.inSession(async (tokenHash, idempotency) => {
+      return await order.inSession(async (tokenHash, idempotency) => {
         try {
           failures.requireRoom(request)
         } catch (error) {
@@ -83,6 +86,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
     const beforeWaiting = async () => {
       const { tier, idempotency } = await order.identify()
       beginWaiting(order.response)
+      hasWaited = true
       const isOpened = async () =>
         (await findOpened(customers, idempotency, fromNow())) !== undefined
       return { tier, isOpened }
@@ -98,14 +102,13 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
  * Tells cards apart for screening: the last four digits, and 12 bits of a keyed hash. That is too
  * little to find the number from it, even with the key.
  */
-function tagOf({ number }: Card, secret: string): string {
+export function tagOf({ number }: Pick<Card, 'number'>, secret: string): string {
   return number.slice(-4) + signText(deriveKey(secret, 'fingerprint'), `card ${number}`).slice(0, 2)
 }
 
 type Opening = {
   readonly tokenHash: Buffer
-  /** Empty: any cart. */
-  readonly cartVersion: string
+  readonly cartVersion: Order['cartVersion']
   readonly cardLast4: string
   readonly cardTag: string
   readonly address: string
@@ -141,7 +144,22 @@ async function openOnce(
 ): Promise<Opened> {
   const { tokenHash, cartVersion, claimedBy } = opening
   const purchaseId = purchaseIdFrom(idempotency)
-  const terms = { ...opening, purchaseId, claimSeconds: CLAIM_SECONDS }
+  const terms = {
+    ...opening,
+    cartVersion: cartVersion ?? '',
+    purchaseId,
+    claimSeconds: CLAIM_SECONDS,
+  }
+  const write = async (context: WriteContext): Promise<Opened> => {
+    const reply = await customers.openPurchase({ ...terms, context }, { deadline })
+    const purchase = purchaseIn(reply)
+    // If this request opened the purchase itself and only got the answer by a repeat, then its
+    // session was checked already, and nothing may keep the purchase from being driven.
+    return { purchase, replayed: reply.replayed && purchase.claimedBy !== claimedBy }
+  }
+  // Its client cannot log in again or mean another cart. So the first outcome is final.
+  if (cartVersion === null) return await write(writeContext(idempotency, 'open'))
+
   const requireSameCart = async ({ wasOpened }: { wasOpened: boolean }): Promise<void> => {
     const cart = await customers.getCart({ context: {}, tokenHash }, { deadline })
     if (cart.lines.length === 0 || cart.lockedByPurchase !== '') return
@@ -149,17 +167,11 @@ async function openOnce(
     const purchase = wasOpened && purchaseIn(await customers.getPurchase(asked, { deadline }))
     requireBoughtCart(cart, purchase || undefined, cartVersion)
   }
-  const reply = await writeOnce(idempotency, 'open', (context) =>
-    customers.openPurchase({ ...terms, context }, { deadline }),
-  ).catch(async (error: unknown) => {
+  const opened = await writeOnce(idempotency, 'open', write).catch(async (error: unknown) => {
     const isKnown = error instanceof AppError && error.details.replayed === true
     if (isKnown && error.code === 'CART_EMPTY') await requireSameCart({ wasOpened: false })
     throw error
   })
-  const purchase = purchaseIn(reply)
-  // If this request opened the purchase itself and only got the answer by a repeat, then its
-  // session was checked already, and nothing may keep the purchase from being driven.
-  const replayed = reply.replayed && purchase.claimedBy !== claimedBy
-  if (replayed) await requireSameCart({ wasOpened: true })
-  return { purchase, replayed }
+  if (opened.replayed) await requireSameCart({ wasOpened: true })
+  return opened
 }

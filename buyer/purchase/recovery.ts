@@ -39,6 +39,20 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
   const { signal } = stopping
   const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve))
   let refunding: Promise<unknown> | undefined
+  const list = () =>
+    records.listStalled(
+      { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX },
+      { atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS },
+    )
+  const failed = (error: unknown): void => {
+    if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
+  }
+  const refundAll = async (first: readonly Refund[]): Promise<void> => {
+    let refunds = first
+    while ((await workOff(refunds, options)) >= PURCHASES_MAX && !signal.aborted) {
+      refunds = (await list()).refunds
+    }
+  }
   const rounds = async (): Promise<void> => {
     let isQuiet = true
     let isBehind = false
@@ -51,19 +65,18 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
       if (signal.aborted) return
       isBehind = false
       try {
-        const { purchases, refunds, queued } = await records.listStalled(
-          { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX },
-          { atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS },
-        )
+        const { purchases, refunds, queued } = await list()
         if (Object.values(queued).some((length) => length > 0)) options.turns.notice(queued)
         // Beside the rounds, so that refunds which cannot be made now hold up no purchase.
-        refunding ??= workOff(refunds, options).finally(() => {
-          refunding = undefined
-        })
+        refunding ??= refundAll(refunds)
+          .catch(failed)
+          .finally(() => {
+            refunding = undefined
+          })
         isQuiet = purchases.length + refunds.length === 0
         isBehind = (await workOff(purchases, options)) >= PURCHASES_MAX
       } catch (error) {
-        if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
+        failed(error)
       }
     }
   }

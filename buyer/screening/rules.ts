@@ -1,5 +1,5 @@
 /** Reads a file of screening rules, checks it, and applies it to the facts of a purchase. */
-import { Environment, EvaluationError } from '@marcbachmann/cel-js'
+import { Environment } from '@marcbachmann/cel-js'
 import { parseDocument } from 'yaml'
 import { z } from 'zod'
 import { nfc, textProblem } from '../../common/unicode.ts'
@@ -91,7 +91,7 @@ function readFile(text: string): z.output<typeof fileShape> {
   throw new RulesError(problems.join('\n'))
 }
 
-/** The test returns undefined if it needs a fact that is missing, or divides by zero. */
+/** The test returns undefined if it needs a fact that is missing, or cannot be computed. */
 function compile({ name, when }: z.output<typeof ruleShape>, cel: Environment) {
   const { error, type } = cel.check(when)
   if (error !== undefined) throw new RulesError(`rule "${name}": ${error.message}`)
@@ -103,9 +103,9 @@ function compile({ name, when }: z.output<typeof ruleShape>, cel: Environment) {
   return (values: Record<string, unknown>): boolean | undefined => {
     try {
       return evaluate(values)
-    } catch (error) {
-      if (error instanceof EvaluationError) return undefined
-      throw error
+    } catch {
+      // Functions throw errors of all kinds, such as for a time zone that does not exist.
+      return undefined
     }
   }
 }

@@ -57,7 +57,8 @@ describe('screening', () => {
 
   it('does what a rule says for unknown facts, unless the known ones decide [G3]', async () => {
     const unknown = { verdict: 'review', lackedFacts: true }
-    for (const when of ['address.cards > 1', 'purchase.total / account.declines > 1']) {
+    const noSuchZone = 'timestamp(account.ageSeconds).getHours("Europe/Talinn") < 6'
+    for (const when of ['address.cards > 1', 'purchase.total / account.declines > 1', noSuchZone]) {
       expect(await screened(fileOf([when, 'decline', 'review']))).toMatchObject(unknown)
       expect(await screened(fileOf([when, 'decline', 'skip']))).toBeUndefined()
     }

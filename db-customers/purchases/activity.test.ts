@@ -9,11 +9,11 @@ async function shop() {
   return {
     world,
     /** By a new buyer. Resolves with the facts that the purchase was opened with. */
-    async attempt(cardTag: string, failureCode = 'PURCHASE_ABANDONED') {
+    async attempt(cardTag: string, failureCode = 'PURCHASE_ABANDONED', units = 1) {
       count += 1
       const [token, id] = [`t${count}`, `p${count}`]
       await world.shopper(token)
-      await world.put(token, '1-1', 1)
+      await world.put(token, '1-1', units)
       const opening = openPurchase(token, id, { cardTag, address: '192.0.2.1' })
       const facts = factsOf((await world.must(opening)) as PurchaseRow)
       await world.step(id, 'releasing', { failureCode })
@@ -43,6 +43,13 @@ test('what is older than an hour does not count', async () => {
     declines: 0,
     declinedCards: 0,
   })
+})
+
+test('a large purchase with a card does not hide a small one with it [G7]', async () => {
+  const { attempt } = await shop()
+  await attempt('a')
+  await attempt('a', 'OUT_OF_STOCK', 3)
+  expect((await attempt('b', 'OUT_OF_STOCK', 2))?.ofAddress?.cardTotals).toEqual([500, 1_000])
 })
 
 test('only the latest 20 cards are kept', async () => {

@@ -29,7 +29,7 @@ type Key = Pick<ActivityRow, 'subject'>
 type Recent = {
   /** Those in which something has happened. */
   readonly periods: readonly { startMs: number; purchases: number; declines: number }[]
-  /** Each with its latest purchase. */
+  /** Each with its latest purchase, and its smallest total. */
   readonly cards: readonly {
     tag: string
     serial: number
@@ -55,8 +55,10 @@ export async function countPurchase(
   assert(buyer !== undefined, 'accounts are never removed, so a purchase has a buyer')
   const count = async (key: Key): Promise<Activity> => {
     const row = await counted(key, 'purchases', tables, nowMs)
-    const declined = row.cards.some((card) => card.tag === tag && card.declined)
-    const card = { tag, serial, total: total.amount, atMs: nowMs, declined }
+    const known = row.cards.find((card) => card.tag === tag)
+    // A large purchase that is made to fail must not hide a small one.
+    const smallest = Math.min(total.amount, known?.total ?? Infinity)
+    const card = { tag, serial, total: smallest, atMs: nowMs, declined: known?.declined ?? false }
     const cards = [...row.cards.filter((other) => other.tag !== tag), card].slice(-CARDS_MAX)
     store(key, { ...row, cards }, tables, nowMs)
     return summaryOf({ ...row, cards })

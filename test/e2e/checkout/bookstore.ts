@@ -7,6 +7,8 @@ import { until } from '../../until.ts'
 import { decliningCard, newSeller, uniqueName, usd } from '../people.ts'
 import { type Market, offer, paymentOf, rule } from './market.ts'
 
+export const sessionsMax = 5
+
 const creditCard = { number: '4242424242424242', expirationDate: '12/39', cvv: '123' }
 
 function orderOf(quantities: Readonly<Record<string, number>>, more: object = {}) {
@@ -82,6 +84,30 @@ export function bookstoreRules(market: () => Market): void {
     expect((await seller.listSales()).items).toHaveLength(1)
     const another = await checkOut({ ...order, shippingMethod: 'Express' }, { key: 'once' })
     expect(another.status).toBe(422)
+    const unwilling = { ...order, termsAndConditionsAccepted: false }
+    expect((await checkOut(unwilling, { key: 'once' })).status).toBe(422)
+  })
+
+  it('an order that was rejected stays so, and its key is that of one card only [D3]', async () => {
+    const { checkOut, seller, name } = await scene()
+    const statusWith = async (number: string) => {
+      const order = orderOf({ [name]: 1 }, { creditCard: { ...creditCard, number } })
+      return (await checkOut(order, { key: name })).body.status
+    }
+    expect(await statusWith(creditCard.number)).toBe('Order Rejected')
+    await offer(seller, { name })
+    expect(await statusWith(creditCard.number)).toBe('Order Rejected')
+    expect(await statusWith('5555555555554444')).toBe('Order Approved')
+  })
+
+  it("a repeat tells the outcome after the guest's session has ended [D3]", async () => {
+    const { checkOut, seller, name } = await scene()
+    await offer(seller, { name, quantity: 999 })
+    const order = orderOf({ [name]: 1 }, { user: { name: 'New', contact: randomUUID() } })
+    const first = await checkOut(order, { key: 'first' })
+    // Each order has a session, and the oldest one of an account makes room.
+    for (let n = 0; n < sessionsMax; n += 1) await checkOut(order)
+    expect((await checkOut(order, { key: 'first' })).text).toBe(first.text)
   })
 
   it('says that an order under review is pending, and later what became of it [D2]', async () => {

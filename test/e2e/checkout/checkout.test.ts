@@ -1,7 +1,7 @@
 /** Refunds, screening, "bought together" and the bookstore's checkout, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../databases.ts'
-import { bookstoreRules } from './bookstore.ts'
+import { bookstoreRules, sessionsMax } from './bookstore.ts'
 import { cardTestingRules } from './card-testing.ts'
 import { type Market, openMarket } from './market.ts'
 import { refundRules } from './refunds.ts'
@@ -12,8 +12,12 @@ let market: Market
 
 beforeAll(async () => {
   const flags = ['--customers', '3', '--products', '1', '--sellers', '1', '--buyers', '2']
-  // This limit would stop the thieves, too. The rules must do it alone.
-  market = await openMarket(flags, { BOOKSTORE_CHECKOUT: 'yes', RATE_LIMIT_FAILED_PURCHASES: '0' })
+  market = await openMarket(flags, {
+    BOOKSTORE_CHECKOUT: 'yes',
+    SESSIONS_MAX: String(sessionsMax),
+    // This limit would stop the thieves, too. The rules must do it alone.
+    RATE_LIMIT_FAILED_PURCHASES: '0',
+  })
 })
 afterAll(async () => {
   await market?.remove()

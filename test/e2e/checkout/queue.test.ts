@@ -1,4 +1,5 @@
 /** The rules of docs/domain.md about the queue. Each server has one turn, so that it fills. */
+import axios from 'axios'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { runSpike } from '../../../bench/spike/spike.ts'
 import { existingCluster } from '../../../launcher/cluster/cluster.ts'
@@ -35,6 +36,8 @@ it('buyers see their place, and another server serves them without the card [W1,
     expect((await buyer.me()).tier).toBe(tier)
     ready.push({ buyer, cart: await buyer.addToCart(item.id, 1) })
   }
+  const leaving = await newBuyer(report)
+  await leaving.addToCart(item.id, 1)
   await seller.changePrice(item.id, usd(800))
 
   // The first purchase takes the only turn, and cannot get its units.
@@ -45,6 +48,9 @@ it('buyers see their place, and another server serves them without the card [W1,
   await until(async () =>
     /drives 1 purchase/.test((await market.agoraMeanwhile(['status'])).stdout),
   )
+  const url = `${report.buyers[0]}/v1/purchases`
+  const headers = { Authorization: `Bearer ${leaving.token}` }
+  await expect(axios.post(url, { card: goodCard }, { headers, timeout: 1_000 })).rejects.toThrow()
   const queued = []
   for (const { buyer, cart } of others) {
     queued.push({ buyer, purchase: await buyer.startPurchase(cart, goodCard) })
@@ -71,6 +77,7 @@ it('buyers see their place, and another server serves them without the card [W1,
   const sold = (await seller.listSales()).items.map(({ purchaseId }) => purchaseId).reverse()
   const ids = queued.map(({ purchase }) => purchase.id)
   expect(sold.filter((one) => ids.includes(one))).toEqual([3, 0, 1, 2].map((n) => ids[n]))
+  expect((await leaving.listPurchases()).items).toEqual([])
   await stuck
   restart('buyer-0')
 })

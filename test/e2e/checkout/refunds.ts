@@ -38,8 +38,8 @@ export function refundRules(market: () => Market): void {
     await until(async () => (await counts()).purchased === 3, 'it is completed')
     expect(await counts()).toEqual({ left: 4, sold: 1, purchased: 3, repaid: 2_000 })
     expect((await seller.listChanges({ cursor })).items).toMatchObject([
-      { op: 'UPDATE', key: lamp.id },
       { op: 'UPDATE', key: saleId },
+      { op: 'UPDATE', key: lamp.id },
     ])
 
     await seller.refund(saleId, { quantity: 1 })

@@ -32,7 +32,7 @@ export function screeningRules(market: () => Market): void {
   })
 
   it('a file that is wrong does not replace the rules [G2]', async () => {
-    await market().useRules('rules: [{name: a, when: purchase.totl > 1}]')
+    await market().useRules(rule('purchase.totl > 1', 'allow'))
     const { buyer, item } = await scene()
     await expect(begin(buyer, item.id)).rejects.toMatchObject({ code: 'PURCHASE_REFUSED' })
     const { agora, rulesFile } = market()
