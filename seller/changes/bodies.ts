@@ -25,11 +25,7 @@ const change = z
       kind: z.literal('sale'),
       op,
       key: z.string().meta({ examples: ['17'] }),
-      data: z
-        .object(sale.shape)
-        .omit({ id: true })
-        .partial({ refunded: true, returned: true })
-        .meta({ description: '`key` is its id. `refunded` and `returned` are left out while 0.' }),
+      data: sale,
     }),
   ])
   .meta({ id: 'Change' })
@@ -46,6 +42,7 @@ export type ChangeBody = z.infer<typeof change>
 export type ChangePageBody = z.infer<typeof changePage>
 
 export function changeBody({ kind, op, key, data }: Change): ChangeBody {
-  // The products group writes `data` in this form (db-products/feed.ts).
-  return { kind, op, key, data: JSON.parse(data) } as ChangeBody
+  // The products group writes `data` in this form (db-products/feed.ts), but leaves these out.
+  const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : {}
+  return { kind, op, key, data: { ...known, ...JSON.parse(data) } } as ChangeBody
 }
