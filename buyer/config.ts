@@ -13,7 +13,7 @@ export function buyerConfig(read: ConfigReader) {
   return {
     buyerServers: read.servers('BUYER_SERVERS', fallback),
     /** How many purchases one server drives at once, and how many may wait for all of them. */
-    purchasesAtOnce: read.integer('PURCHASES_AT_ONCE', 16, [1, 10_000]),
+    purchasesAtOnce: read.integer('PURCHASES_AT_ONCE', 32, [1, 10_000]),
     queueMax: read.integer('PURCHASE_QUEUE_MAX', 10_000, [1, 1_000_000]),
     screeningRules: resolve(read.optional('SCREENING_RULES') ?? usualRules),
     hasBookstoreDoor: read.oneOf('BOOKSTORE_CHECKOUT', ['yes', 'no'], 'no') === 'yes',

@@ -24,7 +24,7 @@ const LOOK_EVERY_MS = 100
 
 export type TurnsOptions = {
   readonly ports: Ports
-  /** Purchases that this server drives at once. Half as many may be joining the queue. */
+  /** Purchases that this server drives at once. A quarter as many may be joining the queue. */
   readonly atOnce: number
   /** Purchases in the queue. */
   readonly queueMax: number
@@ -72,7 +72,7 @@ export class Turns {
   /** A turn, if one is free and nobody is waiting for it. */
   takeFree(): Permit | undefined {
     const isWanted = this.#isAdmitting || this.#line.length + this.#queueLength > 0
-    const isFree = this.#freeTurns > 0 && !isWanted
+    const isFree = this.#busy.driving < this.#options.atOnce && !isWanted
     return isFree ? this.#permit('driving') : undefined
   }
 
@@ -102,8 +102,9 @@ export class Turns {
     this.#isStopped = true
   }
 
+  /** Those who wait get only half of the turns. So each is served quickly, and the order counts. */
   get #freeTurns(): number {
-    return this.#options.atOnce - this.#busy.driving
+    return Math.ceil(this.#options.atOnce / 2) - this.#busy.driving
   }
 
   get #queueLength(): number {
@@ -149,7 +150,7 @@ export class Turns {
       wake(this.#permit('driving'))
     }
     void this.#admit()
-    while (this.#busy.joining < Math.min(atOnce / 2, queueMax - this.#queueLength)) {
+    while (this.#busy.joining < Math.min(atOnce / 4, queueMax - this.#queueLength)) {
       const among = line.tiersWaiting(ports.clock.nowMs() - JOIN_AFTER_MS)
       if (among.length === 0) break
       line.takeNext(among).wake(this.#permit('joining'))

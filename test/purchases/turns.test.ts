@@ -8,7 +8,7 @@ import { seededRandom } from '../../common/random.ts'
 import { ModelServer } from './network.ts'
 import { VirtualTime } from './virtual-time.ts'
 
-function openServer({ queued = noneQueued, queueMax = 100 } = {}) {
+function openServer({ queued = noneQueued, queueMax = 100, atOnce = 1 } = {}) {
   const random = seededRandom(1)
   const time = new VirtualTime(random)
   const clock = new ModelServer('buyer-0', time)
@@ -20,7 +20,7 @@ function openServer({ queued = noneQueued, queueMax = 100 } = {}) {
     return { purchases: Array(count).fill({ state: 'completed' }), queued }
   }
   const ports = { clock, random, records: { admit }, boughtTogether: () => [] } as unknown as Ports
-  const turns = new Turns({ ports, atOnce: 1, queueMax, claimedBy: 'me', report: () => undefined })
+  const turns = new Turns({ ports, atOnce, queueMax, claimedBy: 'me', report: () => undefined })
   const permits: Permit[] = []
   const arrive = (tier: Tier, holdMs?: number): void =>
     void turns.waitInLine(tier, '192.0.2.1').then(
@@ -42,6 +42,16 @@ it('serves a short wait from the line, the higher tier first, without the queue 
   await time.run(10_000)
   expect(events).toEqual(['premium is served', 'standard is served', 'guest is served'])
   expect(turns.takeFree()).toBeDefined()
+})
+
+it('uses only half of its turns while requests wait', async () => {
+  const { turns, time, events, arrive } = openServer({ atOnce: 4 })
+  const taken = [1, 2, 3, 4, 5].flatMap(() => turns.takeFree() ?? [])
+  expect(taken).toHaveLength(4)
+  for (const _ of taken) arrive('standard')
+  for (const permit of taken) permit.end()
+  await time.run(JOIN_AFTER_MS - 1)
+  expect(events).toEqual(['standard is served', 'standard is served'])
 })
 
 it('lets a few at a time join the queue after a longer wait', async () => {
