@@ -14,16 +14,19 @@ export function accountView(account: AccountRow): AccountView {
 }
 
 /** Without the extras that are null, for the same reason. `place`: in the queue. */
-export type PurchaseView = Omit<PurchaseRow, keyof PurchaseExtras> &
-  Partial<PurchaseExtras> & { readonly place?: number }
+export type PurchaseView = Omit<PurchaseRow, keyof PurchaseExtras> & {
+  [Extra in keyof PurchaseExtras]?: PurchaseExtras[Extra] | undefined
+} & { readonly place?: number }
 
 export function purchaseView(purchase: PurchaseRow): PurchaseView {
-  const { facts, screening, ticket: _, bought_together, ...view } = purchase
+  const { facts, screening, bought_together } = purchase
+  // Stored results leave out what is undefined.
   return {
-    ...view,
-    ...(facts && { facts }),
-    ...(screening && { screening }),
-    ...(bought_together && { bought_together }),
+    ...purchase,
+    facts: facts ?? undefined,
+    screening: screening ?? undefined,
+    ticket: undefined,
+    bought_together: bought_together ?? undefined,
   }
 }
 

@@ -5,6 +5,7 @@
  */
 import { assert } from '../../common/assert.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { PurchaseView } from '../apply/outcomes.ts'
 import type { OpenPurchase } from '../commands/command.ts'
 import {
   type Activity,
@@ -39,7 +40,7 @@ type Recent = {
   }[]
 }
 
-export function factsOf({ facts }: Partial<Pick<PurchaseRow, 'facts'>>): BuyerFacts | null {
+export function factsOf({ facts }: Pick<PurchaseView, 'facts'>): BuyerFacts | null {
   return facts ? JSON.parse(facts) : null
 }
 

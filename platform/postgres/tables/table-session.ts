@@ -78,7 +78,7 @@ export class SqlTableSession implements TableSession {
 
   put<Row extends object, Key extends keyof Row & string>(table: Table<Row, Key>, row: Row): void {
     const rows = this.#rowsOf(table)
-    const stored = storedRow(rows.table, row)
+    const stored = storedRow(rows.table, row, rows.known.get(keyText(rows.table, row))?.row)
     this.#change(rows, { row: stored, key: stored, isChanged: true })
   }
 

@@ -17,6 +17,18 @@ describe('stored values', () => {
     expect(JSON.stringify(storedJson(own))).toBe('{"__proto__":{"x":1}}')
   })
 
+  it('keep their own keys, whatever similar objects came before', () => {
+    const similar = [{ id: 1, b: 2 }, { id: 1, a: 2 }, { id: 1, a: 2, c: 3 }, { id: 1 }, {}]
+    for (const one of [...similar, ...similar]) expect(storedJson(one)).toEqual(one)
+    for (const _ of [1, 2]) expect(() => storedJson({ id: 1, '\0': 2 })).toThrow()
+  })
+
+  it('share what has not changed with the row before', () => {
+    const before = storedRow(table, row)
+    expect(storedRow(table, { ...before, n: 2 }, before).doc).toBe(before.doc)
+    expect(() => storedRow(table, { ...before, n: 1.5 }, before)).toThrow()
+  })
+
   it('are frozen, and independent of the original', () => {
     const original = { ...row, doc: { list: [1] } }
     const stored = storedRow(table, original) as typeof original

@@ -158,17 +158,21 @@ function quote(name: string): string {
  * A frozen copy of `row`, exactly as it will come back from PostgreSQL. A row that was just put is
  * read from memory on one replica, and from the database on another one where a batch ended in
  * between. Both must see the same, down to the order of the keys in a JSON object.
+ *
+ * `before`: a stored row. Values that `row` shares with it are not checked and copied again.
  */
 export function storedRow(
   table: { readonly name: string; readonly columns: Readonly<Record<string, ColumnType>> },
   row: object,
+  before?: AnyRow,
 ): AnyRow {
   const copy: Record<string, unknown> = {}
   let columns = 0
   for (const column in table.columns) {
     const type = table.columns[column] as ColumnType
     const value = (row as AnyRow)[column]
-    const stored = value === null ? null : storedValue(type, value)
+    const isStored = value === null || (type !== 'bytea' && value === before?.[column])
+    const stored = isStored ? value : storedValue(type, value)
     if (stored === undefined)
       assert(false, `${table.name}.${column} is a ${type}, not ${typeof value}`)
     copy[column] = stored
@@ -228,19 +232,33 @@ export function storedJson(value: unknown): unknown {
 function storedObject(value: object): object {
   const prototype = Object.getPrototypeOf(value)
   assert(prototype === Object.prototype || prototype === null, 'JSON objects are plain objects')
-  const keys = Object.keys(value)
-  const areAscii = /^[ -~]*$/.test(keys.join(''))
-  keys.sort(areAscii ? (a, b) => a.length - b.length || (a < b ? -1 : 1) : byJsonbOrder)
   const copy: Record<string, unknown> = {}
-  for (const key of keys) {
+  for (const key of inJsonbOrder(Object.keys(value))) {
     const item = (value as AnyRow)[key]
     if (item === undefined) continue
-    if (!areAscii) storableText(key)
     // An assignment would set the prototype.
     if (key !== '__proto__') copy[key] = storedJson(item)
     else Object.defineProperty(copy, key, { value: storedJson(item), enumerable: true })
   }
   return Object.freeze(copy)
+}
+
+/** By their first key. Most objects have one of a few shapes, and sorting is what takes the time. */
+const shapes = new Map<string, { readonly keys: string[]; readonly sorted: string[] }[]>()
+const shapesMax = { firstKeys: 256, each: 8 }
+
+function inJsonbOrder(keys: string[]): readonly string[] {
+  const [first = ''] = keys
+  const similar = shapes.get(first) ?? []
+  for (const shape of similar) {
+    const isSame =
+      shape.keys.length === keys.length && shape.keys.every((key, n) => key === keys[n])
+    if (isSame) return shape.sorted
+  }
+  const sorted = keys.map(storableText).sort(byJsonbOrder)
+  if (shapes.size >= shapesMax.firstKeys) shapes.clear()
+  shapes.set(first, [{ keys, sorted }, ...similar].slice(0, shapesMax.each))
+  return sorted
 }
 
 /** By length in bytes, then bytewise. */
