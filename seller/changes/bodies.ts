@@ -41,7 +41,7 @@ export const changePage = z.object({
 export type ChangeBody = z.infer<typeof change>
 export type ChangePageBody = z.infer<typeof changePage>
 
-export function changeBody({ kind, op, key, data }: Change): ChangeBody {
+export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): ChangeBody {
   // The products group writes `data` in this form (db-products/feed.ts), but leaves these out.
   const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : {}
   return { kind, op, key, data: { ...known, ...JSON.parse(data) } } as ChangeBody

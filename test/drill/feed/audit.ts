@@ -4,6 +4,7 @@ import { customersFeed } from '../../../db-customers/feed.ts'
 import { productsFeed } from '../../../db-products/feed.ts'
 import { messageOf } from '../../../partners/feed/topics.ts'
 import type { ChangeRow } from '../../../replication/feed/feed.ts'
+import { changeBody } from '../../../seller/changes/bodies.ts'
 import { withDatabase } from '../../e2e/databases.ts'
 import { copyFrom, entriesOf, type Received } from './journal.ts'
 import type { ReaderPlan } from './reader.ts'
@@ -48,7 +49,8 @@ export function judge({ kind, journal }: ReaderPlan, truth: Truth, sellerId: num
     stored.flatMap((one) => {
       if (kind === 'seller events' && one.owner !== sellerId) return []
       if (!kind.endsWith('broker')) {
-        return { op: one.op, key: `${one.kind} ${one.key}`, data: JSON.parse(one.data) }
+        const data = kind === 'seller events' ? changeBody(one).data : JSON.parse(one.data)
+        return { op: one.op, key: `${one.kind} ${one.key}`, data }
       }
       if (!['client', 'item', 'order'].includes(one.kind)) return []
       const { topic, payload } = messageOf(one)
