@@ -4,17 +4,20 @@
  * group time may lag, 2.5 s until the next round of recovery, and the work itself.
  */
 
-/** How long a claim is valid, on group time. Every recorded step renews it. */
-export const CLAIM_SECONDS = 10
 /**
- * Other servers take over a purchase that has not moved for this long. That is longer than a claim,
+ * How long a claim is valid, on group time. Every recorded step renews it. Group time moves in
+ * steps of about 5 s. This lies between two of them, so it always ends with the second one.
+ */
+export const CLAIM_SECONDS = 8
+/**
+ * Other servers take over a purchase that has not moved for this long. That is a whole step later,
  * so that a buyer who repeats the request, which brings the card again, can claim it first.
  */
 export const STALLED_AFTER_MS = 13_000
 /** The longest pause between two rounds of recovery. Half the interval of the groups' clocks. */
 export const RECOVERY_INTERVAL_MS = 2_500
 /** How long recovery works on one purchase: less than a claim lasts. */
-export const RECOVERY_WORK_MS = 9_000
+export const RECOVERY_WORK_MS = 7_500
 /** A request that has waited this long for a turn joins the queue. A shorter wait is not worth it. */
 export const JOIN_AFTER_MS = 2_000
 /** One that could not even join by then is refused. */

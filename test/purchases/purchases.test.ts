@@ -26,7 +26,7 @@ const calm: Scenario = {
   seed: 1,
   mishapRate: 0,
   outages: [],
-  groupTimeLagMs: 5_000,
+  groupTime: { stepMs: 5_000, firstStepAtMs: 5_000 },
   forgets: true,
   items: [{ quantity: 5, price: 10 }],
   edits: [],
@@ -92,6 +92,22 @@ describe('purchases, whatever dies and however late messages arrive', () => {
       ]
       const scenario = { ...calm, seed: diesAfter, carts: [{ ...cart, requests }] }
       expect(await run(scenario, within30s)).toMatchObject({ problems: [], endings: ['completed'] })
+    }
+  })
+
+  it('are taken over by a repeat before recovery gives them up, also if group time jitters [P4]', async () => {
+    // On a busy server, a repeat waits in the line first.
+    const requests = [
+      { ...request, diesAfter: 3 },
+      { ...request, afterMs: 3_000 },
+    ]
+    const base = { ...calm, carts: [{ ...cart, requests }], recovering: [alive, alive, alive] }
+    for (const stepMs of [4_500, 4_990, 5_010, 5_500]) {
+      for (let firstStepAtMs = 100; firstStepAtMs < stepMs; firstStepAtMs += 400) {
+        const groupTime = { stepMs, firstStepAtMs }
+        const { endings } = await run({ ...base, groupTime }, within30s)
+        expect(endings, JSON.stringify(groupTime)).toEqual(['completed'])
+      }
     }
   })
 

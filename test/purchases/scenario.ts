@@ -60,7 +60,8 @@ export type Scenario = {
   readonly seed: number
   readonly mishapRate: number
   readonly outages: Faults['outages']
-  readonly groupTimeLagMs: number
+  /** Group time moves in steps of about 5 s. */
+  readonly groupTime: { readonly stepMs: number; readonly firstStepAtMs: number }
   /** The groups do not keep the outcomes of steps: see GroupOptions. */
   readonly forgets: boolean
   readonly items: readonly { readonly quantity: number; readonly price: number }[]
@@ -142,7 +143,10 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
     }),
     { maxLength: 1 },
   ),
-  groupTimeLagMs: fc.integer({ min: 0, max: 5_000 }),
+  groupTime: fc.record({
+    stepMs: fc.integer({ min: 4_500, max: 5_500 }),
+    firstStepAtMs: fc.integer({ min: 0, max: 4_500 }),
+  }),
   forgets: fc.boolean(),
   items: fc.array(
     fc.record({

@@ -46,8 +46,8 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
   const { mishapRate, outages, forgets } = scenario
   const faults: Faults = { mishapRate, outages, untilMs: faultsUntilMs }
   const network = { time, random, faults }
-  const groupTimeMs = () =>
-    epochMs + Math.floor(Math.max(0, time.nowMs() - scenario.groupTimeLagMs))
+  const { stepMs, firstStepAtMs } = scenario.groupTime
+  const groupTimeMs = () => epochMs + Math.floor((time.nowMs() - firstStepAtMs) / stepMs) * stepMs
   const watch: Watch = new Watch(
     () => ({ customers: customers.tables, products: products.tables }),
     scenario.queueMax,
