@@ -64,6 +64,24 @@ describe('connections', () => {
     await expect.poll(() => statusFor(server, '127.0.0.2')).toBe(200)
   })
 
+  it('without a request make room for others of their address', async () => {
+    const { server, paths, warnings } = await start({ connections: { perAddressMax: 3 } })
+    const [busy, ofOther] = [open(server, '127.0.0.2'), open(server, '127.0.0.3')]
+    busy.write(get('/slow'))
+    ofOther.resume().write(get('/used'))
+    await expect.poll(() => paths).toHaveLength(2)
+    const used: Socket[] = []
+    for (let n = 0; n < 5; n += 1) {
+      const socket = open(server, '127.0.0.2').resume()
+      socket.write(get('/used'))
+      await expect.poll(() => socket.bytesRead).toBeGreaterThan(0)
+      used.push(socket)
+    }
+    const closed = () => [busy, ofOther, ...used].map(({ destroyed }) => destroyed)
+    await expect.poll(closed).toEqual([false, false, true, true, true, false, false])
+    expect(warnings).toEqual([])
+  })
+
   it('of a proxy are not limited, because they belong to many clients', async () => {
     const isProxy = (address: string) => address === '127.0.0.2'
     const { server } = await start({ connections: { perAddressMax: 1, isProxy } })

@@ -9,6 +9,7 @@ import type { Logger } from '../../log.ts'
 import { Warnings } from '../../warnings.ts'
 import { limitedAddress } from '../rate-limit.ts'
 import { ChunkLimit } from './chunks.ts'
+import { IdleConnections } from './idle.ts'
 
 export type ConnectionLimits = {
   /** Open connections in total. */
@@ -41,8 +42,7 @@ export class Connections {
   readonly #warnings: Warnings
   /** Without those of proxies. */
   readonly #byAddress = new Map<string, Set<Socket>>()
-  /** Those that have had a request, and have none now. */
-  readonly #idle = new Set<Socket>()
+  readonly #idle = new IdleConnections()
   /** When the last flood from an address was. */
   readonly #floodedAtMs = new LruMap<string, number>(FLOODS_MAX)
   readonly #chunks = new ChunkLimit((socket) =>
@@ -68,7 +68,7 @@ export class Connections {
       })
       // Makes room for the next ones. Clients that are still there connect again. Not
       // closeIdleConnections(): since Node 26 it also closes those that wait for their first request.
-      if (open >= max) for (const idle of this.#idle) idle.destroy()
+      if (open >= max) this.#idle.closeAll()
       const { remoteAddress = '' } = socket
       if (perAddressMax > 0 && !isProxy(remoteAddress))
         this.#admit(socket, limitedAddress(remoteAddress))
@@ -95,7 +95,8 @@ export class Connections {
       return
     }
     const sockets = this.#byAddress.get(address) ?? new Set()
-    if (sockets.size >= max) {
+    // Idle ones stay for minutes. They must not keep out all others who share their address.
+    if (sockets.size >= max && !this.#idle.closeOldestOf(address)) {
       const text = 'refuses connections from an address: too many are open'
       this.#warnings.warn(address, { address, max }, text)
       socket.destroy()
