@@ -35,8 +35,8 @@ export type ListenOptions = {
 
 /** Bodies are small. A client that sends one slowly would keep a connection busy. */
 const REQUEST_TIMEOUT_MS = 10_000
-/** From the beginning of the request. No work takes nearly as long. */
-const RESPONSE_TIMEOUT_MS = 60_000
+/** From the beginning of the request. The longest work is a purchase in a line, with 70 s. */
+export const RESPONSE_TIMEOUT_MS = 90_000
 /**
  * Longer than clients keep idle connections, so that the client closes them. Otherwise a proxy may
  * send a request just when the server closes, and answer 502. Google's load balancer keeps them for

@@ -1,10 +1,11 @@
 /** The line of one server, in virtual time. The queue behind it is as long as a test says. */
 import { expect, it } from 'vitest'
 import type { Ports } from '../../buyer/purchase/ports.ts'
-import { JOIN_AFTER_MS, LINE_WAIT_MAX_MS } from '../../buyer/purchase/timing.ts'
+import { ANSWER_WITHIN_MS, JOIN_AFTER_MS, LINE_WAIT_MAX_MS } from '../../buyer/purchase/timing.ts'
 import { type Permit, Turns } from '../../buyer/purchase/turns.ts'
 import { noneQueued, type Tier } from '../../common/fair-queue.ts'
 import { seededRandom } from '../../common/random.ts'
+import { RESPONSE_TIMEOUT_MS } from '../../platform/http/listen.ts'
 import { ModelServer } from './network.ts'
 import { VirtualTime } from './virtual-time.ts'
 
@@ -78,6 +79,10 @@ it('refuses those that cannot join a full queue within a minute [W1]', async () 
   expect(events).toEqual([])
   await time.run(LINE_WAIT_MAX_MS + 1_000)
   expect(events).toEqual(['standard OVERLOADED'])
+})
+
+it('answers the last in the line before the server closes its connection', () => {
+  expect(LINE_WAIT_MAX_MS + ANSWER_WITHIN_MS).toBeLessThan(RESPONSE_TIMEOUT_MS)
 })
 
 it('lets only a higher tier pass the queue, and not for ever [W2]', async () => {
