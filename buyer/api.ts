@@ -34,7 +34,7 @@ export type {
 const PURCHASE_TIMEOUT_MS = 15_000
 /** How long `buy` waits for a purchase that is not in the queue. Servers settle it within 30 s. */
 const SETTLED_WITHIN_MS = 45_000
-/** The server answers as soon as the purchase has ended. The pause is for one that does not wait. */
+/** The server answers as soon as the purchase has ended. The pause is for one that doesn't. */
 const WAIT = { prefer: 'wait=10' }
 const POLL_MS = 300
 
@@ -64,7 +64,7 @@ export type BuyerClient = AccountClient<BuyerBody> & {
   /**
    * Buys the whole cart and waits for the outcome. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED,
    * CART_EMPTY, CART_CHANGED (it is not the seen one any more), PURCHASE_REFUSED,
-   * PURCHASE_ABANDONED. PURCHASE_IN_PROGRESS also if this one is under review, which may take hours.
+   * PURCHASE_ABANDONED. PURCHASE_IN_PROGRESS also during a review, which may take hours.
    */
   buy(seen: SeenCart, card: Card, options?: BuyOptions): Promise<PurchaseBody>
   /** Like `buy`, but returns as soon as the purchase has to wait in the queue or for a review. */

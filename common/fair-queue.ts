@@ -9,7 +9,7 @@ import { assert } from './assert.ts'
 export const tiers = ['premium', 'standard', 'guest'] as const
 export type Tier = (typeof tiers)[number]
 
-/** While all lanes are full, 16 premium purchases are served for 2 standard ones and 1 of a guest. */
+/** While all tiers wait, 16 premium purchases are served for 2 standard ones and 1 of a guest. */
 export const strides: Readonly<Record<Tier, number>> = { premium: 1, standard: 8, guest: 16 }
 
 /** The numbers from `served` to `joined` − 1 are waiting. */

@@ -63,7 +63,7 @@ export type SellerClient = AccountClient<SellerBody> & {
   removeItems(itemIds: readonly string[], options?: WriteOptions): Promise<number>
   /** Newest first. */
   listSales(query?: PageQuery): Promise<PageBody<SaleBody>>
-  /** Returns once it has begun; followRefund() waits for its end. SALE_NOT_FOUND, NOT_REFUNDABLE. */
+  /** Returns once it has begun: see followRefund(). SALE_NOT_FOUND, NOT_REFUNDABLE. */
   refund(saleId: string, what: RefundRequest, options?: WriteOptions): Promise<RefundBody>
   /** REFUND_NOT_FOUND */
   getRefund(refundId: string): Promise<RefundBody>

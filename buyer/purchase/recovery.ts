@@ -1,5 +1,5 @@
 /**
- * Every buyer server runs this loop. It finds what no server is driving: purchases that have stalled
+ * Every buyer server runs this loop. It finds what nobody is driving: purchases that have stalled
  * or whose review is over, refunds, and a queue. It has no card, so it can only capture a payment
  * that is authorized already.
  */

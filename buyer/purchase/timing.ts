@@ -18,13 +18,13 @@ export const STALLED_AFTER_MS = 13_000
 export const RECOVERY_INTERVAL_MS = 2_500
 /** How long recovery works on one purchase: less than a claim lasts. */
 export const RECOVERY_WORK_MS = 7_500
-/** A request that has waited this long for a turn joins the queue. A shorter wait is not worth it. */
+/** A request joins the queue after waiting this long for a turn. Sooner is not worth the cost. */
 export const JOIN_AFTER_MS = 2_000
 /** One that could not even join by then is refused. */
 export const LINE_WAIT_MAX_MS = 60_000
 /** A purchase gives its turn to another one when its card takes this long. */
 export const SLOW_CARD_MS = 1_000
-/** From the end of the line. A request that takes longer is answered 202, with the purchase as it is. */
+/** From the end of the line. After that, the answer is 202, with the purchase as it is. */
 export const ANSWER_WITHIN_MS = 10_000
 /** How long the server that has the card goes on with a purchase, also after it has answered. */
 export const DRIVE_WITHIN_MS = 30_000

@@ -54,7 +54,7 @@ export class Turns {
   readonly #busy = { driving: 0, joining: 0 }
   /** As the group has last told it. */
   #queued = noneQueued
-  /** In strides. Admitting earns it and passing the queue uses it up, so each tier gets its share. */
+  /** In strides. Admitting earns it and passing the queue spends it, so each tier has its share. */
   #credit = 0
   #queueMayHaveGrown = false
   #isAdmitting = false

@@ -1,4 +1,4 @@
-/** The connections that have had a request, and have none now. Closing them costs a client little. */
+/** Connections that have had a request, and have none now. Closing them costs a client little. */
 import type { Socket } from 'node:net'
 import { limitedAddress } from '../rate-limit.ts'
 

@@ -243,7 +243,7 @@ function storedObject(value: object): object {
   return Object.freeze(copy)
 }
 
-/** By their first key. Most objects have one of a few shapes, and sorting is what takes the time. */
+/** By their first key. Most objects have one of a few shapes, and sorting takes the time. */
 const shapes = new Map<string, { readonly keys: string[]; readonly sorted: string[] }[]>()
 const shapesMax = { firstKeys: 256, each: 8 }
 

@@ -1,4 +1,4 @@
-/** The rules that Agora ships, against a thousand attempts of thieves and a thousand honest ones. */
+/** The rules that Agora ships, against a thousand attempts by thieves and as many honest ones. */
 import { expect, it } from 'vitest'
 import { pick, seededRandom } from '../../../common/random.ts'
 import { demoSellers } from '../../../launcher/demo/items.ts'
