@@ -10,6 +10,8 @@ export type Entry =
   | { readonly drop: string }
   | { readonly cursor: string }
   | { readonly isReady: true }
+  /** The highest one that has come for this key. */
+  | { readonly of: string; readonly position: number }
 
 /** Begins with a new line, because the reader may have died in the middle of one. */
 export function addTo(journal: string, entries: readonly Entry[]): void {

@@ -97,15 +97,26 @@ function subscribe(): void {
 }
 
 function receiveWebhooks(): void {
+  const highest = new Map<string, number>()
+  const note = (entry: Entry): void => {
+    if ('drop' in entry) highest.clear()
+    if ('position' in entry) highest.set(entry.of, entry.position)
+  }
+  // A portal that was paused while it sent a request delivers it after those of its successor.
+  const unlessOlder = (change: Sent & { position: number }): Entry[] => {
+    const [one, { position }] = [received(change), change]
+    return position < (highest.get(one.key) ?? 0) ? [] : [one, { of: one.key, position }]
+  }
+  entriesOf(journal).forEach(note)
   const server = createServer(async (request, response) => {
     const json = await text(request).catch(() => undefined)
     if (json === undefined) return
     const body = new Webhook(secret).verify(json, request.headers as Record<string, string>)
-    const { type, changes } = body as { type: string; changes: Sent[] }
-    addTo(
-      journal,
-      type === 'feed.reset' ? [{ drop: '' }, { isReady: true }] : changes.map(received),
-    )
+    const { type, changes } = body as { type: string; changes: (Sent & { position: number })[] }
+    const entries: Entry[] =
+      type === 'feed.reset' ? [{ drop: '' }, { isReady: true }] : changes.flatMap(unlessOlder)
+    addTo(journal, entries)
+    entries.forEach(note)
     response.end()
   })
   server.listen(parseHostPort(addresses[0] ?? ''))
