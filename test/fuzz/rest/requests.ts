@@ -98,7 +98,9 @@ function queryOf(operation: PlacedOperation): fc.Arbitrary<string> {
     fc.option(
       nearly(schema).map((value) =>
         (Array.isArray(value) ? value : [value])
-          .map((one) => `${name}=${inUrl(String(one))}`)
+          .map(
+            (one) => `${name}=${inUrl(typeof one === 'string' ? one : `${JSON.stringify(one)}`)}`,
+          )
           .join('&'),
       ),
       { nil: '', freq: 2 },
