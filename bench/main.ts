@@ -15,6 +15,7 @@ import { raftBench } from './raft.ts'
 import { describeMachine, formatRuns } from './report.ts'
 import { searchBench } from './search/command.ts'
 import { spikeBench } from './spike/command.ts'
+import { storesBench } from './stores/command.ts'
 
 const mixNames = Object.keys(mixes) as MixName[]
 const mixHelp = [
@@ -61,6 +62,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(idleBench())
     .addCommand(feedBench())
     .addCommand(spikeBench())
+    .addCommand(storesBench())
     .addCommand(raftBench())
     .addCommand(broadcastBench())
     .addCommand(datagramsBench())

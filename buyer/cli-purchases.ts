@@ -130,9 +130,10 @@ function describePurchase(purchase: PurchaseBody): string {
     ({ quantity, itemId, name, price }) =>
       `${quantity} × ${itemId}${name === null ? '' : ` ${name}`} at ${formatMoney(price)}`,
   )
-  const refunds = purchase.refunds.map(({ createdAt, total, lines, state }) => {
+  const refunds = purchase.refunds.flatMap(({ createdAt, total, lines, state, reason }) => {
     const units = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`).join(', ')
-    return `${shownTime(createdAt)} ${formatMoney(total)} for ${units}: ${state}`
+    const what = `${shownTime(createdAt)} ${formatMoney(total)} for ${units}: ${state}`
+    return reason === undefined ? [what] : [what, reason]
   })
   return describeFields({
     purchase: purchase.id,

@@ -62,6 +62,7 @@ function showRefund(refund: RefundRow) {
     lines: refund.lines.map(({ itemId, quantity }) => ({ itemId, quantity })),
     total: { amount: total.amount, currency: total.currency },
     restock,
+    reason: refund.reason ?? undefined,
     createdAt: new Date(refund.opened_at_ms).toISOString(),
   }
 }

@@ -130,7 +130,7 @@ CREATE TABLE IF NOT EXISTS state.tickets (
   PRIMARY KEY (tier, number)
 );
 
--- lines: [{itemId, quantity}]. seller_id: null if the operator has asked for it.
+-- lines: [{itemId, quantity}]. seller_id: null unless a seller has asked for it.
 CREATE TABLE IF NOT EXISTS state.refunds (
   id           text    COLLATE "C" PRIMARY KEY,
   serial       bigint  NOT NULL,
@@ -140,7 +140,8 @@ CREATE TABLE IF NOT EXISTS state.refunds (
   lines        jsonb   NOT NULL,
   total        jsonb   NOT NULL,
   restock      boolean NOT NULL,
-  opened_at_ms bigint  NOT NULL
+  opened_at_ms bigint  NOT NULL,
+  reason       text    COLLATE "C"
 );
 CREATE INDEX IF NOT EXISTS refunds_by_purchase ON state.refunds (purchase_id, serial);
 CREATE INDEX IF NOT EXISTS refunds_open ON state.refunds (serial)

@@ -123,7 +123,6 @@ export function customersService(context: ServiceContext<CustomersCommand>): Rpc
       AdmitPurchases: ['buyers'],
       ListEndedPurchases: ['buyers'],
       AdvanceRefund: ['buyers'],
-      OpenRefund: ['sellers'],
       SetTier: [],
       DecideReview: [],
       BrowsePurchases: [],

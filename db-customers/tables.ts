@@ -270,7 +270,7 @@ export type RefundRow = {
   id: string
   serial: number
   purchase_id: string
-  /** Null: the operator has asked for it. */
+  /** Null unless a seller has asked for it. */
   seller_id: number | null
   state: RefundState
   lines: readonly { readonly itemId: string; readonly quantity: number }[]
@@ -278,6 +278,8 @@ export type RefundRow = {
   /** The units go back on sale. */
   restock: boolean
   opened_at_ms: number
+  /** Why nobody can deliver its units. Null if somebody has asked for it. */
+  reason: string | null
 }
 
 export const refunds = defineTable<RefundRow>()({
@@ -293,5 +295,6 @@ export const refunds = defineTable<RefundRow>()({
     total: 'jsonb',
     restock: 'boolean',
     opened_at_ms: 'bigint',
+    reason: 'text',
   },
 })

@@ -33,28 +33,14 @@ export const migrations: readonly Migration[] = [
         ADD COLUMN ticket jsonb,
         ADD COLUMN bought_together jsonb`,
   },
+  {
+    to: 8,
+    // A refund can have a reason. Data from before version 7 gets the table only after this.
+    sql: 'ALTER TABLE IF EXISTS state.refunds ADD COLUMN reason text COLLATE "C"',
+  },
 ]
 
-/** Version 6 has no tiers, screening, queue or refunds. */
+/** In version 7, a refund has no reason. */
 export function inVersionBefore(command: CustomersCommand): CustomersCommand | undefined {
-  switch (command.type) {
-    case 'createAccount':
-      return command.tier === undefined ? command : undefined
-    case 'openPurchase': {
-      const { cardTag: _, address: __, ...known } = command
-      return known
-    }
-    case 'advancePurchase': {
-      const { screening: _, boughtTogether: __, queueMax: ___, ...known } = command
-      return ['queued', 'review', 'approved'].includes(command.to) ? undefined : known
-    }
-    case 'setTier':
-    case 'admitPurchases':
-    case 'decideReview':
-    case 'openRefund':
-    case 'advanceRefund':
-      return undefined
-    default:
-      return command
-  }
+  return command.type === 'openRefund' && command.reason !== undefined ? undefined : command
 }

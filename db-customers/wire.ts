@@ -33,7 +33,8 @@ import { factsOf } from './purchases/activity.ts'
 import type { PurchasePage, ShownPurchase, Unattended } from './purchases/queries.ts'
 import type { Admitted } from './purchases/queue.ts'
 import type { CartFound, CredentialsFound, SessionPage } from './queries.ts'
-import type { Activity, RefundRow } from './tables.ts'
+import type { RefundView } from './purchases/refunds.ts'
+import type { Activity } from './tables.ts'
 
 function accountMessage(account: AccountView): Account__Output {
   return {
@@ -131,13 +132,14 @@ export function unattended({ purchases, refunds, queued }: Unattended): Unattend
   return { ...admitted({ purchases, queued }), refunds: refunds.map(refundMessage) }
 }
 
-export function refundReply(refund: RefundRow, replayed = false): RefundReply__Output {
+export function refundReply(refund: RefundView, replayed = false): RefundReply__Output {
   return { refund: refundMessage(refund), replayed }
 }
 
-function refundMessage(refund: RefundRow): Refund__Output {
+function refundMessage(refund: RefundView): Refund__Output {
   const { id, purchase_id: purchaseId, state, total, restock, opened_at_ms: openedAtMs } = refund
-  return { id, purchaseId, state, lines: [...refund.lines], total, restock, openedAtMs }
+  const reason = refund.reason ?? ''
+  return { id, purchaseId, state, lines: [...refund.lines], total, restock, openedAtMs, reason }
 }
 
 function activityMessage(activity: Activity) {

@@ -27,6 +27,9 @@ import { deleteClient, putClient } from './partners/clients.ts'
 import { deleteOrder, putOrder } from './partners/orders.ts'
 import { deleteProduct, putProduct } from './partners/products.ts'
 import { keepCounterInMemory } from './search/follower.ts'
+import { closeStoreOrder, postpone, routeDueOrders } from './stores/orders.ts'
+import { takeReports } from './stores/reports.ts'
+import { changeStore, openStore, setStock } from './stores/stores.ts'
 import { inVersionBefore, migrations } from './upgrade.ts'
 
 const handlers = {
@@ -49,6 +52,11 @@ const handlers = {
   putOrder,
   deleteOrder,
   putBookmark,
+  openStore,
+  changeStore,
+  setStock,
+  takeReports,
+  closeStoreOrder,
 } satisfies Handlers<ProductsCommand>
 
 /** The value that a command returns when it succeeds. */
@@ -64,9 +72,12 @@ export function productsApplication(currency: string): Application<ProductsComma
     inVersionBefore,
     prefetch,
     apply,
-    // Nothing expires here. Reservations wait for a confirm or a release, and are never deleted.
-    groupTimeMoved: keepCounterInMemory,
-    groupTimeCorrected: async () => {},
+    // Only offers to stores expire. Reservations wait for a confirm or a release.
+    async groupTimeMoved(tables, groupTimeMs) {
+      await keepCounterInMemory(tables)
+      return await routeDueOrders(tables, groupTimeMs)
+    },
+    groupTimeCorrected: postpone,
     feed: productsFeed(currency),
   }
 }

@@ -16,7 +16,7 @@ CREATE TABLE IF NOT EXISTS state.counters (
 -- quantity: units for sale. held: reserved units, which are not part of `quantity` and may come
 -- back. version: incremented by the seller's edits, not by sales. product: {id, fields} if a portal
 -- has put it up. picture: its hash. is_removed: sold out for good, and in no list. The row stays,
--- because carts, orders and sales refer to it.
+-- because carts, orders and sales refer to it. stores: see InStores in tables.ts.
 CREATE TABLE IF NOT EXISTS state.items (
   serial        bigint PRIMARY KEY,
   category      integer NOT NULL,
@@ -33,7 +33,8 @@ CREATE TABLE IF NOT EXISTS state.items (
   created_at_ms bigint NOT NULL,
   product       jsonb,
   picture       text COLLATE "C",
-  is_removed    boolean NOT NULL
+  is_removed    boolean NOT NULL,
+  stores        jsonb
 ) WITH (fillfactor = 80);
 -- No index contains quantity, held, price, up or down, not even in a predicate. So sales and votes
 -- are heap-only updates.
@@ -83,7 +84,7 @@ CREATE TABLE IF NOT EXISTS state.reservations (
 ) WITH (fillfactor = 60); -- each row is updated once
 
 -- sale_serial: numbers the sales in their order, for which group time is too coarse. refunded: units
--- whose money the buyer has got back. returned: those of them that went back on sale.
+-- whose money the buyer has got back. returned: units that went back on sale.
 CREATE TABLE IF NOT EXISTS state.sales (
   sale_serial bigint PRIMARY KEY,
   purchase_id text COLLATE "C" NOT NULL,
@@ -139,3 +140,73 @@ CREATE TABLE IF NOT EXISTS state.bookmarks (
   holder           text COLLATE "C" NOT NULL,
   claimed_until_ms bigint NOT NULL
 ) WITH (fillfactor = 50);
+
+-- Shops on the street. stores/tables.ts explains the columns of this table and of the next three.
+CREATE TABLE IF NOT EXISTS state.stores (
+  id              bigint PRIMARY KEY,
+  seller_id       bigint NOT NULL,
+  name            text COLLATE "C" NOT NULL,
+  key_hash        text COLLATE "C" NOT NULL,
+  answer_within_s integer NOT NULL,
+  wait_s          integer NOT NULL,
+  opened_at_ms    bigint NOT NULL,
+  heard_at_ms     bigint,
+  last_offer      bigint NOT NULL,
+  last_report     bigint NOT NULL,
+  count_round     bigint NOT NULL,
+  position        bigint NOT NULL,
+  shelves         integer NOT NULL,
+  orders          jsonb NOT NULL
+) WITH (fillfactor = 30);
+CREATE INDEX IF NOT EXISTS stores_by_seller ON state.stores (seller_id, id);
+
+CREATE TABLE IF NOT EXISTS state.shelves (
+  store_id      bigint NOT NULL,
+  serial        bigint NOT NULL,
+  seller_id     bigint NOT NULL,
+  own           bigint NOT NULL,
+  online        bigint NOT NULL,
+  promised      bigint NOT NULL,
+  recall        bigint NOT NULL,
+  recall_online bigint NOT NULL,
+  sold          bigint NOT NULL,
+  corrected     bigint NOT NULL,
+  count_round   bigint NOT NULL,
+  position      bigint NOT NULL,
+  PRIMARY KEY (store_id, serial)
+) WITH (fillfactor = 80);
+CREATE INDEX IF NOT EXISTS shelves_by_seller ON state.shelves (seller_id, serial);
+
+CREATE TABLE IF NOT EXISTS state.store_orders (
+  id           bigint PRIMARY KEY,
+  seller_id    bigint NOT NULL,
+  purchase_id  text COLLATE "C" NOT NULL,
+  state        text COLLATE "C" NOT NULL,
+  store_id     bigint,
+  offer        bigint NOT NULL,
+  lines        jsonb NOT NULL,
+  passed_by    jsonb NOT NULL,
+  setback      text COLLATE "C",
+  placed_at_ms bigint NOT NULL,
+  due_at_ms    bigint
+);
+CREATE INDEX IF NOT EXISTS store_orders_by_seller ON state.store_orders (seller_id, id);
+CREATE INDEX IF NOT EXISTS store_orders_open ON state.store_orders (seller_id, id)
+  WHERE state IN ('waiting', 'offered', 'accepted');
+CREATE INDEX IF NOT EXISTS store_orders_open_by_purchase ON state.store_orders (purchase_id)
+  WHERE state IN ('waiting', 'offered', 'accepted');
+CREATE INDEX IF NOT EXISTS store_orders_due ON state.store_orders (due_at_ms, id)
+  WHERE due_at_ms IS NOT NULL;
+CREATE INDEX IF NOT EXISTS store_orders_refunding ON state.store_orders (id)
+  WHERE state = 'refunding';
+
+-- Never deleted, so that a report counts once however late it is repeated.
+CREATE TABLE IF NOT EXISTS state.reports (
+  store_id bigint NOT NULL,
+  number   bigint NOT NULL,
+  id       text COLLATE "C" NOT NULL,
+  kind     text COLLATE "C" NOT NULL,
+  at_ms    bigint NOT NULL,
+  sold     jsonb NOT NULL,
+  PRIMARY KEY (store_id, number, id)
+);

@@ -23,6 +23,7 @@ import * as queries from './queries.ts'
 import * as reads from './read-requests.ts'
 import { IndexFollower } from './search/follower.ts'
 import { searchItems } from './search/search.ts'
+import { storeCalls } from './stores/service.ts'
 import * as wire from './wire.ts'
 
 export function productsService(
@@ -118,13 +119,22 @@ export function productsService(
       wire.sellerRating(await queries.findSeller(source, sellerId)),
     ),
 
+    ...storeCalls(context, currency),
+
     GetStatus: unary((request) => statusReply(context, request), context),
   }
   return {
     definition: productsDefinition(),
     implementation,
     callers: ['sellers', 'buyers'],
-    callersOf: { CountRefund: ['buyers'] },
+    callersOf: {
+      CountRefund: ['buyers'],
+      ListOrdersToRefund: ['buyers'],
+      CloseStoreOrder: ['buyers'],
+      OpenStore: ['sellers'],
+      ChangeStore: ['sellers'],
+      SetStock: ['sellers'],
+    },
     openMethods: ['GetStatus'],
     others: [partnersService(context, currency)],
     upkeep: { run: () => follower.catchUp(), isReady: () => follower.isBuilt },

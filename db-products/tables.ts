@@ -28,6 +28,20 @@ export type ItemRow = {
   picture: string | null
   /** Sold out for good, and in no list. */
   is_removed: boolean
+  /** Null unless it was handed out to stores. */
+  stores: InStores | null
+}
+
+/** stores/units.ts says how these counts fit together. */
+export type InStores = {
+  /** The stores that have a shelf for it. */
+  readonly ids: readonly number[]
+  /** The sum over these shelves. */
+  readonly online: number
+  /** Sold online, and not yet given to a store or to the warehouse. */
+  readonly waiting: number
+  /** Held or waiting, although a till has sold them or found them missing. */
+  readonly short: number
 }
 
 /** `id`: as the partner has chosen it. `fields`: a JSON object, as text. */
@@ -53,6 +67,7 @@ export const items = defineTable<ItemRow>()({
     product: 'jsonb',
     picture: 'text',
     is_removed: 'boolean',
+    stores: 'jsonb',
   },
 })
 
@@ -151,7 +166,7 @@ export type SaleRow = {
   sold_at_ms: number
   /** Units whose money the buyer has got back. */
   refunded: number
-  /** Those of them that went back on sale. */
+  /** Units that went back on sale: by a refund, or because no store could deliver them. */
   returned: number
 }
 

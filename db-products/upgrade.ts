@@ -81,9 +81,16 @@ export const migrations: readonly Migration[] = [
         ADD COLUMN returned bigint NOT NULL DEFAULT 0;
       ALTER TABLE state.sales ALTER COLUMN refunded DROP DEFAULT, ALTER COLUMN returned DROP DEFAULT`,
   },
+  {
+    to: 8,
+    // Items can lie in stores.
+    sql: 'ALTER TABLE state.items ADD COLUMN stores jsonb',
+  },
 ]
 
-/** Version 6 has no refunds. */
+const aboutStores = ['openStore', 'changeStore', 'setStock', 'takeReports', 'closeStoreOrder']
+
+/** Version 7 has no stores. */
 export function inVersionBefore(command: ProductsCommand): ProductsCommand | undefined {
-  return command.type === 'countRefund' ? undefined : command
+  return aboutStores.includes(command.type) ? undefined : command
 }

@@ -26,6 +26,10 @@ export function addPromptCommands(program: Command): void {
       return await runCli(words, { locate, stateDir })
     })
   }
+  add('till', async (words, stateDir) => {
+    const { runCli } = await import('../stores/cli/run.ts')
+    return await runCli(words, { locate: (flags) => findServers('seller', flags), stateDir })
+  }).description("open the prompt of a store's till, or run one of its commands")
   add('partner', async (words, stateDir) => {
     const { runCli } = await import('../partners/cli/run.ts')
     return await runCli(words, { locate: findPortals, stateDir })

@@ -18,6 +18,7 @@ import {
 } from '../shop/http-client.ts'
 import type { BatchItem, BatchResult, ItemRequest, SaleBody, SellerBody } from './bodies.ts'
 import type { ChangePageBody } from './changes/bodies.ts'
+import { createStoresClient, type StoresClient } from './stores/api.ts'
 
 export type { ItemRequest, SaleBody, SellerBody } from './bodies.ts'
 
@@ -39,7 +40,9 @@ export type ChangesQuery = {
 /** `restock`: the units go back on sale. */
 export type RefundRequest = { readonly quantity: number; readonly restock?: boolean }
 
-export type SellerClient = AccountClient<SellerBody> & {
+export type SellerClient = AccountClient<SellerBody> & StoresClient & ItemsClient
+
+type ItemsClient = {
   rating(): Promise<RatingBody>
   createItem(item: ItemRequest, options?: WriteOptions): Promise<ItemVersion>
   /** One result for each item. See batchLimits for how many. */
@@ -74,7 +77,7 @@ export type SellerClient = AccountClient<SellerBody> & {
 export function createSellerClient(options: ClientOptions): SellerClient {
   const api = createApiClient(options)
   const pathOf = (itemId: string): string => `/v1/items/${encodeURIComponent(itemId)}`
-  return Object.assign(createAccountClient<SellerBody>(api), {
+  return Object.assign(createAccountClient<SellerBody>(api), createStoresClient(api), {
     async rating() {
       return (await api.request<RatingBody>({ method: 'get', path: '/v1/me/rating' })).body
     },

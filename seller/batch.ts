@@ -113,7 +113,7 @@ export function addRemoval(api: Api, { groups, sessions, config }: SellerOptions
       idempotent: true,
       body: z.strictObject({ ids }),
       replies: { 200: { description: 'How many were removed', schema: z.object({ removed }) } },
-      problems: ['IDEMPOTENCY_MISMATCH'],
+      problems: ['STILL_IN_STORES', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, body, deadline }) => {
       const session = await sessions.check(request, deadline)

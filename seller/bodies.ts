@@ -71,7 +71,7 @@ export const sale = z
     price: money.meta({ description: 'What the buyer paid for each unit.' }),
     soldAt: z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] }),
     refunded: z.int().min(0).meta({ description: 'Units whose money the buyer has got back.' }),
-    returned: z.int().min(0).meta({ description: 'Those of them that went back on sale.' }),
+    returned: z.int().min(0).meta({ description: 'Units that went back on sale.' }),
   })
   .meta({ id: 'Sale' })
 

@@ -16,6 +16,7 @@ import { createSellerClient, type SaleBody, type SellerClient } from './api.ts'
 import { addWatchCommand } from './changes/command.ts'
 import { addImportCommand } from './import/command.ts'
 import { addRefundCommand } from './refunds/command.ts'
+import { addStoresCommand } from './stores/command.ts'
 
 type Context = CliContext<SellerClient>
 
@@ -62,6 +63,7 @@ function addCommands(program: Command, context: () => Context): void {
   addImportCommand(program, context)
   addReadingCommands(program, context)
   addRefundCommand(program, context)
+  addStoresCommand(program, context)
   addWatchCommand(program, context)
 }
 

@@ -441,6 +441,14 @@ describe('the documentation', () => {
       '/v1/sessions/current',
       '/v1/sessions/others',
       '/v1/sessions/{id}',
+      '/v1/stock',
+      '/v1/store-orders',
+      '/v1/stores',
+      '/v1/stores/{id}',
+      '/v1/stores/{id}/key',
+      '/v1/stores/{id}/receipts',
+      '/v1/stores/{id}/reports',
+      '/v1/stores/{id}/stock',
     ])
   })
 
@@ -448,14 +456,18 @@ describe('the documentation', () => {
     expect(await sendExamples(await sellerServer(goneGroups()))).toEqual([
       'changePassword 503',
       'changePrice 503',
+      'changeStore 503',
       'changeUnits 503',
       'createAccount 503',
       'createItem 503',
       'createItems 503',
       'logIn 503',
+      'openStore 503',
       'refundSale 503',
       'removeItems 503',
+      'sendReports 503',
       'setPicture 503',
+      'setStock 503',
     ])
   })
 

@@ -24,6 +24,7 @@ import { itemRequest, type SaleBody, sale } from './bodies.ts'
 import { addEdits, itemOf, itemParams, itemReply } from './edits.ts'
 import { addRefunds } from './refunds/operations.ts'
 import { conditions, keyOf, type SellerOptions } from './requests.ts'
+import { addStores } from './stores/operations.ts'
 
 const availabilities = { all: 'ALL', onSale: 'ON_SALE', soldOut: 'SOLD_OUT' } as const
 
@@ -34,6 +35,7 @@ export function addSellerOperations(api: Api, options: SellerOptions): void {
   addEdits(api, options)
   addLists(api, options)
   addRefunds(api, options)
+  addStores(api, options)
 }
 
 function addOwnItems(api: Api, { groups, sessions, config }: SellerOptions): void {

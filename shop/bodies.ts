@@ -141,6 +141,13 @@ export const refund = z
     lines: z.array(z.object({ itemId: item.shape.id, quantity: count })),
     total: money,
     restock: z.boolean().meta({ description: 'Whether the units go back on sale.' }),
+    reason: z
+      .string()
+      .optional()
+      .meta({
+        description: 'Only if nobody has asked for it: why these units cannot be delivered.',
+        examples: ['No store that has these units has answered in time.'],
+      }),
     createdAt: time,
   })
   .meta({ id: 'Refund' })

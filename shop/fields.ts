@@ -147,11 +147,15 @@ export const refundId = z
   .meta({ pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$', examples: ['rQ2mZ7c0aLw9TbVn4xYk1Ds'] })
 
 /** Without leading zeros: another spelling would give an idempotency key another meaning. */
-export const saleId = z
-  .string()
-  .regex(/^[1-9]\d{0,14}$/, { error: 'must be the number of a sale' })
-  .transform(Number)
-  .meta({ examples: ['17'] })
+const numberOf = (thing: string) =>
+  z
+    .string()
+    .regex(/^[1-9]\d{0,14}$/, { error: `must be the number of a ${thing}` })
+    .transform(Number)
+    .meta({ examples: ['17'] })
+
+export const saleId = numberOf('sale')
+export const storeId = numberOf('store')
 
 export const sessionId = z
   .string()

@@ -74,6 +74,7 @@ export function refundBody(refund: Refund | null): RefundBody {
     lines: [...refund.lines],
     total: moneyOf(refund.total),
     restock: refund.restock,
+    ...(refund.reason ? { reason: refund.reason } : {}),
     createdAt: timeOf(refund.openedAtMs),
   }
 }

@@ -11,6 +11,7 @@ import type { Lengths } from '../../common/fair-queue.ts'
 import type { Money } from '../../common/money.ts'
 import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
 import type { Random } from '../../common/random.ts'
+import type { StoreOrderBody } from '../../common/stores.ts'
 import type { BuyerFacts__Output } from '../../db-customers/api.ts'
 import type { PaymentClient } from '../../payment-soap/client.ts'
 
@@ -60,6 +61,8 @@ export type Refund = {
   /** The units go back on sale. */
   readonly restock: boolean
   readonly openedAtMs: number
+  /** Why nobody can deliver its units. Empty if somebody has asked for it. */
+  readonly reason: string
 }
 
 /** A purchase as the customers group records it. Times are group time. */
@@ -133,6 +136,8 @@ export type PurchaseRecords = {
     request: { readonly idleMs: number; readonly limit: number },
     deadline: Deadline,
   ): Promise<Claimable & { readonly refunds: readonly Refund[] }>
+  /** Once for each order. NOT_REFUNDABLE if somebody has refunded all its units already. */
+  openRefundOf(order: StoreOrderBody, deadline: Deadline): Promise<Refund>
   /** Returns the refund as it is then, which may be further. */
   advanceRefund(refund: Refund, to: RefundState, deadline: Deadline): Promise<Refund>
 }
@@ -159,6 +164,9 @@ export type Reservations = {
   /** If nothing is reserved yet, a later `reserve` is refused. */
   release(purchaseId: string, deadline: Deadline): Promise<void>
   countRefund(refund: Refund, deadline: Deadline): Promise<void>
+  /** The oldest orders that no store can deliver. It may name some that are closed by now. */
+  listOrdersToRefund(limit: number, deadline: Deadline): Promise<readonly StoreOrderBody[]>
+  closeOrder(order: StoreOrderBody, deadline: Deadline): Promise<void>
 }
 
 /** The payment service. The purchase's id is the payment's reference. */

@@ -1,15 +1,16 @@
 /**
  * Every buyer server runs this loop. It finds what nobody is driving: purchases that have stalled
- * or whose review is over, refunds, and a queue. It has no card, so it can only capture a payment
- * that is authorized already.
+ * or whose review is over, refunds, orders that no store can deliver, and a queue. It has no card,
+ * so it can only capture a payment that is authorized already.
  */
 import { randomUUID } from 'node:crypto'
 import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { shuffled } from '../../common/random.ts'
+import type { StoreOrderBody } from '../../common/stores.ts'
 import { drive, isClaimLost } from './drive.ts'
 import type { Ports, Purchase, Refund, ReportProblem } from './ports.ts'
-import { driveRefund } from './refund.ts'
+import { driveRefund, refundOrder } from './refund.ts'
 import { RECOVERY_INTERVAL_MS, RECOVERY_WORK_MS, STALLED_AFTER_MS } from './timing.ts'
 import type { Turns } from './turns.ts'
 
@@ -34,23 +35,28 @@ export type RecoveryOptions = {
 
 /** Runs rounds until `stop` is called, which resolves once the current round has ended. */
 export function startRecovery(options: RecoveryOptions): { stop(): Promise<void> } {
-  const { records, clock, random } = options.ports
+  const { records, reservations, clock, random } = options.ports
+  const { ofPurchase, ofRefund, ofOrder } = workWith(options)
   const stopping = new AbortController()
   const { signal } = stopping
   const stopped = new Promise((resolve) => signal.addEventListener('abort', resolve))
   let refunding: Promise<unknown> | undefined
-  const list = () =>
-    records.listStalled(
-      { idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX },
-      { atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS },
-    )
+  let cancelling: Promise<unknown> | undefined
+  const soon = () => ({ atUnixMs: clock.nowMs() + LIST_TIMEOUT_MS })
+  const list = () => records.listStalled({ idleMs: STALLED_AFTER_MS, limit: PURCHASES_MAX }, soon())
   const failed = (error: unknown): void => {
     if (!(error instanceof AppError && isRetryable(error))) options.onError(error)
   }
   const refundAll = async (first: readonly Refund[]): Promise<void> => {
     let refunds = first
-    while ((await workOff(refunds, options)) >= PURCHASES_MAX && !signal.aborted) {
+    while ((await workOff(refunds.map(ofRefund), options)) >= PURCHASES_MAX && !signal.aborted) {
       refunds = (await list()).refunds
+    }
+  }
+  const refundOrders = async (): Promise<void> => {
+    for (let done = PURCHASES_MAX; done >= PURCHASES_MAX && !signal.aborted; ) {
+      const orders = await reservations.listOrdersToRefund(PURCHASES_MAX, soon())
+      done = await workOff(orders.map(ofOrder), options)
     }
   }
   const rounds = async (): Promise<void> => {
@@ -73,8 +79,13 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
           .finally(() => {
             refunding = undefined
           })
+        cancelling ??= refundOrders()
+          .catch(failed)
+          .finally(() => {
+            cancelling = undefined
+          })
         isQuiet = purchases.length + refunds.length === 0
-        isBehind = (await workOff(purchases, options)) >= PURCHASES_MAX
+        isBehind = (await workOff(purchases.map(ofPurchase), options)) >= PURCHASES_MAX
       } catch (error) {
         failed(error)
       }
@@ -85,13 +96,35 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
     async stop() {
       stopping.abort()
       await running
-      await refunding
+      await Promise.all([refunding, cancelling])
     },
   }
 }
 
+/** `drive` resolves with false if it is too early for this. */
+type Work = {
+  readonly purchaseId: string
+  drive(deadline: RequestDeadline): Promise<unknown>
+}
+
+function workWith(options: RecoveryOptions) {
+  const ofPurchase = (purchase: Purchase): Work => ({
+    purchaseId: purchase.id,
+    drive: (deadline) => recover(purchase, options, deadline),
+  })
+  const ofRefund = (refund: Refund): Work => ({
+    purchaseId: refund.purchaseId,
+    drive: (deadline) => driveRefund(refund, options.ports, deadline),
+  })
+  const ofOrder = (order: StoreOrderBody): Work => ({
+    purchaseId: order.purchaseId,
+    drive: (deadline) => refundOrder(order, options.ports, deadline),
+  })
+  return { ofPurchase, ofRefund, ofOrder }
+}
+
 /** Resolves with how many of them were attended to without an error. */
-async function workOff(all: readonly (Purchase | Refund)[], options: RecoveryOptions) {
+async function workOff(all: readonly Work[], options: RecoveryOptions) {
   // Shuffled, so that servers that list at the same time do not compete for the same ones.
   const waiting = shuffled(all, options.ports.random)
   let done = 0
@@ -104,19 +137,16 @@ async function workOff(all: readonly (Purchase | Refund)[], options: RecoveryOpt
   return done
 }
 
-/** False if it has failed. */
-async function attend(work: Purchase | Refund, options: RecoveryOptions): Promise<boolean> {
-  const { ports, report } = options
+/** False if it has failed, or has to wait. */
+async function attend(work: Work, { ports, report }: RecoveryOptions): Promise<boolean> {
   // There is no HTTP request. An id of its own still connects the log lines of all processes.
   const requestId = randomUUID()
-  const deadline = { atUnixMs: ports.clock.nowMs() + RECOVERY_WORK_MS, requestId }
-  const isRefund = 'purchaseId' in work
   try {
-    await (isRefund ? driveRefund(work, ports, deadline) : recover(work, options, deadline))
-    return true
+    const deadline = { atUnixMs: ports.clock.nowMs() + RECOVERY_WORK_MS, requestId }
+    return (await work.drive(deadline)) !== false
   } catch (error) {
     // Bugs are reported like any other error: one broken record must not hold up the others.
-    if (!isClaimLost(error)) report(isRefund ? work.purchaseId : work.id, error, requestId)
+    if (!isClaimLost(error)) report(work.purchaseId, error, requestId)
     return false
   }
 }

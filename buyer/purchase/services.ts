@@ -10,6 +10,7 @@ import { AppError, isErrorCode } from '../../common/errors.ts'
 import { noneQueued, type Tier } from '../../common/fair-queue.ts'
 import { formatMoney } from '../../common/money.ts'
 import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
+import { refundIdOf } from '../../common/stores.ts'
 import type {
   Purchase__Output,
   PurchaseReply__Output,
@@ -65,6 +66,12 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
         refunds: refunds.map(refundOf),
         queued: queued ?? noneQueued,
       }
+    },
+    async openRefundOf({ id, purchaseId, lines, reason }, deadline) {
+      const refundId = refundIdOf(id)
+      const what = { refundId, purchaseId, lines: [...lines], reason: reason ?? '', restock: true }
+      const request = { ...what, context: contextOf('open refund', refundId), sellerId: 0 }
+      return refundOf((await customers.openRefund(request, { deadline })).refund)
     },
     async advanceRefund({ id: refundId }, to, deadline) {
       const request = { context: contextOf('advance refund', refundId, to), refundId, to }
@@ -136,6 +143,16 @@ export function reservations(products: Products): Reservations {
       const context = contextOf('count refund', refundId)
       const request = { context, refundId, purchaseId, lines: [...lines], restock }
       await products.countRefund(request, { deadline })
+    },
+    async listOrdersToRefund(limit, deadline) {
+      // A local read, so that an idle group is not woken.
+      const request = { context: { local: true }, limit }
+      const { json } = await products.listOrdersToRefund(request, { deadline })
+      return json.map((order) => JSON.parse(order))
+    },
+    async closeOrder({ id }, deadline) {
+      const context = contextOf('close order', String(id))
+      await products.closeStoreOrder({ context, id }, { deadline })
     },
   }
 }

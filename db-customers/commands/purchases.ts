@@ -119,8 +119,15 @@ export const openRefund = command(
       refundId: field.purchaseId,
       purchaseId: field.purchaseId,
       sellerId: integer(0, Number.MAX_SAFE_INTEGER),
-      lines: z.array(z.object({ itemId: field.itemId, quantity: field.quantity })).max(1),
+      lines: z
+        .array(z.object({ itemId: field.itemId, quantity: field.quantity }))
+        .max(field.CART_LINES_MAX),
       restock: z.boolean(),
+      reason: field.unlessEmpty(field.message),
+    })
+    .refine(({ lines, reason }) => lines.length <= 1 || reason !== undefined, {
+      path: ['lines'],
+      error: 'must be at most one without a reason',
     })
     .refine(({ sellerId, lines }) => sellerId === 0 || lines.length > 0, {
       path: ['lines'],

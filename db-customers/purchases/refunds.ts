@@ -17,6 +17,12 @@ import {
   refunds,
 } from '../tables.ts'
 
+export type RefundView = Omit<RefundRow, 'reason'> & Partial<Pick<RefundRow, 'reason'>>
+
+/** Replicas of a version without reasons must store the same result. */
+const viewOf = ({ reason, ...refund }: RefundRow): RefundView =>
+  reason === null ? refund : { ...refund, reason }
+
 const leftOf = ({ quantity, refunded = 0 }: PurchaseLine): number => quantity - refunded
 
 /** PURCHASE_NOT_FOUND, NOT_REFUNDABLE. */
@@ -24,11 +30,11 @@ export async function openRefund(
   body: OpenRefund,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<Outcome<RefundRow>> {
+): Promise<Outcome<RefundView>> {
   const { refundId: id, purchaseId, sellerId, restock } = body
   // The stored result of the first request is kept for a day only.
   const earlier = await tables.get(refunds, { id })
-  if (earlier !== undefined) return succeed(earlier)
+  if (earlier !== undefined) return succeed(viewOf(earlier))
   const purchase = await tables.get(purchases, { id: purchaseId })
   if (!purchase) {
     return refuse('PURCHASE_NOT_FOUND', { message: `There is no purchase ${purchaseId}` })
@@ -50,22 +56,30 @@ export async function openRefund(
     total: { amount, currency: purchase.total.currency },
     restock,
     opened_at_ms: groupTimeMs,
+    reason: body.reason ?? null,
   }
   tables.put(refunds, refund)
   tables.put(purchases, withRefunded(purchase, lines, 1))
-  return succeed(refund)
+  return succeed(viewOf(refund))
 }
 
 function linesToRefund(
-  { lines: [asked], sellerId }: OpenRefund,
+  { lines: named, sellerId, reason }: OpenRefund,
   { id, state, lines }: PurchaseRow,
 ): Outcome<RefundRow['lines']> {
   const no = (message: string) => refuse('NOT_REFUNDABLE', { message })
   if (state !== 'completed') return no(`Purchase ${id} is not completed. Its state is: ${state}`)
-  if (asked === undefined) {
-    const rest = lines.filter((line) => leftOf(line) > 0)
-    if (rest.length === 0) return no(`All of purchase ${id} is refunded already`)
-    return succeed(rest.map((line) => ({ itemId: line.itemId, quantity: leftOf(line) })))
+  const [asked] = named
+  // A seller may have refunded an order before it turned out that nobody can deliver it.
+  if (asked === undefined || reason !== undefined) {
+    const mostOf = (itemId: string) => (asked === undefined ? Infinity : unitsOf(itemId, named))
+    const rest = lines
+      .map((line) => ({
+        itemId: line.itemId,
+        quantity: Math.min(leftOf(line), mostOf(line.itemId)),
+      }))
+      .filter(({ quantity }) => quantity > 0)
+    return rest.length > 0 ? succeed(rest) : no(`All of purchase ${id} is refunded already`)
   }
   const line = lines.find(({ itemId }) => itemId === asked.itemId)
   if (line === undefined || (sellerId !== 0 && line.sellerId !== sellerId)) {
@@ -81,10 +95,10 @@ function linesToRefund(
 export async function advanceRefund(
   { refundId: id, to }: AdvanceRefund,
   tables: TableSession,
-): Promise<Outcome<RefundRow>> {
+): Promise<Outcome<RefundView>> {
   const refund = await tables.get(refunds, { id })
   if (!refund) return refuse('REFUND_NOT_FOUND')
-  if (!refundTransitions[refund.state].includes(to)) return succeed(refund)
+  if (!refundTransitions[refund.state].includes(to)) return succeed(viewOf(refund))
   const purchase = await tables.get(purchases, { id: refund.purchase_id })
   assert(purchase !== undefined, 'purchases are never removed')
   if (to === 'failed') tables.put(purchases, withRefunded(purchase, refund.lines, -1))
@@ -95,7 +109,7 @@ export async function advanceRefund(
     tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased - units })
   }
   tables.put(refunds, { ...refund, state: to })
-  return succeed({ ...refund, state: to })
+  return succeed(viewOf({ ...refund, state: to }))
 }
 
 function withRefunded(purchase: PurchaseRow, given: RefundRow['lines'], sign: 1 | -1): PurchaseRow {

@@ -2,6 +2,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId, parseItemId } from '../../common/ids.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
+import { unitsOn } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import type {
@@ -14,6 +15,7 @@ import type {
   SetPicture,
 } from '../commands/command.ts'
 import type { ItemReference } from '../commands/fields.ts'
+import { shelvesOf, tellTills, warehouseOf, withMoreForSale } from '../stores/units.ts'
 import { type ItemRow, items, type Product, skus } from '../tables.ts'
 import { type CreatedItems, type ItemView, itemView } from './outcomes.ts'
 import { withoutPicture, withPicture } from './pictures.ts'
@@ -118,6 +120,7 @@ function newRow(
     product: null,
     picture: null,
     is_removed: false,
+    stores: null,
   }
 }
 
@@ -126,7 +129,10 @@ export async function changePrice(
   command: ChangePrice,
   tables: TableSession,
 ): Promise<Outcome<ItemView>> {
-  return editItem(command, tables, (item) => succeed({ ...item, price: command.price }))
+  return editItem(command, tables, async (item) => {
+    await tellTills(item, tables)
+    return succeed({ ...item, price: command.price })
+  })
 }
 
 /** ITEM_NOT_FOUND, VERSION_MISMATCH, TOO_FEW_UNITS, QUANTITY_LIMIT. */
@@ -153,7 +159,7 @@ export async function removePicture(
   return editItem(command, tables, async (item) => succeed(await withoutPicture(item, tables)))
 }
 
-/** Leaves out items that the seller does not have, or has removed before. */
+/** Leaves out items that the seller does not have, or has removed before. STILL_IN_STORES. */
 export async function removeItems(
   command: RemoveItems,
   tables: TableSession,
@@ -162,6 +168,12 @@ export async function removeItems(
   for (const reference of command.items) {
     const item = await findItem(reference, tables)
     if (!belongsTo(item, command.sellerId)) continue
+    if ((await shelvesOf(item, tables)).some((shelf) => unitsOn(shelf) > 0)) {
+      const id = itemId(item.category, item.serial)
+      const message = `Units of item ${id} lie in stores. Take them back first`
+      return refuse('STILL_IN_STORES', { message })
+    }
+    await tellTills(item, tables)
     await removeItem(item, tables)
     removed += 1
   }
@@ -185,12 +197,18 @@ export function withUnits(item: ItemRow, quantity: number): Outcome<ItemRow> {
     const message = `Only ${item.quantity} units can be taken away`
     return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
   }
+  const more = quantity - item.quantity
+  const available = warehouseOf(item)
+  if (available + more < 0) {
+    const message = `Only ${available} units can be taken away. The others lie in stores`
+    return refuse('TOO_FEW_UNITS', { message, details: { available } })
+  }
   // Reserved units may come back, and the item must stay within the limit then, too.
-  if (quantity + item.held > QUANTITY_MAX) {
+  if (more > 0 && quantity + item.held > QUANTITY_MAX) {
     const message = `An item can have at most ${QUANTITY_MAX} units, including reserved ones`
     return refuse('QUANTITY_LIMIT', { message, details: { available: item.quantity } })
   }
-  return succeed({ ...item, quantity })
+  return succeed(withMoreForSale(item, more))
 }
 
 /** Every edit increments the version, even one that changes nothing. */

@@ -4,11 +4,11 @@
  */
 import type { ItemRow, ReservationRow } from '../tables.ts'
 
-export type ItemView = Omit<ItemRow, 'held' | 'product' | 'picture' | 'is_removed'> &
+export type ItemView = Omit<ItemRow, 'held' | 'product' | 'picture' | 'is_removed' | 'stores'> &
   Partial<Pick<ItemRow, 'picture'>>
 
 export function itemView(item: ItemRow): ItemView {
-  const { held: _held, product: _product, is_removed: _isRemoved, picture, ...view } = item
+  const { held: _, product: __, is_removed: ___, stores: ____, picture, ...view } = item
   // Replicas of a version without pictures must store the same result.
   return picture === null ? view : { ...view, picture }
 }

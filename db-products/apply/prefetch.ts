@@ -6,6 +6,7 @@ import { prefetchWith, type RowKeys } from '../../replication/state-machine/pref
 import type { ProductsCommand } from '../commands/command.ts'
 import { skuOf } from '../partners/products.ts'
 import { clients, orders } from '../partners/tables.ts'
+import { shelves, stores } from '../stores/tables.ts'
 import { bought, items, reservations, sellers, skus } from '../tables.ts'
 
 export const prefetch = prefetchWith<ProductsCommand>({ addNamed, addFound })
@@ -39,6 +40,13 @@ function addNamed(command: ProductsCommand, keys: RowKeys): void {
       keys.add(orders, { id: command.id })
       keys.add(clients, { id: command.clientId })
       keys.add(skus, ...command.lines.map(({ productId }) => skuOf(productId)))
+      break
+    case 'takeReports':
+      keys.add(stores, { id: command.storeId })
+      for (const { itemId } of command.reports.flatMap(({ lines }) => lines)) {
+        keys.add(items, { serial: itemId.serial })
+        keys.add(shelves, { store_id: command.storeId, serial: itemId.serial })
+      }
       break
     default:
   }

@@ -10,6 +10,8 @@ import type { Money } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { Confirm, Release, Reserve, ReserveLine } from '../commands/command.ts'
+import { placeOrders } from '../stores/orders.ts'
+import { withMoreForSale } from '../stores/units.ts'
 import {
   bought,
   type ItemRow,
@@ -118,7 +120,7 @@ export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
   }
 }
 
-/** Records the sales, what is counted for the sellers, and who has bought what. */
+/** Records the sales and who has bought what. Units that lie in stores get an order there. */
 export async function confirm(
   command: Pick<Confirm, 'purchaseId'>,
   tables: TableSession,
@@ -133,6 +135,7 @@ export async function confirm(
     await moveUnits(line.serial, { held: -line.quantity, forSale: 0 }, tables)
     await recordSale(reservation, line, tables, groupTimeMs)
   }
+  await placeOrders(reservation, tables, groupTimeMs)
   return end(reservation, 'confirmed', tables, groupTimeMs)
 }
 
@@ -191,11 +194,9 @@ async function moveUnits(
 ): Promise<void> {
   const item = await tables.get(items, { serial })
   assert(item !== undefined, 'a reserved item exists')
-  const held = item.held + added.held
-  // Units that come back to a removed item leave the marketplace with it.
-  const quantity = item.is_removed ? 0 : item.quantity + added.forSale
-  assert(held >= 0 && quantity >= 0, 'only units that are there are moved')
-  tables.put(items, { ...item, quantity, held })
+  const moved = withMoreForSale({ ...item, held: item.held + added.held }, added.forSale)
+  assert(moved.held >= 0 && moved.quantity >= 0, 'only units that are there are moved')
+  tables.put(items, moved)
 }
 
 function end(

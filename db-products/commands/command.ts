@@ -1,6 +1,7 @@
 /** Every command of the products group. Commands are sent and stored as JSON. */
 import type { z } from 'zod'
 import type { PartnerCommand } from '../partners/commands.ts'
+import type { StoreCommand } from '../stores/commands.ts'
 import type * as items from './items.ts'
 import type * as purchases from './purchases.ts'
 
@@ -32,3 +33,4 @@ export type ProductsCommand =
   | Release
   | CountRefund
   | PartnerCommand
+  | StoreCommand

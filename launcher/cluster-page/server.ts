@@ -2,16 +2,15 @@
  * The server of the cluster page. It watches the cluster only while a browser shows the page.
  * `./agora up` runs it with buttons, `./agora cluster-page` without.
  */
-import { timingSafeEqual } from 'node:crypto'
 import { isIP } from 'node:net'
-import type { Express, Request, RequestHandler } from 'express'
+import type { Express, RequestHandler } from 'express'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { type HostPort, isLoopback } from '../../common/host-port.ts'
 import { deriveKey, signText } from '../../platform/cluster-key.ts'
 import { createHttpApp } from '../../platform/http/app.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
-import { servePages } from '../../platform/http/pages/pages.ts'
+import { requireKey, servePages } from '../../platform/http/pages/pages.ts'
 import { route } from '../../platform/http/route.ts'
 import { createLogger } from '../../platform/log.ts'
 import { createMetrics } from '../../platform/metrics.ts'
@@ -101,21 +100,13 @@ function createControls(cluster: Cluster, watch: () => ClusterWatch) {
     username: `cluster-page-${secret('username').slice(0, 6)}`,
     password: secret('password'),
   })
-  const requireKey = (request: Request): void => {
-    const [given, wanted] = [
-      Buffer.from(request.get('Authorization') ?? ''),
-      Buffer.from(`Bearer ${key}`),
-    ]
-    if (given.length === wanted.length && timingSafeEqual(given, wanted)) return
-    const message = 'The buttons need the whole address that npm start has printed, with its key'
-    throw new AppError('FORBIDDEN', { message })
-  }
+  const lacksKey = 'The buttons need the whole address that npm start has printed, with its key'
   const serve = (routes: Express): void => {
     const action = z.object({ process: z.string(), action: z.enum(actions) })
     routes.post(
       '/v1/actions',
       route({ body: action }, async ({ request, body }) => {
-        requireKey(request)
+        requireKey(request, key, lacksKey)
         await watch().act(body.process, body.action)
         return {}
       }),
@@ -123,7 +114,7 @@ function createControls(cluster: Cluster, watch: () => ClusterWatch) {
     routes.post(
       '/v1/writes',
       route({ body: z.object({ group: z.enum(groups) }) }, async ({ request, body }) => {
-        requireKey(request)
+        requireKey(request, key, lacksKey)
         const startedAtMs = performance.now()
         const failure = await writes.write(body.group).then(
           () => null,

@@ -71,8 +71,9 @@ export function addCompletionCommand(program: Command): void {
       const { commands: seller } = await import('../../seller/cli.ts')
       const { commands: buyer } = await import('../../buyer/cli.ts')
       const { commands: partner } = await import('../../partners/cli/run.ts')
+      const { commands: till } = await import('../../stores/cli/run.ts')
       const outer = commandTree(program, { flagsPassDown: false })
-      const tree = [seller(), buyer(), partner()].reduce(withCommand, outer)
+      const tree = [seller(), buyer(), partner(), till()].reduce(withCommand, outer)
       // In base64, because each shell has its own quoting rules.
       const commands = Buffer.from(JSON.stringify(tree)).toString('base64url')
       const path = assetPath('dist/launcher/completion/complete.js')

@@ -34,7 +34,8 @@ export type CliContext<Client extends AccountClient<unknown>> = TypedContext & {
 }
 
 export type TypedContext = {
-  readonly role: Role | 'partner'
+  /** For a till, with the number of its store. */
+  readonly role: Role | 'partner' | `till${string}`
   /**
    * Whether the command was typed at our prompt. If so, it cannot read secrets from standard input.
    */

@@ -64,6 +64,7 @@ export function hintFor(
   context: TypedContext,
 ): string | undefined {
   const typed = (words: string): string => asTyped(context, words)
+  if (context.role.startsWith('till')) return hintAtTill(code, typed)
   switch (code) {
     case 'UNAUTHENTICATED':
     case 'SESSION_EXPIRED':
@@ -89,6 +90,10 @@ export function hintFor(
       return 'You were not charged, and your cart has not changed.'
     case 'SALE_NOT_FOUND':
       return `The numbers of your sales: ${typed('sales')}`
+    case 'STORE_NOT_FOUND':
+      return `The numbers of your stores: ${typed('stores')}`
+    case 'STILL_IN_STORES':
+      return `See where: ${typed('stores stock')}   Then: ${typed('stores set STORE ITEM --own 0 --online 0')}`
     case 'CURSOR_EXPIRED':
       return `Begin again: ${typed('watch')}`
     case 'NOT_IN_CART':
@@ -107,6 +112,17 @@ export function hintFor(
     default:
       return undefined
   }
+}
+
+function hintAtTill(code: string, typed: (words: string) => string): string | undefined {
+  const hints: Readonly<Record<string, string>> = {
+    OUT_OF_STOCK: 'Nothing was sold. If the customer holds it in the hand, add --anyway.',
+    ITEM_NOT_FOUND: `Its items: ${typed('stock')}`,
+    ORDER_NOT_FOUND: `Its orders: ${typed('orders')}`,
+    UNAUTHENTICATED: 'For a new key: ./agora seller stores key STORE',
+    ROUTE_NOT_FOUND: 'Is this a server for sellers? Buyers have different ones.',
+  }
+  return hints[code]
 }
 
 type SystemError = Error & {

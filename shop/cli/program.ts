@@ -11,6 +11,8 @@ export type ProgramOptions<Context> = Pick<TypedContext, 'role' | 'inPrompt'> & 
   readonly addCommands: AddCommands<Context>
   /** Those that a line at the prompt cannot have. Default: for a session and for REST servers. */
   readonly flags?: () => Option[]
+  /** The first line of the help. Default: for whom the commands are. */
+  readonly description?: string
   /** Example commands for beginners, below the help. */
   readonly firstSteps: readonly string[]
   readonly context: () => Context
@@ -37,7 +39,8 @@ export function createProgram<Context>(options: ProgramOptions<Context>): Comman
   if (inPrompt) {
     program.addHelpOption(hiddenHelp()).usage('COMMAND ...')
   } else {
-    program.description(`Commands for ${role}s. Without a command, it opens a prompt.`)
+    const { description = `Commands for ${role}s.` } = options
+    program.description(`${description} Without a command, it opens a prompt.`)
     for (const option of flags()) program.addOption(option)
   }
   addCommands(program, context)

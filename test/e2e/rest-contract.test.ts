@@ -11,6 +11,7 @@ import { idleSeconds, limits, type Market, openMarket } from './contract/market.
 import { outageContract } from './contract/outages.ts'
 import { purchaseContract } from './contract/purchases.ts'
 import { repeatContract } from './contract/repeats.ts'
+import { storeContract } from './contract/stores.ts'
 import { linesAboutCalls, readLogs } from './request-lines.ts'
 
 let cluster: TestCluster
@@ -43,6 +44,7 @@ describe('the contract of', () => {
   describe('items', () => itemContract(here))
   describe('a request repeated under its key', () => repeatContract(here))
   describe('a purchase', () => purchaseContract(here))
+  describe('stores', () => storeContract(here))
   describe('outages', () => outageContract(here))
 })
 
@@ -60,6 +62,8 @@ const notHere = [
   'createItems 409 QUANTITY_LIMIT',
   // Only for a seller with many pictures: see the rules of pictures (I15).
   'setPicture 409 QUANTITY_LIMIT',
+  // Only for a store with 5,000 different items.
+  'setStock 409 QUANTITY_LIMIT',
 ]
 
 describe('the documents', () => {

@@ -1,7 +1,17 @@
 /** What the SQL of the groups finds, for tables that are in memory. */
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
+import { isOrderOpen } from '../../common/stores.ts'
 import { purchases, refunds } from '../../db-customers/tables.ts'
-import { sales } from '../../db-products/tables.ts'
+import { salesOfPurchaseSql } from '../../db-products/apply/sales.ts'
+import { ordersSql } from '../../db-products/stores/orders.ts'
+import {
+  type StoreOrderRow,
+  shelves,
+  storeOrders,
+  stores,
+} from '../../db-products/stores/tables.ts'
+import { items, sales } from '../../db-products/tables.ts'
+import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import type { Answers } from './group.ts'
 
 export const customersAnswers: Answers = {
@@ -22,6 +32,31 @@ export const customersAnswers: Answers = {
       .filter(({ id, state }) => !isOpen(state) && (ids as string[]).includes(id)),
 }
 
+const ordersIn = (tables: MemoryTables, isMeant: (order: StoreOrderRow) => boolean) =>
+  tables
+    .all(storeOrders)
+    .filter(isMeant)
+    .sort((a, b) => a.id - b.id)
+
 export const productsAnswers: Answers = {
-  'SQL of a command': (tables, [id]) => tables.all(sales).filter((sale) => sale.purchase_id === id),
+  [salesOfPurchaseSql]: (tables, [id]) => tables.all(sales).filter((one) => one.purchase_id === id),
+  [ordersSql.due]: (tables, [now]) =>
+    ordersIn(tables, ({ due_at_ms }) => due_at_ms !== null && due_at_ms <= Number(now)),
+  [ordersSql.waiting]: (tables) => ordersIn(tables, ({ state }) => state === 'waiting'),
+  [ordersSql.ofPurchase]: (tables, [id]) =>
+    ordersIn(tables, (one) => one.purchase_id === id && isOrderOpen(one.state)).reverse(),
+  'orders to refund': (tables) => ordersIn(tables, ({ state }) => state === 'refunding'),
+  news(tables, [id, since]) {
+    const store = tables.all(stores).find((one) => one.id === id)
+    const changed = tables
+      .all(shelves)
+      .filter(({ store_id, position }) => store_id === id && position > Number(since))
+      .map((shelf) => ({
+        ...tables.all(items).find((one) => one.serial === shelf.serial),
+        ...shelf,
+      }))
+    return [
+      { ...store, changed, open: ordersIn(tables, (one) => !!store?.orders.includes(one.id)) },
+    ]
+  },
 }

@@ -20,6 +20,7 @@ export type PlantedBug = {
   readonly products?: (apply: Apply<ProductsCommand>) => Apply<ProductsCommand>
   readonly ports?: (ports: Ports, server: ModelServer) => Ports
   readonly payments?: PaymentsBug
+  readonly groupTimeMoved?: (tables: TableSession, groupTimeMs: number) => Promise<unknown>
 }
 
 export const bugs: Readonly<Record<string, PlantedBug>> = {

@@ -20,7 +20,7 @@ export type Apply<Body> = (
   groupTimeMs: number,
 ) => Promise<Outcome<unknown>>
 
-/** The rows that a named SQL query finds. Rows that are read by key need no query. */
+/** What each query finds, by its name; in a command, by its SQL. Rows that are read by key need no query. */
 export type Answers = Readonly<
   Record<string, (tables: MemoryTables, values: readonly unknown[]) => object[]>
 >
@@ -45,8 +45,8 @@ export type GroupOptions<Body extends { readonly type: string }> = {
 export type Carry = <T>(deadline: Deadline, effect: () => Promise<T>) => Promise<T>
 
 export class Group<Body extends { readonly type: string }> {
-  readonly tables: MemoryTables = new MemoryTables((_sql, values) => ({
-    rows: this.#answer('SQL of a command', values) as Record<string, unknown>[],
+  readonly tables: MemoryTables = new MemoryTables((sql, values) => ({
+    rows: this.#answer(sql, values) as Record<string, unknown>[],
   }))
   readonly #outcomes = new Map<string, Outcome<unknown>>()
   readonly #options: GroupOptions<Body>

@@ -19,7 +19,7 @@ import { productsService } from '../../db-products/service.ts'
 import { tokenHash } from '../../shop/sessions.ts'
 import type { Customers, Products } from '../../shop/groups.ts'
 import { TOKEN } from '../../shop/testing/serve.ts'
-import { customersAnswers } from './answers.ts'
+import { customersAnswers, productsAnswers } from './answers.ts'
 import { type Carry, Group } from './group.ts'
 import { createPaymentsModel } from './payments.ts'
 
@@ -56,6 +56,7 @@ export async function openMarket(options: MarketOptions = {}) {
   const products = new Group<ProductsCommand>({
     ...shared,
     apply: applyToProducts,
+    answers: productsAnswers,
     service: (parts) => productsService(parts, 'USD'),
   })
   const payments = createPaymentsModel({ isCardGood: () => isCardGood })

@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { purchaseStates } from '../../common/purchase-states.ts'
 import { bugs } from './bugs.ts'
+import { expectFound } from './planted.ts'
 import { run } from './run.ts'
 import { alive, type Cart, type Request, type Scenario, scenarios } from './scenario.ts'
 import { waitingBugs } from './waiting-bugs.ts'
@@ -132,20 +133,8 @@ describe('purchases, whatever dies and however late messages arrive', () => {
   })
 })
 
-// A test that cannot fail proves nothing.
 describe('the property test finds each planted bug, and replays it', () => {
-  it.each(Object.entries({ ...bugs, ...waitingBugs }))('%s', async (_what, bug) => {
-    const property = fc.asyncProperty(scenarios, async (scenario) => {
-      expect((await run(scenario, { bug })).problems).toEqual([])
-    })
-    const found = await fc.check(property, { seed: 1, numRuns: 1_500, endOnFailure: true })
-    expect(found.failed, 'within 1,500 runs').toBe(true)
-    const [scenario] = found.counterexample ?? []
-    if (scenario === undefined) throw new Error('a failure has a counterexample')
-    const again = await run(scenario, { bug })
-    expect(again.problems).not.toEqual([])
-    expect(await run(scenario, { bug })).toEqual(again)
-    // Without the bug the same scenario passes, so it was the bug that was found.
-    expect((await run(scenario)).problems).toEqual([])
-  })
+  it.each(Object.entries({ ...bugs, ...waitingBugs }))('%s', (_, bug) =>
+    expectFound(bug, scenarios),
+  )
 })

@@ -25,7 +25,7 @@ it('works off a backlog of refunds without pausing between its pages', async () 
       return { ...refund, state: 'completed' }
     },
   }
-  const reservations = { countRefund: async () => undefined }
+  const reservations = { countRefund: async () => undefined, listOrdersToRefund: async () => [] }
   const ports = { clock, random, records, reservations } as unknown as Ports
   const report = (_: string, error: unknown) => expect.fail(String(error))
   startRecovery({

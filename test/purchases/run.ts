@@ -21,6 +21,7 @@ import {
   reviewSeconds,
   type Scenario,
 } from './scenario.ts'
+import { closingTimeMs } from './stores/plan.ts'
 import { type Told, verdict } from './verdict.ts'
 import { category, idOf } from './watch.ts'
 import { createWorld, faultsUntilMs, type World } from './world.ts'
@@ -46,6 +47,7 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   const told: Told[] = []
   const complain = (problem: unknown) => world.watch.complain(String(problem))
   const accountIds = await populate(world, scenario)
+  await world.stores.start(options.bug)
   for (const edit of scenario.edits) time.after(edit.atMs, () => void applyEdit(world, edit))
   for (const [index, cart] of scenario.carts.entries()) {
     const buyerId = accountIds[cart.buyer % buyers] ?? 1
@@ -69,7 +71,8 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   for (const diesAfter of scenario.recovering) recoverUntil(diesAfter, world)
   const hasReviews = scenario.carts.some(({ rules }) => rules.includes('review'))
   const reviewMs = hasReviews ? reviewSeconds * 1_000 + 10_000 : 0
-  await untilSettled(world, scenario, options.untilMs ?? allSettledByMs + reviewMs)
+  const storesMs = scenario.stores ? 2 * closingTimeMs : 0
+  await untilSettled(world, scenario, options.untilMs ?? allSettledByMs + reviewMs + storesMs)
   const endings = world.customers.tables
     .all(purchases)
     .map(({ state, failure_code }) => failure_code ?? state)
@@ -77,6 +80,7 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   const reached = [
     ...tables.all(purchases).flatMap(({ transitions }) => transitions.map(({ state }) => state)),
     ...tables.all(refunds).map(({ state }) => `refund ${state}`),
+    ...world.stores.reached,
   ]
   return { problems: [...world.watch.problems, ...verdict(world, told)], endings, reached }
 }
@@ -158,6 +162,7 @@ async function untilSettled(world: World, scenario: Scenario, untilMs: number): 
     await time.run(atMs)
     const { tables } = world.customers
     const isOver =
+      world.stores.areSettled &&
       tables.all(purchases).every(({ state }) => !isOpen(state)) &&
       tables.all(refunds).every(({ state }) => !isRefundOpen(state))
     if (isOver || atMs === untilMs) return

@@ -4,6 +4,7 @@
 import fc from 'fast-check'
 import { type Tier, tiers } from '../../common/fair-queue.ts'
 import type { Faults } from './network.ts'
+import type { Store } from './stores/plan.ts'
 
 export type Request = {
   /** After the cart's first request. */
@@ -72,6 +73,7 @@ export type Scenario = {
   /** By buyer. */
   readonly tiers: readonly Tier[]
   readonly queueMax: number
+  readonly stores?: readonly Store[]
 }
 
 /** Ids of purchases are `p-CART-KEY`, and those of refunds `r-CART-NUMBER`. */

@@ -4,6 +4,7 @@ import { isLegalTransition, isOpen, isRefundOpen } from '../../common/purchase-s
 import { accounts, type PurchaseRow, purchases, refunds } from '../../db-customers/tables.ts'
 import { bought, items, reservations, sales, sellers } from '../../db-products/tables.ts'
 import { cartOf, reviewSeconds } from './scenario.ts'
+import { checkStores } from './stores/verdict.ts'
 import { idOf, unitsOf } from './watch.ts'
 import type { World } from './world.ts'
 
@@ -30,6 +31,7 @@ export function verdict(world: World, told: readonly Told[]): readonly string[] 
   checkRefunds(world, rows, expect)
   checkCounts(world, rows, expect)
   checkTold(rows, told, expect)
+  checkStores(world, expect)
   const references = new Set(rows.map(({ id }) => id))
   for (const [reference, { payment }] of world.payments.ledger) {
     const hasPurchase = references.has(reference)
@@ -127,7 +129,8 @@ function checkRefunds(world: World, rows: readonly PurchaseRow[], expect: Expect
     const wanted = [
       unitsIn(own),
       unitsIn(own),
-      unitsIn(own.filter(({ restock }) => restock)),
+      // Units that have not left their store come back in any case. watch.ts counts them.
+      world.scenario.stores ? returned : unitsIn(own.filter(({ restock }) => restock)),
     ].join()
     expect(counts === wanted, `R3: item ${serial} of ${id} counts ${counts}, not ${wanted}`)
     expect(refunded <= quantity, `R2: ${refunded} of ${quantity} units of ${id} are refunded`)

@@ -14,6 +14,7 @@ import {
   savedCarts,
 } from '../../db-customers/tables.ts'
 import type { ProductsCommand, Reserve } from '../../db-products/commands/command.ts'
+import { shelves } from '../../db-products/stores/tables.ts'
 import { items, reservations, sales } from '../../db-products/tables.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 
@@ -99,12 +100,12 @@ export class Watch {
     }
   }
 
-  /** P2. */
+  /** P2, T1. */
   #unitsAgree(): void {
     const { products } = this.#tables()
     const lines = (state: string) =>
       products.all(reservations).flatMap((row) => (row.state === state ? row.lines : []))
-    for (const { serial, quantity, held } of products.all(items)) {
+    for (const { serial, quantity, held, stores } of products.all(items)) {
       const sum = (state: string): number =>
         unitsOf(lines(state).filter((line) => line.serial === serial))
       this.#expect(quantity >= 0, `P2: ${quantity} units of ${serial} are left`)
@@ -114,7 +115,11 @@ export class Watch {
       )
       const ofItem = products.all(sales).filter((sale) => sale.serial === serial)
       const returned = ofItem.reduce((units, sale) => units + sale.returned, 0)
-      const all = quantity + held + sum('confirmed') - returned
+      const inStores = products
+        .all(shelves)
+        .filter((shelf) => shelf.serial === serial)
+        .reduce((units, { own, sold, corrected }) => units + own + sold - corrected, 0)
+      const all = quantity - (stores?.short ?? 0) + held + inStores + sum('confirmed') - returned
       const putUp = this.#putUp.get(serial)
       this.#expect(all === putUp, `P2: ${putUp} units of ${serial} put up, there are ${all}`)
     }

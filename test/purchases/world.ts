@@ -6,6 +6,7 @@ import type { Ports } from '../../buyer/purchase/ports.ts'
 import { purchaseRecords, reservations } from '../../buyer/purchase/services.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { seededRandom } from '../../common/random.ts'
+import { isRefundOfOrder } from '../../common/stores.ts'
 import { apply as applyToCustomers } from '../../db-customers/application.ts'
 import type { CustomersCommand } from '../../db-customers/commands/command.ts'
 import { customersService } from '../../db-customers/service.ts'
@@ -19,6 +20,7 @@ import { Group } from './group.ts'
 import { call, type Faults, type ModelServer, type Network, type Service } from './network.ts'
 import { createPaymentsModel, type PaymentsModel } from './payments.ts'
 import { cartOf, reviewSeconds, type Scenario } from './scenario.ts'
+import { Stores } from './stores/stores.ts'
 import { VirtualTime } from './virtual-time.ts'
 import { Watch } from './watch.ts'
 
@@ -34,6 +36,8 @@ export type World = {
   readonly products: Group<ProductsCommand>
   readonly payments: PaymentsModel
   readonly watch: Watch
+  readonly stores: Stores
+  groupTimeMs(): number
   /** The customers group, as `server` reaches it. */
   customersFrom(server: ModelServer): Customers
   /** What purchases need, as `server` reaches it. */
@@ -52,6 +56,7 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
     () => ({ customers: customers.tables, products: products.tables }),
     scenario.queueMax,
   )
+  const stores: Stores = new Stores(() => world)
   const complain = (problem: string): void => watch.complain(problem)
 
   const customers = new Group<CustomersCommand>({
@@ -69,12 +74,17 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
     groupTimeMs,
     forgets,
     service: (parts) => productsService(parts, 'USD'),
-    applied: (body, outcome) => watch.productsApplied(body, outcome),
+    applied(body, outcome) {
+      watch.productsApplied(body, outcome)
+      stores.check(body)
+    },
     complain,
   })
   const payments = createPaymentsModel({
     isCardGood: (id) => cartOf(scenario, id).isCardGood,
-    isRefundGood: (id) => cartOf(scenario, id).refunds[Number(id.split('-')[2])]?.isGood === true,
+    isRefundGood: (id) =>
+      isRefundOfOrder(id) ||
+      cartOf(scenario, id).refunds[Number(id.split('-')[2])]?.isGood === true,
     onApproved: (reference, { amount }) => watch.charged(reference, amount),
     bug: bug?.payments,
   })
@@ -86,8 +96,10 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
   const customersFrom = (server: ModelServer) =>
     customers.clientOver<Customers>(carrier(server, 'customers'))
 
-  return {
+  const world: World = {
     scenario,
+    stores,
+    groupTimeMs,
     network,
     customers,
     products,
@@ -121,4 +133,5 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
       return bug?.ports?.(ports, server) ?? ports
     },
   }
+  return world
 }

@@ -53,7 +53,7 @@ export const productsRefusals: Refusals = {
   ],
   setPicture: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'IDEMPOTENCY_MISMATCH', 'QUANTITY_LIMIT'],
   removePicture: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'IDEMPOTENCY_MISMATCH'],
-  removeItems: ['IDEMPOTENCY_MISMATCH'],
+  removeItems: ['STILL_IN_STORES', 'IDEMPOTENCY_MISMATCH'],
   getItems: [],
   listBestsellers: ['OVERLOADED'],
   getVote: ['NOT_PURCHASED'],
@@ -65,6 +65,21 @@ export const productsRefusals: Refusals = {
   readFeed: ['CURSOR_EXPIRED'],
   getSellerRating: [],
   vote: ['ITEM_NOT_FOUND', 'NOT_PURCHASED', 'ALREADY_VOTED', 'IDEMPOTENCY_MISMATCH'],
+  openStore: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+  changeStore: ['STORE_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
+  setStock: [
+    'STORE_NOT_FOUND',
+    'ITEM_NOT_FOUND',
+    'TOO_FEW_UNITS',
+    'QUANTITY_LIMIT',
+    'IDEMPOTENCY_MISMATCH',
+  ],
+  listStores: [],
+  listStock: [],
+  listStoreOrders: [],
+  listReceipts: ['STORE_NOT_FOUND'],
+  getTillNews: ['UNAUTHENTICATED'],
+  takeReports: ['UNAUTHENTICATED'],
 }
 
 /** Why an open purchase can fail: the reservation, screening or the payment. */

@@ -92,6 +92,7 @@ export function exampleCall(placed: PlacedOperation, document: ApiDocument): Sta
   const ids = {
     sales: '7',
     sellers: '7',
+    stores: '7',
     purchases: 'pAAAAAAAAAAAAAAAAAAAAAA',
     sessions: '5f2b9c0de1a47386',
   }
@@ -108,7 +109,9 @@ async function openRole(role: Role) {
   let failure: Failure = {}
   const answer = async (rpc: string): Promise<unknown> => {
     if (failure.rpc === rpc && failure.refuses !== undefined) throw failure.refuses
-    return replyTo(role, failure.nothingFound === true)
+    // Calls about stores answer with JSON, or with a list of it.
+    const json = rpc.startsWith('list') ? [] : '{"id":7}'
+    return { ...replyTo(role, failure.nothingFound === true), json }
   }
   const parts = new Proxy({}, { get: (_, rpc) => () => answer(String(rpc)) })
   const groups = fakeGroups(parts as Partial<Customers>, parts as Partial<Products>)

@@ -7,23 +7,11 @@ import type {
   News,
 } from '../../launcher/cluster-page/events.ts'
 import { createApiClient, pathWithQuery } from '../../shop/http-client.ts'
-import { readSettings, stored } from '../kit/settings.ts'
+import { keyFromAddress, readSettings } from '../kit/settings.ts'
 
 export const settings = readSettings<ClusterPageSettings>()
 
-const keyStore = stored<string>('key of the cluster page')
-const key = signal(keyStore.read())
-
-/** `./agora up` prints it as part of the address. It must not stay there for onlookers to read. */
-function takeKey(): void {
-  const given = /^#key=([\w-]+)$/.exec(location.hash)?.[1]
-  if (given === undefined) return
-  key.value = given
-  keyStore.write(given)
-  history.replaceState(null, '', location.pathname)
-}
-takeKey()
-addEventListener('hashchange', takeKey)
+const key = keyFromAddress('key of the cluster page')
 
 export const canAct = (): boolean => settings.hasControls && key.value !== undefined
 

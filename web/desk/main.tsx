@@ -1,5 +1,5 @@
 /** The seller's desk. A new page needs a line in `pages`; with `link`, it is in the header, too. */
-import { FileUp, Package, ReceiptText } from 'lucide-preact'
+import { FileUp, Package, ReceiptText, Store } from 'lucide-preact'
 import type { ComponentType } from 'preact'
 import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
@@ -7,6 +7,7 @@ import { ImportPage, useDroppedFiles } from './import.tsx'
 import { ItemsPage } from './items.tsx'
 import { SalesPage } from './sales.tsx'
 import { session } from './seller.ts'
+import { StoresPage } from './stores/stores.tsx'
 import './desk.css'
 
 const reason =
@@ -21,6 +22,7 @@ const forSellers = (Page: ComponentType) => () => (
 const pages: readonly SitePage[] = [
   { path: '/', page: forSellers(ItemsPage), link: { text: 'Items', icon: Package } },
   { path: '/sales', page: forSellers(SalesPage), link: { text: 'Sales', icon: ReceiptText } },
+  { path: '/stores', page: forSellers(StoresPage), link: { text: 'Stores', icon: Store } },
   { path: '/import', page: forSellers(ImportPage), link: { text: 'Import', icon: FileUp } },
 ]
 

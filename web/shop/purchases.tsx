@@ -153,10 +153,10 @@ function Refunds({ purchase: { lines, refunds } }: Props) {
     `${quantity} × ${isolated(lines.find((line) => line.itemId === itemId)?.name ?? itemId)}`
   return refunds
     .filter(({ state }) => state !== 'failed')
-    .map(({ id, state, total, createdAt, lines: given }) => (
+    .map(({ id, state, total, createdAt, lines: given, reason }) => (
       <Notice key={id} tone={state === 'pending' ? 'plain' : 'good'}>
         {moneyText(total)} {state === 'pending' ? 'is on its way' : 'went'} back to your card, for{' '}
-        {listed(given.map(unitsText))}. <small>{timeText(createdAt)}</small>
+        {listed(given.map(unitsText))}. {reason} <small>{timeText(createdAt)}</small>
       </Notice>
     ))
 }

@@ -1,8 +1,10 @@
 /** Serves one of the sites that the build has made from web/: its HTML, scripts and styles. */
+import { timingSafeEqual } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Express, Request } from 'express'
+import { AppError } from '../../../common/errors.ts'
 import { assetPath } from '../../assets.ts'
 
 export const cachedForEver = 'public, max-age=31536000, immutable'
@@ -23,7 +25,7 @@ type Build = { readonly html: string; readonly assets: ReadonlyMap<string, Asset
  */
 export function servePages(
   app: Express,
-  site: 'shop' | 'desk' | 'cluster',
+  site: 'shop' | 'desk' | 'cluster' | 'till',
   pageFor: (request: Request) => Page,
 ): void {
   // Read at once and kept: HTML and scripts must fit together, even if a new build replaces them.
@@ -49,6 +51,14 @@ export function servePages(
     response.set({ 'Cache-Control': 'no-cache', 'Content-Security-Policy': policy(otherOrigins) })
     response.type('html').send(build().html.replace('</head>', (end) => element + end))
   })
+}
+
+/** For a page that gets a key with its address (web/kit/settings.ts). Throws FORBIDDEN. */
+export function requireKey(request: Request, key: string, message: string): void {
+  const given = Buffer.from(request.get('Authorization') ?? '')
+  const wanted = Buffer.from(`Bearer ${key}`)
+  if (given.length === wanted.length && timingSafeEqual(given, wanted)) return
+  throw new AppError('FORBIDDEN', { message })
 }
 
 function readBuild(site: string): Build {

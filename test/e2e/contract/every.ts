@@ -22,6 +22,7 @@ export function everyOperationContract(market: () => Market): void {
       removeItems: 128,
       setPicture: 384,
       removePicture: 384,
+      sendReports: 256,
     }
     const tooLarge = (options: CallOptions, { id }: Sided) =>
       padded((limitsKib[id] ?? 8) * 1_024 + 1)(options)

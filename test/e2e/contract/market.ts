@@ -51,6 +51,8 @@ export async function openMarket(cluster: TestCluster) {
   const sell: Call = (id, options = {}) => seller(id, { token: present.seller, ...options })
   const buy: Call = (id, options = {}) => buyer(id, { token: present.buyer, ...options })
   const itemId: string = (await sell('createItem', { body: { ...lamp, quantity: 100 } })).body.id
+  const store = (await sell('openStore', { body: { name: 'Main Street' } })).body
+  const [params, tillKey] = [{ id: String(store.id) }, store.key as string]
 
   /** Correct options of each operation. */
   const good: Readonly<Record<string, () => CallOptions>> = {
@@ -76,6 +78,13 @@ export async function openMarket(cluster: TestCluster) {
     listBoughtTogether: () => ({ query: `item=${itemId}` }),
     refundSale: () => ({ params: { id: '999999' }, body: { quantity: 1 } }),
     showRefund: () => ({ params: { id: 'rAAAAAAAAAAAAAAAAAAAAAA' } }),
+    openStore: () => ({ body: { name: 'Harbour' } }),
+    // Refused, because the till needs its key.
+    replaceStoreKey: () => ({ params: { id: '999999' } }),
+    changeStore: () => ({ params, body: { waitSeconds: 60 } }),
+    setStock: () => ({ params, body: { itemId: '1-999999', own: 1 } }),
+    listReceipts: () => ({ params }),
+    sendReports: () => ({ params, token: tillKey, body: { position: 0, reports: [] } }),
     showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
   }
   const goodOptions = (id: string): CallOptions => good[id]?.() ?? {}

@@ -19,15 +19,16 @@ export function outageContract(market: () => Market): void {
     for (const name of names) market().cluster.signal(name, signal)
   }
   /**
-   * Calls every operation until each has given this outcome. A busy server may first give the other
+   * Calls these operations until each has given this outcome. A busy server may first give the other
    * outcome in `noAnswer`. `during` makes each round of calls, in the state that it needs.
    */
   const expectFromAll = async (
     wanted: string,
+    among: readonly Sided[],
     during = <T>(round: () => Promise<T>): Promise<T> => round(),
   ): Promise<void> => {
-    const { operations, goodOptions } = market()
-    let left = operations()
+    const { goodOptions } = market()
+    let left = among
     const allGaveIt = async (): Promise<boolean> => {
       const outcomes = await during(() =>
         Promise.all(left.map(async ({ call, id }) => outcomeOf(await call(id, goodOptions(id))))),
@@ -38,6 +39,11 @@ export function outageContract(market: () => Market): void {
     }
     await until(allGaveIt, `every operation answers ${wanted}`)
   }
+  /** Tills need only the products group. All others need the customers group. */
+  const operationsOf = (who: 'tills' | 'people'): Sided[] =>
+    market()
+      .operations()
+      .filter(({ id }) => (id === 'sendReports') === (who === 'tills'))
   /** A purchase that begins in the first test and is answered in the third. */
   let accepted: Promise<Answer> | undefined
   afterAll(() => signalAll(['payment'], 'SIGCONT'))
@@ -131,7 +137,11 @@ export function outageContract(market: () => Market): void {
 
   it('every operation gives up in time when a group does not answer', async () => {
     // Not for longer than a round: after 15 s, the connections are closed and the answer is 503.
-    await expectFromAll('504 DEADLINE_EXCEEDED', async (round) => {
+    await expectFromAll('504 DEADLINE_EXCEEDED', operationsOf('tills'), async (round) => {
+      signalAll(products, 'SIGSTOP')
+      return await round().finally(() => signalAll(products, 'SIGCONT'))
+    })
+    await expectFromAll('504 DEADLINE_EXCEEDED', operationsOf('people'), async (round) => {
       signalAll(customers, 'SIGSTOP')
       try {
         return await round()
@@ -149,12 +159,16 @@ export function outageContract(market: () => Market): void {
   })
 
   it('every operation is unavailable when a group is down', async () => {
-    const { cluster } = market()
-    for (const name of customers) {
+    const { cluster, sell, goodOptions } = market()
+    const kill = (name: string): void => {
       // As ./agora kill does, so that the process stays down.
       cluster.directory.holdDown(name)
       cluster.signal(name, 'SIGKILL')
     }
-    await expectFromAll('503 UNAVAILABLE')
+    customers.forEach(kill)
+    await expectFromAll('503 UNAVAILABLE', operationsOf('people'))
+    expect(await statusOf(sell('sendReports', goodOptions('sendReports')))).toBe(200)
+    products.forEach(kill)
+    await expectFromAll('503 UNAVAILABLE', operationsOf('tills'))
   })
 }

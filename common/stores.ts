@@ -1,0 +1,175 @@
+/** What the products group, the seller servers and the tills say to each other about stores. */
+import type { Money } from './money.ts'
+
+export const storeLimits = {
+  /** Of one seller. */
+  stores: 100,
+  /** Different items in one store. A till gets them all in one answer. */
+  shelves: 5_000,
+  /** In one request of a till, */
+  reports: 500,
+  /** and in all its reports together. */
+  lines: 1_000,
+  answerWithinSeconds: { min: 10, usual: 300, max: 86_400 },
+  waitSeconds: { min: 0, usual: 86_400, max: 7 * 86_400 },
+} as const
+
+export type Units = { readonly itemId: string; readonly quantity: number }
+
+export const reportKinds = [
+  'start',
+  'sale',
+  'count',
+  'give-back',
+  'accept',
+  'refuse',
+  'hand-over',
+] as const
+
+/** Something that has happened at a till. docs/stores.md explains each kind. */
+export type Report = {
+  /** 1, 2, 3, … for each store. */
+  readonly number: number
+  /** Random. It tells this report from another one with the same number. */
+  readonly id: string
+  /** By the clock of the till. */
+  readonly atMs: number
+  readonly kind: (typeof reportKinds)[number]
+  /** `price`: only in a sale; minor units for one unit. */
+  readonly lines: readonly (Units & { readonly price?: number | undefined })[]
+  /** What it answers or hands over. */
+  readonly order?: { readonly id: number; readonly offer: number } | undefined
+}
+
+export const reportIdPattern = /^[0-9a-z]{8,32}$/
+
+/** The units of one item in one store. */
+export type ShelfUnits = {
+  /** The till sells these without asking anybody. */
+  readonly own: number
+  /** The marketplace sells these. */
+  readonly online: number
+  /** Sold online, and set aside for an order that the store has. */
+  readonly promised: number
+  /** The part of `own` that the seller wants back. Only the till can give it. */
+  readonly recall: number
+}
+
+export const unitsOn = ({ own, online, promised }: ShelfUnits): number => own + online + promised
+
+export type TillShelf = ShelfUnits & {
+  readonly itemId: string
+  readonly name: string
+  readonly price: Money
+  readonly isRemoved: boolean
+  /** The last request for a count that this shelf has met. */
+  readonly countRound: number
+}
+
+export const mustCount = (shelf: ShelfUnits & { readonly countRound: number }, round: number) =>
+  shelf.countRound < round && unitsOn(shelf) > 0
+
+export type OrderLine = Units & { readonly name: string }
+
+export type TillOrder = {
+  readonly id: number
+  /** Numbers all offers. An answer counts only for the offer that the cashier has seen. */
+  readonly offer: number
+  readonly state: 'offered' | 'accepted'
+  readonly purchaseId: string
+  readonly lines: readonly OrderLine[]
+  /** Null once it is accepted. */
+  readonly answerBy: string | null
+}
+
+/** For sort(). When units run out, offers lose theirs first, and newer orders before older ones. */
+export function firstToLose(
+  a: { readonly id: number; readonly state: string },
+  b: { readonly id: number; readonly state: string },
+): number {
+  return Number(a.state === 'accepted') - Number(b.state === 'accepted') || b.id - a.id
+}
+
+/** A store at one moment, for its till. */
+export type TillNews = {
+  readonly name: string
+  /** Tells it from a store of another marketplace with the same number. */
+  readonly openedAt: string
+  /** Counts the changes of the store. */
+  readonly position: number
+  readonly lastReport: number
+  /** How often the store was asked to count. */
+  readonly countRound: number
+  /** False: `shelves` has only those that have changed since the position of the request. */
+  readonly isWhole: boolean
+  readonly shelves: readonly TillShelf[]
+  readonly orders: readonly TillOrder[]
+}
+
+export type TillRequest = { readonly position: number; readonly reports: readonly Report[] }
+
+/** `taken`: the numbers of the reports of the request. `news`: null if nothing has changed. */
+export type TillAnswer = { readonly taken: readonly number[]; readonly news: TillNews | null }
+
+export type StoreBody = {
+  readonly id: number
+  readonly name: string
+  readonly answerWithinSeconds: number
+  readonly waitSeconds: number
+  readonly isOnline: boolean
+  readonly heardAt: string | null
+  readonly lastReport: number
+  readonly openOrders: number
+  readonly mustCount: boolean
+}
+
+/** Where the units of an item lie. */
+export type StockBody = {
+  readonly itemId: string
+  readonly name: string
+  readonly forSale: number
+  readonly held: number
+  readonly warehouse: number
+  readonly short: number
+  readonly shelves: readonly (ShelfUnits & {
+    readonly storeId: number
+    readonly sold: number
+    readonly corrected: number
+  })[]
+}
+
+export const storeOrderStates = [
+  'waiting',
+  'offered',
+  'accepted',
+  'delivered',
+  'warehouse',
+  'refunding',
+  'cancelled',
+] as const
+export type StoreOrderState = (typeof storeOrderStates)[number]
+
+export const isOrderOpen = (state: StoreOrderState): boolean =>
+  state === 'waiting' || state === 'offered' || state === 'accepted'
+
+export type StoreOrderBody = {
+  readonly id: number
+  readonly purchaseId: string
+  readonly state: StoreOrderState
+  readonly storeId: number | null
+  readonly lines: readonly OrderLine[]
+  readonly passedBy: readonly number[]
+  readonly reason: string | null
+  readonly placedAt: string
+}
+
+export type ReceiptBody = {
+  readonly number: number
+  readonly id: string
+  readonly soldAt: string
+  readonly lines: readonly (OrderLine & { readonly price: Money })[]
+}
+
+/** The refund of an order that nobody can deliver. No other refund has such an id. */
+export const refundIdOf = (orderId: number): string => `store-order-${orderId}`
+export const isRefundOfOrder = (refundId: string): boolean => refundId.startsWith('store-order-')

@@ -1,0 +1,168 @@
+/** Queries about stores. Each is one statement, so that its numbers are of one moment. */
+import type { Pool } from 'pg'
+import { z } from 'zod'
+import { AppError } from '../../common/errors.ts'
+import type { TillNews } from '../../common/stores.ts'
+import {
+  cutPage,
+  findRows,
+  type ReadSource,
+  selectRows,
+} from '../../platform/postgres/tables/committed-rows.ts'
+import { decodeCursor, encodeCursor } from '../cursor.ts'
+import type { ItemRow } from '../tables.ts'
+import { wrongKey } from './reports.ts'
+import { type ShelfWithItem, showOffer, showShelf, timeOf } from './show.ts'
+import {
+  type ReportRow,
+  type ShelfRow,
+  type StoreOrderRow,
+  type StoreRow,
+  stores,
+} from './tables.ts'
+
+/** Throws UNAUTHENTICATED, also if there is no such store. */
+export async function findTill(
+  source: ReadSource,
+  { storeId: id, keyHash }: { readonly storeId: number; readonly keyHash: string },
+): Promise<StoreRow> {
+  const [store] = await findRows(source, stores, [{ id }])
+  if (store?.key_hash === keyHash) return store
+  throw new AppError('UNAUTHENTICATED', wrongKey(id))
+}
+
+export type NewsRow = StoreRow & { changed: ShelfWithItem[]; open: StoreOrderRow[] }
+
+const newsSql = `
+  SELECT store.*,
+    (SELECT coalesce(jsonb_agg(to_jsonb(shelf) || to_jsonb(item) ORDER BY shelf.serial), '[]')
+     FROM state.shelves AS shelf
+     CROSS JOIN LATERAL (
+       SELECT category, name, price, is_removed FROM state.items WHERE serial = shelf.serial OFFSET 0
+     ) AS item
+     WHERE shelf.store_id = store.id AND shelf.position > $2) AS changed,
+    (SELECT coalesce(jsonb_agg(one ORDER BY one.id), '[]')
+     FROM state.store_orders AS one
+     WHERE one.id = ANY (ARRAY(SELECT jsonb_array_elements_text(store.orders)::bigint))) AS open
+  FROM state.stores AS store WHERE store.id = $1`
+
+/** What has changed since the till's `position`. Null: nothing. */
+export async function readNews(
+  pool: Pool,
+  store: StoreRow,
+  { position, currency }: { readonly position: number; readonly currency: string },
+): Promise<TillNews | null> {
+  if (position === store.position) return null
+  // A till is ahead after this group was restored from a backup.
+  const since = position > store.position ? 0 : position
+  const [now] = await selectRows<NewsRow>(pool, 'news', newsSql, [store.id, since])
+  if (now === undefined) return null
+  return {
+    name: now.name,
+    openedAt: timeOf(now.opened_at_ms),
+    position: now.position,
+    lastReport: now.last_report,
+    countRound: now.count_round,
+    isWhole: since === 0,
+    shelves: now.changed.map((shelf) => showShelf(shelf, currency)),
+    orders: now.open.map(showOffer),
+  }
+}
+
+export function listStores(pool: Pool, sellerId: number) {
+  const text = `
+    SELECT store.*, store.count_round > 0 AND EXISTS (
+      SELECT FROM state.shelves
+      WHERE store_id = store.id AND count_round < store.count_round AND own + online + promised > 0
+    ) AS must_count
+    FROM state.stores AS store WHERE seller_id = $1 ORDER BY id`
+  return selectRows<StoreRow & { must_count: boolean }>(pool, 'stores', text, [sellerId])
+}
+
+type Paged = { readonly sellerId: number; readonly cursor: string; readonly limit: number }
+type Page<Row> = { readonly rows: readonly Row[]; readonly nextCursor: string }
+
+/** A page of a list whose order is by a number, highest first. */
+async function pageBy<Row>(
+  numberOf: (row: Row) => number,
+  { cursor, limit, ...filters }: Paged & { readonly list: string },
+  select: (before: number, count: number) => Promise<Row[]>,
+): Promise<Page<Row>> {
+  const [before] = decodeCursor(cursor, filters, z.tuple([z.int()])) ?? [Number.MAX_SAFE_INTEGER]
+  const { page: rows, last } = cutPage(await select(before, limit + 1), limit)
+  return { rows, nextCursor: last ? encodeCursor(filters, [numberOf(last)]) : '' }
+}
+
+type StockRow = ItemRow & { shelves: ShelfRow[] }
+
+const stockSql = `
+  SELECT item.*, spread.shelves
+  FROM (
+    SELECT serial, jsonb_agg(shelf) AS shelves FROM state.shelves AS shelf
+    WHERE seller_id = $1 AND serial >= $2 AND serial < $3
+    GROUP BY serial ORDER BY serial DESC
+  ) AS spread
+  CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = spread.serial OFFSET 0) AS item
+  WHERE NOT item.is_removed AND ($4 < 0 OR item.category = $4)
+  ORDER BY spread.serial DESC LIMIT $5`
+
+/** The items that were handed out to stores, newest first; or only `item`. */
+export function listStock(
+  pool: Pool,
+  asked: Paged & { readonly item?: Pick<ItemRow, 'serial' | 'category'> | undefined },
+): Promise<Page<StockRow>> {
+  const { sellerId, item } = asked
+  return pageBy<StockRow>(
+    ({ serial }) => serial,
+    { ...asked, list: 'stock' },
+    (before, count) => {
+      const among = item ? [item.serial, item.serial + 1, item.category] : [0, before, -1]
+      return selectRows(pool, 'stock', stockSql, [sellerId, ...among, count])
+    },
+  )
+}
+
+/** Newest first. */
+export function listOrders(
+  pool: Pool,
+  asked: Paged & { readonly onlyOpen: boolean },
+): Promise<Page<StoreOrderRow>> {
+  const { sellerId, onlyOpen } = asked
+  const text = `
+    SELECT * FROM state.store_orders WHERE seller_id = $1 AND id < $2
+    ${onlyOpen ? "AND state IN ('waiting', 'offered', 'accepted')" : ''}
+    ORDER BY id DESC LIMIT $3`
+  const name = onlyOpen ? 'open store orders' : 'store orders'
+  return pageBy<StoreOrderRow>(
+    ({ id }) => id,
+    { ...asked, list: 'orders' },
+    (before, count) => selectRows(pool, name, text, [sellerId, before, count]),
+  )
+}
+
+/** Oldest first. */
+export function listOrdersToRefund(pool: Pool, limit: number): Promise<StoreOrderRow[]> {
+  const text = "SELECT * FROM state.store_orders WHERE state = 'refunding' ORDER BY id LIMIT $1"
+  return selectRows(pool, 'orders to refund', text, [limit])
+}
+
+/** Newest first. After a till was restored, two may have the same number. Throws STORE_NOT_FOUND. */
+export async function listReceipts(
+  source: ReadSource,
+  { sellerId, storeId, cursor, limit }: Paged & { readonly storeId: number },
+): Promise<Page<ReportRow>> {
+  const [store] = await findRows(source, stores, [{ id: storeId }])
+  if (store?.seller_id !== sellerId) {
+    throw new AppError('STORE_NOT_FOUND', { message: `You have no store ${storeId}` })
+  }
+  const filters = { receiptsOf: storeId }
+  const place = z.tuple([z.int(), z.string().regex(/^\w*$/)])
+  const before = decodeCursor(cursor, filters, place) ?? [Number.MAX_SAFE_INTEGER, '']
+  const text = `
+    SELECT * FROM state.reports WHERE store_id = $1 AND (number, id) < ($2, $3) AND kind = 'sale'
+    ORDER BY number DESC, id DESC LIMIT $4`
+  const values = [storeId, ...before, limit + 1]
+  const found = await selectRows<ReportRow>(source.pool, 'receipts', text, values)
+  const { page: rows, last } = cutPage(found, limit)
+  return { rows, nextCursor: last ? encodeCursor(filters, [last.number, last.id]) : '' }
+}

@@ -1,0 +1,165 @@
+/** What sellers do with their stores: open them, change them, and hand units out to them. */
+import { assert } from '../../common/assert.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { type StockBody, storeLimits, unitsOn } from '../../common/stores.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { belongsTo, findItem, itemNotFound } from '../apply/items.ts'
+import { type ItemRow, items } from '../tables.ts'
+import type { ChangeStore, OpenStore, SetStock } from './commands.ts'
+import { showStock } from './show.ts'
+import { type ShelfKey, type ShelfRow, type StoreRow, shelves, stores } from './tables.ts'
+import { addToItem, shelfAt, shelvesOf, updateShelf, updateStore, warehouseOf } from './units.ts'
+
+/** QUANTITY_LIMIT when the seller has too many stores. */
+export async function openStore(
+  command: OpenStore,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<{ id: number }>> {
+  if ((await nextNumber(`stores of ${command.sellerId}`, tables)) > storeLimits.stores) {
+    const message = `A seller can have at most ${storeLimits.stores} stores`
+    return refuse('QUANTITY_LIMIT', { message })
+  }
+  const id = await nextNumber('store', tables)
+  tables.put(stores, {
+    id,
+    seller_id: command.sellerId,
+    name: command.name,
+    key_hash: command.keyHash,
+    answer_within_s: command.answerWithinSeconds,
+    wait_s: command.waitSeconds,
+    opened_at_ms: groupTimeMs,
+    heard_at_ms: null,
+    last_offer: 0,
+    last_report: 0,
+    count_round: 0,
+    position: 1,
+    shelves: 0,
+    orders: [],
+  })
+  return succeed({ id })
+}
+
+/** STORE_NOT_FOUND. */
+export async function changeStore(
+  command: ChangeStore,
+  tables: TableSession,
+): Promise<Outcome<{ id: number }>> {
+  const store = await findStore(command, tables)
+  if (!store.ok) return store
+  const { id } = await updateStore(
+    command.storeId,
+    (before) => ({
+      name: command.name ?? before.name,
+      key_hash: command.keyHash ?? before.key_hash,
+      answer_within_s: command.answerWithinSeconds ?? before.answer_within_s,
+      wait_s: command.waitSeconds ?? before.wait_s,
+    }),
+    tables,
+  )
+  return succeed({ id })
+}
+
+async function findStore(
+  { sellerId, storeId: id }: Pick<SetStock, 'sellerId' | 'storeId'>,
+  tables: TableSession,
+): Promise<Outcome<StoreRow>> {
+  const store = await tables.get(stores, { id })
+  if (store?.seller_id === sellerId) return succeed(store)
+  return refuse('STORE_NOT_FOUND', { message: `You have no store ${id}` })
+}
+
+/**
+ * Units come from the warehouse and go back to it. `own` cannot simply be lowered, because the till
+ * may have sold these units a minute ago. So they are recalled, and move when the till gives them.
+ * STORE_NOT_FOUND, ITEM_NOT_FOUND, TOO_FEW_UNITS, QUANTITY_LIMIT.
+ */
+export async function setStock(
+  command: SetStock,
+  tables: TableSession,
+): Promise<Outcome<StockBody>> {
+  const store = await findStore(command, tables)
+  if (!store.ok) return store
+  const item = await findItem(command.itemId, tables)
+  if (!belongsTo(item, command.sellerId)) return itemNotFound(command.itemId)
+  const found = await shelfFor(item, store.value, tables)
+  if (!found.ok) return found
+
+  const shelf = found.value
+  const { own = shelf.own - shelf.recall, online = shelf.online + shelf.recall_online } = command
+  const recall = Math.max(0, shelf.own - own)
+  const recall_online = Math.min(recall, Math.max(0, online - shelf.online))
+  const now = { own: own + recall, online: online - recall_online }
+  const moreOwn = now.own - shelf.own
+  const refusal = refuseTooFew(item, { moreOwn, moreOnline: now.online - shelf.online })
+  if (refusal !== undefined) return refusal
+
+  // An empty shelf had nothing to count.
+  const count_round = unitsOn(shelf) === 0 ? store.value.count_round : shelf.count_round
+  await updateShelf(shelf, () => ({ ...now, recall, recall_online, count_round }), tables)
+  await addToItem(item.serial, { forSale: -moreOwn }, tables)
+  // A till reports before it learns of any units. So this store has sold none.
+  if (store.value.last_report === 0) await giveBack(shelf, recall, tables)
+
+  const changed = await tables.get(items, { serial: item.serial })
+  assert(changed !== undefined, 'the item was there just now')
+  return succeed(showStock(changed, await shelvesOf(changed, tables)))
+}
+
+function refuseTooFew(
+  item: ItemRow,
+  { moreOwn, moreOnline }: { readonly moreOwn: number; readonly moreOnline: number },
+): Outcome<never> | undefined {
+  const [needed, there] = [moreOwn + moreOnline, warehouseOf(item)]
+  if (needed > there) {
+    const message =
+      `The store would need ${needed} more, and the warehouse has ${there}. ` +
+      'Add units to the item first'
+    return refuse('TOO_FEW_UNITS', { message, details: { available: there } })
+  }
+  if (moreOwn <= item.quantity) return undefined
+  const message = `The till can get only ${item.quantity} more. Buyers have been promised the others`
+  return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
+}
+
+/** Adds an empty shelf if the store has none for this item. QUANTITY_LIMIT. */
+async function shelfFor(
+  item: ItemRow,
+  store: StoreRow,
+  tables: TableSession,
+): Promise<Outcome<ShelfRow>> {
+  const key = { store_id: store.id, serial: item.serial }
+  const known = await tables.get(shelves, key)
+  if (known !== undefined) return succeed(known)
+  if (store.shelves >= storeLimits.shelves) {
+    const message = `A store can have at most ${storeLimits.shelves} different items`
+    return refuse('QUANTITY_LIMIT', { message })
+  }
+  const { position, count_round } = await updateStore(
+    store.id,
+    () => ({ shelves: store.shelves + 1 }),
+    tables,
+  )
+  const empty = { own: 0, online: 0, promised: 0, recall: 0, recall_online: 0 }
+  const shelf = { ...key, ...empty, seller_id: store.seller_id, sold: 0, corrected: 0 }
+  tables.put(shelves, { ...shelf, count_round, position })
+  const spread = item.stores ?? { ids: [], online: 0, waiting: 0, short: 0 }
+  tables.put(items, { ...item, stores: { ...spread, ids: [...spread.ids, store.id] } })
+  return succeed(await shelfAt(key, tables))
+}
+
+/** Puts recalled units on sale. If the seller wants fewer by now, the till keeps the others. */
+export async function giveBack(key: ShelfKey, offered: number, tables: TableSession) {
+  const { own, online, recall, recall_online } = await shelfAt(key, tables)
+  const units = Math.min(offered, recall)
+  const staying = Math.min(units, recall_online)
+  const after = {
+    own: own - units,
+    online: online + staying,
+    recall: recall - units,
+    recall_online: recall_online - staying,
+  }
+  await updateShelf(key, () => after, tables)
+  await addToItem(key.serial, { forSale: units }, tables)
+}

@@ -1,0 +1,156 @@
+/** The tables of schema.sql that stores use. */
+import type { Report, StoreOrderState } from '../../common/stores.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+
+export type StoreRow = {
+  id: number
+  seller_id: number
+  name: string
+  /** The SHA-256 of its till's key, in hex. */
+  key_hash: string
+  /** How long it has to answer an offer. */
+  answer_within_s: number
+  /** How long an order waits for it while it is offline. */
+  wait_s: number
+  opened_at_ms: number
+  /** Null: never. */
+  heard_at_ms: number | null
+  /** The number of the last offer that it got. */
+  last_offer: number
+  last_report: number
+  count_round: number
+  /** Counts the changes that its till must hear of. */
+  position: number
+  shelves: number
+  /** The ids of the orders that it is offered or has accepted. */
+  orders: readonly number[]
+}
+
+export const stores = defineTable<StoreRow>()({
+  name: 'state.stores',
+  key: ['id'],
+  columns: {
+    id: 'bigint',
+    seller_id: 'bigint',
+    name: 'text',
+    key_hash: 'text',
+    answer_within_s: 'integer',
+    wait_s: 'integer',
+    opened_at_ms: 'bigint',
+    heard_at_ms: 'bigint',
+    last_offer: 'bigint',
+    last_report: 'bigint',
+    count_round: 'bigint',
+    position: 'bigint',
+    shelves: 'integer',
+    orders: 'jsonb',
+  },
+})
+
+export type ShelfKey = { store_id: number; serial: number }
+
+/** One item in one store. See ShelfUnits in common/stores.ts. */
+export type ShelfRow = ShelfKey & {
+  seller_id: number
+  own: number
+  online: number
+  promised: number
+  recall: number
+  /** The part of `recall` that becomes `online`. The rest goes to the warehouse. */
+  recall_online: number
+  /** At the counter. */
+  sold: number
+  /** Units that were found, less those that were missing. */
+  corrected: number
+  count_round: number
+  /** That of its store when it last changed. */
+  position: number
+}
+
+export const shelves = defineTable<ShelfRow>()({
+  name: 'state.shelves',
+  key: ['store_id', 'serial'],
+  columns: {
+    store_id: 'bigint',
+    serial: 'bigint',
+    seller_id: 'bigint',
+    own: 'bigint',
+    online: 'bigint',
+    promised: 'bigint',
+    recall: 'bigint',
+    recall_online: 'bigint',
+    sold: 'bigint',
+    corrected: 'bigint',
+    count_round: 'bigint',
+    position: 'bigint',
+  },
+})
+
+export type StoreOrderLine = {
+  readonly serial: number
+  readonly category: number
+  readonly name: string
+  readonly quantity: number
+}
+
+/** Why an order has left a store, or was cancelled. */
+export type Setback = 'refused' | 'unanswered' | 'gone' | 'refunded'
+
+export type StoreOrderRow = {
+  id: number
+  seller_id: number
+  purchase_id: string
+  state: StoreOrderState
+  /** Null unless it is offered, accepted or delivered. */
+  store_id: number | null
+  offer: number
+  lines: readonly StoreOrderLine[]
+  /** The stores that have refused it or let it pass. They are not asked again. */
+  passed_by: readonly number[]
+  setback: Setback | null
+  placed_at_ms: number
+  /** When the offer ends, or a waiting order is looked at again. Otherwise null. */
+  due_at_ms: number | null
+}
+
+export const storeOrders = defineTable<StoreOrderRow>()({
+  name: 'state.store_orders',
+  key: ['id'],
+  columns: {
+    id: 'bigint',
+    seller_id: 'bigint',
+    purchase_id: 'text',
+    state: 'text',
+    store_id: 'bigint',
+    offer: 'bigint',
+    lines: 'jsonb',
+    passed_by: 'jsonb',
+    setback: 'text',
+    placed_at_ms: 'bigint',
+    due_at_ms: 'bigint',
+  },
+})
+
+export type ReportRow = {
+  store_id: number
+  number: number
+  id: string
+  kind: Report['kind']
+  at_ms: number
+  /** Empty unless it is a sale. `price`: for one unit. */
+  sold: readonly (StoreOrderLine & { readonly price: number })[]
+}
+
+export const reports = defineTable<ReportRow>()({
+  name: 'state.reports',
+  key: ['store_id', 'number', 'id'],
+  columns: {
+    store_id: 'bigint',
+    number: 'bigint',
+    id: 'text',
+    kind: 'text',
+    at_ms: 'bigint',
+    sold: 'jsonb',
+  },
+  isReadOnce: true,
+})

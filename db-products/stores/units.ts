@@ -1,0 +1,101 @@
+/**
+ * Keeps the counts of an item and of its shelves in step. For an item that lies in stores:
+ *
+ *     warehouse + online in all stores  =  for sale + held + waiting − short
+ *
+ * On the left are the units that exist for the marketplace, on the right the claims on them. The
+ * warehouse is not stored: it is whatever makes both sides equal, and never less than zero.
+ */
+import { assert } from '../../common/assert.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type ItemRow, items } from '../tables.ts'
+import { type ShelfKey, type ShelfRow, type StoreRow, shelves, stores } from './tables.ts'
+
+export function warehouseOf({ quantity, held, stores: spread }: ItemRow): number {
+  const { online = 0, waiting = 0, short = 0 } = spread ?? {}
+  return quantity + held + waiting - short - online
+}
+
+/**
+ * The item with more units for sale, or fewer. If a till has sold more than was left, the item is
+ * short. Units that come back make up for that before any is for sale again.
+ */
+export function withMoreForSale(item: ItemRow, units: number): ItemRow {
+  const left = item.quantity - (item.stores?.short ?? 0) + units
+  const spread = item.stores && { ...item.stores, short: Math.max(0, -left) }
+  // Units that come back to a removed item leave the marketplace with it.
+  const quantity = item.is_removed ? 0 : left + (spread?.short ?? 0)
+  return { ...item, quantity, stores: spread }
+}
+
+/** Adds to the counts of an item that lies in stores. */
+export async function addToItem(
+  serial: number,
+  { forSale = 0, online = 0, waiting = 0 },
+  tables: TableSession,
+): Promise<void> {
+  const item = await tables.get(items, { serial })
+  assert(item?.stores != null, 'the item lies in stores')
+  const spread = {
+    ...item.stores,
+    online: item.stores.online + online,
+    waiting: item.stores.waiting + waiting,
+  }
+  tables.put(items, withMoreForSale({ ...item, stores: spread }, forSale))
+}
+
+export async function storeAt(id: number, tables: TableSession): Promise<StoreRow> {
+  const store = await tables.get(stores, { id })
+  assert(store !== undefined, 'stores are never deleted')
+  return store
+}
+
+export async function shelfAt(key: ShelfKey, tables: TableSession): Promise<ShelfRow> {
+  const shelf = await tables.get(shelves, { store_id: key.store_id, serial: key.serial })
+  assert(shelf !== undefined, 'shelves are never deleted')
+  return shelf
+}
+
+/** Changes a store so that its till hears of it. Returns the new row. */
+export async function updateStore(
+  id: number,
+  change: (store: StoreRow) => Partial<StoreRow>,
+  tables: TableSession,
+): Promise<StoreRow> {
+  const before = await storeAt(id, tables)
+  const after = { ...before, ...change(before), position: before.position + 1 }
+  tables.put(stores, after)
+  return after
+}
+
+/** The same for a shelf. The item's sum of online units follows. */
+export async function updateShelf(
+  key: ShelfKey,
+  change: (shelf: ShelfRow) => Partial<ShelfRow>,
+  tables: TableSession,
+): Promise<void> {
+  const before = await shelfAt(key, tables)
+  const { position } = await updateStore(key.store_id, () => ({}), tables)
+  const after = { ...before, ...change(before), position }
+  assert(Math.min(after.own, after.online, after.promised) >= 0, 'only units that are there move')
+  // Units that the till has sold cannot be given back.
+  const recall = Math.min(after.recall, after.own)
+  tables.put(shelves, { ...after, recall, recall_online: Math.min(after.recall_online, recall) })
+  const online = after.online - before.online
+  if (online !== 0) await addToItem(key.serial, { online }, tables)
+}
+
+export async function shelvesOf(item: ItemRow, tables: TableSession): Promise<ShelfRow[]> {
+  const keys = item.stores?.ids.map((store_id) => ({ store_id, serial: item.serial })) ?? []
+  await tables.prefetch(shelves, keys)
+  const found: ShelfRow[] = []
+  for (const key of keys) found.push(await shelfAt(key, tables))
+  return found
+}
+
+/** For a change of the item that tills show, such as its price. */
+export async function tellTills({ serial, stores: spread }: ItemRow, tables: TableSession) {
+  for (const store_id of spread?.ids ?? []) {
+    await updateShelf({ store_id, serial }, () => ({}), tables)
+  }
+}

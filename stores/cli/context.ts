@@ -1,0 +1,74 @@
+/** What every command of a till gets, and what they all say about its state. */
+import { progress } from '../../platform/terminal/progress.ts'
+import { styled, terminalWidth } from '../../platform/terminal/style.ts'
+import { type Column, formatTable } from '../../platform/terminal/table.ts'
+import { printResult, say } from '../../shop/cli/output.ts'
+import type { CliEnvironment } from '../../shop/cli/run.ts'
+import type { OpenTill } from '../connect.ts'
+import { counted, type Status, statusOf } from '../view.ts'
+
+export type Context = Pick<CliEnvironment, 'locate'> & {
+  readonly storeId: number
+  readonly folder: string
+  readonly json: boolean
+  readonly inPrompt: boolean
+  /** Throws UsageError if the till is not connected. */
+  open(): OpenTill
+  /** A command as people have to type it here. */
+  typed(words: string): string
+}
+
+/** A cashier does not wait longer for a marketplace that is silent. */
+const PATIENCE_MS = 3_000
+
+/** Resolves with whether the marketplace has answered. */
+export async function catchUp(context: Context, patienceMs = PATIENCE_MS): Promise<boolean> {
+  let left = 0
+  const end = progress.begin(() =>
+    left > 0 ? `${counted(left, 'report')} to send` : 'Asking the marketplace',
+  )
+  const onProgress = (reports: number): void => {
+    left = reports
+  }
+  return await context.open().link.catchUp(patienceMs, onProgress).finally(end)
+}
+
+/** A prompt is in touch all the time. A single command has to ask. */
+export async function refresh(context: Context): Promise<void> {
+  if (context.inPrompt) context.open().link.hurry()
+  else await catchUp(context)
+}
+
+export const statusNow = (context: Context): Status =>
+  statusOf(context.open().till.books, Date.now())
+
+/** Says what the cashier should know or do. A prompt shows most of it anyway. */
+export function sayNeeds(context: Context): void {
+  const { text, isOnline, isKeyRefused, itemsToCount } = statusNow(context)
+  if (!isOnline && !context.inPrompt) say(`The till is ${text}.`)
+  if (isKeyRefused) say(`Its key was replaced. Enter the new one: ${context.typed('connect')}`)
+  if (itemsToCount > 0) {
+    const todo = `Please count ${counted(itemsToCount, 'item')}: ${context.typed('count')}`
+    say(`Sales of this store may have been lost. ${todo}`)
+  }
+}
+
+export function promptText({ storeId, name, text, isOnline, offers, itemsToCount }: Status) {
+  const parts = [
+    `${styled('stderr', 'bold', `till ${storeId}`)} ${name}`,
+    styled('stderr', isOnline ? 'green' : 'red', text),
+    ...(offers > 0 ? [styled('stderr', 'bold', counted(offers, 'offer'))] : []),
+    ...(itemsToCount > 0 ? [`${itemsToCount} to count`] : []),
+  ]
+  return `${parts.join(' · ')}> `
+}
+
+export function printRows<Row>(
+  context: Context,
+  rows: readonly Row[],
+  columns: readonly Column<Row>[],
+  whenEmpty: string,
+): void {
+  if (rows.length === 0 && !context.json) say(whenEmpty)
+  else printResult(context, rows, formatTable(rows, columns, { width: terminalWidth() }))
+}

@@ -1,0 +1,99 @@
+/**
+ * The shelves and orders of a store as the cashier sees them. It does to them what the products
+ * group will do when it takes the same reports (db-products/stores/reports.ts). If the two differ,
+ * because the group knows more, its news correct this.
+ */
+import {
+  firstToLose,
+  type Report,
+  type TillOrder,
+  type TillShelf,
+  type Units,
+  unitsOn,
+} from '../common/stores.ts'
+
+/** `isAccepting`: the cashier has accepted it, but the marketplace may have passed it on before. */
+export type FloorOrder = TillOrder & { readonly isAccepting?: true }
+
+export class Floor {
+  readonly shelves: Map<string, TillShelf>
+  readonly orders: Map<number, FloorOrder>
+
+  constructor(
+    shelves: ReadonlyMap<string, TillShelf>,
+    orders: readonly TillOrder[],
+    pending: readonly Report[],
+  ) {
+    this.shelves = new Map(shelves)
+    this.orders = new Map(orders.map((order) => [order.id, order]))
+    for (const report of pending) this.apply(report)
+  }
+
+  apply({ kind, lines, order: named }: Report): void {
+    const known = named && this.orders.get(named.id)
+    const order = known?.offer === named?.offer ? known : undefined
+    for (const line of lines) {
+      if (kind === 'sale') this.#takeOff(line)
+      if (kind === 'count') this.#count(line)
+      if (kind === 'give-back') this.#giveBack(line)
+    }
+    if (order === undefined) return
+    if (kind === 'accept' && order.state === 'offered') {
+      this.orders.set(order.id, { ...order, isAccepting: true })
+    }
+    if (kind === 'refuse') this.#end(order, { isHandedOver: false })
+    if (kind === 'hand-over') this.#end(order, { isHandedOver: true })
+  }
+
+  #change(itemId: string, change: (shelf: TillShelf) => Partial<TillShelf>): void {
+    const before = this.shelves.get(itemId)
+    if (before === undefined) return
+    const after = { ...before, ...change(before) }
+    this.shelves.set(itemId, { ...after, recall: Math.min(after.recall, after.own) })
+  }
+
+  /** The orders that lose their units if so many are taken off a shelf. */
+  losersOf({ itemId, quantity }: Units): FloorOrder[] {
+    const { own = 0, online = 0 } = this.shelves.get(itemId) ?? {}
+    let missing = quantity - own - online
+    if (missing <= 0) return []
+    return [...this.orders.values()].sort(firstToLose).filter(({ lines }) => {
+      const units = missing > 0 ? (lines.find((line) => line.itemId === itemId)?.quantity ?? 0) : 0
+      missing -= units
+      return units > 0
+    })
+  }
+
+  #takeOff(line: Units): void {
+    for (const order of this.losersOf(line)) this.#end(order, { isHandedOver: false })
+    this.#change(line.itemId, ({ own, online }) => {
+      const fromOwn = Math.min(own, line.quantity)
+      return { own: own - fromOwn, online: Math.max(0, online - (line.quantity - fromOwn)) }
+    })
+  }
+
+  #count({ itemId, quantity }: Units): void {
+    const shelf = this.shelves.get(itemId)
+    const found = shelf === undefined ? 0 : quantity - unitsOn(shelf)
+    if (found < 0) this.#takeOff({ itemId, quantity: -found })
+    this.#change(itemId, ({ own }) => ({ own: own + Math.max(0, found), countRound: Infinity }))
+  }
+
+  /** Some of them may go to the warehouse. The news will tell. */
+  #giveBack({ itemId, quantity }: Units): void {
+    this.#change(itemId, ({ own, online, recall }) => {
+      const units = Math.min(quantity, own)
+      return { own: own - units, online: online + units, recall: Math.max(0, recall - units) }
+    })
+  }
+
+  #end({ id, lines }: TillOrder, { isHandedOver }: { readonly isHandedOver: boolean }): void {
+    this.orders.delete(id)
+    for (const { itemId, quantity } of lines) {
+      this.#change(itemId, ({ online, promised }) => ({
+        promised: promised - quantity,
+        online: isHandedOver ? online : online + quantity,
+      }))
+    }
+  }
+}

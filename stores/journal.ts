@@ -1,0 +1,160 @@
+/**
+ * The disk of a till: one file, to which entries are appended. Each is a line with a checksum:
+ *
+ *     3f2a9c01 {"type":"report","report":{…}}
+ *
+ * The prompt, the page and single commands may use it at the same time. Each first reads what the
+ * others have appended. A line that a power cut has torn is skipped: nobody got a receipt for it.
+ */
+import {
+  closeSync,
+  existsSync,
+  fdatasyncSync,
+  fstatSync,
+  fsyncSync,
+  ftruncateSync,
+  openSync,
+  readSync,
+  renameSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs'
+import { dirname, join } from 'node:path'
+import { crc32 } from 'node:zlib'
+import { writeFileAtomically } from '../platform/atomic-file.ts'
+import { Books, type Entry } from './books.ts'
+import { withLock } from './lock.ts'
+import type { Disk } from './till.ts'
+
+/** When so much was appended, and all is reported, the file is replaced by a single entry. */
+const COMPACT_AFTER_BYTES = 1_000_000
+
+export const hasJournal = (folder: string): boolean => existsSync(join(folder, 'journal'))
+
+export class Journal implements Disk {
+  readonly #path: string
+  #books = new Books()
+  /** It stays open, so that no new file can get its inode. */
+  #file: number | undefined
+  #readBytes = 0
+  #firstLineBytes = 0
+  #isTorn = false
+
+  /** The folder must exist. */
+  constructor(folder: string) {
+    this.#path = join(folder, 'journal')
+  }
+
+  read(): Books {
+    return this.#isCurrent() ? this.#books : this.write(() => [])
+  }
+
+  write(decide: (books: Books) => readonly Entry[]): Books {
+    return withLock(`${this.#path}.lock`, () => {
+      const file = this.#catchUp()
+      const entries = decide(this.#books)
+      if (entries.length > 0) this.#append(file, entries)
+      const isLong = this.#readBytes - this.#firstLineBytes > COMPACT_AFTER_BYTES
+      if (isLong && this.#books.pending.length === 0) this.#compact()
+      return this.#books
+    })
+  }
+
+  /** Keeps the file under another name, which it returns, and begins a new one. */
+  putAside(): string {
+    const aside = `${this.#path}.until-${Date.now()}`
+    withLock(`${this.#path}.lock`, () => renameSync(this.#path, aside))
+    return aside
+  }
+
+  close(): void {
+    if (this.#file !== undefined) closeSync(this.#file)
+    this.#file = undefined
+  }
+
+  #isCurrent(): boolean {
+    return this.#sizeIfSameFile() === this.#readBytes
+  }
+
+  #sizeIfSameFile(): number | undefined {
+    const there = statSync(this.#path, { throwIfNoEntry: false })
+    return this.#file !== undefined && there?.ino === fstatSync(this.#file).ino
+      ? there.size
+      : undefined
+  }
+
+  /** Reads what is new. Returns the open file. */
+  #catchUp(): number {
+    const isSame = (this.#sizeIfSameFile() ?? -1) >= this.#readBytes
+    const file = isSame && this.#file !== undefined ? this.#file : this.#open()
+    const bytes = Buffer.alloc(fstatSync(file).size - this.#readBytes)
+    if (bytes.length === 0) return file
+    readSync(file, bytes, { position: this.#readBytes })
+    // Its writer may have died before this was on the disk. What we report must never be forgotten.
+    fdatasyncSync(file)
+    if (this.#readBytes === 0) this.#firstLineBytes = bytes.indexOf('\n') + 1
+    for (const line of bytes.toString().split('\n')) {
+      if (line !== '') this.#books.apply(entryIn(line))
+    }
+    this.#readBytes += bytes.length
+    this.#isTorn = bytes.at(-1) !== 0x0a
+    return file
+  }
+
+  #open(): number {
+    this.close()
+    this.#file = openSync(this.#path, 'a+', 0o600)
+    // The name of a new file must outlast a power cut, too.
+    for (const folder of [dirname(this.#path), dirname(dirname(this.#path))]) syncFolder(folder)
+    this.#books = new Books()
+    this.#readBytes = 0
+    this.#isTorn = false
+    return this.#file
+  }
+
+  #append(file: number, entries: readonly Entry[]): void {
+    const text = (this.#isTorn ? '\n' : '') + entries.map(lineOf).join('')
+    try {
+      writeFileSync(file, text)
+      fdatasyncSync(file)
+    } catch (error) {
+      // The cashier is told that it has failed. So it must not count later.
+      ftruncateSync(file, this.#readBytes)
+      throw error
+    }
+    for (const entry of entries) this.#books.apply(entry)
+    this.#readBytes += Buffer.byteLength(text)
+    this.#isTorn = false
+  }
+
+  #compact(): void {
+    try {
+      writeFileAtomically(this.#path, lineOf(this.#books.summary()))
+    } catch {
+      // The long file is as good, and what was appended to it has succeeded.
+      return
+    }
+    this.#catchUp()
+  }
+}
+
+const checksumOf = (json: string): string => crc32(json).toString(16).padStart(8, '0')
+
+function lineOf(entry: Entry): string {
+  const json = JSON.stringify(entry)
+  return `${checksumOf(json)} ${json}\n`
+}
+
+function entryIn(line: string): Entry {
+  const json = line.slice(9)
+  return json !== '' && line.startsWith(checksumOf(json)) ? JSON.parse(json) : { type: 'damaged' }
+}
+
+function syncFolder(path: string): void {
+  const folder = openSync(path, 'r')
+  try {
+    fsyncSync(folder)
+  } finally {
+    closeSync(folder)
+  }
+}

@@ -1,0 +1,95 @@
+/**
+ * Serves the page of a till from the till's own process. So the page needs no network, and the
+ * browser keeps no sales that it could lose.
+ */
+import type { Express } from 'express'
+import { z } from 'zod'
+import type { HostPort } from '../common/host-port.ts'
+import { reportIdPattern } from '../common/stores.ts'
+import { createHttpApp } from '../platform/http/app.ts'
+import { listenHttp } from '../platform/http/listen.ts'
+import { requireKey, servePages } from '../platform/http/pages/pages.ts'
+import { route } from '../platform/http/route.ts'
+import { createLogger } from '../platform/log.ts'
+import { createMetrics } from '../platform/metrics.ts'
+import { createRequestLog } from '../platform/request-log.ts'
+import * as field from '../shop/fields.ts'
+import { tokenHash } from '../shop/sessions.ts'
+import type { OpenTill } from './connect.ts'
+import { receiptsOf, shelvesOf, statusOf, type TillView } from './view.ts'
+
+const RECEIPTS_SHOWN = 20
+
+/** `url` has the key of the page. It stays the same for as long as the key of the store does. */
+export async function serveTillPage(opened: OpenTill, address: HostPort) {
+  const logger = createLogger({ name: 'till', level: 'warn' })
+  const secret = opened.till.books.facts.connection?.key
+  const key = tokenHash(`page ${secret}`).toString('base64url').slice(0, 22)
+  const http = {
+    requestLog: createRequestLog(logger),
+    metrics: createMetrics({ process: 'till', defaults: false }),
+    readiness: async () => ({ ready: true, checks: {} }),
+  }
+  const app = createHttpApp(http, (routes) => {
+    routes.use('/v1', (request, _response, next) => {
+      requireKey(request, key, 'Open the whole address that the till has printed, with its key')
+      next()
+    })
+    serveView(routes, opened)
+    serveActions(routes, opened)
+    servePages(routes, 'till', () => ({ settings: {}, otherOrigins: [] }))
+  })
+  const server = await listenHttp(app, { ...address, logger })
+  return { url: `${server.url}/#key=${key}`, close: () => server.close(0) }
+}
+
+function serveView(routes: Express, { till }: OpenTill): void {
+  const query = z.object({ seen: z.string().optional() })
+  routes.get(
+    '/v1/till',
+    route({ query }, async (input) => {
+      const { books } = till
+      const status = statusOf(books, Date.now())
+      const version = JSON.stringify([books.facts.answers, books.facts.lastNumber, status])
+      if (input.query.seen === version) return {}
+      const view: TillView = {
+        version,
+        status,
+        shelves: shelvesOf(books),
+        orders: [...books.floor.orders.values()],
+        receipts: receiptsOf(books, RECEIPTS_SHOWN),
+      }
+      return { body: view }
+    }),
+  )
+}
+
+function serveActions(routes: Express, { till, link }: OpenTill): void {
+  const post = <Shape extends z.ZodType>(
+    path: string,
+    shape: Shape,
+    act: (body: z.output<Shape>) => unknown,
+  ): void => {
+    const handler = route({ body: shape }, async (input) => {
+      const body = act(input.body as z.output<Shape>)
+      setImmediate(() => link.hurry())
+      return { body }
+    })
+    routes.post(path, handler)
+  }
+  const lines = (quantity: z.ZodType<number>) =>
+    z.array(z.object({ itemId: field.itemId, quantity })).min(1)
+  const id = z.string().regex(reportIdPattern)
+  const action = z.enum(['accept', 'refuse', 'hand-over'])
+
+  post('/v1/sales', z.object({ id, lines: lines(field.units), anyway: z.boolean() }), (sale) =>
+    till.sell(sale.lines, sale),
+  )
+  post('/v1/counts', z.object({ lines: lines(field.unitsForSale) }), (counted) =>
+    till.count(counted.lines),
+  )
+  post('/v1/answers', z.object({ action, id: z.int(), offer: z.int() }), (answer) =>
+    till.answer(answer.action, answer),
+  )
+  post('/v1/network', z.object({ isOn: z.boolean() }), (wish) => till.switchNetwork(wish))
+}

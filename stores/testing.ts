@@ -1,0 +1,30 @@
+/** Test support: a till that has heard from its store, without a marketplace. */
+import type { TillNews, TillShelf } from '../common/stores.ts'
+import { Journal } from './journal.ts'
+import { Till } from './till.ts'
+
+export const lamp: TillShelf = {
+  itemId: '2-1',
+  name: 'Lamp',
+  price: { amount: 1_200, currency: 'USD' },
+  isRemoved: false,
+  countRound: 0,
+  ...{ own: 2, online: 1, promised: 0, recall: 0 },
+}
+
+/** Answers the next request of the till: all its reports are taken, and this is the store now. */
+export function answerWith(till: Till, news: Partial<TillNews> = {}): void {
+  const asked = till.ask()
+  const taken = asked.request.reports.map(({ number }) => number)
+  const usual = { name: 'Main Street', openedAt: '', countRound: 0, isWhole: true, orders: [] }
+  const { position, lastReport } = till.books.facts
+  const now = { position: position + 1, lastReport: taken.at(-1) ?? lastReport, shelves: [lamp] }
+  till.takeAnswer(asked, { taken, news: { ...usual, ...now, ...news } })
+}
+
+export function stockedTill(folder: string, news: Partial<TillNews> = {}): Till {
+  const till = new Till(new Journal(folder))
+  till.connect({ storeId: 3, servers: ['http://127.0.0.1:9'], key: 'k'.repeat(43), openedAt: '' })
+  answerWith(till, news)
+  return till
+}

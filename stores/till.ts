@@ -1,0 +1,223 @@
+/**
+ * What a cashier can do. Each action is decided from the books alone, and is on the disk as a report
+ * when its method returns. Nothing here waits for the network: link.ts sends the reports later.
+ */
+import { randomBytes } from 'node:crypto'
+import { AppError } from '../common/errors.ts'
+import { QUANTITY_MAX, totalOf } from '../common/money.ts'
+import {
+  type Report,
+  storeLimits,
+  type TillAnswer,
+  type TillRequest,
+  type TillShelf,
+  type Units,
+} from '../common/stores.ts'
+import type { Books, Connection, Entry } from './books.ts'
+import type { FloorOrder } from './floor.ts'
+import { type Receipt, receiptOf } from './view.ts'
+
+export type Disk = {
+  read(): Books
+  /** The entries that `decide` returns are durable afterwards. Nobody else writes in between. */
+  write(decide: (books: Books) => readonly Entry[]): Books
+}
+
+export type SaleOptions = {
+  /** Sell even what is not the till's own. */
+  readonly anyway?: boolean | undefined
+  /** A repeat with the same id gets the first receipt. Default: a new one. */
+  readonly id?: string | undefined
+}
+
+export type OrderAction = 'accept' | 'refuse' | 'hand-over'
+
+/** `answers`: how many answers the till had stored when it asked. */
+export type Asked = { readonly request: TillRequest; readonly answers: number }
+
+type Happening = Omit<Report, 'number' | 'id' | 'atMs'> & { readonly id?: string | undefined }
+
+const LINES_MAX = 100
+
+const randomId = (): string => randomBytes(8).toString('hex')
+
+export class Till {
+  readonly #disk: Disk
+  readonly #nowMs: () => number
+  readonly #newId: () => string
+
+  constructor(disk: Disk, { nowMs = Date.now, newId = randomId } = {}) {
+    this.#disk = disk
+    this.#nowMs = nowMs
+    this.#newId = newId
+  }
+
+  get books(): Books {
+    return this.#disk.read()
+  }
+
+  /** The first report of a new disk has number 1. So the marketplace notices if there was another. */
+  connect(connection: Connection): void {
+    this.#disk.write((books) => [
+      { type: 'facts', facts: { connection, outage: null, isSwitchedOff: false, position: 0 } },
+      ...(books.facts.lastNumber === 0 ? [this.#report(books, { kind: 'start', lines: [] })] : []),
+    ])
+  }
+
+  /** OUT_OF_STOCK says what `anyway` would do. ITEM_NOT_FOUND, QUANTITY_LIMIT. */
+  sell(wanted: readonly Units[], { anyway = false, id }: SaleOptions = {}): Receipt {
+    let earlier: Report | undefined
+    const after = this.#disk.write((books) => {
+      const isSame = (report: Report): boolean => report.id === id
+      if (id !== undefined)
+        earlier = books.pending.find(isSame) ?? books.facts.receipts.find(isSame)
+      if (earlier !== undefined) return []
+      const lines = checked(addedUp(wanted), books).map(({ shelf, ...line }) => {
+        return { ...line, price: shelf.price }
+      })
+      if (totalOf(lines, lines[0]?.price.currency ?? '') === undefined) {
+        throw new AppError('QUANTITY_LIMIT', { message: 'The total would be too large.' })
+      }
+      const warnings = anyway ? [] : lines.flatMap((line) => warningAbout(line, books))
+      if (warnings.length > 0) throw new AppError('OUT_OF_STOCK', { message: warnings.join('\n') })
+      const priced = lines.map((line) => ({ ...line, price: line.price.amount }))
+      return [this.#report(books, { kind: 'sale', lines: priced, id })]
+    })
+    return receiptOf(earlier ?? (after.pending.at(-1) as Report), after)
+  }
+
+  /** For each item, all units that lie in the store. ITEM_NOT_FOUND, QUANTITY_LIMIT. */
+  count(counted: readonly Units[]): void {
+    this.#disk.write((books) => {
+      const lines = checked(counted, books).map(({ itemId, quantity }) => ({ itemId, quantity }))
+      return [this.#report(books, { kind: 'count', lines })]
+    })
+  }
+
+  /** `offer`: the one that the cashier has seen. ORDER_NOT_FOUND, ILLEGAL_TRANSITION. */
+  answer(action: OrderAction, { id, offer }: { id: number; offer?: number }): FloorOrder {
+    let order: FloorOrder | undefined
+    this.#disk.write((books) => {
+      order = books.floor.orders.get(id)
+      if (order === undefined || order.offer !== (offer ?? order.offer)) {
+        const message = `This store has no order ${id}. It may have gone to another store.`
+        throw new AppError('ORDER_NOT_FOUND', { message })
+      }
+      if (action === 'hand-over') requireAccepted(order)
+      const handed = action === 'hand-over' ? order.lines : []
+      const lines = handed.map(({ itemId, quantity }) => ({ itemId, quantity }))
+      return [this.#report(books, { kind: action, lines, order: { id, offer: order.offer } })]
+    })
+    return order as FloorOrder
+  }
+
+  switchNetwork({ isOn }: { readonly isOn: boolean }): void {
+    this.#disk.write(({ facts }) => {
+      const outage = facts.outage ?? (isOn ? null : { sinceMs: this.#nowMs(), isKeyRefused: false })
+      return [{ type: 'facts', facts: { isSwitchedOff: !isOn, outage } }]
+    })
+  }
+
+  /** The oldest reports that are not taken yet. */
+  ask(): Asked {
+    const { pending, facts } = this.books
+    let lines = 0
+    const reports = pending.slice(0, storeLimits.reports).filter((report) => {
+      lines += report.lines.length
+      return lines <= storeLimits.lines
+    })
+    return { request: { position: facts.position, reports }, answers: facts.answers }
+  }
+
+  takeAnswer(asked: Asked, answer: TillAnswer): void {
+    const isNothing = answer.news === null && answer.taken.length === 0
+    if (!isNothing || this.books.facts.outage !== null) this.#store(asked, answer)
+    if (recalledIn(this.books).length > 0) this.#giveBack()
+  }
+
+  #store({ answers }: Asked, answer: TillAnswer): void {
+    this.#disk.write((books) => {
+      const { facts } = books
+      // Another process was faster, and its news may be the later ones.
+      if (facts.answers !== answers || facts.isSwitchedOff) return []
+      // The marketplace has reports that this disk has never had, or has lost some. This report has a
+      // number that it does not expect, and so makes it ask for a count.
+      const lastReport = answer.news?.lastReport ?? facts.lastReport
+      const isOutOfStep = lastReport > facts.lastNumber || lastReport < facts.lastReport
+      const start = isOutOfStep ? [this.#report(books, { kind: 'start', lines: [] })] : []
+      return [...start, { type: 'answer', answer }]
+    })
+  }
+
+  /** `sinceMs`: when the request was sent. */
+  noteFailure(sinceMs: number, { isKeyRefused }: { readonly isKeyRefused: boolean }): void {
+    if (this.books.facts.outage?.isKeyRefused === isKeyRefused) return
+    this.#disk.write(({ facts }) => {
+      const outage = { sinceMs: facts.outage?.sinceMs ?? sinceMs, isKeyRefused }
+      return [{ type: 'facts', facts: { outage } }]
+    })
+  }
+
+  /** From now on the till does not sell these units. Only then may the marketplace. */
+  #giveBack(): void {
+    this.#disk.write((books) =>
+      recalledIn(books).map(({ itemId, recall }, place) => {
+        const lines = [{ itemId, quantity: Math.min(recall, QUANTITY_MAX) }]
+        return this.#report(books, { kind: 'give-back', lines }, place)
+      }),
+    )
+  }
+
+  /** `place`: among several that are written together. */
+  #report({ facts }: Books, { id, ...happening }: Happening, place = 0): Entry {
+    const number = facts.lastNumber + 1 + place
+    const atMs = Math.max(0, Math.round(this.#nowMs()))
+    const report = { number, id: id ?? this.#newId(), atMs, ...happening }
+    return { type: 'report', report }
+  }
+}
+
+const recalledIn = ({ floor }: Books): TillShelf[] =>
+  [...floor.shelves.values()].filter(({ recall }) => recall > 0)
+
+/** One line for each item. */
+function addedUp(lines: readonly Units[]): Units[] {
+  const sums = new Map<string, number>()
+  for (const { itemId, quantity } of lines) sums.set(itemId, (sums.get(itemId) ?? 0) + quantity)
+  return [...sums].map(([itemId, quantity]) => ({ itemId, quantity }))
+}
+
+/** A report that the marketplace finds invalid would hold up all later ones. */
+function checked(lines: readonly Units[], { floor }: Books): (Units & { shelf: TillShelf })[] {
+  const isUnits = (units: number) => Number.isInteger(units) && units >= 0 && units <= QUANTITY_MAX
+  if (lines.length > LINES_MAX || !lines.every(({ quantity }) => isUnits(quantity))) {
+    const message = `Give at most ${LINES_MAX} items, each with at most ${QUANTITY_MAX} units.`
+    throw new AppError('QUANTITY_LIMIT', { message })
+  }
+  return lines.map(({ itemId, quantity }) => {
+    const shelf = floor.shelves.get(itemId)
+    if (shelf !== undefined) return { itemId, quantity, shelf }
+    const message = `This store has no item ${itemId}. Its seller has to hand it out first.`
+    throw new AppError('ITEM_NOT_FOUND', { message })
+  })
+}
+
+/** What follows if the till sells more than its own units. */
+function warningAbout(line: Units, { floor }: Books): string[] {
+  const { name, own, online } = floor.shelves.get(line.itemId) as TillShelf
+  if (line.quantity <= own) return []
+  const losers = floor.losersOf(line).map(({ id }) => `order ${id}`)
+  const others = online > 0 ? 'The others are for sale online.' : 'The books show no others.'
+  const follows =
+    losers.length > 0 ? `Selling more takes units from ${losers.join(' and ')}.` : others
+  return [`${name}: the till has ${own || 'none'} of its own. ${follows}`]
+}
+
+/** Until the marketplace has confirmed it, another store may have the order by now. */
+function requireAccepted({ id, state, isAccepting }: FloorOrder): void {
+  if (state === 'accepted') return
+  const message = isAccepting
+    ? `The marketplace has not confirmed order ${id} yet. Hand it over when the till is online.`
+    : `Accept order ${id} first.`
+  throw new AppError('ILLEGAL_TRANSITION', { message })
+}

@@ -1,0 +1,103 @@
+/** The way of online orders through the stores. */
+import { expect, it } from 'vitest'
+import { measureSpread } from '../../../bench/stores/measures.ts'
+import type { RunningStore } from '../../../bench/stores/street.ts'
+import type { OrderAction } from '../../../stores/till.ts'
+import { until } from '../../until.ts'
+import type { Town } from './town.ts'
+
+async function answer({ till, link }: RunningStore, ...actions: readonly OrderAction[]) {
+  for (const action of actions) {
+    await link.catchUp()
+    for (const order of [...till.books.floor.orders.values()]) till.answer(action, order)
+  }
+  await link.catchUp()
+}
+
+export function orderTests(town: () => Town): void {
+  it('is split if no store has all of it, and each part is handed over [T7]', async () => {
+    const { open, buy, placesOf, stock } = await town().newTrade(6)
+    const [a, b] = [await open({ online: 2 }), await open({ online: 3 })]
+    const purchase = await buy(6)
+    expect(await placesOf(purchase)).toEqual([`offered ${b.id}`, `offered ${a.id}`, 'warehouse'])
+    for (const store of [a, b]) await answer(store, 'accept', 'hand-over')
+    expect(await placesOf(purchase)).toEqual([
+      `delivered ${b.id}`,
+      `delivered ${a.id}`,
+      'warehouse',
+    ])
+    const empty = { online: 0, promised: 0 }
+    expect(await stock()).toMatchObject({ forSale: 0, warehouse: 0, shelves: [empty, empty] })
+  })
+
+  it('goes to each store in turn [T7]', async () => {
+    const { street, buyer } = await town().newTrade(0)
+    expect(await measureSpread(street, [buyer], { orders: 12, stores: 3 })).toEqual([4, 4, 4])
+  })
+
+  it('goes on after a refusal and after a time-out, and is then refunded [T8, T9]', async () => {
+    const { open, buy, seller, refundOf, stock } = await town().newTrade(2)
+    const [a, b] = [
+      await open({ online: 1 }),
+      await open({ online: 1 }, { answerWithinSeconds: 10 }),
+    ]
+    const purchase = await buy(1)
+    await answer(a, 'refuse')
+    const reason = 'No store that has these units has answered in time.'
+    expect(await refundOf(purchase)).toMatchObject({ reason, total: { amount: 4_490 } })
+    expect((await seller.listStoreOrders()).items).toMatchObject([{ passedBy: [a.id, b.id] }])
+    expect(await stock()).toMatchObject({ forSale: 2, shelves: [{ online: 1 }, { online: 1 }] })
+  })
+
+  it('loses its unit to a sale at the counter, and moves on [T9, T10]', async () => {
+    const { open, buy, placesOf, refundOf, stock, itemId } = await town().newTrade(2)
+    const [a, b] = [await open({ online: 1 }), await open({ online: 1 })]
+    const purchase = await buy(1)
+    for (const store of [a, b]) {
+      await answer(store, 'accept')
+      expect(await placesOf(purchase)).toEqual([`accepted ${store.id}`])
+      store.till.sell([{ itemId, quantity: 1 }], { anyway: true })
+      await store.link.catchUp()
+    }
+    expect((await refundOf(purchase))?.reason).toContain('sold at its counter')
+    expect(await stock()).toMatchObject({
+      forSale: 0,
+      short: 0,
+      shelves: [{ sold: 1 }, { sold: 1 }],
+    })
+  })
+
+  it('leaves its store when the seller refunds it [T11]', async () => {
+    const { open, buy, placesOf, refundOf, stock, seller } = await town().newTrade(3)
+    const store = await open({ online: 3 })
+    const purchase = await buy(3)
+    await answer(store, 'accept')
+    await seller.refund((await seller.listSales()).items[0]?.id ?? '', { quantity: 2 })
+    expect((await refundOf(purchase))?.reason).toBeUndefined()
+    expect(await stock()).toMatchObject({ forSale: 2, shelves: [{ online: 2, promised: 1 }] })
+    await answer(store, 'hand-over')
+    expect(await placesOf(purchase)).toEqual([`delivered ${store.id}`])
+    expect(await stock()).toMatchObject({ shelves: [{ online: 2, promised: 0, corrected: 0 }] })
+  })
+
+  it('does not go to a store that is offline, but waits for it if nobody else has the units [T7]', async () => {
+    const { open, buy, placesOf, seller } = await town().newTrade(2)
+    const [away, there] = [await open({ online: 1 }), await open({ online: 1 })]
+    away.till.switchNetwork({ isOn: false })
+    await expect
+      .poll(async () => (await seller.listStores())[0]?.isOnline, { interval: 500 })
+      .toBe(false)
+    const [first, second] = [await buy(1), await buy(1)]
+    expect([await placesOf(first), await placesOf(second)]).toEqual([
+      [`offered ${there.id}`],
+      ['waiting'],
+    ])
+    away.till.switchNetwork({ isOn: true })
+    await until(() => away.till.books.floor.orders.size === 1, 'the till has the order')
+  })
+
+  it('is not made for a seller without stores [T7]', async () => {
+    const { buy, placesOf } = await town().newTrade(1)
+    expect(await placesOf(await buy(1))).toEqual([])
+  })
+}

@@ -1,0 +1,54 @@
+/** What the tests of stores share: a cluster, and for each test a seller with one item. */
+import { Street } from '../../../bench/stores/street.ts'
+import type { StoreOrderBody } from '../../../common/stores.ts'
+import { until } from '../../until.ts'
+import { startCluster } from '../cluster.ts'
+import { goodCard, lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
+
+export type Town = Awaited<ReturnType<typeof openTown>>
+
+export async function openTown() {
+  const flags = ['--customers', '1', '--products', '1', '--sellers', '2', '--buyers', '1']
+  const cluster = await startCluster({ flags, environment: { ARGON2_MEMORY_KIB: '1024' } })
+  const { report } = cluster
+  const streets: Street[] = []
+
+  async function newTrade(quantity: number) {
+    const [sellerName, buyerName] = [uniqueName('s'), uniqueName('b')]
+    const [seller, buyer] = [await newSeller(report, sellerName), await newBuyer(report, buyerName)]
+    const street = new Street(seller, report.sellers)
+    streets.push(street)
+    const itemId = (await seller.createItem({ ...lamp, quantity })).item.id
+    const ordersOf = async (id: string) =>
+      (await seller.listStoreOrders()).items.filter(({ purchaseId }) => purchaseId === id).reverse()
+    const placeOf = ({ state, storeId }: StoreOrderBody) => [state, storeId ?? []].flat().join(' ')
+    return {
+      ...{ street, seller, buyer, sellerName, buyerName, itemId },
+      async open(units: { own?: number; online?: number }, settings = {}) {
+        const store = await street.open(settings)
+        await seller.setStock(store.id, { itemId, ...units })
+        await store.link.catchUp()
+        return store
+      },
+      buy: async (units: number) =>
+        (await buyer.buy(await buyer.addToCart(itemId, units), goodCard)).id,
+      /** Such as `offered 3`, for each order of a purchase. */
+      placesOf: async (purchaseId: string) => (await ordersOf(purchaseId)).map(placeOf),
+      stock: async () => (await seller.listStock({ item: itemId })).items[0],
+      async refundOf(purchaseId: string) {
+        const first = async () => (await buyer.getPurchase(purchaseId)).refunds[0]
+        await until(async () => (await first())?.state === 'completed', 'it is refunded')
+        return await first()
+      },
+    }
+  }
+
+  return {
+    cluster,
+    newTrade,
+    async close(): Promise<void> {
+      for (const street of streets) street.close()
+      await cluster.remove()
+    },
+  }
+}

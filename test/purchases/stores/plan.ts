@@ -1,0 +1,77 @@
+/** What happens in the stores during a run, as a value that fast-check can shrink. */
+import fc from 'fast-check'
+import { type Scenario, scenarios } from '../scenario.ts'
+
+/** None of these may ever take a unit that the marketplace has promised. */
+const orderly = ['sell', 'accept', 'accept', 'refuse', 'hand-over', 'hand out', 'hand out'] as const
+const others = ['insist', 'insist', 'count', 'back up', 'restore', 'lose the disk'] as const
+
+export type Deed = {
+  readonly atMs: number
+  readonly what: (typeof orderly | typeof others)[number]
+  readonly item: number
+  /** As needed: units; or `own` and `online`. */
+  readonly numbers: readonly [number, number]
+}
+
+export type Store = {
+  /** By item: `own` and `online` at the beginning, if the warehouse has them. */
+  readonly shelves: readonly (readonly [number, number])[]
+  readonly answerWithinSeconds: number
+  readonly waitSeconds: number
+  /** Its till has no network then. It may have been offline since long before the run. */
+  readonly offline: { readonly fromMs: number; readonly forMs: number } | undefined
+  readonly deeds: readonly Deed[]
+}
+
+export const isOrderly = ({ what }: Deed): boolean => orderly.some((one) => one === what)
+
+/** From then on all tills are online, and their cashiers deliver whatever they are offered. */
+export const closingTimeMs = 100_000
+
+const few = fc.nat({ max: 3 })
+
+const storeWith = (deeds: readonly Deed['what'][]): fc.Arbitrary<Store> =>
+  fc.record({
+    shelves: fc.array(fc.tuple(fc.nat({ max: 2 }), few), { minLength: 3, maxLength: 3 }),
+    answerWithinSeconds: fc.constantFrom(10, 20, 45),
+    waitSeconds: fc.constantFrom(0, 30, 3_600),
+    offline: fc.option(
+      fc.record({
+        fromMs: fc.oneof(fc.constant(-60_000), fc.integer({ min: 0, max: 20_000 })),
+        forMs: fc.integer({ min: 5_000, max: 80_000 }),
+      }),
+      { nil: undefined, freq: 2 },
+    ),
+    deeds: fc.array(
+      fc.record({
+        atMs: fc.integer({ min: 0, max: 600 }).map((tenths) => 100 * tenths),
+        what: fc.constantFrom(...deeds),
+        item: fc.nat({ max: 2 }),
+        numbers: fc.tuple(few, few),
+      }),
+      { minLength: 3, maxLength: 14, size: 'max' },
+    ),
+  })
+
+const stores = fc
+  .constantFrom<readonly Deed['what'][]>(orderly, [...orderly, ...others])
+  .chain((deeds) => fc.array(storeWith(deeds), { minLength: 1, maxLength: 3 }))
+
+/** The warehouse keeps only so many units, so that most orders depend on the stores. */
+const spare = fc.constantFrom(0, 0, 0, 2)
+
+export const storeScenarios: fc.Arbitrary<Scenario> = fc
+  .tuple(scenarios, stores, spare)
+  .map(([scenario, all, inWarehouse]) => {
+    const unitsOf = (item: number): number =>
+      all.reduce(
+        (sum, { shelves }) => sum + (shelves[item]?.[0] ?? 0) + (shelves[item]?.[1] ?? 0),
+        0,
+      )
+    const items = [0, 1, 2].map((item) => ({
+      price: 5 + item,
+      quantity: unitsOf(item) + inWarehouse,
+    }))
+    return { ...scenario, items, stores: all }
+  })

@@ -1,0 +1,45 @@
+/** A list that is loaded again every few seconds, and stays as long as the seller has made it. */
+import type { ComponentChildren } from 'preact'
+import { useState } from 'preact/hooks'
+import type { PageBody } from '../../../shop/bodies.ts'
+import { Button } from '../../kit/components.tsx'
+import { Loaded, useLoad } from '../../kit/loading.tsx'
+import { seller, session } from '../seller.ts'
+
+const PAGE_LIMIT = 20
+
+type Props<Entry> = {
+  /** It is loaded again when this changes. */
+  readonly version: string
+  readonly firstPage: (query: { readonly limit: number }) => Promise<PageBody<Entry>>
+  readonly whenEmpty: string
+  readonly children: (entry: Entry) => ComponentChildren
+}
+
+export function LiveList<Entry>({ version, firstPage, whenEmpty, children }: Props<Entry>) {
+  const [pages, setPages] = useState(1)
+  const list = useLoad(`${version} ${pages}`, () =>
+    session.call(async () => {
+      let all = await firstPage({ limit: PAGE_LIMIT })
+      for (let loaded = 1; loaded < pages && all.next !== null; loaded += 1) {
+        const { items, next } = await seller.nextPage<Entry>(all.next)
+        all = { items: [...all.items, ...items], next }
+      }
+      return all
+    }),
+  )
+  return (
+    <Loaded from={list}>
+      {({ items, next }) => (
+        <>
+          {items.length === 0 ? (
+            <p class="muted">{whenEmpty}</p>
+          ) : (
+            <ul class="lines">{items.map(children)}</ul>
+          )}
+          {next !== null && <Button onClick={() => setPages(pages + 1)}>Show more</Button>}
+        </>
+      )}
+    </Loaded>
+  )
+}

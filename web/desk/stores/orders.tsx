@@ -1,0 +1,64 @@
+/** Where the online orders are whose units lie in stores. */
+import { useState } from 'preact/hooks'
+import type { StoreBody, StoreOrderBody, StoreOrderState } from '../../../common/stores.ts'
+import { whereIs } from '../../../seller/stores/words.ts'
+import { Badge, Choice, type Tone } from '../../kit/components.tsx'
+import { timeText } from '../../kit/market.ts'
+import { isolated, listed } from '../../kit/words.ts'
+import { seller } from '../seller.ts'
+import { LiveList } from './live-list.tsx'
+
+const tones: Readonly<Record<StoreOrderState, Tone>> = {
+  waiting: 'warning',
+  offered: 'plain',
+  accepted: 'plain',
+  delivered: 'good',
+  warehouse: 'warning',
+  refunding: 'bad',
+  cancelled: 'bad',
+}
+
+const choices = [
+  ['all', 'All'],
+  ['open', 'Open'],
+] as const
+
+type Props = { readonly stores: readonly StoreBody[]; readonly round: number }
+
+export function Orders({ stores, round }: Props) {
+  const [show, setShow] = useState<'all' | 'open'>('all')
+  const nameOf = (id: number): string => isolated(stores.find((one) => one.id === id)?.name ?? '')
+  return (
+    <section class="card stack" aria-label="Orders">
+      <div class="row spread">
+        <h2>Orders</h2>
+        <Choice
+          label="Which orders"
+          value={show}
+          options={choices}
+          onChange={(value) => setShow(value as typeof show)}
+        />
+      </div>
+      <LiveList<StoreOrderBody>
+        version={`${round} ${show}`}
+        firstPage={(query) => seller.listStoreOrders({ ...query, show })}
+        whenEmpty="An order shows up here when somebody buys an item that lies in stores."
+      >
+        {(order) => (
+          <li key={order.id} class="stack tight">
+            <div class="row spread">
+              <strong>Order {order.id}</strong>
+              <Badge tone={tones[order.state]}>{whereIs(order, nameOf)}</Badge>
+            </div>
+            {listed(order.lines.map(({ quantity, name }) => `${quantity} × ${isolated(name)}`))}
+            <small class="muted">
+              {timeText(order.placedAt)}.{' '}
+              {order.passedBy.length > 0 && `Passed on by ${listed(order.passedBy.map(nameOf))}. `}
+              {order.reason}
+            </small>
+          </li>
+        )}
+      </LiveList>
+    </section>
+  )
+}

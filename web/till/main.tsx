@@ -1,0 +1,82 @@
+/** The page of a till, for a touch screen. `./agora till 3 page` serves it. */
+import { Boxes, PackageCheck, ReceiptText, ShoppingBasket, Wifi, WifiOff } from 'lucide-preact'
+import type { ComponentType } from 'preact'
+import type { TillView } from '../../stores/view.ts'
+import { Badge, Button, Notice } from '../kit/components.tsx'
+import { type SitePage, startSite } from '../kit/frame.tsx'
+import { useAction } from '../kit/loading.tsx'
+import { counted } from '../kit/words.ts'
+import { OrdersPage } from './orders.tsx'
+import { ReceiptsPage } from './receipts.tsx'
+import { SellPage } from './sell.tsx'
+import { StockPage } from './stock.tsx'
+import { act, toastTrouble, trouble, view, watchTill } from './till.ts'
+import './till.css'
+
+/** What the cashier must know stands above every page. */
+const withNotices = (Page: ComponentType<{ readonly view: TillView }>) => () => {
+  const { isKeyRefused, itemsToCount = 0, storeId } = view.value?.status ?? {}
+  const toStock = (
+    <a class="button" href="/stock">
+      Count
+    </a>
+  )
+  return (
+    <>
+      {trouble.value && <Notice tone="bad">{trouble.value}</Notice>}
+      {isKeyRefused && (
+        <Notice tone="warning">
+          The key of this store was replaced. You can go on selling. To report the sales, enter the
+          new key: <code>./agora till {storeId} connect</code>
+        </Notice>
+      )}
+      {itemsToCount > 0 && (
+        <Notice tone="warning" action={Page !== StockPage && toStock}>
+          Sales of this store may have been lost. Please count {counted(itemsToCount, 'item')}.
+        </Notice>
+      )}
+      {view.value && <Page view={view.value} />}
+    </>
+  )
+}
+
+const offers = (): number => view.value?.status.offers ?? 0
+
+const pages: readonly SitePage[] = [
+  { path: '/', page: withNotices(SellPage), link: { text: 'Sell', icon: ShoppingBasket } },
+  {
+    path: '/orders',
+    page: withNotices(OrdersPage),
+    link: { text: 'Orders', icon: PackageCheck, count: offers },
+  },
+  { path: '/stock', page: withNotices(StockPage), link: { text: 'Stock', icon: Boxes } },
+  {
+    path: '/receipts',
+    page: withNotices(ReceiptsPage),
+    link: { text: 'Receipts', icon: ReceiptText },
+  },
+]
+
+function Network() {
+  const { isBusy, run } = useAction(toastTrouble)
+  if (view.value === undefined) return null
+  const { text, isOnline, isSwitchedOff } = view.value.status
+  return (
+    <div class="row network">
+      <Badge tone={isOnline ? 'good' : 'warning'}>{text}</Badge>
+      {(isOnline || isSwitchedOff) && (
+        <Button
+          look="quiet"
+          icon={isSwitchedOff ? WifiOff : Wifi}
+          isBusy={isBusy}
+          onClick={() => run(() => act('/v1/network', { isOn: isSwitchedOff }))}
+        >
+          {isSwitchedOff ? 'Go online' : 'Work offline'}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+startSite({ name: 'Till', pages, end: <Network /> })
+void watchTill()

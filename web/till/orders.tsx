@@ -1,0 +1,85 @@
+/** The online orders that this store is offered or has accepted. */
+import { PackageCheck } from 'lucide-preact'
+import { useState } from 'preact/hooks'
+import type { FloorOrder } from '../../stores/floor.ts'
+import type { OrderAction } from '../../stores/till.ts'
+import type { TillView } from '../../stores/view.ts'
+import { Badge, Button, Dialog, Empty } from '../kit/components.tsx'
+import { Heading, toast } from '../kit/frame.tsx'
+import { useAction } from '../kit/loading.tsx'
+import { act, clockText, toastTrouble } from './till.ts'
+
+export function OrdersPage({ view: { orders, status } }: { readonly view: TillView }) {
+  return (
+    <>
+      <Heading title="Online orders" />
+      {orders.length === 0 ? (
+        <Empty icon={PackageCheck} title="There are no orders">
+          <p>
+            {status.isOnline
+              ? 'An order shows up here when somebody buys online what this store has.'
+              : 'This store gets no new orders while it is offline.'}
+          </p>
+        </Empty>
+      ) : (
+        <div class="orders">
+          {orders.map((order) => (
+            <Order key={order.offer} order={order} />
+          ))}
+        </div>
+      )}
+    </>
+  )
+}
+
+function State({ order: { answerBy, isAccepting } }: { readonly order: FloorOrder }) {
+  if (isAccepting) return <Badge>Waits for the marketplace</Badge>
+  if (answerBy === null) return <Badge tone="good">Accepted</Badge>
+  return <Badge tone="warning">Answer by {clockText(answerBy)}</Badge>
+}
+
+function Order({ order }: { readonly order: FloorOrder }) {
+  const { id, offer, state, lines, purchaseId, isAccepting } = order
+  const [isRefusing, setRefusing] = useState(false)
+  const { isBusy, run } = useAction(toastTrouble)
+  const answer = (action: OrderAction, done?: string) =>
+    run(async () => {
+      await act('/v1/answers', { action, id, offer })
+      if (done) toast(`Order ${id} is ${done}.`)
+    })
+  const isOffer = state === 'offered' && !isAccepting
+  return (
+    <article class="card stack" aria-label={`Order ${id}`}>
+      <div class="row spread">
+        <h2>Order {id}</h2>
+        <State order={order} />
+      </div>
+      {lines.map(({ itemId, name, quantity }) => (
+        <p key={itemId}>
+          {quantity} × <bdi>{name}</bdi>
+        </p>
+      ))}
+      <small class="muted">Purchase {purchaseId}</small>
+      <div class="pair">
+        <Button look="danger" isOff={isBusy} onClick={() => setRefusing(true)}>
+          Refuse
+        </Button>
+        <Button
+          look="primary"
+          isOff={isBusy || isAccepting === true}
+          onClick={() => (isOffer ? answer('accept') : answer('hand-over', 'handed over'))}
+        >
+          {isOffer ? 'Accept' : 'Hand over'}
+        </Button>
+      </div>
+      {isRefusing && (
+        <Dialog title={`Refuse order ${id}?`} onClose={() => setRefusing(false)}>
+          <p>It goes to another store. If nobody else can deliver it, its buyer is refunded.</p>
+          <Button look="danger" isBusy={isBusy} onClick={() => answer('refuse', 'refused')}>
+            Refuse it
+          </Button>
+        </Dialog>
+      )}
+    </article>
+  )
+}

@@ -1,0 +1,71 @@
+/** The till behind this page. It runs on this machine, and keeps everything. The page keeps nothing. */
+import { signal } from '@preact/signals'
+import { formatMoney, type Money } from '../../common/money.ts'
+import { createApiClient, pathWithQuery } from '../../shop/http-client.ts'
+import type { TillView } from '../../stores/view.ts'
+import { sleep } from '../kit/client-runtime.ts'
+import { toast } from '../kit/frame.tsx'
+import { keyFromAddress } from '../kit/settings.ts'
+import { hasCode, isUndecided, problemText } from '../kit/words.ts'
+
+const key = keyFromAddress('key of the till')
+
+export const view = signal<TillView | undefined>(undefined)
+/** Why the view may be out of date. */
+export const trouble = signal<string | undefined>(undefined)
+
+async function call<Body>(method: 'get' | 'post', path: string, body?: object): Promise<Body> {
+  const client = createApiClient({ servers: [location.origin], token: key.value, attemptsMax: 1 })
+  return (await client.request<Body>({ method, path, body })).body
+}
+
+export function troubleText(error: unknown): string {
+  if (hasCode(error, 'INTERNAL')) return 'The till has failed. Is its disk full?'
+  return isUndecided(error) ? 'The till does not answer. Is it running?' : problemText(error)
+}
+
+export const toastTrouble = (error: unknown): void => toast(troubleText(error), 'bad')
+
+let loads = 0
+
+async function load(): Promise<void> {
+  loads += 1
+  const own = loads
+  try {
+    const path = pathWithQuery('/v1/till', { seen: view.value?.version })
+    const changed = await call<TillView | ''>('get', path)
+    // An answer that was overtaken would bring back an older view.
+    if (changed && own === loads) view.value = changed
+    trouble.value = undefined
+  } catch (error) {
+    trouble.value = troubleText(error)
+  }
+}
+
+/** Resolves when the view shows the result. */
+export async function act<Body>(path: string, body: object): Promise<Body> {
+  return await call<Body>('post', path, body).finally(load)
+}
+
+export async function watchTill(): Promise<never> {
+  for (;;) {
+    await load()
+    await sleep(1_000)
+  }
+}
+
+const formats = new Map<string, Intl.NumberFormat>()
+
+export function priceText(money: Money): string {
+  const { currency } = money
+  const format =
+    formats.get(currency) ?? new Intl.NumberFormat(undefined, { style: 'currency', currency })
+  formats.set(currency, format)
+  return format.format(formatMoney(money).split(' ')[0] as `${number}`)
+}
+
+const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' })
+const calendar = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' })
+
+export const clockText = (iso: string): string => clock.format(new Date(iso))
+export const dayText = (unixMs: number): string => calendar.format(unixMs)
