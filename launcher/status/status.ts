@@ -70,7 +70,7 @@ export async function readStatus(cluster: Cluster, only?: Group): Promise<Proces
 
 const heldDown: Probe = { ready: false, answered: false, reason: 'held down', tookMs: 0 }
 
-async function readReplication(
+export async function readReplication(
   plan: PlannedProcess,
 ): Promise<Pick<ProcessStatus, 'replication' | 'clockAheadMs'>> {
   if (!isDatabaseGroup(plan.group)) return { replication: undefined }

@@ -22,7 +22,7 @@ export function settledInTime(
   })
 }
 
-/** P3, P4: one approved payment of the total for each completed purchase, and no others. */
+/** P3, P4, R3: one approved payment of the total for each completed purchase, and no others. */
 export function paymentsAgree(
   purchases: readonly PurchaseBody[],
   ledger: readonly LedgerEntry[],
@@ -40,6 +40,8 @@ export function paymentsAgree(
     expectEqual(wrong, `what was charged for ${id}`, payment.amount, total.amount)
     const sum = lines.reduce((all, { price, quantity }) => all + price.amount * quantity, 0)
     expectEqual(wrong, `the total of ${id}`, total.amount, sum)
+    const owed = lines.reduce((all, { price, refunded }) => all + price.amount * refunded, 0)
+    expectEqual(wrong, `what was refunded of ${id}`, payment.refunded ?? 0, owed)
   }
   const known = new Set(purchases.map(({ id }) => id))
   for (const { reference, status } of ledger) {

@@ -19,13 +19,18 @@ import {
 } from './agreement.ts'
 import type { DrillCluster } from './cluster.ts'
 import type { Market, Offer } from './market.ts'
+import { auditStores } from './stores/audit.ts'
+import { closeTheDay } from './stores/tills.ts'
 
 const pollMs = 200
+/** A waiting order is looked at once a minute. */
+const ordersWithinMs = 90_000
 
 export type Audit = {
   readonly wrong: readonly string[]
   readonly completed: number
   readonly failed: Readonly<Record<string, number>>
+  readonly stores: Readonly<Record<string, number>>
 }
 
 /** `calmSinceUnixMs`: the end of the last fault. All purchases must be settled soon after it. */
@@ -35,6 +40,8 @@ export async function audit(
   { calmSinceUnixMs, settleWithinMs }: { calmSinceUnixMs: number; settleWithinMs: number },
 ): Promise<Audit> {
   const unsettled = await untilSettled(cluster, settleWithinMs)
+  await closeTheDay(market.stores, ordersWithinMs + settleWithinMs)
+  unsettled.push(...(await untilSettled(cluster, settleWithinMs)))
   const purchases: PurchaseBody[] = []
   const wrong = [...market.wrong, ...unsettled]
   for (const { name, client } of market.shoppers) {
@@ -44,7 +51,7 @@ export async function audit(
     purchases.push(...own)
     const units = own.filter(isCompleted).flatMap(({ lines }) => lines)
     const { itemsPurchased } = await client.me()
-    expectEqual(wrong, `${name}'s count of items purchased`, itemsPurchased, unitsOf(units))
+    expectEqual(wrong, `${name}'s count of items purchased`, itemsPurchased, keptOf(units))
   }
   wrong.push(...settledInTime(purchases, calmSinceUnixMs, settleWithinMs))
   wrong.push(...paymentsAgree(purchases, await readLedger(cluster.report)))
@@ -52,6 +59,10 @@ export async function audit(
   wrong.push(...fairPrices(market.offers, market.attempts))
   wrong.push(...freshSearches(market.offers, market.searches))
   wrong.push(...(await stockAgrees(market.offers, purchases)))
+  const stores = await auditStores(market.stores, purchases)
+  wrong.push(...stores.wrong)
+  // Tills that go on reporting would keep the replicas from holding still.
+  market.stores.street.close()
   for (const group of ['customers', 'products'] as const) {
     const found = cluster.shared === undefined ? await differences(cluster, group) : []
     wrong.push(...found.map((difference) => `${group} replicas differ: ${difference}`))
@@ -62,18 +73,14 @@ export async function audit(
   for (const { failure } of purchases) {
     if (failure !== null) failed[failure.code] = (failed[failure.code] ?? 0) + 1
   }
-  return { wrong, completed: purchases.filter(isCompleted).length, failed }
+  return { wrong, completed: purchases.filter(isCompleted).length, failed, stores: stores.figures }
 }
 
 /** P12. It reads the database, because a request of a client could help a purchase along. */
 async function untilSettled(cluster: DrillCluster, settleWithinMs: number): Promise<string[]> {
   const startedAtMs = performance.now()
   for (;;) {
-    const open = await read(
-      cluster,
-      'customers',
-      `SELECT id, state FROM state.purchases WHERE state NOT IN ('completed', 'failed')`,
-    ).catch(() => undefined)
+    const open = await readOpen(cluster).catch(() => undefined)
     const passedMs = performance.now() - startedAtMs
     if (open?.length === 0) return []
     if (passedMs > settleWithinMs) {
@@ -86,29 +93,48 @@ async function untilSettled(cluster: DrillCluster, settleWithinMs: number): Prom
   }
 }
 
-/** P2, all acknowledged prices and votes, and the sales and ratings of the sellers. */
+/** Orders first: each is closed only when its refund is there. */
+async function readOpen(cluster: DrillCluster): Promise<QueryResultRow[]> {
+  const open = (table: string) =>
+    `SELECT id, state FROM state.${table} WHERE state NOT IN ('completed', 'failed')`
+  const orders = `SELECT id, state FROM state.store_orders WHERE state = 'refunding'`
+  return [
+    ...(await read(cluster, 'products', orders)),
+    ...(await read(cluster, 'customers', `${open('purchases')} UNION ${open('refunds')}`)),
+  ]
+}
+
+const keptOf = (lines: PurchaseBody['lines']): number =>
+  lines.reduce((sum, { quantity, refunded }) => sum + quantity - refunded, 0)
+
+/** P2, T1, all acknowledged prices and votes, and the sales and ratings of the sellers. */
 async function stockAgrees(
   offers: readonly Offer[],
   purchases: readonly PurchaseBody[],
 ): Promise<string[]> {
   const wrong: string[] = []
   const lines = purchases.filter(isCompleted).flatMap((purchase) => purchase.lines)
-  const sold = (id: string): number => unitsOf(lines.filter(({ itemId }) => itemId === id))
+  const linesOf = (id: string) => lines.filter(({ itemId }) => itemId === id)
   for (const { id, seller, putUp, prices, votes } of offers) {
     const { item } = await seller.getItem(id)
     expectEqual(wrong, `the price of ${id}`, item.price.amount, prices.at(-1)?.amount)
     expectEqual(wrong, `votes up on ${id}`, item.feedback.up, votes.up)
     expectEqual(wrong, `votes down on ${id}`, item.feedback.down, votes.down)
-    expectEqual(wrong, `units of ${id}, left and sold`, item.quantity + sold(id), putUp)
+    const [{ shelves = [] } = {}] = (await seller.listStock({ item: id })).items
+    // A cashier who insists may sell a unit that was never put up.
+    const inStores = shelves.reduce((sum, one) => sum + one.own + one.sold - one.corrected, 0)
+    // All refunds here are of orders that nobody could deliver, whose units have returned.
+    const all = item.quantity + inStores + keptOf(linesOf(id))
+    expectEqual(wrong, `units of ${id}, left and sold`, all, putUp)
   }
   for (const seller of new Set(offers.map((offer) => offer.seller))) {
     const own = offers.filter((offer) => offer.seller === seller)
-    const expected = own.reduce((sum, { id }) => sum + sold(id), 0)
+    const sold = own.flatMap(({ id }) => linesOf(id))
     const sales = await allPages(await seller.listSales({ limit: 100 }), (next) =>
       seller.nextPage<SaleBody>(next),
     )
-    expectEqual(wrong, 'units in a seller’s sales', unitsOf(sales), expected)
-    expectEqual(wrong, 'a seller’s items sold', (await seller.rating()).itemsSold, expected)
+    expectEqual(wrong, 'units in a seller’s sales', unitsOf(sales), unitsOf(sold))
+    expectEqual(wrong, 'a seller’s items sold', (await seller.rating()).itemsSold, keptOf(sold))
   }
   return wrong
 }

@@ -5,7 +5,7 @@ import { type Audit, audit } from './audit.ts'
 import type { DrillCluster } from './cluster.ts'
 import { causeFaults, type FaultRecord } from './faults.ts'
 import { History } from './history.ts'
-import { openMarket } from './market.ts'
+import { type Market, openMarket } from './market.ts'
 import { longestPauses, outagesOf, tooLong } from './pauses.ts'
 
 export type DrillReport = Audit & {
@@ -22,6 +22,8 @@ export type DrillReport = Audit & {
 
 export type DrillOptions = {
   readonly seed: number
+  readonly buyers: number
+  readonly tills: number
   /** How long there are faults, at least. The audit follows. */
   readonly minutes: number
   /** How long each fault lasts at most. */
@@ -46,17 +48,30 @@ const purchasesMin = 10
 /** The seed decides what happens; the timing of the machine decides in which order. */
 export async function drillPurchases(
   cluster: DrillCluster,
-  { seed, minutes, faultMaxMs, settleWithinMs, pauseMaxMs, onFault }: DrillOptions,
+  options: DrillOptions,
 ): Promise<DrillReport> {
   const history = new History(outcomeWithinMs)
   const market = await openMarket({
     report: cluster.report,
-    random: seededRandom(seed),
+    random: seededRandom(options.seed),
     history,
     sellers: 2,
     itemsEach: 3,
-    buyers: 6,
+    buyers: options.buyers,
+    tills: options.tills,
   })
+  try {
+    return await disturbAndAudit(cluster, { market, history }, options)
+  } finally {
+    market.stores.street.close()
+  }
+}
+
+async function disturbAndAudit(
+  cluster: DrillCluster,
+  { market, history }: { readonly market: Market; readonly history: History },
+  { seed, minutes, faultMaxMs, settleWithinMs, pauseMaxMs, onFault }: DrillOptions,
+): Promise<DrillReport> {
   const enoughAtMs = performance.now() + 60_000 * minutes
   const causing = causeFaults(cluster, seededRandom(seed + 1), {
     isEnough: () => performance.now() >= enoughAtMs,

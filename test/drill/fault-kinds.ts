@@ -3,7 +3,14 @@ import type { Random } from '../../common/random.ts'
 import type { DrillCluster } from './cluster.ts'
 import { cutOff, cutPower, loseDisk } from './machine-faults.ts'
 import { delay, lose, loseAnswers, partition } from './network-faults.ts'
-import { kill, killDatabases, killEverything, pause } from './process-faults.ts'
+import {
+  kill,
+  killDatabases,
+  killEverything,
+  killHalf,
+  killLeader,
+  pause,
+} from './process-faults.ts'
 
 export type InjectedFault = {
   readonly what: string
@@ -42,5 +49,7 @@ const onOneMachine: readonly FaultKind[] = [
   { name: 'kill', inject: kill },
   { name: 'pause', inject: pause },
   { name: 'database', inject: killDatabases },
+  { name: 'leader', inject: killLeader },
+  { name: 'half', inject: killHalf },
   { name: 'everything', inject: killEverything },
 ]

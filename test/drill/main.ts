@@ -43,6 +43,8 @@ type Flags = {
   readonly hosts: keyof typeof layouts
   readonly minutes: number
   readonly seed: number
+  readonly buyers: number
+  readonly tills: number
   readonly faultMax: number
   readonly settleWithin: number
   readonly pauseMax: number
@@ -77,6 +79,8 @@ const flags = new Command('drill:purchases')
     number,
     randomInt(1_000_000),
   )
+  .option('--buyers <count>', 'who buy at the same time', number, 6)
+  .option('--tills <count>', 'stores that sell, and deliver online orders', number, 3)
   .option('--fault-max <seconds>', 'how long each fault lasts at most', number, 6)
   .option('--settle-within <seconds>', 'for purchases, after the last fault (rule P12)', number, 30)
   .option('--pause-max <seconds>', 'the longest pause that a client may see', number, 30)
@@ -193,6 +197,8 @@ async function run(cluster: DrillCluster, given: Flags): Promise<number> {
   const found = await drillPurchases(cluster, {
     seed,
     minutes,
+    buyers: given.buyers,
+    tills: given.tills,
     faultMaxMs: 1_000 * Math.max(1, Math.round(faultMax)),
     settleWithinMs: 1_000 * settleWithin,
     pauseMaxMs: 1_000 * pauseMax,
@@ -205,8 +211,8 @@ async function run(cluster: DrillCluster, given: Flags): Promise<number> {
   return held ? 0 : 1
 }
 
-function tell({ wrong, faults, failed, longestMs, ...figures }: DrillReport): void {
-  console.table({ ...figures, ...failed })
+function tell({ wrong, faults, failed, stores, longestMs, ...figures }: DrillReport): void {
+  console.table({ ...figures, ...failed, ...stores })
   console.table({ 'longest pause, ms': longestMs })
   console.table(countByKind(faults))
   for (const one of wrong) console.log(`WRONG: ${one}`)

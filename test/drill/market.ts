@@ -11,6 +11,7 @@ import type { ItemBody, PageBody } from '../../shop/bodies.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import { goodCard, lamp, newBuyer, newSeller, usd } from '../e2e/people.ts'
 import type { Called, History, Span } from './history.ts'
+import { openStores, type Stores } from './stores/tills.ts'
 
 export type Offer = {
   readonly id: string
@@ -44,6 +45,8 @@ export type Market = {
   readonly shoppers: readonly Shopper[]
   readonly attempts: readonly Attempt[]
   readonly searches: readonly Search[]
+  /** Of the last seller. */
+  readonly stores: Stores
   /** Violations that were noticed during the drill. */
   readonly wrong: readonly string[]
   /** Rejects when a call had no outcome, or an impossible one. Otherwise it never settles. */
@@ -58,6 +61,7 @@ export type MarketOptions = {
   readonly sellers: number
   readonly itemsEach: number
   readonly buyers: number
+  readonly tills: number
 }
 
 /**
@@ -79,6 +83,12 @@ export async function openMarket(options: MarketOptions): Promise<Market> {
     const seller = await newSeller(report)
     for (let i = 0; i < options.itemsEach; i += 1) offers.push(await putUp(seller, history))
   }
+  const inStores = offers.slice(-options.itemsEach)
+  const stores = await openStores(inStores, options)
+  // A sale from before its item was handed out would have no order.
+  for (const { id: itemId, seller } of inStores) {
+    for (const { id } of stores.all) await seller.setStock(id, { itemId, own: 0 })
+  }
   const shoppers: Shopper[] = []
   for (let n = 0; n < options.buyers; n += 1) {
     const name = `buyer ${n}`
@@ -94,7 +104,10 @@ export async function openMarket(options: MarketOptions): Promise<Market> {
   const working = (async () => {
     await Promise.all([
       ...offers.map(async (offer) => {
-        while (!isStopped) await sellOnce(offer, options)
+        while (!isStopped) await sellOnce(offer, !inStores.includes(offer), options)
+      }),
+      ...stores.work.map(async (once) => {
+        while (!isStopped) await once()
       }),
       ...shoppers.map(async (shopper) => {
         while (!isStopped)
@@ -111,6 +124,7 @@ export async function openMarket(options: MarketOptions): Promise<Market> {
     shoppers,
     attempts,
     searches,
+    stores,
     wrong,
     failed,
     stop: async () => {
@@ -136,7 +150,9 @@ export async function openMarket(options: MarketOptions): Promise<Market> {
   }
 }
 
-async function sellOnce(offer: Offer, { random, history }: MarketOptions): Promise<void> {
+/** `addsUnits`: false for an item whose units come with the deliveries to the stores. */
+async function sellOnce(offer: Offer, addsUnits: boolean, options: MarketOptions): Promise<void> {
+  const { random, history } = options
   await new Promise((resolve) => setTimeout(resolve, random.integer(100, 600)))
   if (random.next() < 0.5) {
     const amount = random.integer(1_000, 2_000)
@@ -146,7 +162,7 @@ async function sellOnce(offer: Offer, { random, history }: MarketOptions): Promi
     if (outcome.ok) offer.prices.push({ ...span, amount })
     return
   }
-  const change = random.next() < 0.7 ? random.integer(1, 4) : -random.integer(1, 2)
+  const change = addsUnits && random.next() < 0.7 ? random.integer(1, 4) : -random.integer(1, 2)
   const { outcome } = await history.call('change units', (key) =>
     offer.seller.changeUnits(offer.id, change, key),
   )

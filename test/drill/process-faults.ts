@@ -1,7 +1,8 @@
 /** Faults of single processes. */
 import { join } from 'node:path'
-import { pick, type Random } from '../../common/random.ts'
+import { pick, type Random, shuffled } from '../../common/random.ts'
 import { sendSignal } from '../../launcher/processes/running.ts'
+import { readReplication } from '../../launcher/status/status.ts'
 import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
 import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
 import { type DrillCluster, namesIn, signal } from './cluster.ts'
@@ -54,6 +55,31 @@ export async function killDatabases(cluster: DrillCluster, random: Random): Prom
   )()
   await Promise.all(victims.map((name) => killDatabaseOf(cluster, name)))
   return { what: `kill -9 of PostgreSQL of ${victims.join(', ')}`, disturbs: victims }
+}
+
+/** During an election there is none, and nothing is killed. */
+export async function killLeader(cluster: DrillCluster): Promise<InjectedFault> {
+  const running = cluster
+    .processes()
+    .filter(({ group, name }) => group === 'products' && cluster.pidOf(name))
+  const states = await Promise.all(running.map(readReplication))
+  const victims = running
+    .filter((_, n) => states[n]?.replication?.protocolDetails.role === 'leader')
+    .map(({ name }) => name)
+  for (const name of victims) signal(cluster, name, 'SIGKILL')
+  return { what: `kill -9 of the leader: ${victims.join(', ') || 'none'}`, disturbs: victims }
+}
+
+/** Replicas of both groups, with their PostgreSQL. One group is left without a majority. */
+export async function killHalf(cluster: DrillCluster, random: Random): Promise<InjectedFault> {
+  const replicas = shuffled(
+    [...namesIn(cluster, 'customers'), ...namesIn(cluster, 'products')],
+    random,
+  )
+  const victims = replicas.slice(0, replicas.length / 2).sort()
+  await Promise.all(victims.map((name) => killDatabaseOf(cluster, name)))
+  for (const name of victims) signal(cluster, name, 'SIGKILL')
+  return { what: `kill -9 of ${victims.join(', ')}, databases too`, disturbs: victims }
 }
 
 export async function killEverything(cluster: DrillCluster): Promise<InjectedFault> {

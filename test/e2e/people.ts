@@ -70,6 +70,7 @@ export type LedgerEntry = {
   readonly reference: string
   readonly status: string
   readonly amount: number
+  readonly refunded?: number
 }
 
 /** All payments of the payment service. */

@@ -10,7 +10,7 @@ import type { DrillReport } from '../drill/drill.ts'
 const folder = mkdtempSync(join(tmpdir(), 'agora-drill-report-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-it('stock, payments and histories agree after faults of every kind [P1, P2, P3, P4, P6, P7, P12]', () => {
+it('stock, payments and histories agree after faults of every kind [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9]', () => {
   const file = join(folder, 'report.json')
   const program = assetPath('dist/test/drill/main.js')
   // Each fault happens once. A slow machine needs more than the 30 s of rule P12, and longer
@@ -30,6 +30,8 @@ it('stock, payments and histories agree after faults of every kind [P1, P2, P3, 
   // The test shows something only if people bought, were refused, and were disturbed.
   expect(report.completed).toBeGreaterThanOrEqual(10)
   expect(Object.keys(report.failed)).not.toEqual([])
+  expect(report.stores.receipts).toBeGreaterThan(10)
+  expect(report.stores['orders delivered']).toBeGreaterThan(0)
   const packets = report.faults.flatMap((fault) => fault.packets ?? [])
   if (isOnMachines) expect(Math.max(...packets)).toBeGreaterThan(0)
 })

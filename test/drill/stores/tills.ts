@@ -1,0 +1,99 @@
+/**
+ * The stores of a purchase drill. Their cashiers sell, insist, accept, refuse, overlook offers and
+ * pull the network cable. Meanwhile the seller moves units between `own` and `online`.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { type RunningStore, Street, serveOrders } from '../../../bench/stores/street.ts'
+import { AppError } from '../../../common/errors.ts'
+import { pick } from '../../../common/random.ts'
+import type { Receipt } from '../../../stores/view.ts'
+import type { MarketOptions, Offer } from '../market.ts'
+
+export type DrillStore = RunningStore & {
+  /** All that it has printed. */
+  readonly receipts: Receipt[]
+  /** The numbers of the orders that it has handed over. */
+  readonly handedOver: number[]
+}
+
+export type Stores = {
+  readonly street: Street
+  readonly all: readonly DrillStore[]
+  /** One round of work for each person. */
+  readonly work: readonly (() => Promise<void>)[]
+}
+
+/** `offers`: of one seller, whose warehouse is handed out almost completely. */
+export async function openStores(
+  offers: readonly Offer[],
+  options: MarketOptions,
+): Promise<Stores> {
+  const street = new Street((offers[0] as Offer).seller, options.report.sellers)
+  const all: DrillStore[] = []
+  for (let n = 0; n < options.tills; n += 1) {
+    const store = await street.open({ answerWithinSeconds: 15, waitSeconds: 60 })
+    all.push({ ...store, receipts: [], handedOver: [] })
+  }
+  const work = all.flatMap((store) => [
+    () => serve(store, offers, options),
+    () => handOut(store, pick(offers, options.random), options),
+  ])
+  return { street, all, work }
+}
+
+async function serve(store: DrillStore, offers: readonly Offer[], { random }: MarketOptions) {
+  await sleep(random.integer(100, 900))
+  const { till, link } = store
+  const { floor, facts } = till.books
+  if (random.next() < (facts.isSwitchedOff ? 0.03 : 0.01)) {
+    till.switchNetwork({ isOn: facts.isSwitchedOff })
+  }
+  // One offer in seven is overlooked.
+  for (const order of [...floor.orders.values()].filter(({ offer }) => offer % 7 !== 0)) {
+    if (order.isAccepting) continue
+    const next = order.state === 'offered' ? 'accept' : 'hand-over'
+    if (random.next() < 0.1) till.answer('refuse', order)
+    else if (random.next() < 0.5) {
+      till.answer(next, order)
+      if (next === 'hand-over') store.handedOver.push(order.id)
+    }
+  }
+  try {
+    const lines = [{ itemId: pick(offers, random).id, quantity: 1 }]
+    store.receipts.push(till.sell(lines, { anyway: random.next() < 0.1 }))
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+  }
+  link.hurry()
+}
+
+/** Adds units to the item, and gives the store new numbers, which may recall some. */
+async function handOut({ id }: DrillStore, offer: Offer, { random, history }: MarketOptions) {
+  const { seller, id: itemId } = offer
+  const wanted = { itemId, own: random.integer(0, 6), online: random.integer(0, 4) }
+  const set = () => history.call('hand out units', (key) => seller.setStock(id, wanted, key))
+  if (!(await set()).outcome.ok) {
+    const added = await history.call('change units', (key) => seller.changeUnits(itemId, 4, key))
+    if (added.outcome.ok) offer.putUp += 4
+    await set()
+  }
+  await sleep(random.integer(1_000, 3_000))
+}
+
+/** All tills go online, and deliver what they are offered. Resolves when no order is open. */
+export async function closeTheDay({ street, all }: Stores, withinMs: number): Promise<void> {
+  for (const { till } of all) till.switchNetwork({ isOn: true })
+  for (const untilMs = performance.now() + withinMs; performance.now() < untilMs; ) {
+    for (const store of all) {
+      const accepted = [...store.till.books.floor.orders.values()].filter(
+        ({ state }) => state === 'accepted',
+      )
+      store.handedOver.push(...accepted.map(({ id }) => id))
+      serveOrders(store)
+    }
+    const reached = await Promise.all(all.map(({ link }) => link.catchUp()))
+    const { items: open } = await street.seller.listStoreOrders({ show: 'open' })
+    if (reached.every(Boolean) && open.length === 0) return
+    await sleep(200)
+  }
+}
