@@ -6,9 +6,11 @@ export const storeLimits = {
   stores: 100,
   /** Different items in one store. A till gets them all in one answer. */
   shelves: 5_000,
-  /** In one request of a till, */
+  /** Reports in one request of a till. */
   reports: 500,
-  /** and in all its reports together. */
+  /** Lines in one report. */
+  linesEach: 100,
+  /** Lines in all reports of one request. */
   lines: 1_000,
   answerWithinSeconds: { min: 10, usual: 300, max: 86_400 },
   waitSeconds: { min: 0, usual: 86_400, max: 7 * 86_400 },
@@ -23,10 +25,11 @@ export const reportKinds = [
   'give-back',
   'accept',
   'refuse',
+  'give-up',
   'hand-over',
 ] as const
 
-/** Something that has happened at a till. docs/stores.md explains each kind. */
+/** Something that has happened at a till. docs/till.md explains each kind. */
 export type Report = {
   /** 1, 2, 3, … for each store. */
   readonly number: number
@@ -37,7 +40,9 @@ export type Report = {
   readonly kind: (typeof reportKinds)[number]
   /** `price`: only in a sale; minor units for one unit. */
   readonly lines: readonly (Units & { readonly price?: number | undefined })[]
-  /** What it answers or hands over. */
+  /** In a count: the position of the last news that the till had. */
+  readonly position?: number | undefined
+  /** What it answers, gives up or hands over. */
   readonly order?: { readonly id: number; readonly offer: number } | undefined
 }
 
@@ -62,7 +67,7 @@ export type TillShelf = ShelfUnits & {
   readonly name: string
   readonly price: Money
   readonly isRemoved: boolean
-  /** The last request for a count that this shelf has met. */
+  /** The round in which it was last counted. */
   readonly countRound: number
 }
 
@@ -82,19 +87,13 @@ export type TillOrder = {
   readonly answerBy: string | null
 }
 
-/** For sort(). When units run out, offers lose theirs first, and newer orders before older ones. */
-export function firstToLose(
-  a: { readonly id: number; readonly state: string },
-  b: { readonly id: number; readonly state: string },
-): number {
-  return Number(a.state === 'accepted') - Number(b.state === 'accepted') || b.id - a.id
-}
-
 /** A store at one moment, for its till. */
 export type TillNews = {
   readonly name: string
   /** Tells it from a store of another marketplace with the same number. */
   readonly openedAt: string
+  /** Changes when the marketplace is restored. Positions from before then mean nothing. */
+  readonly epoch: number
   /** Counts the changes of the store. */
   readonly position: number
   readonly lastReport: number
@@ -106,7 +105,9 @@ export type TillNews = {
   readonly orders: readonly TillOrder[]
 }
 
-export type TillRequest = { readonly position: number; readonly reports: readonly Report[] }
+export type TillRequest = Pick<TillNews, 'epoch' | 'position'> & {
+  readonly reports: readonly Report[]
+}
 
 /** `taken`: the numbers of the reports of the request. `news`: null if nothing has changed. */
 export type TillAnswer = { readonly taken: readonly number[]; readonly news: TillNews | null }
@@ -149,8 +150,8 @@ export const storeOrderStates = [
 ] as const
 export type StoreOrderState = (typeof storeOrderStates)[number]
 
-export const isOrderOpen = (state: StoreOrderState): boolean =>
-  state === 'waiting' || state === 'offered' || state === 'accepted'
+/** Somebody has yet to deliver it. */
+export const openOrderStates = ['waiting', 'offered', 'accepted', 'warehouse'] as const
 
 export type StoreOrderBody = {
   readonly id: number
@@ -172,4 +173,3 @@ export type ReceiptBody = {
 
 /** The refund of an order that nobody can deliver. No other refund has such an id. */
 export const refundIdOf = (orderId: number): string => `store-order-${orderId}`
-export const isRefundOfOrder = (refundId: string): boolean => refundId.startsWith('store-order-')

@@ -27,7 +27,8 @@ import { deleteClient, putClient } from './partners/clients.ts'
 import { deleteOrder, putOrder } from './partners/orders.ts'
 import { deleteProduct, putProduct } from './partners/products.ts'
 import { keepCounterInMemory } from './search/follower.ts'
-import { closeStoreOrder, postpone, routeDueOrders } from './stores/orders.ts'
+import { closeStoreOrder, endOrder } from './stores/endings.ts'
+import { postpone, routeDueOrders } from './stores/orders.ts'
 import { takeReports } from './stores/reports.ts'
 import { changeStore, openStore, setStock } from './stores/stores.ts'
 import { inVersionBefore, migrations } from './upgrade.ts'
@@ -56,6 +57,7 @@ const handlers = {
   changeStore,
   setStock,
   takeReports,
+  endOrder,
   closeStoreOrder,
 } satisfies Handlers<ProductsCommand>
 

@@ -161,18 +161,19 @@ CREATE TABLE IF NOT EXISTS state.stores (
 CREATE INDEX IF NOT EXISTS stores_by_seller ON state.stores (seller_id, id);
 
 CREATE TABLE IF NOT EXISTS state.shelves (
-  store_id      bigint NOT NULL,
-  serial        bigint NOT NULL,
-  seller_id     bigint NOT NULL,
-  own           bigint NOT NULL,
-  online        bigint NOT NULL,
-  promised      bigint NOT NULL,
-  recall        bigint NOT NULL,
-  recall_online bigint NOT NULL,
-  sold          bigint NOT NULL,
-  corrected     bigint NOT NULL,
-  count_round   bigint NOT NULL,
-  position      bigint NOT NULL,
+  store_id         bigint NOT NULL,
+  serial           bigint NOT NULL,
+  seller_id        bigint NOT NULL,
+  own              bigint NOT NULL,
+  online           bigint NOT NULL,
+  promised         bigint NOT NULL,
+  recall           bigint NOT NULL,
+  recall_online    bigint NOT NULL,
+  sold             bigint NOT NULL,
+  corrected        bigint NOT NULL,
+  count_round      bigint NOT NULL,
+  position         bigint NOT NULL,
+  stocked_position bigint NOT NULL,
   PRIMARY KEY (store_id, serial)
 ) WITH (fillfactor = 80);
 CREATE INDEX IF NOT EXISTS shelves_by_seller ON state.shelves (seller_id, serial);
@@ -192,9 +193,9 @@ CREATE TABLE IF NOT EXISTS state.store_orders (
 );
 CREATE INDEX IF NOT EXISTS store_orders_by_seller ON state.store_orders (seller_id, id);
 CREATE INDEX IF NOT EXISTS store_orders_open ON state.store_orders (seller_id, id)
-  WHERE state IN ('waiting', 'offered', 'accepted');
+  WHERE state IN ('waiting', 'offered', 'accepted', 'warehouse');
 CREATE INDEX IF NOT EXISTS store_orders_open_by_purchase ON state.store_orders (purchase_id)
-  WHERE state IN ('waiting', 'offered', 'accepted');
+  WHERE state IN ('waiting', 'offered', 'accepted', 'warehouse');
 CREATE INDEX IF NOT EXISTS store_orders_due ON state.store_orders (due_at_ms, id)
   WHERE due_at_ms IS NOT NULL;
 CREATE INDEX IF NOT EXISTS store_orders_refunding ON state.store_orders (id)

@@ -134,6 +134,7 @@ export function productsService(
       OpenStore: ['sellers'],
       ChangeStore: ['sellers'],
       SetStock: ['sellers'],
+      EndOrder: ['sellers'],
     },
     openMethods: ['GetStatus'],
     others: [partnersService(context, currency)],

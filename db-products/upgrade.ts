@@ -88,7 +88,14 @@ export const migrations: readonly Migration[] = [
   },
 ]
 
-const aboutStores = ['openStore', 'changeStore', 'setStock', 'takeReports', 'closeStoreOrder']
+const aboutStores = [
+  'openStore',
+  'changeStore',
+  'setStock',
+  'takeReports',
+  'endOrder',
+  'closeStoreOrder',
+]
 
 /** Version 7 has no stores. */
 export function inVersionBefore(command: ProductsCommand): ProductsCommand | undefined {

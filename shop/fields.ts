@@ -150,12 +150,13 @@ export const refundId = z
 const numberOf = (thing: string) =>
   z
     .string()
-    .regex(/^[1-9]\d{0,14}$/, { error: `must be the number of a ${thing}` })
+    .regex(/^[1-9]\d{0,14}$/, { error: `must be the number of ${thing}` })
     .transform(Number)
     .meta({ examples: ['17'] })
 
-export const saleId = numberOf('sale')
-export const storeId = numberOf('store')
+export const saleId = numberOf('a sale')
+export const storeId = numberOf('a store')
+export const orderId = numberOf('an order')
 
 export const sessionId = z
   .string()

@@ -2,7 +2,7 @@
  * All that a till knows. It follows from the entries of its journal, and from nothing else.
  *
  * The stock that it shows is the last news of the marketplace, with the reports on top that are
- * not taken yet. When they are, the answer brings news that include them.
+ * not taken yet. When they are, the answer brings news that includes them.
  */
 import type { Report, TillAnswer, TillNews, TillOrder, TillShelf } from '../common/stores.ts'
 import { Floor } from './floor.ts'
@@ -20,12 +20,12 @@ export type Connection = {
 /** `isKeyRefused`: the marketplace answers, but wants another key. */
 export type Outage = { readonly sinceMs: number; readonly isKeyRefused: boolean }
 
-type Facts = Pick<TillNews, 'name' | 'position' | 'lastReport' | 'countRound'> & {
+type Facts = Pick<TillNews, 'name' | 'epoch' | 'position' | 'lastReport' | 'countRound'> & {
   readonly connection: Connection | null
   /** Null while the marketplace answers. */
   readonly outage: Outage | null
   /** Somebody has told the till to work without the network. */
-  readonly isSwitchedOff: boolean
+  readonly isNetworkOff: boolean
   readonly lastNumber: number
   /** How many answers it has stored. */
   readonly answers: number
@@ -47,8 +47,9 @@ export class Books {
   facts: Facts = {
     connection: null,
     outage: null,
-    isSwitchedOff: false,
+    isNetworkOff: false,
     name: '',
+    epoch: 0,
     position: 0,
     lastReport: 0,
     countRound: 0,
@@ -86,9 +87,10 @@ export class Books {
         this.#shelves = new Map(entry.shelves.map((shelf) => [shelf.itemId, shelf]))
         this.#note(entry.facts)
         break
-      // If it was news, all is asked for again. If it was a report, the marketplace sees the gap.
+      // It may have been news, so all is asked for again. Or a report, so its number is left out,
+      // and the marketplace asks for a count.
       case 'damaged':
-        this.#note({ position: 0 })
+        this.#note({ position: 0, lastNumber: this.facts.lastNumber + 1 })
         break
     }
   }
@@ -112,12 +114,10 @@ export class Books {
     this.#note({ receipts: latest, answers: answers + 1, outage: null })
     if (news === null) return
 
-    const { name, lastReport, countRound, orders, isWhole } = news
+    const { name, epoch, position, lastReport, countRound, orders, isWhole } = news
     if (isWhole) this.#shelves.clear()
     for (const shelf of news.shelves) this.#shelves.set(shelf.itemId, shelf)
-    // If the store must count, one side has lost something. It is safer to ask for all shelves.
-    const position = isWhole || countRound === this.facts.countRound ? news.position : 0
-    this.#note({ name, position, lastReport, countRound, orders })
+    this.#note({ name, epoch, position, lastReport, countRound, orders })
     this.#note({ lastNumber: Math.max(lastNumber, lastReport) })
   }
 }

@@ -28,7 +28,9 @@ export async function connectTill(
   address: Omit<Connection, 'openedAt'>,
 ): Promise<string | undefined> {
   const api = clientFor(address, new AbortController().signal)
-  const { news } = await send(api, address.storeId, { position: 0, reports: [] }).finally(api.close)
+  const { news } = await send(api, address.storeId, { epoch: 0, position: 0, reports: [] }).finally(
+    api.close,
+  )
   assert(news !== null, 'a store is past position 0')
   makePrivateFolder(folder)
   const journal = new Journal(folder)

@@ -1,10 +1,9 @@
 /**
  * The shelves and orders of a store as the cashier sees them. It does to them what the products
  * group will do when it takes the same reports (db-products/stores/reports.ts). If the two differ,
- * because the group knows more, its news correct this.
+ * because the group knows more, its news corrects this.
  */
 import {
-  firstToLose,
   type Report,
   type TillOrder,
   type TillShelf,
@@ -41,7 +40,7 @@ export class Floor {
     if (kind === 'accept' && order.state === 'offered') {
       this.orders.set(order.id, { ...order, isAccepting: true })
     }
-    if (kind === 'refuse') this.#end(order, { isHandedOver: false })
+    if (kind === 'refuse' || kind === 'give-up') this.#end(order, { isHandedOver: false })
     if (kind === 'hand-over') this.#end(order, { isHandedOver: true })
   }
 
@@ -52,20 +51,25 @@ export class Floor {
     this.shelves.set(itemId, { ...after, recall: Math.min(after.recall, after.own) })
   }
 
-  /** The orders that lose their units if so many are taken off a shelf. */
+  /** The orders to give up before so many units leave a shelf: offers first, and the newest first. */
   losersOf({ itemId, quantity }: Units): FloorOrder[] {
     const { own = 0, online = 0 } = this.shelves.get(itemId) ?? {}
+    const rank = ({ state }: FloorOrder): number => Number(state === 'accepted')
+    const losers: FloorOrder[] = []
     let missing = quantity - own - online
-    if (missing <= 0) return []
-    return [...this.orders.values()].sort(firstToLose).filter(({ lines }) => {
-      const units = missing > 0 ? (lines.find((line) => line.itemId === itemId)?.quantity ?? 0) : 0
-      missing -= units
-      return units > 0
-    })
+    for (const order of [...this.orders.values()].sort(
+      (a, b) => rank(a) - rank(b) || b.id - a.id,
+    )) {
+      if (missing <= 0) break
+      const line = order.lines.find((one) => one.itemId === itemId)
+      if (line === undefined) continue
+      losers.push(order)
+      missing -= line.quantity
+    }
+    return losers
   }
 
   #takeOff(line: Units): void {
-    for (const order of this.losersOf(line)) this.#end(order, { isHandedOver: false })
     this.#change(line.itemId, ({ own, online }) => {
       const fromOwn = Math.min(own, line.quantity)
       return { own: own - fromOwn, online: Math.max(0, online - (line.quantity - fromOwn)) }
@@ -76,6 +80,7 @@ export class Floor {
     const shelf = this.shelves.get(itemId)
     const found = shelf === undefined ? 0 : quantity - unitsOn(shelf)
     if (found < 0) this.#takeOff({ itemId, quantity: -found })
+    // No round asks for it again until the news says so.
     this.#change(itemId, ({ own }) => ({ own: own + Math.max(0, found), countRound: Infinity }))
   }
 

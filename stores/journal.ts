@@ -21,6 +21,7 @@ import {
 } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { crc32 } from 'node:zlib'
+import { AppError } from '../common/errors.ts'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
 import { Books, type Entry } from './books.ts'
 import { withLock } from './lock.ts'
@@ -28,6 +29,9 @@ import type { Disk } from './till.ts'
 
 /** When so much was appended, and all is reported, the file is replaced by a single entry. */
 const COMPACT_AFTER_BYTES = 1_000_000
+
+/** Ends a line that was never finished, and so tells it from one that was damaged later. */
+const TORN = ' (torn)'
 
 export const hasJournal = (folder: string): boolean => existsSync(join(folder, 'journal'))
 
@@ -38,7 +42,8 @@ export class Journal implements Disk {
   #file: number | undefined
   #readBytes = 0
   #firstLineBytes = 0
-  #isTorn = false
+  /** What the last line lacks, after a power cut. */
+  #ending = ''
 
   /** The folder must exist. */
   constructor(folder: string) {
@@ -50,6 +55,10 @@ export class Journal implements Disk {
   }
 
   write(decide: (books: Books) => readonly Entry[]): Books {
+    const folder = dirname(this.#path)
+    if (!existsSync(folder)) {
+      throw new AppError('UNAVAILABLE', { message: `The folder of this till is gone: ${folder}` })
+    }
     return withLock(`${this.#path}.lock`, () => {
       const file = this.#catchUp()
       const entries = decide(this.#books)
@@ -93,11 +102,15 @@ export class Journal implements Disk {
     // Its writer may have died before this was on the disk. What we report must never be forgotten.
     fdatasyncSync(file)
     if (this.#readBytes === 0) this.#firstLineBytes = bytes.indexOf('\n') + 1
-    for (const line of bytes.toString().split('\n')) {
-      if (line !== '') this.#books.apply(entryIn(line))
+    const lines = bytes.toString().split('\n')
+    const unfinished = lines.pop() ?? ''
+    for (const line of lines.filter((one) => one !== '' && !one.endsWith(TORN))) {
+      this.#books.apply(entryIn(line) ?? { type: 'damaged' })
     }
+    const last = entryIn(unfinished)
+    if (last !== undefined) this.#books.apply(last)
+    this.#ending = unfinished === '' ? '' : `${last === undefined ? TORN : ''}\n`
     this.#readBytes += bytes.length
-    this.#isTorn = bytes.at(-1) !== 0x0a
     return file
   }
 
@@ -108,12 +121,12 @@ export class Journal implements Disk {
     for (const folder of [dirname(this.#path), dirname(dirname(this.#path))]) syncFolder(folder)
     this.#books = new Books()
     this.#readBytes = 0
-    this.#isTorn = false
+    this.#ending = ''
     return this.#file
   }
 
   #append(file: number, entries: readonly Entry[]): void {
-    const text = (this.#isTorn ? '\n' : '') + entries.map(lineOf).join('')
+    const text = this.#ending + entries.map(lineOf).join('')
     try {
       writeFileSync(file, text)
       fdatasyncSync(file)
@@ -124,7 +137,7 @@ export class Journal implements Disk {
     }
     for (const entry of entries) this.#books.apply(entry)
     this.#readBytes += Buffer.byteLength(text)
-    this.#isTorn = false
+    this.#ending = ''
   }
 
   #compact(): void {
@@ -145,9 +158,9 @@ function lineOf(entry: Entry): string {
   return `${checksumOf(json)} ${json}\n`
 }
 
-function entryIn(line: string): Entry {
+function entryIn(line: string): Entry | undefined {
   const json = line.slice(9)
-  return json !== '' && line.startsWith(checksumOf(json)) ? JSON.parse(json) : { type: 'damaged' }
+  return json !== '' && line.startsWith(checksumOf(json)) ? JSON.parse(json) : undefined
 }
 
 function syncFolder(path: string): void {

@@ -32,7 +32,7 @@ export class Link {
   readonly #closing = new AbortController()
   #client: { readonly api: ApiClient; readonly of: Connection } | undefined
   #last: Promise<unknown> = Promise.resolve()
-  /** One that has not begun yet. Callers share it. */
+  /** The next exchange, while it has not begun. Callers share it. */
   #next: Promise<boolean> | undefined
 
   constructor(till: Till) {
@@ -88,8 +88,8 @@ export class Link {
   async #exchange(): Promise<boolean> {
     const { signal } = this.#closing
     if (signal.aborted) return false
-    const { connection, isSwitchedOff } = this.#till.books.facts
-    if (connection === null || isSwitchedOff) return false
+    const { connection, isNetworkOff } = this.#till.books.facts
+    if (connection === null || isNetworkOff) return false
     if (this.#client?.of !== connection) {
       this.#client?.api.close()
       this.#client = { api: clientFor(connection, signal), of: connection }

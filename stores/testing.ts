@@ -16,7 +16,14 @@ export const lamp: TillShelf = {
 export function answerWith(till: Till, news: Partial<TillNews> = {}): void {
   const asked = till.ask()
   const taken = asked.request.reports.map(({ number }) => number)
-  const usual = { name: 'Main Street', openedAt: '', countRound: 0, isWhole: true, orders: [] }
+  const usual = {
+    name: 'Main Street',
+    openedAt: '',
+    epoch: 0,
+    countRound: 0,
+    isWhole: true,
+    orders: [],
+  }
   const { position, lastReport } = till.books.facts
   const now = { position: position + 1, lastReport: taken.at(-1) ?? lastReport, shelves: [lamp] }
   till.takeAnswer(asked, { taken, news: { ...usual, ...now, ...news } })

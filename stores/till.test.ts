@@ -42,7 +42,7 @@ describe('a till', () => {
     expect(() => till.sell(lamps(2))).toThrow('Selling more takes units from order 7.')
     till.sell(lamps(5), { anyway: true })
     expect(till.books.floor.orders.size).toBe(0)
-    expect(kindsIn(reopened())).toEqual(['sale 2', 'sale 3'])
+    expect(kindsIn(reopened())).toEqual(['sale 2', 'give-up 3', 'sale 4'])
   })
 
   it('gives the first receipt again for the same id, also once it is reported', () => {
@@ -116,7 +116,8 @@ describe('its journal', () => {
     const line = readFileSync(path()).subarray(before.length)
     for (let kept = 0; kept < line.length - 1; kept += 7) {
       writeFileSync(path(), Buffer.concat([before, line.subarray(0, kept), Buffer.alloc(kept % 2)]))
-      reopened().sell(lamps(100))
+      expect(reopened().sell(lamps(100)).number).toBe(3)
+      expect(reopened().books.facts.position).toBe(1)
       expect(ownOf(reopened())).toBe(1_000_000 - 101)
     }
   })
@@ -126,6 +127,12 @@ describe('its journal', () => {
     for (const units of [1, 777, 3]) till.sell(lamps(units))
     writeFileSync(path(), readFileSync(path(), 'utf8').replace('"quantity":777', '"quantity":778'))
     expect(kindsIn(reopened())).toEqual(['sale 2', 'sale 4'])
+  })
+
+  it('leaves out the number of a last sale that was damaged after it was written', () => {
+    stockedTill(folder, plenty).sell(lamps(777))
+    writeFileSync(path(), readFileSync(path(), 'utf8').replace('"quantity":777', '"quantity":778'))
+    expect(reopened().sell(lamps(1)).number).toBe(3)
   })
 
   it('becomes short again when all is reported, also for a process that has it open', () => {

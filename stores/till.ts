@@ -12,6 +12,7 @@ import {
   type TillRequest,
   type TillShelf,
   type Units,
+  unitsOn,
 } from '../common/stores.ts'
 import type { Books, Connection, Entry } from './books.ts'
 import type { FloorOrder } from './floor.ts'
@@ -35,9 +36,8 @@ export type OrderAction = 'accept' | 'refuse' | 'hand-over'
 /** `answers`: how many answers the till had stored when it asked. */
 export type Asked = { readonly request: TillRequest; readonly answers: number }
 
-type Happening = Omit<Report, 'number' | 'id' | 'atMs'> & { readonly id?: string | undefined }
-
-const LINES_MAX = 100
+/** A report that has no number and no time yet. */
+type Draft = Omit<Report, 'number' | 'id' | 'atMs'> & { readonly id?: string | undefined }
 
 const randomId = (): string => randomBytes(8).toString('hex')
 
@@ -59,8 +59,8 @@ export class Till {
   /** The first report of a new disk has number 1. So the marketplace notices if there was another. */
   connect(connection: Connection): void {
     this.#disk.write((books) => [
-      { type: 'facts', facts: { connection, outage: null, isSwitchedOff: false, position: 0 } },
-      ...(books.facts.lastNumber === 0 ? [this.#report(books, { kind: 'start', lines: [] })] : []),
+      { type: 'facts', facts: { connection, outage: null, isNetworkOff: false, position: 0 } },
+      ...(books.facts.lastNumber === 0 ? this.#reports(books, { kind: 'start', lines: [] }) : []),
     ])
   }
 
@@ -81,7 +81,7 @@ export class Till {
       const warnings = anyway ? [] : lines.flatMap((line) => warningAbout(line, books))
       if (warnings.length > 0) throw new AppError('OUT_OF_STOCK', { message: warnings.join('\n') })
       const priced = lines.map((line) => ({ ...line, price: line.price.amount }))
-      return [this.#report(books, { kind: 'sale', lines: priced, id })]
+      return this.#reports(books, ...givenUp(priced, books), { kind: 'sale', lines: priced, id })
     })
     return receiptOf(earlier ?? (after.pending.at(-1) as Report), after)
   }
@@ -89,8 +89,14 @@ export class Till {
   /** For each item, all units that lie in the store. ITEM_NOT_FOUND, QUANTITY_LIMIT. */
   count(counted: readonly Units[]): void {
     this.#disk.write((books) => {
-      const lines = checked(counted, books).map(({ itemId, quantity }) => ({ itemId, quantity }))
-      return [this.#report(books, { kind: 'count', lines })]
+      const found = checked(counted, books)
+      const missing = found.map(({ shelf, quantity }) => ({
+        ...shelf,
+        quantity: unitsOn(shelf) - quantity,
+      }))
+      const lines = found.map(({ itemId, quantity }) => ({ itemId, quantity }))
+      const { position } = books.facts
+      return this.#reports(books, ...givenUp(missing, books), { kind: 'count', lines, position })
     })
   }
 
@@ -100,13 +106,13 @@ export class Till {
     this.#disk.write((books) => {
       order = books.floor.orders.get(id)
       if (order === undefined || order.offer !== (offer ?? order.offer)) {
-        const message = `This store has no order ${id}. It may have gone to another store.`
+        const message = `This store has no order ${id}. It may be handed over, refunded or passed on.`
         throw new AppError('ORDER_NOT_FOUND', { message })
       }
       if (action === 'hand-over') requireAccepted(order)
       const handed = action === 'hand-over' ? order.lines : []
       const lines = handed.map(({ itemId, quantity }) => ({ itemId, quantity }))
-      return [this.#report(books, { kind: action, lines, order: { id, offer: order.offer } })]
+      return this.#reports(books, { kind: action, lines, order: { id, offer: order.offer } })
     })
     return order as FloorOrder
   }
@@ -114,7 +120,7 @@ export class Till {
   switchNetwork({ isOn }: { readonly isOn: boolean }): void {
     this.#disk.write(({ facts }) => {
       const outage = facts.outage ?? (isOn ? null : { sinceMs: this.#nowMs(), isKeyRefused: false })
-      return [{ type: 'facts', facts: { isSwitchedOff: !isOn, outage } }]
+      return [{ type: 'facts', facts: { isNetworkOff: !isOn, outage } }]
     })
   }
 
@@ -126,25 +132,28 @@ export class Till {
       lines += report.lines.length
       return lines <= storeLimits.lines
     })
-    return { request: { position: facts.position, reports }, answers: facts.answers }
+    return {
+      request: { epoch: facts.epoch, position: facts.position, reports },
+      answers: facts.answers,
+    }
   }
 
   takeAnswer(asked: Asked, answer: TillAnswer): void {
     const isNothing = answer.news === null && answer.taken.length === 0
-    if (!isNothing || this.books.facts.outage !== null) this.#store(asked, answer)
+    if (!isNothing || this.books.facts.outage !== null) this.#noteAnswer(asked, answer)
     if (recalledIn(this.books).length > 0) this.#giveBack()
   }
 
-  #store({ answers }: Asked, answer: TillAnswer): void {
+  #noteAnswer({ answers }: Asked, answer: TillAnswer): void {
     this.#disk.write((books) => {
       const { facts } = books
-      // Another process was faster, and its news may be the later ones.
-      if (facts.answers !== answers || facts.isSwitchedOff) return []
+      // Another process was faster, and its news may be newer.
+      if (facts.answers !== answers || facts.isNetworkOff) return []
       // The marketplace has reports that this disk has never had, or has lost some. This report has a
       // number that it does not expect, and so makes it ask for a count.
       const lastReport = answer.news?.lastReport ?? facts.lastReport
       const isOutOfStep = lastReport > facts.lastNumber || lastReport < facts.lastReport
-      const start = isOutOfStep ? [this.#report(books, { kind: 'start', lines: [] })] : []
+      const start = isOutOfStep ? this.#reports(books, { kind: 'start', lines: [] }) : []
       return [...start, { type: 'answer', answer }]
     })
   }
@@ -160,25 +169,33 @@ export class Till {
 
   /** From now on the till does not sell these units. Only then may the marketplace. */
   #giveBack(): void {
-    this.#disk.write((books) =>
-      recalledIn(books).map(({ itemId, recall }, place) => {
-        const lines = [{ itemId, quantity: Math.min(recall, QUANTITY_MAX) }]
-        return this.#report(books, { kind: 'give-back', lines }, place)
-      }),
-    )
+    this.#disk.write((books) => {
+      const drafts = recalledIn(books).map(({ itemId, recall }): Draft => {
+        return { kind: 'give-back', lines: [{ itemId, quantity: Math.min(recall, QUANTITY_MAX) }] }
+      })
+      return this.#reports(books, ...drafts)
+    })
   }
 
-  /** `place`: among several that are written together. */
-  #report({ facts }: Books, { id, ...happening }: Happening, place = 0): Entry {
-    const number = facts.lastNumber + 1 + place
+  #reports({ facts }: Books, ...drafts: readonly Draft[]): Entry[] {
     const atMs = Math.max(0, Math.round(this.#nowMs()))
-    const report = { number, id: id ?? this.#newId(), atMs, ...happening }
-    return { type: 'report', report }
+    return drafts.map(({ id = this.#newId(), ...draft }, index) => {
+      return {
+        type: 'report',
+        report: { number: facts.lastNumber + 1 + index, id, atMs, ...draft },
+      }
+    })
   }
 }
 
 const recalledIn = ({ floor }: Books): TillShelf[] =>
   [...floor.shelves.values()].filter(({ recall }) => recall > 0)
+
+/** Gives up the orders that lose units if these leave the store. */
+function givenUp(leaving: readonly Units[], { floor }: Books): Draft[] {
+  const losers = new Set(leaving.flatMap((line) => floor.losersOf(line)))
+  return [...losers].map(({ id, offer }) => ({ kind: 'give-up', lines: [], order: { id, offer } }))
+}
 
 /** One line for each item. */
 function addedUp(lines: readonly Units[]): Units[] {
@@ -190,8 +207,8 @@ function addedUp(lines: readonly Units[]): Units[] {
 /** A report that the marketplace finds invalid would hold up all later ones. */
 function checked(lines: readonly Units[], { floor }: Books): (Units & { shelf: TillShelf })[] {
   const isUnits = (units: number) => Number.isInteger(units) && units >= 0 && units <= QUANTITY_MAX
-  if (lines.length > LINES_MAX || !lines.every(({ quantity }) => isUnits(quantity))) {
-    const message = `Give at most ${LINES_MAX} items, each with at most ${QUANTITY_MAX} units.`
+  if (lines.length > storeLimits.linesEach || !lines.every(({ quantity }) => isUnits(quantity))) {
+    const message = `Give at most ${storeLimits.linesEach} items, each with at most ${QUANTITY_MAX} units.`
     throw new AppError('QUANTITY_LIMIT', { message })
   }
   return lines.map(({ itemId, quantity }) => {
@@ -210,7 +227,7 @@ function warningAbout(line: Units, { floor }: Books): string[] {
   const others = online > 0 ? 'The others are for sale online.' : 'The books show no others.'
   const follows =
     losers.length > 0 ? `Selling more takes units from ${losers.join(' and ')}.` : others
-  return [`${name}: the till has ${own || 'none'} of its own. ${follows}`]
+  return [`${line.quantity} × ${name}: the till has ${own || 'none'} of its own. ${follows}`]
 }
 
 /** Until the marketplace has confirmed it, another store may have the order by now. */

@@ -23,7 +23,7 @@ export type Status = {
   /** `offline for 42 min, 17 sales to report` */
   readonly text: string
   readonly isOnline: boolean
-  readonly isSwitchedOff: boolean
+  readonly isNetworkOff: boolean
   readonly isKeyRefused: boolean
   readonly salesToReport: number
   readonly offers: number
@@ -43,7 +43,7 @@ export const counted = (count: number, thing: string): string =>
   `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`
 
 export function statusOf({ facts, pending, floor }: Books, nowMs: number): Status {
-  const { connection, name, outage, isSwitchedOff, countRound } = facts
+  const { connection, name, outage, isNetworkOff, countRound } = facts
   const salesToReport = pending.filter(({ kind }) => kind === 'sale').length
   const state = outage === null ? 'online' : `offline for ${durationText(nowMs - outage.sinceMs)}`
   const isNew = ({ state, isAccepting }: FloorOrder): boolean => state === 'offered' && !isAccepting
@@ -52,7 +52,7 @@ export function statusOf({ facts, pending, floor }: Books, nowMs: number): Statu
     name,
     text: salesToReport === 0 ? state : `${state}, ${counted(salesToReport, 'sale')} to report`,
     isOnline: outage === null,
-    isSwitchedOff,
+    isNetworkOff,
     isKeyRefused: outage?.isKeyRefused === true,
     salesToReport,
     offers: [...floor.orders.values()].filter(isNew).length,
@@ -88,7 +88,7 @@ export function receiptOf({ number, id, atMs, lines: sold }: Report, { floor }: 
   return { number, id, atMs, lines, total: { amount, currency } }
 }
 
-/** Newest first: all that are not reported yet, and some before them. */
+/** Newest first. Of those that are reported, the till keeps only the latest. */
 export function receiptsOf(books: Books, limit: number): Receipt[] {
   const sales = [...books.facts.receipts, ...books.pending.filter(({ kind }) => kind === 'sale')]
   return sales

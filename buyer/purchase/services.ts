@@ -69,7 +69,8 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
     },
     async openRefundOf({ id, purchaseId, lines, reason }, deadline) {
       const refundId = refundIdOf(id)
-      const what = { refundId, purchaseId, lines: [...lines], reason: reason ?? '', restock: true }
+      // Its units went back on sale when the order was cancelled.
+      const what = { refundId, purchaseId, lines: [...lines], reason: reason ?? '', restock: false }
       const request = { ...what, context: contextOf('open refund', refundId), sellerId: 0 }
       return refundOf((await customers.openRefund(request, { deadline })).refund)
     },

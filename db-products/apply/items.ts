@@ -15,7 +15,13 @@ import type {
   SetPicture,
 } from '../commands/command.ts'
 import type { ItemReference } from '../commands/fields.ts'
-import { shelvesOf, tellTills, warehouseOf, withMoreForSale } from '../stores/units.ts'
+import {
+  clearShelves,
+  shelvesOf,
+  tellTills,
+  warehouseOf,
+  withMoreForSale,
+} from '../stores/units.ts'
 import { type ItemRow, items, type Product, skus } from '../tables.ts'
 import { type CreatedItems, type ItemView, itemView } from './outcomes.ts'
 import { withoutPicture, withPicture } from './pictures.ts'
@@ -173,7 +179,7 @@ export async function removeItems(
       const message = `Units of item ${id} lie in stores. Take them back first`
       return refuse('STILL_IN_STORES', { message })
     }
-    await tellTills(item, tables)
+    await clearShelves(item, tables)
     await removeItem(item, tables)
     removed += 1
   }

@@ -5,14 +5,15 @@
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
-import { isRefundOfOrder } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { CountRefund } from '../commands/command.ts'
-import { cancelUndelivered } from '../stores/orders.ts'
+import { dropRefunded } from '../stores/endings.ts'
 import { withMoreForSale } from '../stores/units.ts'
 import { items, refunds, type SaleRow, sales } from '../tables.ts'
-import { salesOfPurchase } from './sales.ts'
 import { countForSeller } from './sellers.ts'
+
+export const salesOfPurchaseSql =
+  'SELECT * FROM state.sales WHERE purchase_id = $1 ORDER BY sale_serial'
 
 /** Idempotent by refund id. NOT_REFUNDABLE if these units were not sold. */
 export async function countRefund(
@@ -20,35 +21,42 @@ export async function countRefund(
   tables: TableSession,
 ): Promise<Outcome<object>> {
   if (await tables.get(refunds, { refund_id })) return succeed({})
-  const sold = await salesOfPurchase(purchaseId, tables)
+  const sold = (await tables.select(salesOfPurchaseSql, [purchaseId])).rows as SaleRow[]
   for (const { itemId, quantity } of lines) {
-    const sale = sold.find(({ serial }) => serial === itemId.serial)
-    if (sale === undefined || sale.refunded + quantity > sale.quantity) {
+    const before = sold.find(({ serial }) => serial === itemId.serial)
+    if (before === undefined || before.refunded + quantity > before.quantity) {
       return refuse('NOT_REFUNDABLE', { message: `Purchase ${purchaseId} lacks these units` })
     }
-    const { serial, seller_id } = sale
-    tables.put(sales, { ...sale, refunded: sale.refunded + quantity })
-    await countForSeller(seller_id, { items_sold: -quantity }, tables)
-    // Its order was cancelled first, and that has moved the units.
-    if (isRefundOfOrder(refund_id)) continue
-    const isInStores = Boolean((await tables.get(items, { serial }))?.stores)
-    const undelivered = isInStores
-      ? await cancelUndelivered(purchaseId, { serial, quantity }, tables)
-      : 0
-    if (restock) await takeBack(sale, quantity - undelivered, tables)
+    // Without the old row in the session, the feed would call the change a new sale.
+    const { item } = await rowsOf(before, tables)
+    const sale = { ...before, refunded: before.refunded + quantity }
+    tables.put(sales, sale)
+    const { backOnSale = 0, stillOpen = 0 } = item.stores ? await dropRefunded(sale, tables) : {}
+    if (restock) await takeBack(sale, { units: quantity - backOnSale, stillOpen }, tables)
+    await countForSeller(sale.seller_id, { items_sold: -quantity }, tables)
   }
   tables.put(refunds, { refund_id })
   return succeed({})
 }
 
-async function takeBack({ sale_serial, serial }: SaleRow, units: number, tables: TableSession) {
+async function rowsOf({ sale_serial, serial }: SaleRow, tables: TableSession) {
   const sale = await tables.get(sales, { sale_serial })
   const item = await tables.get(items, { serial })
   assert(sale !== undefined && item !== undefined, 'the rows of sales and items stay for ever')
+  return { sale, item }
+}
+
+/** `stillOpen`: units of the sale that have yet to be delivered. */
+async function takeBack(
+  refunded: SaleRow,
+  { units, stillOpen }: { readonly units: number; readonly stillOpen: number },
+  tables: TableSession,
+): Promise<void> {
+  const { sale, item } = await rowsOf(refunded, tables)
   // A removed item is sold out for good, and no item has more than the limit.
   const room = item.is_removed ? 0 : QUANTITY_MAX - item.quantity - item.held
-  // The units of a cancelled order are back already.
-  const returned = Math.min(units, room, sale.quantity - sale.returned)
+  // Only units that have left can come back.
+  const returned = Math.min(units, room, sale.quantity - sale.returned - stillOpen)
   if (returned <= 0) return
   tables.put(items, withMoreForSale(item, returned))
   tables.put(sales, { ...sale, returned: sale.returned + returned })

@@ -19,6 +19,7 @@ import {
   type ReservationLine,
   type ReservationRow,
   reservations,
+  type SaleRow,
   sales,
 } from '../tables.ts'
 import { findItem, itemNotFound } from './items.ts'
@@ -131,11 +132,12 @@ export async function confirm(
   if (reservation.state === 'confirmed') return succeed(viewOf(reservation))
   if (reservation.state === 'released') return illegalTransition(reservation)
 
+  const sold: SaleRow[] = []
   for (const line of reservation.lines) {
     await moveUnits(line.serial, { held: -line.quantity, forSale: 0 }, tables)
-    await recordSale(reservation, line, tables, groupTimeMs)
+    sold.push(await recordSale(reservation, line, tables, groupTimeMs))
   }
-  await placeOrders(reservation, tables, groupTimeMs)
+  await placeOrders(sold, tables, groupTimeMs)
   return end(reservation, 'confirmed', tables, groupTimeMs)
 }
 
@@ -144,8 +146,8 @@ async function recordSale(
   { serial, category, sellerId, name, quantity, price }: ReservationLine,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<void> {
-  tables.put(sales, {
+): Promise<SaleRow> {
+  const sale = {
     sale_serial: await nextNumber('sale_serial', tables),
     purchase_id,
     serial,
@@ -158,12 +160,14 @@ async function recordSale(
     sold_at_ms: groupTimeMs,
     refunded: 0,
     returned: 0,
-  })
+  }
+  tables.put(sales, sale)
   await countForSeller(sellerId, { items_sold: quantity }, tables)
-  if (buyer_id === null) return
+  if (buyer_id === null) return sale
   // A buyer has one vote per item, however often it is bought.
   const known = await tables.get(bought, { buyer_id, serial })
   if (known === undefined) tables.put(bought, { buyer_id, serial, vote: null })
+  return sale
 }
 
 /** Puts the units back on sale. If nothing is reserved yet, a later reserve is refused. */

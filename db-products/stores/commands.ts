@@ -36,13 +36,16 @@ export const setStock = command(
 )
 
 const report = z.object({
-  number: integer(1, 2 ** 48),
+  number: serialNumber,
   id: z.string().regex(reportIdPattern),
   atMs: integer(0, Number.MAX_SAFE_INTEGER),
   kind: z.enum(reportKinds),
-  lines: z.array(
-    z.object({ itemId: field.itemReference, quantity: units, price: integer(0, AMOUNT_MAX) }),
-  ),
+  lines: z
+    .array(
+      z.object({ itemId: field.itemReference, quantity: units, price: integer(0, AMOUNT_MAX) }),
+    )
+    .max(storeLimits.linesEach),
+  position: integer(0, Number.MAX_SAFE_INTEGER),
   order: z.object({ id: serialNumber, offer: serialNumber }).nullable(),
 })
 
@@ -61,12 +64,27 @@ export const takeReports = command(
   }),
 )
 
+export const endOrder = command(
+  'endOrder',
+  z.object({
+    sellerId: field.accountId,
+    id: serialNumber,
+    state: z.enum(['delivered', 'cancelled']),
+  }),
+)
 export const closeStoreOrder = command('closeStoreOrder', z.object({ id: serialNumber }))
 
 export type OpenStore = z.output<typeof openStore>
 export type ChangeStore = z.output<typeof changeStore>
 export type SetStock = z.output<typeof setStock>
 export type TakeReports = z.output<typeof takeReports>
+export type EndOrder = z.output<typeof endOrder>
 export type CloseStoreOrder = z.output<typeof closeStoreOrder>
 
-export type StoreCommand = OpenStore | ChangeStore | SetStock | TakeReports | CloseStoreOrder
+export type StoreCommand =
+  | OpenStore
+  | ChangeStore
+  | SetStock
+  | TakeReports
+  | EndOrder
+  | CloseStoreOrder

@@ -3,19 +3,17 @@
  * order or has accepted it. It then hands them over, or the order moves on.
  *
  *     waiting ─▶ offered ─▶ accepted ─▶ delivered       offered and accepted can go back to waiting
- *        ├─▶ warehouse                                  the seller delivers it
+ *        ├─▶ warehouse ─▶ delivered                     the seller delivers it
  *        └─▶ refunding ─▶ cancelled                     nobody can
  */
 import { assert } from '../../common/assert.ts'
-import { type Outcome, succeed } from '../../common/errors.ts'
 import { parsePurchaseId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
-import { salesOfPurchase } from '../apply/sales.ts'
-import { items, type ReservationRow, sales } from '../tables.ts'
-import type { CloseStoreOrder } from './commands.ts'
-import { isOnline, type Part, partsOf, split, unitsIn } from './routing.ts'
+import { items, type SaleRow, sales } from '../tables.ts'
+import { isOnline, type Part, partsOf } from './routing.ts'
 import {
+  IS_OPEN,
   type Setback,
   type StoreOrderLine,
   type StoreOrderRow,
@@ -24,36 +22,48 @@ import {
 } from './tables.ts'
 import { addToItem, storeAt, updateShelf, updateStore } from './units.ts'
 
-/** Makes one order for each seller, of the sold lines whose items lie in stores. */
+type Lines = readonly StoreOrderLine[]
+
+/** The fields of an order that no store has. */
+export const unassigned = { state: 'waiting', store_id: null, offer: 0, due_at_ms: null } as const
+
+/** Makes one order for each seller, of those sales of a purchase whose items were handed out. */
 export async function placeOrders(
-  { purchase_id, lines }: ReservationRow,
+  sold: readonly SaleRow[],
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
-  const bySeller = new Map<number, StoreOrderLine[]>()
-  for (const { sellerId, serial, category, name, quantity } of lines) {
+  const bySeller = new Map<number, Pick<StoreOrderRow, 'purchase_id' | 'lines'>>()
+  for (const {
+    sale_serial: sale,
+    purchase_id,
+    seller_id,
+    serial,
+    category,
+    name,
+    quantity,
+  } of sold) {
     if (!(await tables.get(items, { serial }))?.stores) continue
-    bySeller.set(sellerId, [
-      ...(bySeller.get(sellerId) ?? []),
-      { serial, category, name, quantity },
-    ])
+    const line = { sale, serial, category, name, quantity }
+    bySeller.set(seller_id, {
+      purchase_id,
+      lines: [...(bySeller.get(seller_id)?.lines ?? []), line],
+    })
     await addToItem(serial, { waiting: quantity }, tables)
   }
-  for (const [seller_id, own] of bySeller) {
+  for (const [seller_id, what] of bySeller) {
     const id = await nextNumber('store_order', tables)
-    const order = { id, seller_id, purchase_id, lines: own, placed_at_ms: groupTimeMs }
-    await route({ ...order, ...nowhere, passed_by: [], setback: null }, tables, groupTimeMs)
+    const order = { ...what, ...unassigned, id, seller_id, placed_at_ms: groupTimeMs }
+    await route({ ...order, passed_by: [], setback: null }, tables, groupTimeMs)
   }
 }
 
-const nowhere = { state: 'waiting', store_id: null, offer: 0, due_at_ms: null } as const
-
 /** Stores a waiting order at its next place. If it is split, the first part keeps its id. */
-export async function route(order: StoreOrderRow, tables: TableSession, groupTimeMs: number) {
-  for (const [place, part] of (await partsOf(order, tables, groupTimeMs)).entries()) {
-    const id = place === 0 ? order.id : await nextNumber('store_order', tables)
-    const own = { ...order, ...nowhere, id, lines: part.lines }
-    tables.put(storeOrders, { ...own, ...(await send(own, part, tables, groupTimeMs)) })
+async function route(order: StoreOrderRow, tables: TableSession, groupTimeMs: number) {
+  for (const [index, part] of (await partsOf(order, tables, groupTimeMs)).entries()) {
+    const id = index === 0 ? order.id : await nextNumber('store_order', tables)
+    const piece = { ...order, ...unassigned, id, lines: part.lines }
+    tables.put(storeOrders, { ...piece, ...(await send(piece, part, tables, groupTimeMs)) })
   }
 }
 
@@ -69,11 +79,8 @@ async function send(
       const { id: store_id, answer_within_s } = part.store
       const offer = await nextNumber('offer', tables)
       await setAside(store_id, order.lines, 1, tables)
-      await updateStore(
-        store_id,
-        ({ orders }) => ({ orders: [...orders, order.id], last_offer: offer }),
-        tables,
-      )
+      await updateStore(store_id, () => ({ last_offer: offer }), tables)
+      await listAtStore({ ...order, store_id }, tables)
       return { state: 'offered', store_id, offer, due_at_ms: groupTimeMs + 1_000 * answer_within_s }
     }
     case 'warehouse':
@@ -83,22 +90,21 @@ async function send(
       return { state: 'warehouse' }
     case 'wait':
       return { due_at_ms: part.untilMs }
-    case 'nobody': {
-      await putBackOnSale(order, tables)
-      // The order of a partner is on account.
-      const isPaid = parsePurchaseId(order.purchase_id) !== undefined
-      return { state: isPaid ? 'refunding' : 'cancelled', setback: part.why }
-    }
+    case 'nobody':
+      return await cancel(order, part.why, tables)
   }
 }
 
+/** For a waiting order. Returns what changes in it. */
+export async function cancel(order: StoreOrderRow, why: Setback, tables: TableSession) {
+  await putBackOnSale(order.lines, tables)
+  // The order of a partner is on account.
+  const isPaid = parsePurchaseId(order.purchase_id) !== undefined
+  return { ...unassigned, state: isPaid ? 'refunding' : 'cancelled', setback: why } as const
+}
+
 /** Sets online units aside for waiting lines. With −1 the lines wait again. */
-async function setAside(
-  store_id: number,
-  lines: readonly StoreOrderLine[],
-  sign: 1 | -1,
-  tables: TableSession,
-): Promise<void> {
+export async function setAside(store_id: number, lines: Lines, sign: 1 | -1, tables: TableSession) {
   for (const { serial, quantity } of lines) {
     const units = sign * quantity
     await updateShelf(
@@ -111,37 +117,49 @@ async function setAside(
 }
 
 /** Ends the claim of waiting lines. They count as returned, although they have never left. */
-async function putBackOnSale(
-  { purchase_id, lines }: Pick<StoreOrderRow, 'purchase_id' | 'lines'>,
-  tables: TableSession,
-): Promise<void> {
-  const sold = await salesOfPurchase(purchase_id, tables)
-  for (const { serial, quantity } of lines) {
-    const sale = sold.find((one) => one.serial === serial)
+export async function putBackOnSale(lines: Lines, tables: TableSession): Promise<void> {
+  for (const { sale: sale_serial, serial, quantity } of lines) {
+    const sale = await tables.get(sales, { sale_serial })
     assert(sale !== undefined, 'each line of an order was sold')
     tables.put(sales, { ...sale, returned: sale.returned + quantity })
     await addToItem(serial, { waiting: -quantity, forSale: quantity }, tables)
   }
 }
 
-async function removeFromStore({ id, store_id }: StoreOrderRow, tables: TableSession) {
+/** Notes in its store how many lines an order has now. Without lines, it leaves the store's list. */
+export async function listAtStore(
+  { id, store_id, lines }: Pick<StoreOrderRow, 'id' | 'store_id' | 'lines'>,
+  tables: TableSession,
+): Promise<void> {
   if (store_id === null) return
-  const without = (ids: readonly number[]) => ids.filter((other) => other !== id)
-  await updateStore(store_id, ({ orders }) => ({ orders: without(orders) }), tables)
+  const entry = lines.length === 0 ? [] : [{ id, lines: lines.length }]
+  await updateStore(
+    store_id,
+    ({ orders }) => ({ orders: [...orders.filter((other) => other.id !== id), ...entry] }),
+    tables,
+  )
 }
 
-/** Takes an order away from its store. The caller must route() what it returns. */
+/** Takes an order away from its store. It then waits, and is due at once. Returns its new row. */
 export async function withdraw(
   order: StoreOrderRow,
   { why, asksAgain }: { readonly why: Setback; readonly asksAgain: boolean },
   tables: TableSession,
 ): Promise<StoreOrderRow> {
-  const { store_id, passed_by } = order
+  const { store_id } = order
   assert(store_id !== null, 'the order is at a store')
   await setAside(store_id, order.lines, -1, tables)
-  await removeFromStore(order, tables)
-  const passed = asksAgain ? passed_by : [...passed_by, store_id]
-  return { ...order, ...nowhere, passed_by: passed, setback: why }
+  await listAtStore({ ...order, lines: [] }, tables)
+  const passed_by = asksAgain ? order.passed_by : [...order.passed_by, store_id]
+  const waiting = {
+    ...order,
+    ...unassigned,
+    due_at_ms: order.placed_at_ms,
+    passed_by,
+    setback: why,
+  }
+  tables.put(storeOrders, waiting)
+  return waiting
 }
 
 export async function deliver(order: StoreOrderRow, tables: TableSession): Promise<void> {
@@ -151,23 +169,48 @@ export async function deliver(order: StoreOrderRow, tables: TableSession): Promi
     const key = { store_id, serial }
     await updateShelf(key, ({ promised }) => ({ promised: promised - quantity }), tables)
   }
-  await removeFromStore(order, tables)
+  await listAtStore({ ...order, lines: [] }, tables)
   tables.put(storeOrders, { ...order, state: 'delivered', due_at_ms: null })
 }
 
-const ORDERS_AT_ONCE = 100
-const IS_OPEN = "state IN ('waiting', 'offered', 'accepted')"
+/** Every other command waits while orders are routed. So one command routes only so many lines. */
+const LINES_AT_ONCE = 100
+
+/**
+ * Routes the first of these orders, which wait or whose offer has ended. The others stay due, and
+ * follow when group time moves. Returns whether it has reached its limit.
+ */
+export async function routeSome(
+  orders: readonly StoreOrderRow[],
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<boolean> {
+  let lines = 0
+  for (const order of orders) {
+    await route(await endOffer(order, tables, groupTimeMs), tables, groupTimeMs)
+    lines += order.lines.length
+    if (lines >= LINES_AT_ONCE) return true
+  }
+  return false
+}
+
+async function endOffer(order: StoreOrderRow, tables: TableSession, groupTimeMs: number) {
+  if (order.store_id === null) return order
+  // A store that is offline may never have seen the offer.
+  const asksAgain = !isOnline(await storeAt(order.store_id, tables), groupTimeMs)
+  return await withdraw(order, { why: 'unanswered', asksAgain }, tables)
+}
 
 export const ordersSql = {
   due: `SELECT * FROM state.store_orders WHERE due_at_ms <= $1
-        ORDER BY due_at_ms, id LIMIT ${ORDERS_AT_ONCE}`,
+        ORDER BY due_at_ms, id LIMIT ${LINES_AT_ONCE}`,
   waiting: `SELECT * FROM state.store_orders WHERE seller_id = $1 AND state = 'waiting'
-            ORDER BY id LIMIT ${ORDERS_AT_ONCE}`,
+            ORDER BY id LIMIT ${LINES_AT_ONCE}`,
   ofPurchase: `SELECT * FROM state.store_orders WHERE purchase_id = $1 AND ${IS_OPEN}
                ORDER BY id DESC`,
 } as const
 
-async function selectOrders(sql: string, value: number | string, tables: TableSession) {
+export async function selectOrders(sql: string, value: number | string, tables: TableSession) {
   return (await tables.select(sql, [value])).rows as StoreOrderRow[]
 }
 
@@ -178,60 +221,7 @@ export async function routeDueOrders(
 ): Promise<'more' | 'done'> {
   if ((await lastNumber('store_order', tables)) === 0) return 'done'
   const due = await selectOrders(ordersSql.due, groupTimeMs, tables)
-  for (const order of due) {
-    if (order.store_id === null) {
-      await route(order, tables, groupTimeMs)
-      continue
-    }
-    // A store that is offline may never have seen the offer.
-    const asksAgain = !isOnline(await storeAt(order.store_id, tables), groupTimeMs)
-    const passed = await withdraw(order, { why: 'unanswered', asksAgain }, tables)
-    await route(passed, tables, groupTimeMs)
-  }
-  return due.length === ORDERS_AT_ONCE ? 'more' : 'done'
-}
-
-export async function routeWaitingOrders(
-  sellerId: number,
-  tables: TableSession,
-  groupTimeMs: number,
-): Promise<void> {
-  for (const order of await selectOrders(ordersSql.waiting, sellerId, tables)) {
-    await route(order, tables, groupTimeMs)
-  }
-}
-
-/**
- * Somebody has refunded units of a purchase. Those that are not delivered yet leave their orders,
- * and are for sale again. Returns how many these were.
- */
-export async function cancelUndelivered(
-  purchaseId: string,
-  { serial, quantity }: Pick<StoreOrderLine, 'serial' | 'quantity'>,
-  tables: TableSession,
-): Promise<number> {
-  let left = quantity
-  for (const order of await selectOrders(ordersSql.ofPurchase, purchaseId, tables)) {
-    const [refunded, kept] = split(order.lines, new Map([[serial, left]]))
-    if (refunded.length === 0) continue
-    left -= unitsIn(refunded)
-    if (order.store_id !== null) await setAside(order.store_id, refunded, -1, tables)
-    await putBackOnSale({ ...order, lines: refunded }, tables)
-    if (kept.length === 0) await removeFromStore(order, tables)
-    const cancelled = { ...order, ...nowhere, state: 'cancelled', setback: 'refunded' } as const
-    tables.put(storeOrders, kept.length === 0 ? cancelled : { ...order, lines: kept })
-  }
-  return quantity - left
-}
-
-/** The customers group has the refund of this order now. A repeat changes nothing. */
-export async function closeStoreOrder(
-  { id }: CloseStoreOrder,
-  tables: TableSession,
-): Promise<Outcome<object>> {
-  const order = await tables.get(storeOrders, { id })
-  if (order?.state === 'refunding') tables.put(storeOrders, { ...order, state: 'cancelled' })
-  return succeed({})
+  return (await routeSome(due, tables, groupTimeMs)) ? 'more' : 'done'
 }
 
 const postponeSql = [

@@ -9,11 +9,14 @@ import {
   type ReadSource,
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
+import { extent, theOne } from '../../replication/feed/feed.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
 import type { ItemRow } from '../tables.ts'
 import { wrongKey } from './reports.ts'
 import { type ShelfWithItem, showOffer, showShelf, timeOf } from './show.ts'
+import { noStore } from './stores.ts'
 import {
+  IS_OPEN,
   type ReportRow,
   type ShelfRow,
   type StoreOrderRow,
@@ -40,26 +43,28 @@ const newsSql = `
      CROSS JOIN LATERAL (
        SELECT category, name, price, is_removed FROM state.items WHERE serial = shelf.serial OFFSET 0
      ) AS item
-     WHERE shelf.store_id = store.id AND shelf.position > $2) AS changed,
+     WHERE shelf.store_id = store.id AND shelf.position > $2
+       AND ($2 > 0 OR NOT item.is_removed OR own + online + promised > 0)) AS changed,
     (SELECT coalesce(jsonb_agg(one ORDER BY one.id), '[]')
      FROM state.store_orders AS one
-     WHERE one.id = ANY (ARRAY(SELECT jsonb_array_elements_text(store.orders)::bigint))) AS open
+     WHERE one.id = ANY (ARRAY(SELECT (jsonb_array_elements(store.orders) ->> 'id')::bigint))) AS open
   FROM state.stores AS store WHERE store.id = $1`
 
 /** What has changed since the till's `position`. Null: nothing. */
 export async function readNews(
-  pool: Pool,
+  source: ReadSource,
   store: StoreRow,
-  { position, currency }: { readonly position: number; readonly currency: string },
+  { currency, ...known }: Pick<TillNews, 'epoch' | 'position'> & { readonly currency: string },
 ): Promise<TillNews | null> {
-  if (position === store.position) return null
-  // A till is ahead after this group was restored from a backup.
-  const since = position > store.position ? 0 : position
-  const [now] = await selectRows<NewsRow>(pool, 'news', newsSql, [store.id, since])
+  const [{ epoch = 0 } = {}] = await findRows(source, extent, [theOne])
+  const since = known.epoch === epoch && known.position <= store.position ? known.position : 0
+  if (since === store.position) return null
+  const [now] = await selectRows<NewsRow>(source.pool, 'news', newsSql, [store.id, since])
   if (now === undefined) return null
   return {
     name: now.name,
     openedAt: timeOf(now.opened_at_ms),
+    epoch,
     position: now.position,
     lastReport: now.last_report,
     countRound: now.count_round,
@@ -71,7 +76,7 @@ export async function readNews(
 
 export function listStores(pool: Pool, sellerId: number) {
   const text = `
-    SELECT store.*, store.count_round > 0 AND EXISTS (
+    SELECT store.*, EXISTS (
       SELECT FROM state.shelves
       WHERE store_id = store.id AND count_round < store.count_round AND own + online + promised > 0
     ) AS must_count
@@ -130,7 +135,7 @@ export function listOrders(
   const { sellerId, onlyOpen } = asked
   const text = `
     SELECT * FROM state.store_orders WHERE seller_id = $1 AND id < $2
-    ${onlyOpen ? "AND state IN ('waiting', 'offered', 'accepted')" : ''}
+    ${onlyOpen ? `AND ${IS_OPEN}` : ''}
     ORDER BY id DESC LIMIT $3`
   const name = onlyOpen ? 'open store orders' : 'store orders'
   return pageBy<StoreOrderRow>(
@@ -153,7 +158,7 @@ export async function listReceipts(
 ): Promise<Page<ReportRow>> {
   const [store] = await findRows(source, stores, [{ id: storeId }])
   if (store?.seller_id !== sellerId) {
-    throw new AppError('STORE_NOT_FOUND', { message: `You have no store ${storeId}` })
+    throw new AppError('STORE_NOT_FOUND', noStore(storeId))
   }
   const filters = { receiptsOf: storeId }
   const place = z.tuple([z.int(), z.string().regex(/^\w*$/)])

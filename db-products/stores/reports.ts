@@ -4,11 +4,11 @@
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { firstToLose, unitsOn } from '../../common/stores.ts'
+import { unitsOn } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { findItem } from '../apply/items.ts'
 import type { TakeReports } from './commands.ts'
-import { deliver, route, routeWaitingOrders, withdraw } from './orders.ts'
+import { deliver, ordersSql, routeSome, selectOrders, withdraw } from './orders.ts'
 import { isOnline, split } from './routing.ts'
 import { giveBack } from './stores.ts'
 import {
@@ -23,10 +23,12 @@ import { addToItem, shelfAt, storeAt, updateShelf, updateStore } from './units.t
 
 type Report = TakeReports['reports'][number]
 type Lines = ReportRow['sold']
-type Place = {
+type Context = {
   readonly store_id: number
   readonly tables: TableSession
   readonly groupTimeMs: number
+  /** The orders that these reports have taken away from the store. */
+  readonly withdrawn: StoreOrderRow[]
 }
 
 export const wrongKey = (storeId: number) => ({
@@ -42,40 +44,47 @@ export async function takeReports(
   const store = await tables.get(stores, { id })
   if (store?.key_hash !== keyHash) return refuse('UNAUTHENTICATED', wrongKey(id))
   tables.put(stores, { ...store, heard_at_ms: groupTimeMs })
-  const known = told.filter(({ number }) => number <= store.last_report)
   await tables.prefetch(
     reports,
-    known.map((report) => ({ store_id: id, number: report.number, id: report.id })),
+    told.map((one) => ({ store_id: id, number: one.number, id: one.id })),
   )
-  for (const report of told) await takeOnce(report, { store_id: id, tables, groupTimeMs })
-  if (!isOnline(store, groupTimeMs)) await routeWaitingOrders(store.seller_id, tables, groupTimeMs)
+  const context: Context = { store_id: id, tables, groupTimeMs, withdrawn: [] }
+  for (const report of told) await takeOnce(report, context)
+  // Only now, so that no order comes back to this store and is withdrawn again and again.
+  const waiting = isOnline(store, groupTimeMs)
+    ? context.withdrawn
+    : await selectOrders(ordersSql.waiting, store.seller_id, tables)
+  await routeSome(waiting, tables, groupTimeMs)
   return succeed({})
 }
 
-async function takeOnce(report: Report, place: Place): Promise<void> {
-  const { store_id, tables, groupTimeMs } = place
+async function takeOnce(report: Report, context: Context): Promise<void> {
+  const { store_id, tables, groupTimeMs } = context
   const { number, id, kind, atMs } = report
   const { last_report, count_round } = await storeAt(store_id, tables)
-  if (number <= last_report && (await tables.get(reports, { store_id, number, id }))) return
+  if (await tables.get(reports, { store_id, number, id })) return
 
-  const lines = await linesOnShelves(report, place)
+  const lines = await linesOnShelves(report, context)
   // The same number with other content: the till has lost what it knew, and maybe sales with it.
   // A gap, or an unknown item: this group was restored from a backup.
   const isInDoubt = number !== last_report + 1 || lines.length < report.lines.length
   const now = {
-    last_report: Math.max(last_report, number),
+    last_report: Math.max(last_report, Math.min(number, last_report + GAP_MAX)),
     count_round: count_round + Number(isInDoubt),
   }
   await updateStore(store_id, () => now, tables)
-  await carryOut(report, lines, place)
+  await carryOut(report, lines, context)
   const at_ms = Math.min(atMs, groupTimeMs + CLOCK_LEAD_MS)
   tables.put(reports, { store_id, number, id, kind, at_ms, sold: kind === 'sale' ? lines : [] })
 }
 
+/** Tills go on after the last number. Somebody with a stolen key must not use them all up. */
+const GAP_MAX = 1_000_000
+
 /** Group time is up to 5 s behind a good clock. A till that is further ahead has a wrong one. */
 const CLOCK_LEAD_MS = 10_000
 
-async function linesOnShelves({ lines }: Report, { store_id, tables }: Place): Promise<Lines> {
+async function linesOnShelves({ lines }: Report, { store_id, tables }: Context): Promise<Lines> {
   const found: Lines[number][] = []
   for (const { itemId, quantity, price } of lines) {
     const item = await findItem(itemId, tables)
@@ -85,8 +94,8 @@ async function linesOnShelves({ lines }: Report, { store_id, tables }: Place): P
   return found
 }
 
-async function carryOut(report: Report, lines: Lines, place: Place): Promise<void> {
-  const { store_id, tables } = place
+async function carryOut(report: Report, lines: Lines, context: Context): Promise<void> {
+  const { store_id, tables } = context
   const each = async (act: (key: ShelfKey, units: number) => Promise<void>): Promise<void> => {
     for (const { serial, quantity } of lines) await act({ store_id, serial }, quantity)
   }
@@ -94,73 +103,82 @@ async function carryOut(report: Report, lines: Lines, place: Place): Promise<voi
     case 'start':
       return
     case 'sale':
-      return await each((key, units) => takeOff(key, { units, isSale: true }, place))
+      return await each((key, units) => takeOff(key, { units, by: 'sale' }, context))
     case 'count':
-      return await each((key, units) => count(key, units, place))
+      return await each((key, units) => count(key, { units, ...report }, context))
     case 'give-back':
       return await each((key, units) => giveBack(key, units, tables))
     case 'accept':
     case 'refuse':
-      return await answer(report, place)
+    case 'give-up':
+      return await answer(report, context)
     case 'hand-over':
-      return await handOver(report, lines, place)
+      return await handOver(report, lines, context)
   }
 }
 
 /**
- * Units have left a shelf: the till's own ones first, then the online ones, then those of orders.
- * These orders move on. If even more have left, the books had too few.
+ * Units have left a shelf: the till's own ones first, then the online ones, then those of offers.
+ * A hand-over takes `own` last, because the till still counts on these. An accepted order keeps its
+ * units until the till gives it up: it may be handed over in the very next report.
  */
 async function takeOff(
   key: ShelfKey,
-  { units, isSale }: { readonly units: number; readonly isSale: boolean },
-  place: Place,
+  { units, by }: { readonly units: number; readonly by: 'sale' | 'count' | 'hand-over' },
+  context: Context,
 ): Promise<void> {
-  const { tables, groupTimeMs } = place
-  const losers = await freePromised(key, units, place)
+  const { tables } = context
+  const ownFirst = by === 'hand-over' ? 0 : Math.min(units, (await shelfAt(key, tables)).own)
+  await withdrawOffers(key, units - ownFirst, context)
   const { own, online, sold, corrected } = await shelfAt(key, tables)
-  const fromOwn = Math.min(units, own)
-  const fromOnline = Math.min(units - fromOwn, online)
-  const unitsSold = isSale ? units : 0
+  const fromOnline = Math.min(units - ownFirst, online)
+  const fromOwn = Math.min(units - fromOnline, own)
+  const inBooks = fromOwn + fromOnline
   const after = {
     own: own - fromOwn,
     online: online - fromOnline,
-    sold: sold + unitsSold,
-    corrected: corrected + unitsSold - fromOwn - fromOnline,
+    sold: by === 'sale' ? sold + units : sold,
+    // A sale beyond the books has found units. What leaves without a sale is missing.
+    corrected: corrected + (by === 'sale' ? units - inBooks : -inBooks),
   }
   await updateShelf(key, () => after, tables)
   if (fromOnline > 0) await addToItem(key.serial, { forSale: -fromOnline }, tables)
-  for (const order of losers) await route(order, tables, groupTimeMs)
 }
 
-/** Withdraws orders until so many units of the shelf are free, or none is promised any more. */
-async function freePromised(key: ShelfKey, units: number, { tables }: Place) {
+/** Withdraws offers, the newest first, until the shelf has so many online units. */
+async function withdrawOffers(key: ShelfKey, units: number, { tables, withdrawn }: Context) {
   const isEnough = async (): Promise<boolean> => {
-    const { own, online, promised } = await shelfAt(key, tables)
-    return own + online >= units || promised === 0
+    const { online, promised } = await shelfAt(key, tables)
+    return online >= units || promised === 0
   }
-  const withdrawn: StoreOrderRow[] = []
-  if (await isEnough()) return withdrawn
-  const orders: StoreOrderRow[] = []
-  for (const id of (await storeAt(key.store_id, tables)).orders) {
+  if (await isEnough()) return
+  const { orders } = await storeAt(key.store_id, tables)
+  for (const { id } of orders.toSorted((a, b) => b.id - a.id)) {
     const order = await tables.get(storeOrders, { id })
     assert(order !== undefined, 'orders are never deleted')
-    if (order.lines.some(({ serial }) => serial === key.serial)) orders.push(order)
-  }
-  for (const order of orders.sort(firstToLose)) {
+    if (order.state !== 'offered' || !order.lines.some(({ serial }) => serial === key.serial))
+      continue
     withdrawn.push(await withdraw(order, { why: 'gone', asksAgain: true }, tables))
-    if (await isEnough()) break
+    if (await isEnough()) return
   }
-  return withdrawn
 }
 
 /** `units`: all that lie in the store. Those that are found become the till's own. */
-async function count(key: ShelfKey, units: number, place: Place): Promise<void> {
-  const { tables } = place
-  const difference = units - unitsOn(await shelfAt(key, tables))
-  if (difference < 0) await takeOff(key, { units: -difference, isSale: false }, place)
-  const found = Math.max(0, difference)
+async function count(
+  key: ShelfKey,
+  { units, position }: Pick<Report, 'position'> & { readonly units: number },
+  context: Context,
+): Promise<void> {
+  const { tables } = context
+  const shelf = await shelfAt(key, tables)
   const { count_round } = await storeAt(key.store_id, tables)
+  // The seller has moved units that the till did not know of. Were they counted? It must count again.
+  if (position < shelf.stocked_position) {
+    return await updateShelf(key, () => ({ count_round: count_round - 1 }), tables)
+  }
+  const difference = units - unitsOn(shelf)
+  if (difference < 0) await takeOff(key, { units: -difference, by: 'count' }, context)
+  const found = Math.max(0, difference)
   await updateShelf(
     key,
     ({ own, corrected }) => ({ own: own + found, corrected: corrected + found, count_round }),
@@ -169,32 +187,34 @@ async function count(key: ShelfKey, units: number, place: Place): Promise<void> 
 }
 
 /** Undefined if the store no longer has the offer that the report is about. */
-async function orderOf({ order: named }: Report, { store_id, tables }: Place) {
+async function orderOf({ order: named }: Report, { store_id, tables }: Context) {
   const order = named ? await tables.get(storeOrders, { id: named.id }) : undefined
   return order?.store_id === store_id && order.offer === named?.offer ? order : undefined
 }
 
 /** An answer that comes too late has no effect. A store may still refuse what it has accepted. */
-async function answer(report: Report, place: Place): Promise<void> {
-  const { tables, groupTimeMs } = place
-  const order = await orderOf(report, place)
+async function answer(report: Report, context: Context): Promise<void> {
+  const { tables, withdrawn } = context
+  const order = await orderOf(report, context)
   if (order === undefined || order.state === 'delivered') return
   if (report.kind === 'accept') {
     tables.put(storeOrders, { ...order, state: 'accepted', due_at_ms: null })
     return
   }
-  const refused = await withdraw(order, { why: 'refused', asksAgain: false }, tables)
-  await route(refused, tables, groupTimeMs)
+  // A store that gives up an order for lack of one item may still deliver the others.
+  const asksAgain = report.kind === 'give-up'
+  withdrawn.push(await withdraw(order, { why: asksAgain ? 'gone' : 'refused', asksAgain }, tables))
 }
 
-/** An offline till may hand over units that were refunded meanwhile. They count as missing. */
-async function handOver(report: Report, lines: Lines, place: Place): Promise<void> {
-  const { store_id, tables } = place
-  const order = await orderOf(report, place)
+/** An offline till may hand over units that were cancelled meanwhile. They count as missing. */
+async function handOver(report: Report, lines: Lines, context: Context): Promise<void> {
+  const { store_id, tables } = context
+  const order = await orderOf(report, context)
   if (order?.state === 'delivered') return
   if (order !== undefined) await deliver(order, tables)
   const ordered = new Map(order?.lines.map(({ serial, quantity }) => [serial, quantity]))
-  for (const { serial, quantity } of split(lines, ordered)[1]) {
-    await takeOff({ store_id, serial }, { units: quantity, isSale: false }, place)
+  const [, cancelled] = split(lines, ordered)
+  for (const { serial, quantity } of cancelled) {
+    await takeOff({ store_id, serial }, { units: quantity, by: 'hand-over' }, context)
   }
 }

@@ -4,7 +4,6 @@ import { assert } from '../../common/assert.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../application.ts'
 import type { ProductsCommand } from '../commands/command.ts'
-import { sales } from '../tables.ts'
 import { storeOrders, stores } from './tables.ts'
 
 const nowMs = 1_700_000_000_000
@@ -14,9 +13,8 @@ type Units = readonly number[]
 
 /** `shelves`: for each store, the online units of each item. */
 async function openStores(shelves: readonly Units[], { spare = 0, offline = [0] } = {}) {
-  const tables: MemoryTables = new MemoryTables((_sql, [id]) => ({
-    rows: tables.all(sales).filter(({ purchase_id }) => purchase_id === id),
-  }))
+  // Only a store that comes online needs SQL, to find the orders that wait.
+  const tables = new MemoryTables(() => ({ rows: [] }))
   const must = async (command: ProductsCommand): Promise<void> =>
     assert((await apply(command, tables, nowMs)).ok, `${command.type} succeeds`)
   const referenceOf = (item: number) => ({ category: 3, serial: item + 1 })
@@ -50,7 +48,7 @@ async function openStores(shelves: readonly Units[], { spare = 0, offline = [0] 
       return `${store_id ?? state}: ${units.map((count) => count ?? 0).join(' ')}`
     })
   }
-  return { buy, tables }
+  return { buy, tables, must }
 }
 
 describe('an order goes', () => {
@@ -89,4 +87,18 @@ describe('an order goes', () => {
     for (let n = 0; n < 1_000; n += 1) await buy([1 + (n % 3)])
     expect(tables.all(stores).map(({ orders }) => orders.length)).toEqual(Array(10).fill(100))
   })
+})
+
+// Routing after each line made one request of a till stop the whole group for minutes.
+it('an order moves once, however many lines of a request take units from it', async () => {
+  const { buy, tables, must } = await openStores([Array(100).fill(2_000)])
+  await buy(Array(100).fill(2_000))
+  const lines = Array.from({ length: 100 }, (_, n) => {
+    return { itemId: { category: 3, serial: n + 1 }, quantity: 1, price: 5 }
+  })
+  const sale = { id: 'abcdefgh', atMs: 0, kind: 'sale', lines, position: 0, order: null } as const
+  const reports = Array.from({ length: 10 }, (_, n) => ({ ...sale, number: n + 1 }))
+  await must({ type: 'takeReports', storeId: 1, keyHash, reports })
+  const orders = tables.all(storeOrders).map(({ state, lines }) => `${state} ${lines[0]?.quantity}`)
+  expect(orders).toEqual(['offered 1990', 'refunding 10'])
 })

@@ -6,6 +6,7 @@ import { assert } from '../../common/assert.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type ItemRow, items } from '../tables.ts'
 import {
+  type ItemLine,
   type Setback,
   type StoreOrderLine,
   type StoreOrderRow,
@@ -16,13 +17,18 @@ import { shelvesOf, storeAt, warehouseOf } from './units.ts'
 
 /** A till says every ten seconds or so that it is there. */
 const ONLINE_FOR_MS = 30_000
-/** A store with so many open orders gets no more. Its till is told of them all at once. */
-const OPEN_ORDERS_MAX = 200
+/** A store with so many open gets no more. Its till gets them at once, and can give all up at once. */
+const OPEN_MAX = { orders: 200, lines: 1_000 }
 /** A waiting order is looked at this often, and when a store of its seller comes back. */
 const RETRY_MS = 60_000
 
 export function isOnline({ heard_at_ms }: StoreRow, groupTimeMs: number): boolean {
   return heard_at_ms !== null && groupTimeMs - heard_at_ms <= ONLINE_FOR_MS
+}
+
+function hasRoom({ orders }: StoreRow): boolean {
+  const lines = orders.reduce((sum, order) => sum + order.lines, 0)
+  return orders.length < OPEN_MAX.orders && lines < OPEN_MAX.lines
 }
 
 type Lines = readonly StoreOrderLine[]
@@ -51,8 +57,7 @@ export async function partsOf(
   const wanted = await itemsOf(order, tables)
   const holders = await holdersOf(wanted, tables)
   const willing = holders.filter(({ store }) => !order.passed_by.includes(store.id))
-  const canAsk = ({ store }: Holder): boolean =>
-    isOnline(store, groupTimeMs) && store.orders.length < OPEN_ORDERS_MAX
+  const canAsk = ({ store }: Holder): boolean => isOnline(store, groupTimeMs) && hasRoom(store)
   const { parts, rest } = shareAmong(willing.filter(canAsk), order.lines)
 
   const warehouse = new Map(wanted.map((item) => [item.serial, warehouseOf(item)]))
@@ -64,11 +69,10 @@ export async function partsOf(
   const [waiting, hopeless] = split(unserved, sumOf(awaited))
   const untilMs = Math.min(groupTimeMs + RETRY_MS, ...awaited.map(limitOf))
 
-  const isAt = (some: readonly Holder[]): boolean => split(hopeless, sumOf(some))[0].length > 0
-  const passed = holders.filter((holder) => !willing.includes(holder))
-  const byPassing = order.setback === 'unanswered' ? 'unanswered' : 'refused'
-  const tooLate = away.filter((holder) => !awaited.includes(holder))
-  const why = isAt(tooLate) ? 'unanswered' : isAt(passed) ? byPassing : 'gone'
+  const why = whyNobody(hopeless, order, {
+    late: away.filter((holder) => !awaited.includes(holder)),
+    passed: holders.filter((holder) => !willing.includes(holder)),
+  })
 
   parts.push(
     { to: 'warehouse', lines: shipped },
@@ -76,6 +80,18 @@ export async function partsOf(
     { to: 'nobody', lines: hopeless, why },
   )
   return parts.filter(({ lines }) => lines.length > 0)
+}
+
+/** `late`: the order has waited for them in vain. `passed`: they were asked. */
+function whyNobody(
+  lines: Lines,
+  { setback }: StoreOrderRow,
+  { late, passed }: Readonly<Record<'late' | 'passed', readonly Holder[]>>,
+): Setback {
+  const lieAt = (holders: readonly Holder[]): boolean => split(lines, sumOf(holders))[0].length > 0
+  if (lieAt(late)) return 'unanswered'
+  if (!lieAt(passed)) return 'gone'
+  return setback === 'unanswered' ? 'unanswered' : 'refused'
 }
 
 /**
@@ -89,7 +105,9 @@ function shareAmong(holders: readonly Holder[], lines: Lines): { parts: Part[]; 
   )
   let rest = lines
   while (rest.length > 0) {
-    const covered = others.map(({ stock }) => unitsIn(split(rest, stock)[0]))
+    const covered = others.map(({ stock }) =>
+      rest.reduce((sum, line) => sum + coveredBy(stock, line), 0),
+    )
     const best = others[covered.indexOf(Math.max(1, ...covered))]
     if (best === undefined) break
     const [taken, left] = split(rest, best.stock)
@@ -100,11 +118,17 @@ function shareAmong(holders: readonly Holder[], lines: Lines): { parts: Part[]; 
   return { parts, rest }
 }
 
+const coveredBy = (stock: ReadonlyMap<number, number>, { serial, quantity }: ItemLine): number =>
+  Math.min(quantity, stock.get(serial) ?? 0)
+
 /** What the stock is enough for, and the rest. */
-export function split(lines: Lines, stock: ReadonlyMap<number, number>): [Lines, Lines] {
-  const there = (line: StoreOrderLine) => Math.min(line.quantity, stock.get(line.serial) ?? 0)
-  const resized = (quantityOf: (line: StoreOrderLine) => number): Lines =>
+export function split<Line extends ItemLine>(
+  lines: readonly Line[],
+  stock: ReadonlyMap<number, number>,
+): [readonly Line[], readonly Line[]] {
+  const resized = (quantityOf: (line: Line) => number): Line[] =>
     lines.map((line) => ({ ...line, quantity: quantityOf(line) })).filter((one) => one.quantity > 0)
+  const there = (line: Line): number => coveredBy(stock, line)
   return [resized(there), resized((line) => line.quantity - there(line))]
 }
 

@@ -17,6 +17,7 @@ const paged = ofSeller.extend({ cursor: z.string(), limit: pageLimit })
 const ofTill = z.object({
   storeId: commands.serialNumber,
   keyHash: commands.keyHash,
+  epoch: integer(0, Number.MAX_SAFE_INTEGER),
   position: integer(0, Number.MAX_SAFE_INTEGER),
 })
 
@@ -37,6 +38,7 @@ export function storeCalls(context: ServiceContext<ProductsCommand>, currency: s
     OpenStore: write(commands.openStore),
     ChangeStore: write(commands.changeStore),
     SetStock: write(commands.setStock),
+    EndOrder: write(commands.endOrder),
     ListStores: readCall(context, ofSeller, async ({ pool }, { sellerId }) =>
       listOf({ rows: await queries.listStores(pool, sellerId) }, (store) =>
         showStore(store, context.groupTimeMs()),
@@ -63,7 +65,7 @@ export function storeCalls(context: ServiceContext<ProductsCommand>, currency: s
     TakeReports: write(commands.takeReports),
     GetTillNews: readCall(context, ofTill, async (source, asked) => {
       const store = await queries.findTill(source, asked)
-      const news = await queries.readNews(source.pool, store, { ...asked, currency })
+      const news = await queries.readNews(source, store, { ...asked, currency })
       const needsTouch = context.groupTimeMs() - (store.heard_at_ms ?? 0) >= TOUCH_AFTER_MS
       return { json: JSON.stringify(news), needsTouch }
     }),

@@ -11,14 +11,7 @@ import type {
 } from '../../common/stores.ts'
 import type { ItemRow } from '../tables.ts'
 import { isOnline } from './routing.ts'
-import type {
-  ReportRow,
-  Setback,
-  ShelfRow,
-  StoreOrderLine,
-  StoreOrderRow,
-  StoreRow,
-} from './tables.ts'
+import type { ReportRow, Setback, ShelfRow, ItemLine, StoreOrderRow, StoreRow } from './tables.ts'
 import { warehouseOf } from './units.ts'
 
 export const timeOf = (unixMs: number): string => new Date(unixMs).toISOString()
@@ -70,7 +63,7 @@ export function showShelf(shelf: ShelfWithItem, currency: string): TillShelf {
   }
 }
 
-function showLine({ category, serial, name, quantity }: StoreOrderLine): OrderLine {
+function showLine({ category, serial, name, quantity }: ItemLine): OrderLine {
   return { itemId: itemId(category, serial), name, quantity }
 }
 
@@ -79,6 +72,7 @@ const reasons: Readonly<Record<Setback, string>> = {
   refused: 'The stores that have these units cannot deliver them.',
   unanswered: 'No store that has these units has answered in time.',
   gone: 'The store no longer has these units. They were sold at its counter, or are missing.',
+  seller: 'The seller has cancelled this order.',
   refunded: 'It was refunded before it was delivered.',
 }
 

@@ -61,13 +61,15 @@ export async function changeStore(
   return succeed({ id })
 }
 
+export const noStore = (id: number) => ({ message: `You have no store ${id}` })
+
 async function findStore(
   { sellerId, storeId: id }: Pick<SetStock, 'sellerId' | 'storeId'>,
   tables: TableSession,
 ): Promise<Outcome<StoreRow>> {
   const store = await tables.get(stores, { id })
   if (store?.seller_id === sellerId) return succeed(store)
-  return refuse('STORE_NOT_FOUND', { message: `You have no store ${id}` })
+  return refuse('STORE_NOT_FOUND', noStore(id))
 }
 
 /**
@@ -86,25 +88,38 @@ export async function setStock(
   const found = await shelfFor(item, store.value, tables)
   if (!found.ok) return found
 
-  const shelf = found.value
-  const { own = shelf.own - shelf.recall, online = shelf.online + shelf.recall_online } = command
-  const recall = Math.max(0, shelf.own - own)
-  const recall_online = Math.min(recall, Math.max(0, online - shelf.online))
-  const now = { own: own + recall, online: online - recall_online }
-  const moreOwn = now.own - shelf.own
-  const refusal = refuseTooFew(item, { moreOwn, moreOnline: now.online - shelf.online })
+  const before = found.value
+  const after = unitsFor(command, before)
+  const [moreOwn, moreOnline] = [after.own - before.own, after.online - before.online]
+  const refusal = refuseTooFew(item, { moreOwn, moreOnline })
   if (refusal !== undefined) return refusal
 
   // An empty shelf had nothing to count.
-  const count_round = unitsOn(shelf) === 0 ? store.value.count_round : shelf.count_round
-  await updateShelf(shelf, () => ({ ...now, recall, recall_online, count_round }), tables)
+  const count_round = unitsOn(before) === 0 ? store.value.count_round : before.count_round
+  await updateShelf(before, () => ({ ...after, count_round }), tables)
+  if (moreOwn + moreOnline !== 0) {
+    const shelf = await shelfAt(before, tables)
+    tables.put(shelves, { ...shelf, stocked_position: shelf.position })
+  }
   await addToItem(item.serial, { forSale: -moreOwn }, tables)
-  // A till reports before it learns of any units. So this store has sold none.
-  if (store.value.last_report === 0) await giveBack(shelf, recall, tables)
+  // No till was ever there, so none knows of these units. The recall needs no answer.
+  if (store.value.heard_at_ms === null) await giveBack(before, after.recall, tables)
 
   const changed = await tables.get(items, { serial: item.serial })
   assert(changed !== undefined, 'the item was there just now')
   return succeed(showStock(changed, await shelvesOf(changed, tables)))
+}
+
+/**
+ * What the shelf has until its recall is answered. Recalled units stay `own` until then. If more
+ * online units are wanted, too, they are taken from the recalled ones before the warehouse.
+ */
+function unitsFor(command: SetStock, { own, online, ...pending }: ShelfRow) {
+  const wantedOwn = command.own ?? own - pending.recall
+  const wantedOnline = command.online ?? online + pending.recall_online
+  const recall = Math.max(0, own - wantedOwn)
+  const recall_online = Math.min(recall, Math.max(0, wantedOnline - online))
+  return { own: wantedOwn + recall, online: wantedOnline - recall_online, recall, recall_online }
 }
 
 function refuseTooFew(
@@ -143,13 +158,13 @@ async function shelfFor(
   )
   const empty = { own: 0, online: 0, promised: 0, recall: 0, recall_online: 0 }
   const shelf = { ...key, ...empty, seller_id: store.seller_id, sold: 0, corrected: 0 }
-  tables.put(shelves, { ...shelf, count_round, position })
+  tables.put(shelves, { ...shelf, count_round, position, stocked_position: 0 })
   const spread = item.stores ?? { ids: [], online: 0, waiting: 0, short: 0 }
   tables.put(items, { ...item, stores: { ...spread, ids: [...spread.ids, store.id] } })
   return succeed(await shelfAt(key, tables))
 }
 
-/** Puts recalled units on sale. If the seller wants fewer by now, the till keeps the others. */
+/** Puts recalled units on sale. If the seller has reduced the recall, the till keeps the rest. */
 export async function giveBack(key: ShelfKey, offered: number, tables: TableSession) {
   const { own, online, recall, recall_online } = await shelfAt(key, tables)
   const units = Math.min(offered, recall)

@@ -1,5 +1,5 @@
 /** The tables of schema.sql that stores use. */
-import type { Report, StoreOrderState } from '../../common/stores.ts'
+import { openOrderStates, type Report, type StoreOrderState } from '../../common/stores.ts'
 import { defineTable } from '../../platform/postgres/tables/tables.ts'
 
 export type StoreRow = {
@@ -21,9 +21,10 @@ export type StoreRow = {
   count_round: number
   /** Counts the changes that its till must hear of. */
   position: number
+  /** How many it has, without those of removed items. */
   shelves: number
-  /** The ids of the orders that it is offered or has accepted. */
-  orders: readonly number[]
+  /** The orders that it is offered or has accepted, each with the number of its lines. */
+  orders: readonly { readonly id: number; readonly lines: number }[]
 }
 
 export const stores = defineTable<StoreRow>()({
@@ -63,8 +64,10 @@ export type ShelfRow = ShelfKey & {
   /** Units that were found, less those that were missing. */
   corrected: number
   count_round: number
-  /** That of its store when it last changed. */
+  /** The position of its store when it last changed. */
   position: number
+  /** The same for the last time that the seller has brought or fetched units. */
+  stocked_position: number
 }
 
 export const shelves = defineTable<ShelfRow>()({
@@ -83,25 +86,29 @@ export const shelves = defineTable<ShelfRow>()({
     corrected: 'bigint',
     count_round: 'bigint',
     position: 'bigint',
+    stocked_position: 'bigint',
   },
 })
 
-export type StoreOrderLine = {
+export type ItemLine = {
   readonly serial: number
   readonly category: number
   readonly name: string
   readonly quantity: number
 }
 
-/** Why an order has left a store, or was cancelled. */
-export type Setback = 'refused' | 'unanswered' | 'gone' | 'refunded'
+/** `sale`: the serial of its sale. */
+export type StoreOrderLine = ItemLine & { readonly sale: number }
+
+/** Why an order has left a store, or was cancelled. `gone`: its units are no longer there. */
+export type Setback = 'refused' | 'unanswered' | 'gone' | 'seller' | 'refunded'
 
 export type StoreOrderRow = {
   id: number
   seller_id: number
   purchase_id: string
   state: StoreOrderState
-  /** Null unless it is offered, accepted or delivered. */
+  /** The store that has it, or has delivered it. */
   store_id: number | null
   offer: number
   lines: readonly StoreOrderLine[]
@@ -112,6 +119,9 @@ export type StoreOrderRow = {
   /** When the offer ends, or a waiting order is looked at again. Otherwise null. */
   due_at_ms: number | null
 }
+
+/** For SQL. Indexes in schema.sql have the same condition. */
+export const IS_OPEN = `state IN ('${openOrderStates.join("', '")}')`
 
 export const storeOrders = defineTable<StoreOrderRow>()({
   name: 'state.store_orders',
@@ -138,7 +148,7 @@ export type ReportRow = {
   kind: Report['kind']
   at_ms: number
   /** Empty unless it is a sale. `price`: for one unit. */
-  sold: readonly (StoreOrderLine & { readonly price: number })[]
+  sold: readonly (ItemLine & { readonly price: number })[]
 }
 
 export const reports = defineTable<ReportRow>()({

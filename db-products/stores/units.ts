@@ -56,6 +56,9 @@ export async function shelfAt(key: ShelfKey, tables: TableSession): Promise<Shel
   return shelf
 }
 
+/** For an update that only advances the position. */
+const unchanged = () => ({})
+
 /** Changes a store so that its till hears of it. Returns the new row. */
 export async function updateStore(
   id: number,
@@ -75,7 +78,7 @@ export async function updateShelf(
   tables: TableSession,
 ): Promise<void> {
   const before = await shelfAt(key, tables)
-  const { position } = await updateStore(key.store_id, () => ({}), tables)
+  const { position } = await updateStore(key.store_id, unchanged, tables)
   const after = { ...before, ...change(before), position }
   assert(Math.min(after.own, after.online, after.promised) >= 0, 'only units that are there move')
   // Units that the till has sold cannot be given back.
@@ -96,6 +99,14 @@ export async function shelvesOf(item: ItemRow, tables: TableSession): Promise<Sh
 /** For a change of the item that tills show, such as its price. */
 export async function tellTills({ serial, stores: spread }: ItemRow, tables: TableSession) {
   for (const store_id of spread?.ids ?? []) {
-    await updateShelf({ store_id, serial }, () => ({}), tables)
+    await updateShelf({ store_id, serial }, unchanged, tables)
+  }
+}
+
+/** For an item that is removed. Its shelves stay, but no longer count towards the limit. */
+export async function clearShelves(item: ItemRow, tables: TableSession): Promise<void> {
+  await tellTills(item, tables)
+  for (const id of item.stores?.ids ?? []) {
+    await updateStore(id, (store) => ({ shelves: store.shelves - 1 }), tables)
   }
 }

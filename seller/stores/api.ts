@@ -28,6 +28,14 @@ export function createStoresClient(api: ApiClient) {
     /** ITEM_NOT_FOUND, TOO_FEW_UNITS. */
     setStock: (id: number, body: StockRequest, write?: WriteOptions) =>
       call<StockBody>({ method: 'post', path: `/v1/stores/${id}/stock`, body, ...write }),
+    /** Only an order of the warehouse can be `delivered`. ORDER_NOT_FOUND. */
+    endOrder: (orderId: number, state: 'delivered' | 'cancelled', write?: WriteOptions) =>
+      call<void>({
+        method: 'patch',
+        path: `/v1/store-orders/${orderId}`,
+        body: { state },
+        ...write,
+      }),
     listStores: async () => (await list<StoreBody>('/v1/stores', {})).items,
     listStock: (query: PageQuery & { readonly item?: string | undefined } = {}) =>
       list<StockBody>('/v1/stock', query),

@@ -126,34 +126,40 @@ export const receipt = z
   })
   .meta({ id: 'Receipt' }) satisfies z.ZodType<ReceiptBody>
 
-const number = (min: number) => field.integer(min, 2 ** 48).meta({ examples: [1] })
+const number = (min: number) => field.integer(min, Number.MAX_SAFE_INTEGER).meta({ examples: [1] })
 
 const report = z.strictObject({
   number: number(1),
   id: reportId,
   atMs: field.integer(0, Number.MAX_SAFE_INTEGER).meta({ examples: [1_772_366_400_000] }),
   kind: z.enum(reportKinds).meta({ examples: ['sale'] }),
-  lines: z.array(
-    z.strictObject({
-      itemId: field.itemId,
-      quantity: field.unitsForSale,
-      price: field
-        .integer(1, AMOUNT_MAX)
-        .meta({ description: 'In a sale: for one unit.', examples: [1999] })
-        .optional(),
-    }),
-  ),
+  lines: z
+    .array(
+      z.strictObject({
+        itemId: field.itemId,
+        quantity: field.unitsForSale,
+        price: field
+          .integer(1, AMOUNT_MAX)
+          .meta({ description: 'In a sale: for one unit.', examples: [1999] })
+          .optional(),
+      }),
+    )
+    .max(storeLimits.linesEach),
+  position: number(0).meta({ description: 'In a count: that of the last news.' }).optional(),
   order: z.strictObject({ id: number(1), offer: number(1) }).optional(),
 })
 
 export const tillRequest = z.strictObject({
+  epoch: number(0).meta({ description: 'That of the last news, or 0.' }),
   position: number(0).meta({ description: 'That of the last news, or 0.' }),
   reports: z
     .array(report, { error: 'must be a list' })
     .max(storeLimits.reports, { error: `must be at most ${storeLimits.reports}` }),
 }) satisfies z.ZodType<TillRequest>
 
-const countRound = count('A shelf must be counted if its round is below that of the store.')
+const countRound = z
+  .int()
+  .meta({ description: 'A shelf must be counted if its round is below that of the store.' })
 
 export const tillAnswer = z.object({
   taken: z.array(count('The number of a report that need not be sent again.')),
@@ -161,6 +167,7 @@ export const tillAnswer = z.object({
     .object({
       name: storeName,
       openedAt: time,
+      epoch: count('Changes when the marketplace is restored.'),
       position: count('Counts the changes of the store.'),
       lastReport: count('The highest number that was taken so far.'),
       countRound,

@@ -121,7 +121,9 @@ function printStock(context: Context, result: unknown, all: readonly StockBody[]
   printTable(context, result, places, placeColumns, none)
   for (const { itemId, short, shelves } of context.json ? [] : all) {
     for (const { storeId, recall } of shelves.filter((shelf) => shelf.recall > 0)) {
-      say(`${itemId}: ${recall} recalled from store ${storeId}. They move when its till is online.`)
+      say(
+        `${itemId}: ${recall} recalled from store ${storeId}. They move once its till has agreed.`,
+      )
     }
     if (short > 0) say(`${itemId}: buyers were promised ${short} more than there are.`)
   }
@@ -149,7 +151,7 @@ function addStock(stores: Command, context: () => Context): void {
 }
 
 const linesText = ({ lines }: Pick<StoreOrderBody, 'lines'>): string =>
-  lines.map(({ quantity, name }) => `${quantity} × ${name}`).join(', ')
+  lines.map(({ quantity, name }) => `${quantity} × ${name}`).join('; ')
 
 const orderColumns: readonly ShownColumn<StoreOrderBody>[] = [
   figure('order', ({ id }) => id),
@@ -174,7 +176,7 @@ const receiptColumns: readonly ShownColumn<ReceiptBody>[] = [
 
 function addLists(stores: Command, context: () => Context): void {
   withLimit(stores.command('orders').description('show where each online order is, newest first'))
-    .option('--open', 'only those that wait, are offered or are accepted')
+    .option('--open', 'only those that somebody has yet to deliver')
     .action(async ({ limit, open }) => {
       const ask = (query: { limit: number }) =>
         context().client.listStoreOrders({ ...query, show: open ? 'open' : 'all' })
@@ -184,6 +186,22 @@ function addLists(stores: Command, context: () => Context): void {
           if (reason !== null) say(`Order ${id}: ${reason}`)
         }
       })
+    })
+  stores
+    .command('delivered')
+    .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
+    .description('say that you have delivered an order from your warehouse')
+    .action(async (id: number) => {
+      await context().client.endOrder(id, 'delivered')
+      printResult(context(), { id }, `Order ${id} is delivered.`)
+    })
+  stores
+    .command('cancel')
+    .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
+    .description('cancel an order that is not delivered yet, and refund its buyer')
+    .action(async (id: number) => {
+      await context().client.endOrder(id, 'cancelled')
+      printResult(context(), { id }, `Order ${id} is cancelled. Its units are for sale again.`)
     })
   withLimit(stores.command('receipts').description('list its sales at the counter, newest first'))
     .argument(...storeOperand)

@@ -17,6 +17,7 @@ import { addReports } from './reports.ts'
 export function addStores(api: Api, options: SellerOptions): void {
   addOpening(api, options)
   addChanges(api, options)
+  addEnding(api, options)
   addLists(api, options)
   addReports(api, options)
 }
@@ -135,6 +136,33 @@ function addChanges(api: Api, options: SellerOptions): void {
       const units = { ...seller, storeId, ...given(body) }
       const { json, replayed } = await products.setStock(units, { deadline })
       return { body: JSON.parse(json), replayed }
+    },
+  )
+}
+
+function addEnding(api: Api, options: SellerOptions): void {
+  api.operation(
+    {
+      ...write,
+      method: 'patch',
+      path: '/v1/store-orders/{id}',
+      id: 'endOrder',
+      summary: 'Cancel an open order, or say that you have delivered it from your warehouse',
+      description: 'The buyer of a cancelled order is refunded, and its units are for sale again.',
+      params: z.strictObject({ id: field.orderId }),
+      body: z.strictObject({
+        state: z.enum(['delivered', 'cancelled'], { error: 'must be delivered or cancelled' }),
+      }),
+      replies: { 204: { description: 'It has ended' } },
+      problems: ['ORDER_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
+    },
+    async ({ request, params: { id }, body, deadline }) => {
+      const { seller } = await begin(request, deadline, options)
+      const { replayed } = await options.groups.products.endOrder(
+        { ...seller, ...body, id },
+        { deadline },
+      )
+      return { replayed }
     },
   )
 }

@@ -40,15 +40,16 @@ export async function answerTill(
   asked: TillRequest & { readonly storeId: number; readonly keyHash: string },
   deadline: Deadline,
 ): Promise<TillAnswer> {
-  const { storeId, keyHash, position } = asked
-  const read = () => products.getTillNews({ storeId, keyHash, position }, { deadline })
+  const { storeId, keyHash, epoch, position } = asked
+  const read = () => products.getTillNews({ storeId, keyHash, epoch, position }, { deadline })
   // First, so that nobody without the key causes a write.
   let news = await read()
   if (asked.reports.length > 0 || news.needsTouch) {
-    const reports = asked.reports.map(({ lines, order, ...report }) => ({
+    const reports = asked.reports.map(({ lines, order, position = 0, ...report }) => ({
       ...report,
       lines: lines.map(({ price = 0, ...line }) => ({ ...line, price })),
       order: order ?? null,
+      position,
     }))
     const context = { requestId: randomUUID() }
     await products.takeReports({ context, storeId, keyHash, reports }, { deadline })

@@ -12,7 +12,7 @@ export function whereIs(order: StoreOrderBody, nameOf: (storeId: number) => stri
     case 'accepted':
       return `Accepted by ${store}`
     case 'delivered':
-      return `Handed over by ${store}`
+      return order.storeId === null ? 'Delivered by you' : `Handed over by ${store}`
     case 'warehouse':
       return 'Yours to deliver'
     case 'refunding':

@@ -64,7 +64,7 @@ export function hintFor(
   context: TypedContext,
 ): string | undefined {
   const typed = (words: string): string => asTyped(context, words)
-  if (context.role.startsWith('till')) return hintAtTill(code, typed)
+  if (context.role.startsWith('till')) return hintAtTill(code, context)
   switch (code) {
     case 'UNAUTHENTICATED':
     case 'SESSION_EXPIRED':
@@ -114,12 +114,13 @@ export function hintFor(
   }
 }
 
-function hintAtTill(code: string, typed: (words: string) => string): string | undefined {
+function hintAtTill(code: string, context: TypedContext): string | undefined {
+  const typed = (words: string): string => asTyped(context, words)
   const hints: Readonly<Record<string, string>> = {
-    OUT_OF_STOCK: 'Nothing was sold. If the customer holds it in the hand, add --anyway.',
+    OUT_OF_STOCK: 'Nothing was sold. If the units are really there, add --anyway.',
     ITEM_NOT_FOUND: `Its items: ${typed('stock')}`,
     ORDER_NOT_FOUND: `Its orders: ${typed('orders')}`,
-    UNAUTHENTICATED: 'For a new key: ./agora seller stores key STORE',
+    UNAUTHENTICATED: `For a new key: ./agora seller stores key ${context.role.split(' ')[1]}`,
     ROUTE_NOT_FOUND: 'Is this a server for sellers? Buyers have different ones.',
   }
   return hints[code]

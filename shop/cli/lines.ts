@@ -7,6 +7,7 @@ import { write } from '../../platform/terminal/style.ts'
 
 export type PromptOptions = {
   readonly text: () => string | Promise<string>
+  readonly redrawsEveryMs?: number | undefined
   /** Newest first. */
   readonly history: readonly string[]
   /** Returns the possible words, and the part of the line that they replace. */
@@ -17,7 +18,7 @@ export type PromptOptions = {
 export async function* promptLines(options: PromptOptions): AsyncGenerator<string> {
   const history = [...options.history]
   for (;;) {
-    const line = await askLine(await options.text(), history, options.complete)
+    const line = await askLine(await options.text(), history, options)
     if (line === 'end') return
     if (line === 'discarded') continue
     if (line.text.trim() !== '' && history[0] !== line.text) history.unshift(line.text)
@@ -32,7 +33,7 @@ type Line = { readonly text: string } | 'discarded' | 'end'
 function askLine(
   prompt: string,
   history: readonly string[],
-  complete: PromptOptions['complete'],
+  { complete, text, redrawsEveryMs }: PromptOptions,
 ): Promise<Line> {
   return new Promise((resolve) => {
     const input = new OneLineInput(process.stdin)
@@ -49,9 +50,17 @@ function askLine(
         return [hits, part]
       },
     })
+    const redraw = async (): Promise<void> => {
+      const now = await text()
+      if (now === terminal.getPrompt()) return
+      terminal.setPrompt(now)
+      terminal.prompt(true)
+    }
+    // An error shows when the next line is asked for.
+    const timer = redrawsEveryMs && setInterval(() => redraw().catch(() => {}), redrawsEveryMs)
     let answer: Line = 'end'
-    terminal.once('line', (text) => {
-      answer = { text }
+    terminal.once('line', (typed) => {
+      answer = { text: typed }
       terminal.close()
     })
     terminal.once('SIGINT', () => {
@@ -61,6 +70,7 @@ function askLine(
     terminal.once('close', () => {
       if (answer === 'discarded') write('stderr', '^C\n')
       if (answer === 'end') write('stderr', '\n')
+      clearInterval(timer)
       input.destroy()
       resolve(answer)
     })

@@ -43,6 +43,8 @@ export async function runPrompt({ context, beforePrompt, ...commands }: PromptPa
 export type CommandReader = Commands & {
   /** What stands before the cursor. */
   readonly text: () => string | Promise<string>
+  /** For a text that changes by itself. Default: never. */
+  readonly redrawsEveryMs?: number
   /** The ids that Tab offers for an operand of this name. */
   readonly valuesOf: (name: string) => readonly string[]
 }
@@ -88,10 +90,11 @@ function keep(history: HistoryFile, line: string): void {
   }
 }
 
-function typedLines({ history, program, text, valuesOf }: CommandReader) {
+function typedLines({ history, program, text, redrawsEveryMs, valuesOf }: CommandReader) {
   const tree = withExit(commandTree(program(), { flagsPassDown: true }))
   return promptLines({
     text: async () => shown(await text()),
+    redrawsEveryMs,
     history: history.read(),
     complete: (line) =>
       completeLine(tree, line, (name, partial) =>

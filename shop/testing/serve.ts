@@ -50,7 +50,7 @@ export async function sendExamples({ http }: Served): Promise<string[]> {
       const body = exampleOf(schema, data.components.schemas)
       const { status } = await http.request({
         method,
-        url: path.replace('{id}', /^\/v1\/(sales|stores)\//.test(path) ? '7' : '3-1'),
+        url: path.replace('{id}', /^\/v1\/(sales|stores|store-orders)\//.test(path) ? '7' : '3-1'),
         data: body,
       })
       outcomes.push(`${operationId} ${status}`)

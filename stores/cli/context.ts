@@ -44,12 +44,17 @@ export const statusNow = (context: Context): Status =>
 
 /** Says what the cashier should know or do. A prompt shows most of it anyway. */
 export function sayNeeds(context: Context): void {
-  const { text, isOnline, isKeyRefused, itemsToCount } = statusNow(context)
+  const { text, isOnline } = statusNow(context)
   if (!isOnline && !context.inPrompt) say(`The till is ${text}.`)
+  sayTasks(context)
+}
+
+export function sayTasks(context: Context): void {
+  const { isKeyRefused, itemsToCount } = statusNow(context)
   if (isKeyRefused) say(`Its key was replaced. Enter the new one: ${context.typed('connect')}`)
   if (itemsToCount > 0) {
     const todo = `Please count ${counted(itemsToCount, 'item')}: ${context.typed('count')}`
-    say(`Sales of this store may have been lost. ${todo}`)
+    say(`The stock in the books may be wrong. ${todo}`)
   }
 }
 

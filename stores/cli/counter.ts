@@ -24,7 +24,7 @@ export function addCounterCommands(program: Command, context: () => Context): vo
 }
 
 /** Reads `2-1 3 2-2` and `2-1=3 2-2`. Without `usual`, each item needs its number. */
-export function unitsIn(words: readonly string[], usual?: number): Units[] {
+function parseUnits(words: readonly string[], usual?: number): Units[] {
   const lines: { itemId: string; quantity: number | undefined }[] = []
   for (const word of words.flatMap((one) => one.split('='))) {
     const last = lines.at(-1)
@@ -50,7 +50,7 @@ const named: readonly Column<Pick<Shelf, 'itemId' | 'name'>>[] = [
 ]
 const timeOf = (atMs: number): string => shownTime(new Date(atMs).toISOString())
 const linesText = ({ lines }: { readonly lines: readonly OrderLine[] }): string =>
-  oneLine(lines.map(({ quantity, name }) => `${quantity} × ${name}`).join(', '))
+  oneLine(lines.map(({ quantity, name }) => `${quantity} × ${name}`).join('; '))
 
 const lineColumns: readonly Column<Receipt['lines'][number]>[] = [
   ...named,
@@ -73,7 +73,7 @@ function addSelling(program: Command, context: () => Context): void {
     .option('--anyway', 'also units that are meant for online orders, or not in the books')
     .addHelpText('after', examples('sell 2-1', 'sell 2-1 3 4-7', 'sell 2-1 --anyway'))
     .action(async (words: string[], { anyway }) => {
-      const receipt = await sell(unitsIn(words, 1), anyway === true, context())
+      const receipt = await sell(parseUnits(words, 1), anyway === true, context())
       if (receipt === undefined) return say('Nothing was sold.')
       const { name } = context().open().till.books.facts
       const text = [
@@ -92,7 +92,7 @@ function addSelling(program: Command, context: () => Context): void {
     .option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
     .action(({ limit }) => {
       const receipts = receiptsOf(context().open().till.books, limit)
-      printRows(context(), receipts, receiptColumns, 'This till has not sold anything yet.')
+      printRows(context(), receipts, receiptColumns, 'This till has no receipts.')
     })
 }
 
@@ -149,7 +149,7 @@ function addCounting(program: Command, context: () => Context): void {
     .action(async (words: string[]) => {
       await refresh(context())
       const before = shelvesOf(context().open().till.books)
-      const lines = words.length > 0 ? unitsIn(words) : await askForCounts(before, context())
+      const lines = words.length > 0 ? parseUnits(words) : await askForCounts(before, context())
       if (words.length > 0) context().open().till.count(lines)
       const results = lines.map(({ itemId, quantity }) => {
         const shelf = before.find((one) => one.itemId === itemId)
@@ -223,8 +223,12 @@ function addOrders(program: Command, context: () => Context): void {
       .argument('<order>', 'the number that "orders" shows', wholeNumber(1))
       .description(description)
       .action(async (id: number) => {
+        // A newer offer of the same order may have other lines.
+        const seen = context().open().till.books.floor.orders.get(id)
         await refresh(context())
-        const order = context().open().till.answer(action, { id })
+        const order = context()
+          .open()
+          .till.answer(action, seen ?? { id })
         await (action === 'accept' ? catchUp : refresh)(context())
         printResult(context(), order, outcomeOf(action, order, context()))
         if (!context().inPrompt) sayNeeds(context())

@@ -77,10 +77,11 @@ class Runner {
     this.#inPrompt = true
     await catchUp(this.#context())
     void link.keepInTouch((error) => this.#report(error))
-    if (process.stdin.isTTY) say('Type help for all commands. Enter shows what is new.')
+    if (process.stdin.isTTY) say('Type help for all commands.')
     sayNeeds(this.#context())
     const code = await readCommands({
-      text: () => promptText(statusOf(till.books, Date.now())),
+      text: () => promptText(statusOf(this.#open().till.books, Date.now())),
+      redrawsEveryMs: 1_000,
       history: new HistoryFile(join(this.#folder(), 'history')),
       valuesOf: (name) => {
         const { orders, shelves } = till.books.floor

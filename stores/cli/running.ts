@@ -9,7 +9,7 @@ import { printResult, say } from '../../shop/cli/output.ts'
 import { examples, serverOptions } from '../../shop/cli/program.ts'
 import { connectTill } from '../connect.ts'
 import { counted } from '../view.ts'
-import { type Context, catchUp, sayNeeds, statusNow } from './context.ts'
+import { type Context, catchUp, sayTasks, statusNow } from './context.ts'
 
 /** For commands whose purpose is to reach the marketplace. */
 const PATIENCE_MS = 20_000
@@ -42,7 +42,7 @@ async function printStatus(context: Context): Promise<void> {
   const { salesToReport: before } = statusNow(context)
   const isReached = await catchUp(context, PATIENCE_MS)
   const status = statusNow(context)
-  const { storeId, name, text, offers, isSwitchedOff } = status
+  const { storeId, name, text, offers, isNetworkOff } = status
   const sentences = [
     `Store ${storeId}, ${oneLine(name)}: ${text}.`,
     ...(isReached && before > 0 ? [`Reported ${counted(before, 'sale')}.`] : []),
@@ -50,9 +50,9 @@ async function printStatus(context: Context): Promise<void> {
   ]
   printResult(context, status, sentences.join(' '))
   const { problem } = context.open().link
-  if (isSwitchedOff) say(`To use the network again: ${context.typed('online')}`)
+  if (isNetworkOff) say(`To use the network again: ${context.typed('online')}`)
   else if (problem !== undefined) say(`${problem}.`)
-  sayNeeds({ ...context, inPrompt: true })
+  sayTasks(context)
 }
 
 function addConnect(program: Command, context: () => Context): void {
@@ -97,7 +97,7 @@ function addPage(program: Command, context: () => Context): void {
         })
         if (!context().inPrompt) void opened.link.keepInTouch((error) => say(String(error)))
         say(
-          'Open this address. The page works as long as this command runs, also without a network.',
+          'Open this address. The page works, also without a network, until you press Ctrl-C here.',
         )
         printResult(context(), { url: page.url }, page.url)
         const stopped = new AbortController()

@@ -1,8 +1,8 @@
 /** What the SQL of the groups finds, for tables that are in memory. */
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
-import { isOrderOpen } from '../../common/stores.ts'
+import { openOrderStates } from '../../common/stores.ts'
 import { purchases, refunds } from '../../db-customers/tables.ts'
-import { salesOfPurchaseSql } from '../../db-products/apply/sales.ts'
+import { salesOfPurchaseSql } from '../../db-products/apply/refunds.ts'
 import { ordersSql } from '../../db-products/stores/orders.ts'
 import {
   type StoreOrderRow,
@@ -44,7 +44,10 @@ export const productsAnswers: Answers = {
     ordersIn(tables, ({ due_at_ms }) => due_at_ms !== null && due_at_ms <= Number(now)),
   [ordersSql.waiting]: (tables) => ordersIn(tables, ({ state }) => state === 'waiting'),
   [ordersSql.ofPurchase]: (tables, [id]) =>
-    ordersIn(tables, (one) => one.purchase_id === id && isOrderOpen(one.state)).reverse(),
+    ordersIn(
+      tables,
+      (one) => one.purchase_id === id && openOrderStates.some((state) => state === one.state),
+    ).reverse(),
   'orders to refund': (tables) => ordersIn(tables, ({ state }) => state === 'refunding'),
   news(tables, [id, since]) {
     const store = tables.all(stores).find((one) => one.id === id)
@@ -56,7 +59,11 @@ export const productsAnswers: Answers = {
         ...shelf,
       }))
     return [
-      { ...store, changed, open: ordersIn(tables, (one) => !!store?.orders.includes(one.id)) },
+      {
+        ...store,
+        changed,
+        open: ordersIn(tables, (one) => !!store?.orders.some((at) => at.id === one.id)),
+      },
     ]
   },
 }

@@ -6,7 +6,6 @@ import type { Ports } from '../../buyer/purchase/ports.ts'
 import { purchaseRecords, reservations } from '../../buyer/purchase/services.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { seededRandom } from '../../common/random.ts'
-import { isRefundOfOrder } from '../../common/stores.ts'
 import { apply as applyToCustomers } from '../../db-customers/application.ts'
 import type { CustomersCommand } from '../../db-customers/commands/command.ts'
 import { customersService } from '../../db-customers/service.ts'
@@ -83,7 +82,7 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
   const payments = createPaymentsModel({
     isCardGood: (id) => cartOf(scenario, id).isCardGood,
     isRefundGood: (id) =>
-      isRefundOfOrder(id) ||
+      id.startsWith('store-order') ||
       cartOf(scenario, id).refunds[Number(id.split('-')[2])]?.isGood === true,
     onApproved: (reference, { amount }) => watch.charged(reference, amount),
     bug: bug?.payments,

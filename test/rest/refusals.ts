@@ -74,6 +74,7 @@ export const productsRefusals: Refusals = {
     'QUANTITY_LIMIT',
     'IDEMPOTENCY_MISMATCH',
   ],
+  endOrder: ['ORDER_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
   listStores: [],
   listStock: [],
   listStoreOrders: [],
@@ -100,7 +101,7 @@ export const amongDrivers: readonly ErrorCode[] = [
 ]
 
 /** Codes that only the portals get. */
-export const forPortals: readonly ErrorCode[] = ['CLIENT_NOT_FOUND', 'ORDER_NOT_FOUND', 'ID_TAKEN']
+export const forPortals: readonly ErrorCode[] = ['CLIENT_NOT_FOUND', 'ID_TAKEN']
 
 /** Codes that no REST operation returns, and why. */
 export const neverToClients: Readonly<Partial<Record<ErrorCode, string>>> = {

@@ -93,6 +93,7 @@ export function exampleCall(placed: PlacedOperation, document: ApiDocument): Sta
     sales: '7',
     sellers: '7',
     stores: '7',
+    'store-orders': '7',
     purchases: 'pAAAAAAAAAAAAAAAAAAAAAA',
     sessions: '5f2b9c0de1a47386',
   }

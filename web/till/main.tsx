@@ -32,7 +32,7 @@ const withNotices = (Page: ComponentType<{ readonly view: TillView }>) => () => 
       )}
       {itemsToCount > 0 && (
         <Notice tone="warning" action={Page !== StockPage && toStock}>
-          Sales of this store may have been lost. Please count {counted(itemsToCount, 'item')}.
+          The stock in the books may be wrong. Please count {counted(itemsToCount, 'item')}.
         </Notice>
       )}
       {view.value && <Page view={view.value} />}
@@ -59,19 +59,19 @@ const pages: readonly SitePage[] = [
 
 function Network() {
   const { isBusy, run } = useAction(toastTrouble)
-  if (view.value === undefined) return null
-  const { text, isOnline, isSwitchedOff } = view.value.status
+  if (view.value === undefined || trouble.value) return null
+  const { text, isOnline, isNetworkOff } = view.value.status
   return (
     <div class="row network">
       <Badge tone={isOnline ? 'good' : 'warning'}>{text}</Badge>
-      {(isOnline || isSwitchedOff) && (
+      {(isOnline || isNetworkOff) && (
         <Button
           look="quiet"
-          icon={isSwitchedOff ? WifiOff : Wifi}
+          icon={isNetworkOff ? WifiOff : Wifi}
           isBusy={isBusy}
-          onClick={() => run(() => act('/v1/network', { isOn: isSwitchedOff }))}
+          onClick={() => run(() => act('/v1/network', { isOn: isNetworkOff }))}
         >
-          {isSwitchedOff ? 'Go online' : 'Work offline'}
+          {isNetworkOff ? 'Go online' : 'Work offline'}
         </Button>
       )}
     </div>

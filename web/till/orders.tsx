@@ -40,7 +40,8 @@ function State({ order: { answerBy, isAccepting } }: { readonly order: FloorOrde
 
 function Order({ order }: { readonly order: FloorOrder }) {
   const { id, offer, state, lines, purchaseId, isAccepting } = order
-  const [isRefusing, setRefusing] = useState(false)
+  // Neither can be undone, and the second tap on Accept would hit Hand over.
+  const [asking, setAsking] = useState<'refuse' | 'hand-over'>()
   const { isBusy, run } = useAction(toastTrouble)
   const answer = (action: OrderAction, done?: string) =>
     run(async () => {
@@ -61,22 +62,30 @@ function Order({ order }: { readonly order: FloorOrder }) {
       ))}
       <small class="muted">Purchase {purchaseId}</small>
       <div class="pair">
-        <Button look="danger" isOff={isBusy} onClick={() => setRefusing(true)}>
+        <Button look="danger" isOff={isBusy} onClick={() => setAsking('refuse')}>
           Refuse
         </Button>
         <Button
           look="primary"
           isOff={isBusy || isAccepting === true}
-          onClick={() => (isOffer ? answer('accept') : answer('hand-over', 'handed over'))}
+          onClick={() => (isOffer ? answer('accept') : setAsking('hand-over'))}
         >
           {isOffer ? 'Accept' : 'Hand over'}
         </Button>
       </div>
-      {isRefusing && (
-        <Dialog title={`Refuse order ${id}?`} onClose={() => setRefusing(false)}>
+      {asking === 'refuse' && (
+        <Dialog title={`Refuse order ${id}?`} onClose={() => setAsking(undefined)}>
           <p>It goes to another store. If nobody else can deliver it, its buyer is refunded.</p>
           <Button look="danger" isBusy={isBusy} onClick={() => answer('refuse', 'refused')}>
             Refuse it
+          </Button>
+        </Dialog>
+      )}
+      {asking === 'hand-over' && (
+        <Dialog title={`Hand over order ${id}?`} onClose={() => setAsking(undefined)}>
+          <p>It belongs to purchase {purchaseId}.</p>
+          <Button look="primary" isBusy={isBusy} onClick={() => answer('hand-over', 'handed over')}>
+            It has left the store
           </Button>
         </Dialog>
       )}

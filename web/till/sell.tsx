@@ -96,11 +96,27 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
   const isOff = basket.value.isInDoubt
   return (
     <section class="card stack basket" aria-label="Basket">
-      <h2>Basket</h2>
+      <div class="row spread">
+        <h2>Basket</h2>
+        {lines.length > 0 && (
+          <Button
+            look="quiet"
+            isOff={isOff}
+            onClick={() => {
+              basket.value = newBasket()
+            }}
+          >
+            Empty it
+          </Button>
+        )}
+      </div>
       {lines.length === 0 && <p class="muted">Tap an item to add it.</p>}
-      {lines.map(({ itemId, name, quantity }) => (
+      {lines.map(({ itemId, name, quantity, price }) => (
         <div key={itemId} class="basket-line">
-          <bdi>{name}</bdi>
+          <div class="stack tight">
+            <bdi>{name}</bdi>
+            <small class="muted">{priceText(price)}</small>
+          </div>
           <Button
             icon={Minus}
             label={`One less of ${isolated(name)}`}
@@ -129,10 +145,13 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
           {warning.split('\n').map((line) => (
             <p key={line}>{line}</p>
           ))}
-          <p class="muted">An online order then goes to another store, or is refunded.</p>
-          <Button look="primary" onClick={() => sell(true)}>
-            Sell anyway
-          </Button>
+          <p class="muted">An order that loses its units goes to another store, or is refunded.</p>
+          <div class="pair">
+            <Button onClick={() => setWarning(undefined)}>Do not sell</Button>
+            <Button look="primary" onClick={() => sell(true)}>
+              Sell anyway
+            </Button>
+          </div>
         </Dialog>
       )}
       {receipt && <ReceiptDialog receipt={receipt} onClose={() => setReceipt(undefined)} />}

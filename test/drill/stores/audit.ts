@@ -47,8 +47,9 @@ export async function auditStores(
   wrong.push(...ordersAgree(orders, purchases, inStores))
 
   const figures: Record<string, number> = { receipts: all.flatMap((one) => one.receipts).length }
-  for (const { state, passedBy } of orders) {
-    for (const name of [`orders ${state}`, ...(passedBy.length > 0 ? ['orders passed on'] : [])]) {
+  for (const { state, storeId, passedBy } of orders) {
+    const ending = state === 'delivered' && storeId === null ? 'of the warehouse' : state
+    for (const name of [`orders ${ending}`, ...(passedBy.length > 0 ? ['orders passed on'] : [])]) {
       figures[name] = (figures[name] ?? 0) + 1
     }
   }
@@ -71,8 +72,7 @@ function ordersAgree(
   const wrong: string[] = []
   const completed = new Set(purchases.filter(isCompleted).map(({ id }) => id))
   for (const { id, state, purchaseId } of orders) {
-    if (!['delivered', 'warehouse', 'cancelled'].includes(state))
-      wrong.push(`order ${id} is ${state}`)
+    if (!['delivered', 'cancelled'].includes(state)) wrong.push(`order ${id} is ${state}`)
     if (!completed.has(purchaseId)) wrong.push(`order ${id} has no completed purchase`)
   }
   for (const { id, lines, refunds } of purchases.filter(isCompleted)) {

@@ -45,8 +45,8 @@ async function serve(store: DrillStore, offers: readonly Offer[], { random }: Ma
   await sleep(random.integer(100, 900))
   const { till, link } = store
   const { floor, facts } = till.books
-  if (random.next() < (facts.isSwitchedOff ? 0.03 : 0.01)) {
-    till.switchNetwork({ isOn: facts.isSwitchedOff })
+  if (random.next() < (facts.isNetworkOff ? 0.03 : 0.01)) {
+    till.switchNetwork({ isOn: facts.isNetworkOff })
   }
   // One offer in seven is overlooked.
   for (const order of [...floor.orders.values()].filter(({ offer }) => offer % 7 !== 0)) {
@@ -94,6 +94,8 @@ export async function closeTheDay({ street, all }: Stores, withinMs: number): Pr
     const reached = await Promise.all(all.map(({ link }) => link.catchUp()))
     const { items: open } = await street.seller.listStoreOrders({ show: 'open' })
     if (reached.every(Boolean) && open.length === 0) return
+    for (const { id, state } of open)
+      if (state === 'warehouse') await street.seller.endOrder(id, 'delivered')
     await sleep(200)
   }
 }

@@ -83,8 +83,9 @@ export async function openMarket(cluster: TestCluster) {
     replaceStoreKey: () => ({ params: { id: '999999' } }),
     changeStore: () => ({ params, body: { waitSeconds: 60 } }),
     setStock: () => ({ params, body: { itemId: '1-999999', own: 1 } }),
+    endOrder: () => ({ params: { id: '999999' }, body: { state: 'cancelled' } }),
     listReceipts: () => ({ params }),
-    sendReports: () => ({ params, token: tillKey, body: { position: 0, reports: [] } }),
+    sendReports: () => ({ params, token: tillKey, body: { epoch: 0, position: 0, reports: [] } }),
     showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
   }
   const goodOptions = (id: string): CallOptions => good[id]?.() ?? {}

@@ -19,14 +19,24 @@ export function storeContract(market: () => Market): void {
     await sell('setStock', { params, body: { itemId, own: 2, online: 2 } })
     const lines = [{ itemId, quantity: 1, price: 5 }]
     const reports = [{ number: 1, id: 'abcdefgh', atMs: 0, kind: 'sale', lines }]
-    const report = () => sell('sendReports', { params, token: key, body: { position: 0, reports } })
+    const report = () =>
+      sell('sendReports', { params, token: key, body: { epoch: 0, position: 0, reports } })
     await report()
-    await market().buy('addToCart', { body: { itemId, quantity: 1 } })
+    await market().buy('addToCart', { body: { itemId, quantity: 3 } })
     await market().buy('buyCart', { body: { card: goodCard } })
     expect((await report()).body.news.shelves).toMatchObject([{ own: 1 }])
-    for (const id of ['listStores', 'listStock', 'listStoreOrders']) {
+    for (const id of ['listStores', 'listStock']) {
       expect((await sell(id)).body.items).toHaveLength(1)
     }
+    const [ofWarehouse, ofStore] = (await sell('listStoreOrders')).body.items
+    const deliver = async ({ id }: { id: number }) =>
+      outcomeOf(
+        await sell('endOrder', { params: { id: String(id) }, body: { state: 'delivered' } }),
+      )
+    expect([await deliver(ofWarehouse), await deliver(ofStore)]).toEqual([
+      '204',
+      '404 ORDER_NOT_FOUND',
+    ])
     expect((await sell('listReceipts', { params })).body.items).toHaveLength(1)
     expect(outcomeOf(await sell('removeItems', { body: { ids: [itemId] } }))).toBe(
       '409 STILL_IN_STORES',
@@ -60,13 +70,19 @@ export function storeContract(market: () => Market): void {
       ['openStore', { body: { name: 'A' } }, { body: { name: 'B' } }],
       ['changeStore', { params, body: { name: 'A' } }, { params, body: { name: 'B' } }],
       ['replaceStoreKey', { params }, { params, headers: { 'If-Match': '"1"' } }],
+      [
+        'endOrder',
+        { params: { id: '999999' }, body: { state: 'delivered' } },
+        { params: { id: '999999' }, body: { state: 'cancelled' } },
+      ],
       ['setStock', { params, body: { itemId, own: 1 } }, { params, body: { itemId, own: 2 } }],
     ]
     for (const [id, first, second] of pairs) {
       const key = newKey()
-      const { text } = await sell(id, { ...first, key })
+      const { status, body } = await sell(id, { ...first, key })
       expect(outcomeOf(await sell(id, { ...second, key }))).toBe('422 IDEMPOTENCY_MISMATCH')
-      expect((await sell(id, { ...first, key })).text).toBe(text)
+      const again = await sell(id, { ...first, key })
+      expect([again.status, again.body?.key]).toEqual([status, body?.key])
     }
   })
 }

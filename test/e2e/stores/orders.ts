@@ -80,6 +80,64 @@ export function orderTests(town: () => Town): void {
     expect(await stock()).toMatchObject({ shelves: [{ online: 2, promised: 0, corrected: 0 }] })
   })
 
+  it('stays when the seller refunds what is delivered, and ends when the seller cancels it [T11]', async () => {
+    const { open, buy, placesOf, refundOf, stock, seller, buyer } = await town().newTrade(2)
+    const [a, b] = [await open({ online: 1 }), await open({ online: 1 })]
+    const purchase = await buy(2)
+    await answer(a, 'accept', 'hand-over')
+    const [sale] = (await seller.listSales()).items
+    await seller.refund(sale?.id ?? '', { quantity: 1, restock: true })
+    await refundOf(purchase)
+    expect(await placesOf(purchase)).toEqual([`delivered ${a.id}`, `offered ${b.id}`])
+    await seller.endOrder((await seller.listStoreOrders()).items[0]?.id ?? 0, 'cancelled')
+    const reasons = async () => (await buyer.getPurchase(purchase)).refunds.map((one) => one.reason)
+    await expect.poll(reasons).toEqual([undefined, 'The seller has cancelled this order.'])
+    expect(await stock()).toMatchObject({ forSale: 2, warehouse: 1 })
+  })
+
+  it('that is accepted stays with a till that sells a unit which the seller has fetched [T10]', async () => {
+    const { open, buy, placesOf, seller, itemId } = await town().newTrade(2)
+    const store = await open({ online: 2 })
+    const purchase = await buy(1)
+    await answer(store, 'accept')
+    store.till.switchNetwork({ isOn: false })
+    await seller.setStock(store.id, { itemId, online: 0 })
+    store.till.sell([{ itemId, quantity: 1 }], { anyway: true })
+    await answer(store, 'hand-over')
+    store.till.switchNetwork({ isOn: true })
+    await store.link.catchUp()
+    expect(await placesOf(purchase)).toEqual([`delivered ${store.id}`])
+  })
+
+  it('of the warehouse is open until it is delivered or refunded [T11]', async () => {
+    const { open, buy, placesOf, refundOf, stock, seller } = await town().newTrade(3)
+    await open({ own: 1 })
+    const [shipped, refunded] = [await buy(1), await buy(1)]
+    const { items } = await seller.listStoreOrders({ show: 'open' })
+    await seller.endOrder(items[1]?.id ?? 0, 'delivered')
+    await seller.refund((await seller.listSales()).items[0]?.id ?? '', { quantity: 1 })
+    await refundOf(refunded)
+    expect([await placesOf(shipped), await placesOf(refunded)]).toEqual([
+      ['delivered'],
+      ['cancelled'],
+    ])
+    expect((await stock())?.forSale).toBe(0)
+  })
+
+  it('that is refunded and then handed over offline leaves the till its own units [T2]', async () => {
+    const { open, buy, refundOf, stock, seller } = await town().newTrade(2)
+    const store = await open({ own: 1, online: 1 })
+    const purchase = await buy(1)
+    await answer(store, 'accept')
+    store.till.switchNetwork({ isOn: false })
+    await seller.refund((await seller.listSales()).items[0]?.id ?? '', { quantity: 1 })
+    await refundOf(purchase)
+    await answer(store, 'hand-over')
+    store.till.switchNetwork({ isOn: true })
+    await store.link.catchUp()
+    expect(await stock()).toMatchObject({ forSale: 0, shelves: [{ own: 1, corrected: -1 }] })
+  })
+
   it('does not go to a store that is offline, but waits for it if nobody else has the units [T7]', async () => {
     const { open, buy, placesOf, seller } = await town().newTrade(2)
     const [away, there] = [await open({ online: 1 }), await open({ online: 1 })]

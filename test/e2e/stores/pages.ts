@@ -61,6 +61,7 @@ export function pageTests(visit: () => { readonly town: Town; readonly windows: 
       await press(page, 'Accept')
       await see(page, /^Accepted$/)
       await press(page, 'Hand over')
+      await press(page, 'It has left the store')
       await expect.poll(() => placesOf(purchase)).toEqual([`delivered ${store.id}`])
 
       await follow(page, 'Stock')
@@ -81,7 +82,7 @@ export function pageTests(visit: () => { readonly town: Town; readonly windows: 
 
   it('a seller opens a store, hands out units, and sees where each order is [T9]', async () => {
     const { town, windows } = visit()
-    const { open, buy, refundOf, itemId, sellerName, buyerName } = await town.newTrade(8)
+    const { open, buy, refundOf, itemId, sellerName, buyerName } = await town.newTrade(9)
     const { sellers, buyers } = town.cluster.report
     const desk = await windows.open(`${sellers[0]}/stores`)
     await logIn(desk, sellerName)
@@ -89,27 +90,32 @@ export function pageTests(visit: () => { readonly town: Town; readonly windows: 
     await press(desk, 'Open a store')
     await desk.getByLabel('Name', { exact: true }).fill('Harbour')
     await press(desk, 'Open it')
-    expect(await desk.getByLabel('It asks for this key').inputValue()).toHaveLength(43)
+    await see(desk, /^[\w-]{43}$/)
     await look(desk, 'desk-store-key')
     await press(desk, 'Done')
     await see(desk, 'no till yet')
     await press(desk, 'Hand out units')
     await desk.getByLabel('Item', { exact: true }).fill(itemId)
-    await desk.getByLabel('Own', { exact: true }).fill('9')
+    await desk.getByLabel('Own', { exact: true }).fill('10')
     await press(desk, 'Set these numbers')
-    await see(desk, 'the warehouse has 8')
+    await see(desk, 'the warehouse has 9')
     await look(desk, 'desk-hand-out')
     await desk.getByLabel('Own', { exact: true }).fill('5')
     await press(desk, 'Set these numbers')
-    await see(desk, '3 in the warehouse')
+    await see(desk, '4 in the warehouse')
 
     const { till } = await open({ online: 3 }, { name: 'Main Street' })
-    const [refused] = [await buy(1), await buy(2)]
+    const [refused] = [await buy(1), await buy(3)]
     await until(() => till.books.floor.orders.size === 2, 'the till has both orders')
     till.answer('refuse', { id: Math.min(...till.books.floor.orders.keys()) })
     await see(desk, /Offered to .Main Street/)
     await see(desk, /^Cancelled$/)
     await look(desk, 'desk-stores')
+    await press(desk, 'I have delivered it')
+    await see(desk, 'Delivered by you')
+    await press(desk, /^Cancel order/)
+    await press(desk, 'Cancel and refund')
+    await see(desk, 'The seller has cancelled this order.')
 
     await refundOf(refused)
     const shop = await windows.open(`${buyers[0]}/purchases`)

@@ -104,6 +104,34 @@ export function tillTests(town: () => Town): void {
     expect(await stock()).toMatchObject({ forSale: 3, warehouse: 1, shelves })
   })
 
+  it('counts again if the seller has brought units that it did not know of [T6]', async () => {
+    const { open, seller, itemId, stock } = await town().newTrade(14)
+    const { till, link, id } = await open({ own: 4 })
+    till.switchNetwork({ isOn: false })
+    till.count([{ itemId, quantity: 4 }])
+    await seller.setStock(id, { itemId, online: 10 })
+    till.switchNetwork({ isOn: true })
+    await link.catchUp()
+    expect((await stock())?.shelves).toMatchObject([{ own: 4, online: 10, corrected: 0 }])
+    expect(await seller.listStores()).toMatchObject([{ mustCount: true }])
+  })
+
+  it('goes on after a thief has used the highest number, and gets all news of another epoch [T12]', async () => {
+    const { open, itemId, stock } = await town().newTrade(1)
+    const { till, link, id, key } = await open({ own: 1 })
+    const servers = town().cluster.report.sellers
+    const api = clientFor({ storeId: id, key, servers }, new AbortController().signal)
+    const { request } = till.ask()
+    expect((await send(api, id, { ...request, epoch: 1 })).news?.isWhole).toBe(true)
+    const number = Number.MAX_SAFE_INTEGER
+    const last = { number, id: 'abcdefgh', atMs: 0, kind: 'start', lines: [] } as const
+    await send(api, id, { ...request, reports: [last] })
+    await link.catchUp()
+    till.sell([{ itemId, quantity: 1 }])
+    expect(await link.catchUp()).toBe(true)
+    expect((await stock())?.shelves).toMatchObject([{ sold: 1 }])
+  })
+
   it('learns of new prices, and keeps its items from being removed [T13]', async () => {
     const { open, seller, itemId } = await town().newTrade(2)
     const { till, link, id } = await open({ own: 2 })

@@ -1,5 +1,5 @@
 /** Planted bugs about stores: see ../bugs.ts. */
-import { routeDueOrders } from '../../../db-products/stores/orders.ts'
+import { ordersSql, routeDueOrders, withdraw } from '../../../db-products/stores/orders.ts'
 import { giveBack } from '../../../db-products/stores/stores.ts'
 import { shelves, storeOrders, stores } from '../../../db-products/stores/tables.ts'
 import { items } from '../../../db-products/tables.ts'
@@ -119,8 +119,20 @@ export const storeBugs: Readonly<Record<string, PlantedBug>> = {
     ),
   },
   'a refund leaves its order with the store': {
-    products: replacing('countRefund', (apply, body, tables, nowMs) =>
-      apply({ ...body, refundId: `store-order-${body.refundId}` }, tables, nowMs),
-    ),
+    products: replacing('countRefund', (apply, body, tables, nowMs) => {
+      const select: TableSession['select'] = async (sql, values) =>
+        sql === ordersSql.ofPurchase ? { rows: [] } : await tables.select(sql, values)
+      return apply(body, Object.assign(Object.create(tables), { select }), nowMs)
+    }),
+  },
+  'a sale takes the units of an accepted order unasked': {
+    products: replacing('takeReports', async (apply, body, tables, nowMs) => {
+      const isSale = body.reports.some(({ kind }) => kind === 'sale')
+      for (const order of isSale ? inMemory(tables).all(storeOrders) : []) {
+        if (order.state === 'accepted')
+          await withdraw(order, { why: 'gone', asksAgain: true }, tables)
+      }
+      return apply(body, tables, nowMs)
+    }),
   },
 }

@@ -4,7 +4,15 @@ import { type Scenario, scenarios } from '../scenario.ts'
 
 /** None of these may ever take a unit that the marketplace has promised. */
 const orderly = ['sell', 'accept', 'accept', 'refuse', 'hand-over', 'hand out', 'hand out'] as const
-const others = ['insist', 'insist', 'count', 'back up', 'restore', 'lose the disk'] as const
+const others = [
+  'insist',
+  'insist',
+  'cancel',
+  'count',
+  'back up',
+  'restore',
+  'lose the disk',
+] as const
 
 export type Deed = {
   readonly atMs: number

@@ -15,9 +15,10 @@ it('stores keep the rules, whatever is lost, late or repeated [T1, T2, T4, T5, T
       expect(problems).toEqual([])
       for (const state of reached) seen.add(state)
     }),
-    { numRuns: Number(process.env.PURCHASE_RUNS ?? 300) },
+    // Shrinking these scenarios can take many minutes.
+    { numRuns: Number(process.env.PURCHASE_RUNS ?? 300), endOnFailure: true },
   )
-  const all = [...storeOrderStates, 'refused', 'unanswered', 'gone']
+  const all = [...storeOrderStates, 'refused', 'unanswered', 'gone', 'seller']
   expect([...seen]).toEqual(expect.arrayContaining(all.map((one) => `order ${one}`)))
 })
 

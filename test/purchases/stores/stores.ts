@@ -1,5 +1,5 @@
 /** Starts the stores of a run, lets offers expire, and checks the rules after each command. */
-import { isOrderOpen } from '../../../common/stores.ts'
+import type { StoreOrderState } from '../../../common/stores.ts'
 import type { ProductsCommand } from '../../../db-products/commands/command.ts'
 import { routeDueOrders } from '../../../db-products/stores/orders.ts'
 import {
@@ -15,6 +15,10 @@ import { idOf, unitsOf } from '../watch.ts'
 import type { World } from '../world.ts'
 import { closingTimeMs, isOrderly } from './plan.ts'
 import { ModelStore } from './tills.ts'
+
+/** Its units are in a store, or should be. */
+export const isOrderOpen = (state: StoreOrderState): boolean =>
+  state === 'waiting' || state === 'offered' || state === 'accepted'
 
 /** The units of an item in these orders. */
 export const unitsIn = (orders: readonly StoreOrderRow[], item: number): number =>
@@ -33,6 +37,7 @@ export class Stores {
   readonly #answers = new Set<string>()
   /** By order, before the current command. */
   readonly #presentOffers = new Map<number, number>()
+  readonly #accepted = new Set<number>()
   /** `STORE ORDER` */
   readonly #refusals = new Set<string>()
 
@@ -85,8 +90,20 @@ export class Stores {
       this.#heardAtMs.set(storeId, this.#world().groupTimeMs())
       for (const { kind, order } of reports) this.#answers.add(`${storeId} ${kind} ${order?.offer}`)
     }
+    if (applied?.type === 'takeReports') this.#checkAccepted(applied.storeId)
     this.#checkOffers()
     this.#checkUnits()
+  }
+
+  /** A till may hand over an accepted order at any time. So its reports must not end it unasked. */
+  #checkAccepted(storeId: number): void {
+    for (const { id, offer } of this.#world().products.tables.all(storeOrders)) {
+      const before = this.#presentOffers.get(id) ?? 0
+      const has = (kind: string): boolean => this.#answers.has(`${storeId} ${kind} ${before}`)
+      const isKept =
+        offer === before || !this.#accepted.has(before) || has('refuse') || has('give-up')
+      this.#expect(isKept, `T10: order ${id} has left a store that did not give it up`)
+    }
   }
 
   #checkOffers(): void {
@@ -95,6 +112,7 @@ export class Stores {
       const { id, state, store_id, offer, setback } = order
       this.reached.add(`order ${state}`).add(`order ${setback ?? state}`)
       this.#presentOffers.set(id, offer)
+      if (state === 'accepted') this.#accepted.add(offer)
       if (store_id === null) continue
       if (!this.#offers.has(offer)) {
         const silentMs = groupTimeMs() - (this.#heardAtMs.get(store_id) ?? 0)
@@ -127,9 +145,9 @@ export class Stores {
     const { tables } = products
     const open = tables.all(storeOrders).filter(({ state }) => isOrderOpen(state))
     const at = (id: number | null) => open.filter(({ store_id }) => store_id === id)
-    for (const { store_id, serial, own, promised } of tables.all(shelves)) {
+    for (const { store_id, serial, own, promised, corrected } of tables.all(shelves)) {
       const claimed = this.all[store_id - 1]?.books.floor.shelves.get(idOf(serial))?.own ?? 0
-      const isHandedOut = claimed <= own || !this.#isOrderly(store_id)
+      const isHandedOut = claimed <= own || corrected < 0 || !this.#isOrderly(store_id)
       this.#expect(isHandedOut, `T2: a till would sell ${claimed} units, and owns ${own}`)
       const ordered = unitsIn(at(store_id), serial)
       this.#expect(promised === ordered, `T1: ${promised} units are set aside for ${ordered}`)
@@ -156,7 +174,13 @@ export class Stores {
         open.filter((order) => order.purchase_id === purchase_id),
         serial,
       )
-      const isPaidFor = toDeliver + Math.max(refunded, returned) <= quantity
+      const toShip = unitsIn(
+        tables
+          .all(storeOrders)
+          .filter((one) => one.purchase_id === purchase_id && one.state === 'warehouse'),
+        serial,
+      )
+      const isPaidFor = toDeliver + toShip + Math.max(refunded, returned) <= quantity
       this.#expect(isPaidFor, `T11: units of ${purchase_id} are refunded, and still on their way`)
     }
   }

@@ -135,6 +135,13 @@ export class ModelStore {
         this.#till.sell([line], { anyway: what === 'insist' })
       else if (what === 'count') this.#till.count([{ ...line, quantity: units }])
       else if (what === 'hand out') await this.#handOut(item, numbers)
+      else if (what === 'cancel')
+        await this.#world.products.apply({
+          type: 'endOrder',
+          sellerId: 1,
+          id: units + 1,
+          state: 'cancelled',
+        })
       else if (what === 'back up') this.#backup = [...this.#disk.entries]
       else if (what === 'restore' || what === 'lose the disk') this.#replaceDisk(what)
       else this.#answerOrder(what, units)

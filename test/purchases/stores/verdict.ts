@@ -1,12 +1,12 @@
 /** Checks the rules about stores at the end of a run. */
-import { isOrderOpen, refundIdOf } from '../../../common/stores.ts'
+import { refundIdOf } from '../../../common/stores.ts'
 import { refunds } from '../../../db-customers/tables.ts'
 import { reports, shelves, storeOrders, stores } from '../../../db-products/stores/tables.ts'
 import { items, sales } from '../../../db-products/tables.ts'
 import { idOf, unitsOf } from '../watch.ts'
 import type { World } from '../world.ts'
 import { isOrderly } from './plan.ts'
-import { unitsIn } from './stores.ts'
+import { isOrderOpen, unitsIn } from './stores.ts'
 import type { ModelStore } from './tills.ts'
 
 type Expect = (holds: boolean, problem: string) => void

@@ -1,11 +1,18 @@
 /** Where the online orders are whose units lie in stores. */
 import { useState } from 'preact/hooks'
-import type { StoreBody, StoreOrderBody, StoreOrderState } from '../../../common/stores.ts'
+import {
+  openOrderStates,
+  type StoreBody,
+  type StoreOrderBody,
+  type StoreOrderState,
+} from '../../../common/stores.ts'
 import { whereIs } from '../../../seller/stores/words.ts'
-import { Badge, Choice, type Tone } from '../../kit/components.tsx'
+import { Badge, Button, Choice, Dialog, type Tone } from '../../kit/components.tsx'
+import { toastProblem } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
 import { timeText } from '../../kit/market.ts'
 import { isolated, listed } from '../../kit/words.ts'
-import { seller } from '../seller.ts'
+import { seller, session } from '../seller.ts'
 import { LiveList } from './live-list.tsx'
 
 const tones: Readonly<Record<StoreOrderState, Tone>> = {
@@ -23,9 +30,22 @@ const choices = [
   ['open', 'Open'],
 ] as const
 
-type Props = { readonly stores: readonly StoreBody[]; readonly round: number }
+type Props = {
+  readonly stores: readonly StoreBody[]
+  readonly round: number
+  readonly onChange: () => void
+}
 
-export function Orders({ stores, round }: Props) {
+export function Orders({ stores, round, onChange }: Props) {
+  const { run } = useAction(toastProblem)
+  const [cancelling, setCancelling] = useState<number>()
+  const end = (id: number, state: 'delivered' | 'cancelled') =>
+    run(async () => {
+      await session
+        .require(() => seller.endOrder(id, state))
+        .finally(() => setCancelling(undefined))
+      onChange()
+    })
   const [show, setShow] = useState<'all' | 'open'>('all')
   const nameOf = (id: number): string => isolated(stores.find((one) => one.id === id)?.name ?? '')
   return (
@@ -39,6 +59,14 @@ export function Orders({ stores, round }: Props) {
           onChange={(value) => setShow(value as typeof show)}
         />
       </div>
+      {cancelling && (
+        <Dialog title={`Cancel order ${cancelling}?`} onClose={() => setCancelling(undefined)}>
+          <p>Its buyer is refunded, and its units are for sale again.</p>
+          <Button look="danger" onClick={() => end(cancelling, 'cancelled')}>
+            Cancel and refund
+          </Button>
+        </Dialog>
+      )}
       <LiveList<StoreOrderBody>
         version={`${round} ${show}`}
         firstPage={(query) => seller.listStoreOrders({ ...query, show })}
@@ -52,10 +80,20 @@ export function Orders({ stores, round }: Props) {
             </div>
             {listed(order.lines.map(({ quantity, name }) => `${quantity} × ${isolated(name)}`))}
             <small class="muted">
-              {timeText(order.placedAt)}.{' '}
+              {timeText(order.placedAt)}, purchase {order.purchaseId}.{' '}
               {order.passedBy.length > 0 && `Passed on by ${listed(order.passedBy.map(nameOf))}. `}
               {order.reason}
             </small>
+            {openOrderStates.some((state) => state === order.state) && (
+              <div class="row">
+                {order.state === 'warehouse' && (
+                  <Button onClick={() => end(order.id, 'delivered')}>I have delivered it</Button>
+                )}
+                <Button look="quiet" onClick={() => setCancelling(order.id)}>
+                  Cancel order {order.id}
+                </Button>
+              </div>
+            )}
           </li>
         )}
       </LiveList>

@@ -72,11 +72,14 @@ function Item(props: Stores & { readonly stock: StockBody; readonly onEdit: (at:
           </tr>
         </thead>
         <tbody>
-          {shelves.map(({ storeId, own, online, promised, sold, recall }) => (
+          {shelves.map(({ storeId, own, online, promised, sold, recall, corrected }) => (
             <tr key={storeId}>
               <td>
                 <bdi>{nameOf(storeId)}</bdi>{' '}
-                {recall > 0 && <Badge tone="warning">{recall} recalled</Badge>}
+                {recall > 0 && <Badge tone="warning">{recall} recalled</Badge>}{' '}
+                {corrected !== 0 && (
+                  <Badge>{corrected > 0 ? `${corrected} found` : `${-corrected} missing`}</Badge>
+                )}
               </td>
               <td class="figure">{own}</td>
               <td class="figure">{online}</td>
@@ -111,7 +114,7 @@ function HandOut({ stores, onSaved, onClose, ...first }: HandOutProps) {
       const wanted = { itemId: itemId.trim(), own: units('own'), online: units('online') }
       const { shelves } = await session.require(() => seller.setStock(Number(storeId), wanted))
       const recall = shelves.find((shelf) => shelf.storeId === Number(storeId))?.recall
-      toast(recall ? `${recall} are recalled. They move when the till is online.` : 'Saved.')
+      toast(recall ? `${recall} are recalled. They move once the till has agreed.` : 'Saved.')
       onSaved()
       onClose()
     })

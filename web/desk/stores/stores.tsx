@@ -8,8 +8,9 @@ import { newKey } from '../../kit/client-runtime.ts'
 import { Badge, Button, Dialog, Empty, Field, Form, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
-import { timeText } from '../../kit/market.ts'
+import { servers, timeText } from '../../kit/market.ts'
 import { counted, fieldProblem, formProblem, isolated, isUndecided } from '../../kit/words.ts'
+import { LiveBadge } from '../overview.tsx'
 import { seller, session } from '../seller.ts'
 import { Orders } from './orders.tsx'
 import { Stock } from './stock.tsx'
@@ -30,9 +31,12 @@ export function StoresPage() {
   return (
     <>
       <Heading title="Your stores">
-        <Button look="primary" icon={Plus} onClick={() => setKeyFor('new')}>
-          Open a store
-        </Button>
+        <div class="row">
+          <LiveBadge />
+          <Button look="primary" icon={Plus} onClick={() => setKeyFor('new')}>
+            Open a store
+          </Button>
+        </div>
       </Heading>
       {keyFor && <KeyDialog store={keyFor} onMade={refresh} onClose={() => setKeyFor(undefined)} />}
       <Loaded from={stores}>
@@ -53,7 +57,7 @@ export function StoresPage() {
               </div>
               <div class="with-side">
                 <Stock stores={all} round={round} onChange={refresh} />
-                <Orders stores={all} round={round} />
+                <Orders stores={all} round={round} onChange={refresh} />
               </div>
             </>
           )
@@ -121,14 +125,9 @@ function KeyDialog({ store, onMade, onClose }: KeyProps) {
     return (
       <Dialog title={`The key of store ${made.id}`} onClose={onClose}>
         <p>On the machine of its till, run this command:</p>
-        <pre>{`${connectCommand(made.id)} --server ${location.origin}`}</pre>
-        <Field
-          label="It asks for this key"
-          value={made.key}
-          readOnly
-          hint="It is shown only now. If it is lost, make a new one."
-          onFocus={(event) => event.currentTarget.select()}
-        />
+        <pre>{`${connectCommand(made.id)} --server ${servers.join(',')}`}</pre>
+        <p>It asks for this key, which is shown only now. If it is lost, make a new one.</p>
+        <pre class="key">{made.key}</pre>
         <Button look="primary" onClick={onClose}>
           Done
         </Button>
