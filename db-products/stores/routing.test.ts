@@ -4,7 +4,7 @@ import { assert } from '../../common/assert.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../application.ts'
 import type { ProductsCommand } from '../commands/command.ts'
-import { storeOrders, stores } from './tables.ts'
+import { shelves as shelfTable, storeOrders, stores } from './tables.ts'
 
 const nowMs = 1_700_000_000_000
 const keyHash = 'a'.repeat(64)
@@ -15,8 +15,8 @@ type Units = readonly number[]
 async function openStores(shelves: readonly Units[], { spare = 0, offline = [0] } = {}) {
   // Only a store that comes online needs SQL, to find the orders that wait.
   const tables = new MemoryTables(() => ({ rows: [] }))
-  const must = async (command: ProductsCommand): Promise<void> =>
-    assert((await apply(command, tables, nowMs)).ok, `${command.type} succeeds`)
+  const must = async (command: ProductsCommand, laterMs = 0): Promise<void> =>
+    assert((await apply(command, tables, nowMs + laterMs)).ok, `${command.type} succeeds`)
   const referenceOf = (item: number) => ({ category: 3, serial: item + 1 })
   const thing = { sellerId: 1, name: 'thing', category: 3, condition: 'new', price: 5 } as const
   for (const item of shelves[0]?.keys() ?? []) {
@@ -101,4 +101,27 @@ it('an order moves once, however many lines of a request take units from it', as
   await must({ type: 'takeReports', storeId: 1, keyHash, reports })
   const orders = tables.all(storeOrders).map(({ state, lines }) => `${state} ${lines[0]?.quantity}`)
   expect(orders).toEqual(['offered 1990', 'refunding 10'])
+})
+
+it('an order of a partner that nobody can deliver is cancelled, without a refund', async () => {
+  const { tables, must } = await openStores([[1]])
+  await must({ type: 'putClient', id: 'c', isNew: true, fields: '{}' })
+  const lines = [{ productId: 'item:3-1', quantity: 1 }]
+  await must({ type: 'putOrder', id: 'o', isNew: true, clientId: 'c', lines, deliver: true })
+  const refusal = { number: 1, id: 'abcdefgh', atMs: 0, position: 0, order: { id: 1, offer: 1 } }
+  const reports = [{ ...refusal, kind: 'refuse' as const, lines: [] }]
+  await must({ type: 'takeReports', storeId: 1, keyHash, reports })
+  expect(tables.all(storeOrders)).toMatchObject([{ state: 'cancelled', setback: 'refused' }])
+})
+
+it('a report that is repeated after a month counts once', async () => {
+  const { tables, must } = await openStores([[5]])
+  const lines = [{ itemId: { category: 3, serial: 1 }, quantity: 1, price: 5 }]
+  const sale = { number: 1, id: 'abcdefgh', atMs: 0, position: 0, order: null, lines }
+  const reports = [{ ...sale, kind: 'sale' as const }]
+  for (const days of [0, 31]) {
+    await must({ type: 'takeReports', storeId: 1, keyHash, reports }, days * 86_400_000)
+  }
+  expect(tables.all(shelfTable)).toMatchObject([{ online: 4, sold: 1 }])
+  expect(tables.all(stores)).toMatchObject([{ count_round: 0 }])
 })
