@@ -51,7 +51,7 @@ export class Floor {
     this.shelves.set(itemId, { ...after, recall: Math.min(after.recall, after.own) })
   }
 
-  /** The orders to give up before so many units leave a shelf: offers first, and the newest first. */
+  /** The orders that lose units if these leave: offers before accepted ones, the newest first. */
   losersOf({ itemId, quantity }: Units): FloorOrder[] {
     const { own = 0, online = 0 } = this.shelves.get(itemId) ?? {}
     const rank = ({ state }: FloorOrder): number => Number(state === 'accepted')

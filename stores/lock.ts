@@ -1,7 +1,7 @@
 /**
  * A lock between the processes of one machine, for work that takes a millisecond. It is a symbolic
- * link that names its holder. So it appears in one step, and is taken over at once if the holder has
- * died. Lock libraries wait for seconds before they believe that.
+ * link that names its holder. So it appears in one step, and is taken over at once if the holder
+ * has died. Lock libraries wait for seconds before they believe that.
  */
 import { createHash } from 'node:crypto'
 import { readlinkSync, symlinkSync, unlinkSync } from 'node:fs'
@@ -33,7 +33,7 @@ export function withLock<T>(path: string, work: () => T): T {
   }
 }
 
-/** Under a second lock. Otherwise two could see the dead holder, and one remove the other's lock. */
+/** Under a second lock, or two could find the holder dead and remove each other's lock. */
 function takeFrom(holder: string, path: string): void {
   withLock(`${path}.${createHash('sha256').update(holder).digest('hex').slice(0, 8)}`, () => {
     if (holderOf(path) === holder) unlinkSync(path)

@@ -1,6 +1,6 @@
 /**
- * What a cashier can do. Each action is decided from the books alone, and is on the disk as a report
- * when its method returns. Nothing here waits for the network: link.ts sends the reports later.
+ * What a cashier can do. Each action is decided from the books alone, and is on the disk when its
+ * method returns. Nothing here waits for the network: link.ts sends the reports later.
  */
 import { randomBytes } from 'node:crypto'
 import { AppError } from '../common/errors.ts'
@@ -56,7 +56,7 @@ export class Till {
     return this.#disk.read()
   }
 
-  /** The first report of a new disk has number 1. So the marketplace notices if there was another. */
+  /** A new disk begins with report 1. So the marketplace notices if there was an earlier disk. */
   connect(connection: Connection): void {
     this.#disk.write((books) => [
       { type: 'facts', facts: { connection, outage: null, isNetworkOff: false, position: 0 } },
@@ -149,8 +149,8 @@ export class Till {
       const { facts } = books
       // Another process was faster, and its news may be newer.
       if (facts.answers !== answers || facts.isNetworkOff) return []
-      // The marketplace has reports that this disk has never had, or has lost some. This report has a
-      // number that it does not expect, and so makes it ask for a count.
+      // One side has lost reports. The marketplace does not expect the next number of this till
+      // then, so a report with that number makes it ask for a count.
       const lastReport = answer.news?.lastReport ?? facts.lastReport
       const isOutOfStep = lastReport > facts.lastNumber || lastReport < facts.lastReport
       const start = isOutOfStep ? this.#reports(books, { kind: 'start', lines: [] }) : []

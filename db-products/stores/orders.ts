@@ -2,7 +2,7 @@
  * The way of an online order through the stores. A store holds the units while it is offered the
  * order or has accepted it. It then hands them over, or the order moves on.
  *
- *     waiting ─▶ offered ─▶ accepted ─▶ delivered       offered and accepted can go back to waiting
+ *     waiting ─▶ offered ─▶ accepted ─▶ delivered       from a store, it can go back to waiting
  *        ├─▶ warehouse ─▶ delivered                     the seller delivers it
  *        └─▶ refunding ─▶ cancelled                     nobody can
  */
@@ -126,7 +126,7 @@ export async function putBackOnSale(lines: Lines, tables: TableSession): Promise
   }
 }
 
-/** Notes in its store how many lines an order has now. Without lines, it leaves the store's list. */
+/** Updates an order in the list of its store. Without lines, it leaves the list. */
 export async function listAtStore(
   { id, store_id, lines }: Pick<StoreOrderRow, 'id' | 'store_id' | 'lines'>,
   tables: TableSession,

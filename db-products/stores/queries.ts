@@ -41,13 +41,15 @@ const newsSql = `
     (SELECT coalesce(jsonb_agg(to_jsonb(shelf) || to_jsonb(item) ORDER BY shelf.serial), '[]')
      FROM state.shelves AS shelf
      CROSS JOIN LATERAL (
-       SELECT category, name, price, is_removed FROM state.items WHERE serial = shelf.serial OFFSET 0
+       SELECT category, name, price, is_removed
+       FROM state.items WHERE serial = shelf.serial OFFSET 0
      ) AS item
      WHERE shelf.store_id = store.id AND shelf.position > $2
        AND ($2 > 0 OR NOT item.is_removed OR own + online + promised > 0)) AS changed,
     (SELECT coalesce(jsonb_agg(one ORDER BY one.id), '[]')
      FROM state.store_orders AS one
-     WHERE one.id = ANY (ARRAY(SELECT (jsonb_array_elements(store.orders) ->> 'id')::bigint))) AS open
+     WHERE one.id = ANY (ARRAY(SELECT (jsonb_array_elements(store.orders) ->> 'id')::bigint))
+    ) AS open
   FROM state.stores AS store WHERE store.id = $1`
 
 /** What has changed since the till's `position`. Null: nothing. */
@@ -151,7 +153,7 @@ export function listOrdersToRefund(pool: Pool, limit: number): Promise<StoreOrde
   return selectRows(pool, 'orders to refund', text, [limit])
 }
 
-/** Newest first. After a till was restored, two may have the same number. Throws STORE_NOT_FOUND. */
+/** Newest first. Those of a restored till may share a number. Throws STORE_NOT_FOUND. */
 export async function listReceipts(
   source: ReadSource,
   { sellerId, storeId, cursor, limit }: Paged & { readonly storeId: number },

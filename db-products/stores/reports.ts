@@ -172,7 +172,7 @@ async function count(
   const { tables } = context
   const shelf = await shelfAt(key, tables)
   const { count_round } = await storeAt(key.store_id, tables)
-  // The seller has moved units that the till did not know of. Were they counted? It must count again.
+  // The seller has moved units that the till did not know of. The count may or may not have them.
   if (position < shelf.stocked_position) {
     return await updateShelf(key, () => ({ count_round: count_round - 1 }), tables)
   }

@@ -20,7 +20,7 @@ export type Apply<Body> = (
   groupTimeMs: number,
 ) => Promise<Outcome<unknown>>
 
-/** What each query finds, by its name; in a command, by its SQL. Rows that are read by key need no query. */
+/** What each query finds, by its name or, in a command, by its SQL. Reads by key need none. */
 export type Answers = Readonly<
   Record<string, (tables: MemoryTables, values: readonly unknown[]) => object[]>
 >

@@ -1,4 +1,4 @@
-/** A test that cannot fail proves nothing. So the property tests must find bugs that are planted. */
+/** A test that cannot fail proves nothing. So the property tests must find planted bugs. */
 import fc from 'fast-check'
 import { expect } from 'vitest'
 import type { PlantedBug } from './bugs.ts'

@@ -30,7 +30,7 @@ export function stored<Value>(name: string) {
   }
 }
 
-/** The key in an address that ends with `#key=…`. It must not stay there for onlookers to read. */
+/** The key in an address that ends with `#key=…`. It is removed there, because of onlookers. */
 export function keyFromAddress(name: string): ReadonlySignal<string | undefined> {
   const kept = stored<string>(name)
   const key = signal(kept.read())

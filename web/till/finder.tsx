@@ -1,4 +1,4 @@
-/** Narrows the items of a store down by name or id. A scanner that types an id and Enter works, too. */
+/** Finds the items of a store by name or id. A scanner that types an id and Enter works, too. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import type { Shelf } from '../../stores/view.ts'

@@ -1,4 +1,4 @@
-/** The till behind this page. It runs on this machine, and keeps everything. The page keeps nothing. */
+/** The till that serves this page. It keeps all sales, and the browser keeps none. */
 import { signal } from '@preact/signals'
 import { formatMoney, type Money } from '../../common/money.ts'
 import { createApiClient, pathWithQuery } from '../../shop/http-client.ts'

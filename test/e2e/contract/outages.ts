@@ -19,8 +19,8 @@ export function outageContract(market: () => Market): void {
     for (const name of names) market().cluster.signal(name, signal)
   }
   /**
-   * Calls these operations until each has given this outcome. A busy server may first give the other
-   * outcome in `noAnswer`. `during` makes each round of calls, in the state that it needs.
+   * Calls these operations until each has given this outcome. A busy server may first give the
+   * other outcome in `noAnswer`. `during` makes each round of calls, in the state that it needs.
    */
   const expectFromAll = async (
     wanted: string,

@@ -45,7 +45,7 @@ export class ModelStore {
   #backup: readonly Entry[] | undefined
   /** On any of its disks, by id. */
   readonly #written = new Map<string, Report>()
-  /** The reports that were not yet taken when their disk was lost. They may have arrived, or not. */
+  /** Reports that were unanswered when their disk was lost. They may have arrived, or not. */
   readonly endangered = new Set<string>()
   hasLostItsDisk = false
 
