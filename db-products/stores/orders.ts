@@ -4,7 +4,7 @@
  *
  *     waiting ─▶ offered ─▶ accepted ─▶ delivered       from a store, it can go back to waiting
  *        ├─▶ warehouse ─▶ delivered                     the seller delivers it
- *        └─▶ refunding ─▶ cancelled                     nobody can
+ *        └─▶ refunding ─▶ cancelled                     nobody can, or the seller has cancelled it
  */
 import { assert } from '../../common/assert.ts'
 import { parsePurchaseId } from '../../common/ids.ts'

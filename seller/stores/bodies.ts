@@ -101,7 +101,7 @@ export const storeOrder = z
     state: z.enum(storeOrderStates).meta({
       description:
         '`waiting`: for a store that is offline. `warehouse`: you deliver it yourself. ' +
-        '`refunding`, then `cancelled`: nobody can deliver it.',
+        '`refunding`, then `cancelled`: nobody can deliver it, or you have cancelled it.',
       examples: ['offered'],
     }),
     storeId: storeId.nullable(),

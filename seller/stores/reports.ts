@@ -10,9 +10,11 @@ import { bearerToken, tokenHash } from '../../shop/sessions.ts'
 import type { SellerOptions } from '../requests.ts'
 import { tillAnswer, tillRequest } from './bodies.ts'
 
-const description = `With the key of the store as \`Authorization: Bearer …\`. Send the oldest reports
-that are not taken yet, with at most ${storeLimits.lines} lines and 256 KiB in all. Repeat them until
-they are: each counts once. Call every few seconds, also without reports, or the store goes offline.`
+const description = `Send the key of the store as \`Authorization: Bearer …\`.
+
+- Send the oldest reports that are not taken yet, and repeat them until they are. Each counts once.
+- A request has at most ${storeLimits.lines} lines and 256 KiB.
+- Call every few seconds, also without reports. Otherwise the store goes offline.`
 
 export function addReports(api: Api, { groups }: SellerOptions): void {
   api.operation(
