@@ -8,7 +8,7 @@ import type { Command } from '../../../replication/state-machine/application.ts'
 export type Group = 'customers' | 'products'
 
 /** Of the stored data. */
-export const oldVersions = [1, 2, 3, 4, 5, 6, 7] as const
+export const oldVersions = [1, 2, 3, 4, 5, 6, 7, 8] as const
 export type OldVersion = (typeof oldVersions)[number]
 
 /** People in this data, and the password of all. */
