@@ -64,10 +64,12 @@ afterEach(async () => {
 })
 
 describe('searching', () => {
-  const search = { search: async () => ({ items: [item()], nextCursor: 'c1', partial: false }) }
+  const search = {
+    search: async () => ({ items: [item()], nextCursor: 'c1', ranks: [], partial: false }),
+  }
 
   it('says so if the search has not looked at all items [Q9]', async () => {
-    const found = { items: [], nextCursor: '', partial: true }
+    const found = { items: [], nextCursor: '', ranks: [], partial: true }
     const { http } = await buyerServer(fakeGroups(session, { search: async () => found }))
     expect((await http.get('/v1/items')).data).toEqual({ items: [], next: null, partial: true })
   })
@@ -166,7 +168,7 @@ describe('sellers and items', () => {
   })
 
   it('returns 404 for an unknown item', async () => {
-    const getItems = async () => ({ items: [], nextCursor: '' })
+    const getItems = async () => ({ items: [], nextCursor: '', counts: [] })
     const { http } = await buyerServer(fakeGroups(session, { getItems }))
     expect((await http.get('/v1/items/3-99')).data.code).toBe('ITEM_NOT_FOUND')
     expect((await http.get('/v1/items/no-id')).status).toBe(400)
@@ -200,7 +202,7 @@ describe('the cart', () => {
       item({ id: '3-3' }),
       item({ id: '3-4' }),
     ]
-    const getItems = async () => ({ items, nextCursor: '' })
+    const getItems = async () => ({ items, nextCursor: '', counts: [] })
     const groups = fakeGroups({ ...session, getCart: async () => cart(lines) }, { getItems })
     const { http } = await buyerServer(groups)
     const { data } = await http.get('/v1/cart')
@@ -246,7 +248,7 @@ describe('the cart', () => {
 
   it('adds an item at its current price', async () => {
     const addToCart = async () => cart([line('3-1', 2, 1999)])
-    const getItems = async () => ({ items: [item()], nextCursor: '' })
+    const getItems = async () => ({ items: [item()], nextCursor: '', counts: [] })
     const groups = fakeGroups({ ...session, addToCart }, { getItems })
     const { http } = await buyerServer(groups)
     const answer = await http.post('/v1/cart/items', { itemId: '3-1', quantity: 2 })

@@ -18,9 +18,10 @@ import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
 import { createOutcomes } from './purchase/outcomes.ts'
+import { reservations } from './purchase/owners.ts'
 import type { Ports, ReportProblem } from './purchase/ports.ts'
 import { startRecovery } from './purchase/recovery.ts'
-import { purchaseRecords, reservations } from './purchase/services.ts'
+import { purchaseRecords } from './purchase/services.ts'
 import { ANSWER_WITHIN_MS } from './purchase/timing.ts'
 import { Turns } from './purchase/turns.ts'
 import { createScreen, followRules } from './screening/screen.ts'
@@ -46,7 +47,7 @@ const clock = { nowMs: () => Date.now(), sleep: (durationMs: number) => sleep(du
 const screening = rulesOrExit()
 const ports: Ports = {
   records: purchaseRecords(groups.customers),
-  reservations: reservations(groups.products),
+  reservations: reservations(shop.productGroups),
   payments,
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),

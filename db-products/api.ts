@@ -1,5 +1,5 @@
 /**
- * The products group as other processes call it: one method for each rpc of products.proto. Any
+ * The products groups as other processes call them: one method for each rpc of products.proto. Any
  * replica answers; errors are AppErrors.
  */
 import { loadService } from '../platform/rpc/proto.ts'
@@ -10,6 +10,8 @@ import {
   type GroupClientOptions,
 } from '../replication/replica/group-client.ts'
 import type { ProductsDefinition } from './gen/index.ts'
+import { mergedFeed } from './groups/feed.ts'
+import { findingHomes, type HomeOf, routeProducts } from './groups/router.ts'
 import type { PartnersDefinition } from './partners/gen/index.ts'
 
 export {
@@ -36,8 +38,49 @@ export function productsDefinition(): ProductsDefinition {
   return loadService<ProductsDefinition>(productsProto, 'agora.products.v1.Products')
 }
 
-export function createProductsFeed(options: GroupClientOptions): FeedClient {
-  return createFeedClient('products', options)
+/** One group. */
+export type ProductGroup = Omit<ProductsClient, 'close'>
+
+/** All groups as one. It lacks the calls for which the caller has to choose the groups. */
+export type Products = Omit<
+  ProductGroup,
+  | 'reserve'
+  | 'confirm'
+  | 'release'
+  | 'countRefund'
+  | 'listOrdersToRefund'
+  | 'closeStoreOrder'
+  | 'knowsSeller'
+  | 'getStatus'
+>
+
+export type GroupsOptions = Omit<GroupClientOptions, 'members'> & {
+  /** The members of each group. */
+  readonly groups: readonly GroupClientOptions['members'][]
+}
+
+export function createProductsFeed(
+  { groups, ...shared }: GroupsOptions,
+  homeOf?: HomeOf,
+): FeedClient {
+  const feeds = groups.map((members) => createFeedClient('products', { ...shared, members }))
+  return mergedFeed(feeds, homeOf)
+}
+
+/** The feed connects when it is first read. */
+export function connectToProductGroups(options: GroupsOptions) {
+  const { groups, ...shared } = options
+  const each = groups.map((members) => createProductsClient({ ...shared, members }))
+  const homeOf = findingHomes(each)
+  const feed = createProductsFeed(options, homeOf)
+  return {
+    each: each as readonly ProductGroup[],
+    all: routeProducts(each, homeOf),
+    feed,
+    close() {
+      for (const one of [...each, feed]) one.close()
+    },
+  }
 }
 
 export const partnersProto = 'db-products/partners/partners.proto'

@@ -1,5 +1,6 @@
 /** The products group as an Application: its schema, and how each command is applied. */
 import { readFileSync } from 'node:fs'
+import { slotStart } from '../common/product-groups.ts'
 import { assetPath } from '../platform/assets.ts'
 import {
   type Application,
@@ -7,6 +8,7 @@ import {
   type Handlers,
   type ValueFrom,
 } from '../replication/state-machine/application.ts'
+import { lastNumber, nextNumber } from '../replication/state-machine/counters.ts'
 import {
   changePrice,
   changeUnits,
@@ -66,14 +68,28 @@ export type ValueOf<Command extends ProductsCommand> = ValueFrom<(typeof handler
 
 export const apply = applyWith<ProductsCommand>(handlers)
 
+/** Numbers that are seen outside their group, so no other group may give them out. */
+const uniqueNumbers = ['item_serial', 'sale_serial', 'store', 'store_order']
+
+/** The first command of a group moves its counters to its slot (common/product-groups.ts). */
+export function applyInGroup(group: number): typeof apply {
+  if (group === 1) return apply
+  return async (command, tables, groupTimeMs) => {
+    if ((await lastNumber('item_serial', tables)) === 0) {
+      for (const name of uniqueNumbers) await nextNumber(name, tables, slotStart(group))
+    }
+    return await apply(command, tables, groupTimeMs)
+  }
+}
+
 /** Reads schema.sql. `currency`: of the prices in the feed. */
-export function productsApplication(currency: string): Application<ProductsCommand> {
+export function productsApplication(currency: string, group = 1): Application<ProductsCommand> {
   return {
     schemaSql: readFileSync(assetPath('db-products/schema.sql'), 'utf8'),
     migrations,
     inVersionBefore,
     prefetch,
-    apply,
+    apply: applyInGroup(group),
     // Only offers to stores expire. Reservations wait for a confirm or a release.
     async groupTimeMoved(tables, groupTimeMs) {
       await keepCounterInMemory(tables)

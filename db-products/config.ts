@@ -1,4 +1,10 @@
-/** The variables of the products group: for its replicas, and for processes that call them. */
+/** The variables of the products groups: for their replicas, and for processes that call them. */
+import {
+  groupNumbers,
+  productDbsVariable,
+  productPortOffset,
+  SLOTS,
+} from '../common/product-groups.ts'
 import { currencyConfig, type ProcessConfig } from '../platform/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import {
@@ -9,9 +15,19 @@ import {
 } from '../replication/replica/config.ts'
 
 export function productsGroupConfig(read: ConfigReader) {
-  // Not fixed: ./agora members products adds and removes members while the group runs.
-  const group = { group: 'products', fallback: localMembers(6180), fixed: false } as const
-  return { productDbs: readMembers(read, 'PRODUCT_DBS', group) }
+  const membersOf = (number: number) =>
+    readMembers(read, productDbsVariable(number), {
+      group: 'products',
+      fallback: localMembers(5000 + productPortOffset(number)),
+      // ./agora members products adds and removes members while the group runs.
+      fixed: false,
+    })
+  return {
+    /** The members of the first group. */
+    productDbs: membersOf(1),
+    /** The members of each group. */
+    productGroups: groupNumbers(read.integer('PRODUCT_GROUPS', 1, [1, SLOTS])).map(membersOf),
+  }
 }
 
 export type ProductsReplicaConfig = ProcessConfig & ReturnType<typeof productsReplicaConfig>

@@ -28,6 +28,20 @@ export function decodeCursor<Position extends readonly unknown[]>(
   return parsed.data
 }
 
+const NO_MORE = '-'
+
+/** The cursors of several groups as one. Null: a group that has no more. */
+export function encodeCursors(cursors: readonly (string | null)[]): string {
+  return cursors.map((cursor) => cursor ?? NO_MORE).join('~')
+}
+
+/** Throws INVALID_ARGUMENT. */
+export function decodeCursors(cursor: string, groups: number): (string | null)[] {
+  const parts = cursor === '' ? new Array<string>(groups).fill('') : cursor.split('~')
+  if (parts.length !== groups) throw refusal('is not valid')
+  return parts.map((part) => (part === NO_MORE ? null : part))
+}
+
 function fieldsOf(cursor: string): unknown[] {
   if (cursor.length > CURSOR_LENGTH_MAX) throw refusal('is not valid')
   try {

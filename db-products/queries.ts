@@ -12,6 +12,7 @@ import {
   type ReadSource,
   selectRows,
 } from '../platform/postgres/tables/committed-rows.ts'
+import { counters } from '../replication/state-machine/counters.ts'
 import { belongsTo } from './apply/items.ts'
 import type { ItemView } from './apply/outcomes.ts'
 import { newSeller } from './apply/sellers.ts'
@@ -149,13 +150,22 @@ export async function findSeller({ pool, rows }: ReadSource, sellerId: number): 
   return seller ?? none
 }
 
+export async function knowsSeller(source: ReadSource, sellerId: number): Promise<boolean> {
+  if ((await findSeller(source, sellerId)).items > 0) return true
+  const [stores] = await findRows(source, counters, [{ name: `stores of ${sellerId}` }])
+  return stores !== undefined
+}
+
+/** An item, and the count by which it is ranked. */
+export type Counted = ItemView & { readonly count: number }
+
 /** So the list follows what sells now, and costs the same however much was ever sold. */
 const salesCounted = 1_000
 
 /** The items with the most units among the latest sales, if they are still for sale. */
-export function listBestsellers(pool: Pool, limit: number): Promise<ItemView[]> {
+export function listBestsellers(pool: Pool, limit: number): Promise<Counted[]> {
   const text = `
-    SELECT items.*
+    SELECT items.*, sold::bigint AS count
     FROM (
       SELECT serial, sum(quantity - refunded) AS sold, max(sale_serial) AS latest
       FROM (SELECT * FROM state.sales ORDER BY sale_serial DESC LIMIT ${salesCounted}) AS sales
@@ -165,7 +175,7 @@ export function listBestsellers(pool: Pool, limit: number): Promise<ItemView[]> 
     CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
     WHERE items.quantity > 0 AND sold > 0
     ORDER BY sold DESC, latest DESC LIMIT $1`
-  return selectRows<ItemView>(pool, 'bestsellers', text, [limit])
+  return selectRows<Counted>(pool, 'bestsellers', text, [limit])
 }
 
 /** The items that are asked about share them. So a long cart costs no more than one item. */
@@ -175,9 +185,9 @@ const salesCompared = 200
  * Up to three other items for sale that were in the same purchases as the latest sales of these.
  * It counts buyers, so nobody can lift an item by buying it again and again.
  */
-export function listBoughtTogether(pool: Pool, { items }: BoughtTogether): Promise<ItemView[]> {
+export function listBoughtTogether(pool: Pool, { items }: BoughtTogether): Promise<Counted[]> {
   const text = `
-    SELECT items.*
+    SELECT items.*, buyers AS count
     FROM (
       SELECT other.serial, count(DISTINCT other.buyer_id) AS buyers, max(other.sale_serial) AS latest
       FROM unnest($1::bigint[]) AS asked (serial)
@@ -198,7 +208,7 @@ export function listBoughtTogether(pool: Pool, { items }: BoughtTogether): Promi
     ORDER BY buyers DESC, latest DESC LIMIT 3`
   const serials = [...new Set(items.map(({ serial }) => serial))]
   const each = Math.ceil(salesCompared / serials.length)
-  return selectRows<ItemView>(pool, 'bought together', text, [serials, each])
+  return selectRows<Counted>(pool, 'bought together', text, [serials, each])
 }
 
 export async function findPicture(

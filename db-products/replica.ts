@@ -1,5 +1,6 @@
 /** A replica of the products group: its state machine, its protocol (Raft), and its service. */
 import type { Member } from '../common/host-port.ts'
+import { productGroupName } from '../common/product-groups.ts'
 import type { RaftMessage } from '../replication/raft/types.ts'
 import type { ReplicaPlan } from '../replication/replica/plan.ts'
 import { openRaft } from '../replication/transport/grpc-raft.ts'
@@ -13,18 +14,20 @@ import { productsService } from './service.ts'
 export function productsReplica(
   config: ProductsReplicaConfig,
   self: Member,
+  { number, members } = { number: 1, members: config.productDbs },
 ): ReplicaPlan<ProductsCommand, RaftMessage> {
   const group = 'products'
   return {
     group,
+    groupName: productGroupName(number),
     protocolName: 'raft',
     self,
-    members: config.productDbs,
+    members,
     config,
-    madeWith: { currency: config.currency },
-    application: productsApplication(config.currency),
+    madeWith: { currency: config.currency, ...(number > 1 && { productGroup: number }) },
+    application: productsApplication(config.currency, number),
     openProtocol: (seat) => openRaft(group, seat, config),
-    service: (parts) => productsService(parts, config.currency),
+    service: (parts) => productsService(parts, config.currency, number),
     readSettings,
     protoFiles: [productsProto, partnersProto],
   }

@@ -1,5 +1,6 @@
 /** The gRPC service of a replica: the command or query for each call, and its reply. */
 import type { z } from 'zod'
+import { slotStart } from '../common/product-groups.ts'
 import type { ReadSource } from '../platform/postgres/tables/committed-rows.ts'
 import { unary } from '../platform/rpc/unary.ts'
 import {
@@ -29,6 +30,7 @@ import * as wire from './wire.ts'
 export function productsService(
   context: ServiceContext<ProductsCommand>,
   currency: string,
+  group = 1,
 ): ReplicaService {
   const write = <Request extends WriteRequest, Command extends ProductsCommand, Reply>(
     shape: z.ZodType<Command>,
@@ -40,7 +42,7 @@ export function productsService(
     costly?: CostlyReads,
   ) => readCall<Request, Query, Reply>(context, shape, answer, costly)
   const costlyReads = new CostlyReads()
-  const follower = new IndexFollower(context.reads)
+  const follower = new IndexFollower(context.reads, slotStart(group))
 
   const itemReply = (item: ItemView, replayed: boolean) => wire.itemReply(item, currency, replayed)
   const reservationReply = (reservation: ReservationView, replayed: boolean) =>
@@ -71,7 +73,7 @@ export function productsService(
       reads.search,
       async (source, asked) => {
         const found = await searchItems(source, follower, asked)
-        return { ...wire.itemList(found, currency), partial: found.isPartial }
+        return { ...wire.itemList(found, currency), partial: found.isPartial, ranks: found.ranks }
       },
       costlyReads,
     ),
@@ -91,19 +93,13 @@ export function productsService(
     ListBoughtTogether: read(
       reads.listBoughtTogether,
       async ({ pool }, asked) =>
-        wire.itemList(
-          { items: await queries.listBoughtTogether(pool, asked), nextCursor: '' },
-          currency,
-        ),
+        wire.countedList(await queries.listBoughtTogether(pool, asked), currency),
       costlyReads,
     ),
     ListBestsellers: read(
       reads.listBestsellers,
       async ({ pool }, { limit }) =>
-        wire.itemList(
-          { items: await queries.listBestsellers(pool, limit), nextCursor: '' },
-          currency,
-        ),
+        wire.countedList(await queries.listBestsellers(pool, limit), currency),
       costlyReads,
     ),
     GetPicture: read(
@@ -118,6 +114,9 @@ export function productsService(
     GetSellerRating: read(reads.getSellerRating, async (source, { sellerId }) =>
       wire.sellerRating(await queries.findSeller(source, sellerId)),
     ),
+    KnowsSeller: read(reads.getSellerRating, async (source, { sellerId }) => ({
+      isKnown: await queries.knowsSeller(source, sellerId),
+    })),
 
     ...storeCalls(context, currency),
 

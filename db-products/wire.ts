@@ -14,7 +14,7 @@ import type {
   SaleList__Output,
   SellerRating__Output,
 } from './gen/index.ts'
-import type { ItemPage, SalePage } from './queries.ts'
+import type { Counted, ItemPage, SalePage } from './queries.ts'
 import type { ReservationRow, SaleRow, SellerRow } from './tables.ts'
 
 function itemMessage(item: ItemView, currency: string): Item__Output {
@@ -40,7 +40,14 @@ export function itemReply(item: ItemView, currency: string, replayed: boolean): 
 }
 
 export function itemList({ items, nextCursor }: ItemPage, currency: string): ItemList__Output {
-  return { items: items.map((item) => itemMessage(item, currency)), nextCursor }
+  return { items: items.map((item) => itemMessage(item, currency)), nextCursor, counts: [] }
+}
+
+export function countedList(items: readonly Counted[], currency: string): ItemList__Output {
+  return {
+    ...itemList({ items, nextCursor: '' }, currency),
+    counts: items.map(({ count }) => count),
+  }
 }
 
 export function reservationReply(

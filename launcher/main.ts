@@ -4,6 +4,7 @@
  */
 import { inspect } from 'node:util'
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { SLOTS } from '../common/product-groups.ts'
 import { paymentTls } from '../payment-soap/config.ts'
 import { PartialSecretError } from '../platform/cluster-key.ts'
 import { secretFor } from '../platform/cluster-secret.ts'
@@ -65,6 +66,11 @@ function parsePortals(text: string): number {
   return text === '0' ? 0 : parseCount(text)
 }
 
+function parseSlots(text: string): number {
+  if (parseCount(text) > SLOTS) throw new InvalidArgumentError(`Expected 1 to ${SLOTS}.`)
+  return Number(text)
+}
+
 function parseGroupSize(text: string): number {
   if (!['1', '3', '5', '7'].includes(text)) throw new InvalidArgumentError('Expected 1, 3, 5 or 7.')
   return Number(text)
@@ -73,6 +79,7 @@ function parseGroupSize(text: string): number {
 addClusterCommand('up', 'start a whole cluster on this machine, and run it until Ctrl-C')
   .option('--customers <n>', 'replicas of the customers group: 1, 3, 5 or 7', parseGroupSize)
   .option('--products <n>', 'replicas of the products group: 1, 3, 5 or 7', parseGroupSize)
+  .option('--product-groups <n>', `spread the items over n such groups: 1 to ${SLOTS}`, parseSlots)
   .option('--sellers <n>', 'seller servers', parseCount)
   .option('--buyers <n>', 'buyer servers', parseCount)
   .option('--partners [n]', 'portals for partners: 2 of each kind, or n; 0: none', parsePortals)
@@ -82,9 +89,9 @@ addClusterCommand('up', 'start a whole cluster on this machine, and run it until
   .option('--ready-file <file>', 'when everything is ready, write the same JSON to a file')
   .option('--ready-timeout <seconds>', 'how long to wait until it is ready', parseCount, 120)
   .action(async (flags) => {
-    const { customers, products, sellers, buyers, basePort } = flags
+    const { customers, products, productGroups, sellers, buyers, basePort } = flags
     const partners = flags.partners === true ? 2 : flags.partners
-    const shape = { customers, products, sellers, buyers, partners, basePort }
+    const shape = { customers, products, productGroups, sellers, buyers, partners, basePort }
     const given = Object.entries(shape).filter(([, value]) => value !== undefined)
     const cluster = newCluster(flags.dataDir, Object.fromEntries(given))
     const { sellers: servers } = serverUrls(cluster.config)

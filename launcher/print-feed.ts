@@ -16,7 +16,7 @@ export async function printFeed({ config }: Cluster, start: string): Promise<Exi
   const shared = { secret: config.clusterSecret, logger }
   const feeds = {
     customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
-    products: createProductsFeed({ members: config.productDbs, ...shared }),
+    products: createProductsFeed({ groups: config.productGroups, ...shared }),
   }
   let isWaiting = false
   const onProblem = (): void => {

@@ -47,7 +47,7 @@ const shared = { secret: config.clusterSecret, logger }
 const group = createPartnersClient({ members: config.productDbs, ...shared })
 const feeds = {
   customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
-  products: createProductsFeed({ members: config.productDbs, ...shared }),
+  products: createProductsFeed({ groups: config.productGroups, ...shared }),
 }
 const admit = admitting(config, 'partnerKeys')
 

@@ -169,7 +169,7 @@ describe('creating an item', () => {
 
 describe('editing an item', () => {
   const edits = {
-    getItems: async () => ({ items: [item({ version: 1 })], nextCursor: '' }),
+    getItems: async () => ({ items: [item({ version: 1 })], nextCursor: '', counts: [] }),
     changePrice: async () => ({ item: item({ version: 2 }), replayed: false }),
     changeUnits: async () => ({ item: item({ version: 2 }), replayed: false }),
   }
@@ -215,7 +215,9 @@ describe('editing an item', () => {
 })
 
 describe('lists', () => {
-  const query = { listSellerItems: async () => ({ items: [item()], nextCursor: 'c/2+' }) }
+  const query = {
+    listSellerItems: async () => ({ items: [item()], nextCursor: 'c/2+', counts: [] }),
+  }
 
   it('link to the next page with the same filters', async () => {
     const groups = fakeGroups(goodSession(), query)

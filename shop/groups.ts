@@ -1,11 +1,11 @@
 /** The two database groups as the REST servers use them, with one method for each rpc. */
 import { AppError, errorTable } from '../common/errors.ts'
 import type { CustomersClient } from '../db-customers/api.ts'
-import type { ProductsClient } from '../db-products/api.ts'
+import type { Products } from '../db-products/api.ts'
 import type { Idempotency } from '../platform/http/idempotency.ts'
 
 export type Customers = Omit<CustomersClient, 'close'>
-export type Products = Omit<ProductsClient, 'close'>
+export type { ProductGroup, Products } from '../db-products/api.ts'
 export type Groups = { readonly customers: Customers; readonly products: Products }
 
 export type WriteContext = ReturnType<typeof writeContext>

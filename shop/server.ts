@@ -1,19 +1,16 @@
 /** What the servers for sellers and for buyers have in common: how they start, serve and stop. */
 import process from 'node:process'
 import { parseArgs } from 'node:util'
-import type { Deadline } from '../common/deadline.ts'
-import { AppError } from '../common/errors.ts'
 import { formatHostPort, type HostPort } from '../common/host-port.ts'
 import { PICTURE_MAX_BYTES } from '../common/pictures.ts'
 import { createCustomersClient } from '../db-customers/api.ts'
-import { createProductsClient, createProductsFeed, type FeedClient } from '../db-products/api.ts'
+import { connectToProductGroups, type FeedClient } from '../db-products/api.ts'
 import { type Api, createApi } from '../platform/http/api.ts'
 import { readCredentials } from '../platform/config.ts'
 import { createHttpApp } from '../platform/http/app.ts'
 import { limitKeysPerDay } from '../platform/http/idempotency.ts'
 import { listenHttp } from '../platform/http/listen.ts'
 import type { ReadinessReport } from '../platform/http/probes.ts'
-import { publicMessage } from '../platform/http/problem.ts'
 import { isTrustedProxy } from '../platform/http/rate-limit.ts'
 import { createLogger, type Logger } from '../platform/log.ts'
 import { createMetrics, type Metrics } from '../platform/metrics.ts'
@@ -23,14 +20,14 @@ import { onShutdown } from '../platform/shutdown.ts'
 import { startTraces } from '../platform/traces.ts'
 import { batchLimits } from './batch-limits.ts'
 import type { ShopConfig } from './config.ts'
-import type { Groups } from './groups.ts'
+import type { Groups, ProductGroup } from './groups.ts'
+import { groupsReadiness } from './readiness.ts'
 import { createSite, type Site, type SiteConfig } from './site/site.ts'
 
 /** How long a stopping server waits for its requests. A purchase takes up to 10 s. */
 const GRACE_MS = 12_000
 /** How long to wait for the port of the process before. */
 const PORT_WAIT_MS = 5_000
-const READINESS_TIMEOUT_MS = 1_500
 /**
  * The longest valid request has some 3 KB. Checking all characters of an invalid one takes time, and
  * anybody can send it.
@@ -60,7 +57,9 @@ export type ShopProcess = ShopAppOptions & {
   readonly address: HostPort
   readonly config: ShopConfig
   readonly groups: Groups
-  /** Of the products group. It connects when it is first read. */
+  /** Each of the groups that `groups.products` stands for. */
+  readonly productGroups: readonly ProductGroup[]
+  /** Of the products groups. It connects when it is first read. */
   readonly feed: FeedClient
   closeGroups(): void
 }
@@ -92,8 +91,8 @@ export async function openShopProcess(
   await startTraces({ name, config, logger })
   const shared = { secret: config.clusterSecret, logger }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
-  const products = createProductsClient({ members: config.productDbs, ...shared })
-  const feed = createProductsFeed({ members: config.productDbs, ...shared })
+  const connected = connectToProductGroups({ groups: config.productGroups, ...shared })
+  const { all: products, each: productGroups, feed } = connected
   return {
     role,
     name,
@@ -102,13 +101,13 @@ export async function openShopProcess(
     logger,
     metrics: createMetrics({ process: name }),
     groups: { customers, products },
+    productGroups,
     feed,
     site: createSite(role, servers, { config, products }),
-    readiness: groupsReadiness({ customers, products }, config),
+    readiness: groupsReadiness(customers, productGroups, config),
     closeGroups() {
       customers.close()
-      products.close()
-      feed.close()
+      connected.close()
     },
   }
 }
@@ -196,52 +195,5 @@ export async function serveShop(
   } catch (error) {
     logger.fatal({ err: error, address: formatHostPort(address) }, 'cannot serve')
     process.exit(1)
-  }
-}
-
-/**
- * A server is ready when both groups answer a linearizable read, which takes a majority of each,
- * and when the prices are in its currency.
- */
-function groupsReadiness(
-  { customers, products }: Groups,
-  { currency }: Pick<ShopConfig, 'currency'>,
-): () => Promise<ReadinessReport> {
-  let isCurrencyRight = false
-  const checkProducts = async (options: { readonly deadline: Deadline }): Promise<void> => {
-    await products.getSellerRating({ context: {}, sellerId: 1 }, options)
-    if (isCurrencyRight) return
-    const { madeWith } = JSON.parse((await products.getStatus({}, options)).json)
-    // Replicas of an older version do not tell.
-    const known: string = madeWith?.currency ?? currency
-    if (known !== currency) {
-      const message = `The prices are in ${known}, and CURRENCY is ${currency} here`
-      throw new AppError('CURRENCY_MISMATCH', { message })
-    }
-    isCurrencyRight = true
-  }
-  return async () => {
-    const deadline = { atUnixMs: Date.now() + READINESS_TIMEOUT_MS }
-    // Both answers are short: no purchase has been idle for a day, and the rating is one row.
-    const idle = { context: {}, idleMs: 86_400_000, limit: 1 }
-    const [customersCheck, productsCheck] = await Promise.all([
-      check((options) => customers.listStalledPurchases(idle, options), deadline),
-      check(checkProducts, deadline),
-    ])
-    const ready = customersCheck.ready && productsCheck.ready
-    return { ready, checks: { customers: customersCheck, products: productsCheck } }
-  }
-}
-
-async function check(
-  call: (options: { readonly deadline: Deadline }) => Promise<unknown>,
-  deadline: Deadline,
-): Promise<ReadinessReport['checks'][string]> {
-  try {
-    await call({ deadline })
-    return { ready: true }
-  } catch (error) {
-    const known = error instanceof AppError ? error : new AppError('INTERNAL', { cause: error })
-    return { ready: false, detail: publicMessage(known) }
   }
 }

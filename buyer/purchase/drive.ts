@@ -91,7 +91,7 @@ async function begin(purchase: Purchase, context: Context): Promise<Step | 'lost
   return await (mustWait ? joinQueue : reserve)(purchase, context)
 }
 
-/** These refusals are final: no late copy of the request can reserve anything. */
+/** These refusals are final: no late copy of the request can reserve anything at that owner. */
 const reservationRefusals: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'OUT_OF_STOCK',
   'PRICE_CHANGED',
@@ -115,9 +115,10 @@ async function reserve(purchase: Purchase, { ports, retry }: Context): Promise<S
     // Another server, with a later claim, has released the purchase already.
     if (code === 'PURCHASE_ABANDONED') return 'lost'
     if (code === undefined || !reservationRefusals.has(code)) return abandonAfter(error)
+    const { message, details } = error as AppError
     // Under a later claim, an earlier holder may have authorized the card. That must be voided.
-    const to = purchase.claim === 1 ? 'failed' : 'releasing'
-    return { to, failure: { code, message: (error as AppError).message } }
+    const holdsNothing = purchase.claim === 1 && details.othersMayHold !== true
+    return { to: holdsNothing ? 'failed' : 'releasing', failure: { code, message } }
   }
 }
 
@@ -132,7 +133,7 @@ function withTerms(purchase: Purchase, reserved: readonly ReservedLine[]) {
 }
 
 async function confirm(purchase: Purchase, { ports, retry }: Context): Promise<Step> {
-  await retry((attempt) => ports.reservations.confirm(purchase.id, attempt))
+  await retry((attempt) => ports.reservations.confirm(purchase, attempt))
   return { to: 'completed', boughtTogether: ports.boughtTogether(purchase) }
 }
 
@@ -140,13 +141,16 @@ async function confirm(purchase: Purchase, { ports, retry }: Context): Promise<S
  * Voids the payment, then releases the units: once units are for sale again, no charge for them
  * can succeed. Both also refuse a charge or a reservation that is still on its way.
  */
-async function compensate({ id, failure }: Purchase, { ports, retry }: Context): Promise<Step> {
+async function compensate(purchase: Purchase, { ports, retry }: Context): Promise<Step> {
+  const { id, failure, claim } = purchase
   assert(failure !== undefined, 'a purchase that is released has a reason')
+  // A reservation that is refused under the first claim comes before any use of the card.
+  const isCardUnused = claim === 1 && reservationRefusals.has(failure.code)
   // Only a decline is final. After any other failure a charge may still be on its way.
-  if (failure.code !== 'PAYMENT_DECLINED') {
+  if (!isCardUnused && failure.code !== 'PAYMENT_DECLINED') {
     const { status } = await retry((attempt) => ports.payments.voidPayment(id, attempt))
     assert(status === 'VOIDED' || status === 'DECLINED', `a voided payment is not ${status}`)
   }
-  await retry((attempt) => ports.reservations.release(id, attempt))
+  await retry((attempt) => ports.reservations.release(purchase, attempt))
   return { to: 'failed', failure }
 }

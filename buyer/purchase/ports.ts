@@ -154,15 +154,21 @@ export type ReserveRequest = {
 
 export type ReservedLine = ReservedTerms & { readonly itemId: string; readonly quantity: number }
 
-/** The stock, kept by the products group. */
+/** Its lines say which owners have its units. */
+export type Holding = Pick<Purchase, 'id' | 'lines'>
+
+/** The stock, kept by its owners: the products groups. */
 export type Reservations = {
   /** Only a hint, which may be out of date. True if it cannot be had at once. */
   seemInStock(purchase: Purchase, deadline: Deadline): Promise<boolean>
-  /** Reserves all lines or none. PURCHASE_ABANDONED after a release. */
+  /**
+   * Each owner reserves all its lines or none. PURCHASE_ABANDONED after a release. If one refuses
+   * and others were asked, the error has `details.othersMayHold`.
+   */
   reserve(request: ReserveRequest, deadline: Deadline): Promise<readonly ReservedLine[]>
-  confirm(purchaseId: string, deadline: Deadline): Promise<void>
+  confirm(purchase: Holding, deadline: Deadline): Promise<void>
   /** If nothing is reserved yet, a later `reserve` is refused. */
-  release(purchaseId: string, deadline: Deadline): Promise<void>
+  release(purchase: Holding, deadline: Deadline): Promise<void>
   countRefund(refund: Refund, deadline: Deadline): Promise<void>
   /** The oldest orders that no store can deliver. It may name some that are closed by now. */
   listOrdersToRefund(limit: number, deadline: Deadline): Promise<readonly StoreOrderBody[]>

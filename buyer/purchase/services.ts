@@ -1,14 +1,11 @@
 /**
- * The records and reservations of purchases, over the clients of the two database groups. The
- * request id of each step is derived from the step, so a step that is repeated, on whichever
- * server, takes effect once.
+ * The records of purchases, over the client of the customers group. The request id of each step is
+ * derived from the step, so a step that is repeated, on whichever server, takes effect once.
  */
 import { createHash, randomUUID } from 'node:crypto'
-import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
-import { AppError, isErrorCode } from '../../common/errors.ts'
+import { isErrorCode } from '../../common/errors.ts'
 import { noneQueued, type Tier } from '../../common/fair-queue.ts'
-import { formatMoney } from '../../common/money.ts'
 import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
 import { refundIdOf } from '../../common/stores.ts'
 import type {
@@ -16,14 +13,13 @@ import type {
   PurchaseReply__Output,
   Refund__Output,
 } from '../../db-customers/api.ts'
-import type { Customers, Products } from '../../shop/groups.ts'
+import type { Customers } from '../../shop/groups.ts'
 import { moneyOf } from '../../shop/wire.ts'
-import type { Purchase, PurchaseRecords, Refund, Reservations, Screening, Step } from './ports.ts'
+import type { Purchase, PurchaseRecords, Refund, Screening, Step } from './ports.ts'
 import { CLAIM_SECONDS } from './timing.ts'
 
 /** Code points of a failure's message that the record has room for. */
 const MESSAGE_LENGTH_MAX = 500
-const HINT_WITHIN_MS = 1_000
 
 export function purchaseRecords(customers: Customers): PurchaseRecords {
   return {
@@ -111,77 +107,8 @@ function recordedWith(step: Step) {
   }
 }
 
-export function reservations(products: Products): Reservations {
-  return {
-    async seemInStock({ lines }, ofPurchase) {
-      const asked = { context: { local: true }, ids: lines.map(({ itemId }) => itemId) }
-      const deadline = { ...ofPurchase, atUnixMs: Date.now() + HINT_WITHIN_MS }
-      const { items } = await products.getItems(asked, { deadline }).catch(() => ({ items: [] }))
-      const leftOf = (itemId: string) => items.find(({ id }) => id === itemId)?.quantity ?? Infinity
-      return lines.every(({ itemId, quantity }) => leftOf(itemId) >= quantity)
-    },
-    async reserve({ purchaseId, buyerId, lines }, deadline) {
-      const context = contextOf('reserve', purchaseId)
-      const request = { context, purchaseId, buyerId, lines: [...lines] }
-      const reply = await products.reserve(request, { deadline }).catch((error: unknown) => {
-        throw error instanceof AppError ? withSentences(error) : error
-      })
-      return reply.lines.map((line) => ({ ...line, price: moneyOf(line.price) }))
-    },
-    async confirm(purchaseId, deadline) {
-      await products.confirm(
-        { context: contextOf('confirm', purchaseId), purchaseId },
-        { deadline },
-      )
-    },
-    async release(purchaseId, deadline) {
-      await products.release(
-        { context: contextOf('release', purchaseId), purchaseId },
-        { deadline },
-      )
-    },
-    async countRefund({ id: refundId, purchaseId, lines, restock }, deadline) {
-      const context = contextOf('count refund', refundId)
-      const request = { context, refundId, purchaseId, lines: [...lines], restock }
-      await products.countRefund(request, { deadline })
-    },
-    async listOrdersToRefund(limit, deadline) {
-      // A local read, so that an idle group is not woken.
-      const request = { context: { local: true }, limit }
-      const { json } = await products.listOrdersToRefund(request, { deadline })
-      return json.map((order) => JSON.parse(order))
-    },
-    async closeOrder({ id }, deadline) {
-      const context = contextOf('close order', String(id))
-      await products.closeStoreOrder({ context, id }, { deadline })
-    },
-  }
-}
-
-/** The details of a refused reservation: the items that are the reason. */
-const refusedLines = z.array(
-  z.object({
-    itemId: z.string(),
-    available: z.number(),
-    price: z.object({ amount: z.number(), currency: z.string() }),
-  }),
-)
-
-/** The record keeps the message only, so it has to name the items. */
-function withSentences(error: AppError): AppError {
-  const lines = refusedLines.safeParse(error.details.lines)
-  if (!lines.success) return error
-  const sentences = lines.data.map(({ itemId, available, price }) =>
-    error.code === 'PRICE_CHANGED'
-      ? `Item ${itemId} now costs ${formatMoney(price)}.`
-      : `Item ${itemId}: only ${available} left.`,
-  )
-  const message = sentences.join(' ')
-  return new AppError(error.code, { message, details: error.details, cause: error })
-}
-
 /** Kept for minutes only. Later repeats are harmless, too: every step is idempotent by itself. */
-function contextOf(...step: string[]) {
+export function contextOf(...step: string[]) {
   const requestId = createHash('sha256').update(JSON.stringify(step)).digest('base64url')
   return { requestId, fingerprint: '', keepForADay: false }
 }

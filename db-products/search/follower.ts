@@ -28,13 +28,14 @@ const waitMaxMs = 1_000
 type Target = {
   /** Undefined: the feed has not begun. */
   readonly feed: Extent | undefined
-  readonly items: number
+  readonly lastSerial: number
   readonly source: ReadSource
 }
 
 export class IndexFollower {
   readonly #source: ReadSource
-  #index = new SearchIndex()
+  readonly #slotStart: number
+  #index: SearchIndex
   /** Undefined: the feed had not begun in the last round. */
   #position: { readonly epoch: number; readonly number: number } | undefined
   /**
@@ -48,7 +49,10 @@ export class IndexFollower {
   /** The round that has not begun yet. All who ask meanwhile share it. */
   #next: Promise<SearchIndex> | undefined
 
-  constructor(source: ReadSource) {
+  /** The serials of the group's items begin after `slotStart`. */
+  constructor(source: ReadSource, slotStart = 0) {
+    this.#slotStart = slotStart
+    this.#index = new SearchIndex({ slotStart })
     this.#source = source
   }
 
@@ -84,9 +88,10 @@ export class IndexFollower {
     const { feed } = target
     const isLost = this.#position !== undefined && !goesOnFrom(this.#position, feed)
     // A shared database goes backwards if its new primary lacks writes.
-    if (isLost || this.#index.size > target.items) this.#beginAnew()
+    if (isLost || this.#index.lastSerial > Math.max(this.#slotStart, target.lastSerial))
+      this.#beginAnew()
     if (this.#position === undefined) {
-      this.#isRescanDue ||= this.#index.size > 0
+      this.#isRescanDue ||= this.#index.lastSerial > this.#slotStart
       this.#position = feed && { epoch: feed.epoch, number: feed.last }
     }
     await this.#addNew(target)
@@ -103,7 +108,7 @@ export class IndexFollower {
   }
 
   #beginAnew(): void {
-    this.#index = new SearchIndex()
+    this.#index = new SearchIndex({ slotStart: this.#slotStart })
     this.#position = undefined
     this.#rescanAt = 0
     this.#isBuilt = false
@@ -111,8 +116,10 @@ export class IndexFollower {
 
   async #addNew(target: Target): Promise<void> {
     let yieldAtMs = performance.now() + workMaxMs
-    while (this.#index.size < target.items) {
-      const keys = numbersAfter(this.#index.size, target.items).map((serial) => ({ serial }))
+    while (this.#index.lastSerial < target.lastSerial) {
+      const keys = numbersAfter(this.#index.lastSerial, target.lastSerial).map((serial) => ({
+        serial,
+      }))
       for (const item of await findRows(target.source, items, keys)) {
         assert(item !== undefined, 'there is an item for every serial')
         this.#index.add(item)
@@ -139,15 +146,16 @@ export class IndexFollower {
    */
   async #rescan({ source }: Target): Promise<void> {
     if (this.#rescanAt === 0 && this.#isRescanDue) {
-      this.#rescanAt = this.#index.size
+      this.#rescanAt = this.#index.lastSerial
       this.#isRescanDue = false
     }
-    const rest = Math.max(0, this.#rescanAt - rowsAtOnce)
+    const rest = Math.max(this.#slotStart, this.#rescanAt - rowsAtOnce)
+    if (this.#rescanAt === 0) return
     await this.#update(
       source,
       numbersAfter(rest, this.#rescanAt).map((serial) => ({ serial })),
     )
-    this.#rescanAt = rest
+    this.#rescanAt = rest === this.#slotStart ? 0 : rest
   }
 
   async #update(source: ReadSource, keys: readonly { readonly serial: number }[]): Promise<void> {
@@ -171,13 +179,13 @@ async function readTarget(source: ReadSource): Promise<Target> {
   const { pool, rows } = source
   const known = rows.find(extent, theOne)
   const counted = rows.find(counters, { name: 'item_serial' })
-  if (known && counted) return { feed: known.row, items: counted.row?.value ?? 0, source }
+  if (known && counted) return { feed: known.row, lastSerial: counted.row?.value ?? 0, source }
   type Found = { readonly feed: Extent | null; readonly items: number }
   const [found] = await selectRows<Found>(pool, 'search target', targetSql, [])
   assert(found !== undefined, 'the statement returns one row')
   // A commit reaches the rows in memory a moment after it reaches the database.
   const fresh = { pool, rows: noCommittedRows }
-  return { feed: found.feed ?? undefined, items: found.items, source: fresh }
+  return { feed: found.feed ?? undefined, lastSerial: found.items, source: fresh }
 }
 
 /** With this row in memory, the index sees without SQL that nothing has changed. */

@@ -23,7 +23,7 @@ const items = Array.from(
   }),
 )
 const index = new SearchIndex()
-const hasty = new SearchIndex(1)
+const hasty = new SearchIndex({ placesMax: 1 })
 beforeAll(() => {
   for (const one of [index, hasty]) for (const item of items) one.add(item)
 })

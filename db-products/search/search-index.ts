@@ -39,19 +39,24 @@ export class SearchIndex {
   readonly #segments: Segment[] = []
   readonly #vocabulary = new Vocabulary()
   readonly #placesMax: number
-  size = 0
+  /** Of the item that was added last. */
+  lastSerial: number
 
-  /** `placesMax`: how many places one search may read. A million take some milliseconds. */
-  constructor(placesMax = 1_000_000) {
+  /**
+   * `slotStart`: serials begin after it. `placesMax`: how many places one search may read. A million
+   * take some milliseconds.
+   */
+  constructor({ slotStart = 0, placesMax = 1_000_000 } = {}) {
+    this.lastSerial = slotStart
     this.#placesMax = placesMax
   }
 
-  /** Serials begin at 1, and have no gaps. */
+  /** Serials have no gaps. */
   add(item: IndexedItem): void {
-    if (!this.#segments.at(-1)?.hasRoom) this.#segments.push(new Segment(this.size + 1))
+    if (!this.#segments.at(-1)?.hasRoom) this.#segments.push(new Segment(item.serial))
     this.#segments.at(-1)?.add(item, termsOfItem(item.name, item.keywords))
     this.#learnWords(item)
-    this.size += 1
+    this.lastSerial = item.serial
   }
 
   update(item: IndexedItem): void {

@@ -9,6 +9,7 @@ import {
   type ReadSource,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import { encodeCursor } from '../cursor.ts'
+import type { ItemRank } from '../gen/index.ts'
 import type { ItemPage } from '../queries.ts'
 import type { Search } from '../read-requests.ts'
 import { type ItemRow, items } from '../tables.ts'
@@ -17,8 +18,8 @@ import type { IndexFollower } from './follower.ts'
 export async function searchItems(
   source: ReadSource,
   follower: IndexFollower,
-  { filters, after, limit }: Search,
-): Promise<ItemPage & { readonly isPartial: boolean }> {
+  { filters, after, limit, withRanks }: Search,
+): Promise<ItemPage & { readonly isPartial: boolean; readonly ranks: ItemRank[] }> {
   // Otherwise a queue of searches that need no SQL would keep the protocol waiting.
   await nextTurn()
   const index = await follower.current()
@@ -29,8 +30,15 @@ export async function searchItems(
   const keys = page.map(([, , serial]) => ({ serial }))
   const isStillOffered = (item: ItemRow | undefined): item is ItemRow =>
     item !== undefined && item.quantity > 0 && item.price >= minPrice && item.price <= maxPrice
+  const found = await findRows(source, items, keys)
+  const ranked = withRanks ? page.filter((_, place) => isStillOffered(found[place])) : []
   return {
-    items: (await findRows(source, items, keys)).filter(isStillOffered),
+    items: found.filter(isStillOffered),
+    ranks: ranked.map((rank) => ({
+      score: rank[0],
+      votes: rank[1],
+      cursor: encodeCursor(filters, rank),
+    })),
     nextCursor: last === undefined ? '' : encodeCursor(filters, last),
     isPartial,
   }

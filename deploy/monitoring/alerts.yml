@@ -6,7 +6,7 @@ groups:
       - alert: AgoraGroupTakesNoWrites
         expr: >-
           max by (group) (agora_replica_writable) == 0
-          or sum by (group) (up{job="agora", group=~"customers|products"}) == 0
+          or sum by (group) (up{job="agora", group=~"customers|products.*"}) == 0
           unless on () sum(up{job="agora"}) == 0
         for: 30s
         labels: { severity: critical }

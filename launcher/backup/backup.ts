@@ -8,7 +8,7 @@ import { say } from '../../shop/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { allReady, GroupCopy } from './copy-group.ts'
 import { BackupWriter, formatVersion, type Totals } from './file.ts'
-import { GroupCalls } from './group-calls.ts'
+import { callAllGroups } from './group-calls.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { takeSnapshots } from './snapshots.ts'
 
@@ -36,19 +36,17 @@ export async function backup(cluster: Cluster, path: string): Promise<void> {
 
 /** Resolves with how long writes have waited. */
 async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> {
-  const customers = new GroupCalls(cluster, 'customers')
-  const products = new GroupCalls(cluster, 'products')
+  const groups = callAllGroups(cluster)
   const ledger = new PaymentLedger(cluster)
-  const opened: { close(): void }[] = [customers, products, ledger]
+  const opened: { close(): void }[] = [...groups, ledger]
   let rows = 0
   const done = progress.begin(() => `Copying the marketplace: ${rows} rows`)
   try {
-    const snapshots = await takeSnapshots({ customers, products, ledger })
+    const snapshots = await takeSnapshots({ groups, ledger })
     const takenAt = new Date().toISOString()
-    const ofCustomers = new GroupCopy(cluster, 'customers', snapshots.customers)
-    const ofProducts = new GroupCopy(cluster, 'products', snapshots.products)
-    opened.push(ofCustomers, ofProducts)
-    await allReady([ofCustomers, ofProducts])
+    const copies = snapshots.groups.map((snapshot) => new GroupCopy(cluster, snapshot))
+    opened.push(...copies)
+    await allReady(copies)
     await writer.write({
       format: 'agora backup',
       version: formatVersion,
@@ -56,7 +54,7 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
       takenAt,
       stateVersion,
       currency: cluster.config.currency,
-      tables: { customers: ofCustomers.shapes(), products: ofProducts.shapes() },
+      tables: Object.fromEntries(copies.map((copy) => copy.shapes())),
     })
     const copyRows = async (copy: GroupCopy): Promise<void> => {
       for await (const line of copy.rows()) {
@@ -65,7 +63,7 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
       }
     }
     // At the same time, because a replica soon deletes an export that nobody fetches.
-    await Promise.all([copyRows(ofCustomers), copyRows(ofProducts)])
+    await Promise.all(copies.map(copyRows))
     for (const payments of inBatches(await snapshots.payments)) await writer.write({ payments })
     return snapshots.pausedMs
   } finally {
@@ -76,9 +74,10 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
 
 export function summaryOf(totals: Totals): string {
   const of = (name: string): number => totals[name] ?? 0
+  const items = Object.keys(totals).filter((name) => name.endsWith('.items'))
   return [
     `${of('customers.accounts')} accounts`,
-    `${of('products.items')} items`,
+    `${items.reduce((sum, name) => sum + of(name), 0)} items`,
     `${of('customers.purchases')} purchases`,
     `${of('payments')} payments`,
   ].join(', ')

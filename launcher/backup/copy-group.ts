@@ -10,7 +10,6 @@ import {
 import { connectToSource, type StateSource } from '../../replication/transfer/rpc.ts'
 import { isRestored } from '../../replication/state-machine/restore.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { DatabaseGroup } from '../cluster/plan.ts'
 import type { Row, RowsLine } from './file.ts'
 import { linesOf, rowOf } from './lines.ts'
 import type { GroupSnapshot } from './snapshots.ts'
@@ -23,16 +22,20 @@ const pollMaxMs = 10_000
 const attempts = 5
 
 export class GroupCopy {
-  readonly #group: DatabaseGroup
+  readonly #group: RowsLine['group']
   readonly #snapshot: GroupSnapshot
   readonly #source: StateSource
   readonly #signal = new AbortController().signal
   #tables: readonly ExportedTable[] = []
 
-  constructor({ config }: Cluster, group: DatabaseGroup, snapshot: GroupSnapshot) {
-    this.#group = group
+  constructor({ config }: Cluster, snapshot: GroupSnapshot) {
+    this.#group = snapshot.of.group
     this.#snapshot = snapshot
-    const options = { group, secret: config.clusterSecret, timeoutMs: callTimeoutMs }
+    const options = {
+      group: snapshot.of.kind,
+      secret: config.clusterSecret,
+      timeoutMs: callTimeoutMs,
+    }
     this.#source = connectToSource(snapshot.member, options)
   }
 
@@ -48,8 +51,9 @@ export class GroupCopy {
     return true
   }
 
-  shapes(): readonly TableShape[] {
-    return this.#tables.map(({ name, columns }) => ({ name, columns }))
+  /** With the name of the group. */
+  shapes(): [string, readonly TableShape[]] {
+    return [this.#group, this.#tables.map(({ name, columns }) => ({ name, columns }))]
   }
 
   async *rows(): AsyncGenerator<RowsLine> {

@@ -13,7 +13,7 @@ import { createGunzip, createGzip } from 'node:zlib'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import type { TableShape } from '../../replication/transfer/export-files.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
-import type { DatabaseGroup } from '../cluster/plan.ts'
+import type { ReplicaGroup } from '../cluster/plan.ts'
 import { linesOf } from './lines.ts'
 
 export const formatVersion = 1
@@ -25,13 +25,13 @@ export type Header = {
   readonly takenAt: string
   readonly stateVersion: number
   readonly currency: string
-  readonly tables: Readonly<Record<DatabaseGroup, readonly TableShape[]>>
+  readonly tables: Readonly<Partial<Record<ReplicaGroup['name'], readonly TableShape[]>>>
 }
 
 /** As PostgreSQL writes them as text. */
 export type Row = readonly (string | null)[]
 export type RowsLine = {
-  readonly group: DatabaseGroup
+  readonly group: ReplicaGroup['name']
   readonly table: string
   readonly rows: readonly Row[]
 }

@@ -5,7 +5,7 @@ import { formatHostPort, type Member } from '../../common/host-port.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import { backupDefinition, type RestoreTarget } from '../../replication/backup/service.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { DatabaseGroup } from '../cluster/plan.ts'
+import { type DatabaseGroup, type ReplicaGroup, replicaGroups } from '../cluster/plan.ts'
 
 const definition = backupDefinition()
 type Methods = typeof definition
@@ -15,15 +15,22 @@ type ReplyOf<Name extends MethodName> = ReturnType<Methods[Name]['responseDeseri
 
 const retryMs = 200
 
+/** Customers first. */
+export function callAllGroups(cluster: Cluster): GroupCalls[] {
+  return replicaGroups(cluster.config).map((group) => new GroupCalls(cluster, group))
+}
+
 export class GroupCalls {
-  readonly group: DatabaseGroup
+  readonly kind: DatabaseGroup
+  readonly group: ReplicaGroup['name']
   readonly members: readonly Member[]
   readonly #clients: ReadonlyMap<Member, RpcClient>
 
-  constructor({ config }: Cluster, group: DatabaseGroup) {
-    this.group = group
-    this.members = group === 'customers' ? config.customerDbs : config.productDbs
-    const options = { group, secret: config.clusterSecret }
+  constructor({ config }: Cluster, { kind, name, members }: ReplicaGroup) {
+    this.kind = kind
+    this.group = name
+    this.members = members
+    const options = { group: kind, secret: config.clusterSecret }
     this.#clients = new Map(this.members.map((one) => [one, new RpcClient(one, options)]))
   }
 

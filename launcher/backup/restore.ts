@@ -20,10 +20,9 @@ import { schemaDifference } from '../../replication/transfer/state-schema.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
 import { say } from '../../shop/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { DatabaseGroup } from '../cluster/plan.ts'
 import { summaryOf } from './backup.ts'
 import { formatVersion, type Header, readBackup, type Row, type Totals } from './file.ts'
-import { GroupCalls } from './group-calls.ts'
+import { callAllGroups, type GroupCalls } from './group-calls.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 
 type Contents = {
@@ -48,7 +47,7 @@ export async function restore(
   let doing = `Reading ${path}`
   const done = progress.begin(() => doing)
   // The order in which they are filled.
-  const groups = [new GroupCalls(cluster, 'products'), new GroupCalls(cluster, 'customers')]
+  const groups = callAllGroups(cluster).reverse()
   const ledger = new PaymentLedger(cluster)
   try {
     const contents = await readContents(path)
@@ -97,11 +96,19 @@ function rowsIn(totals: Totals): number {
 
 /** An interrupted restore may have filled the first one already. Throws UsageError. */
 async function groupsToFill(groups: readonly GroupCalls[], header: Header): Promise<GroupCalls[]> {
+  const needed = Object.keys(header.tables).length - 1
+  if (groups.length - 1 < needed) {
+    throw new UsageError(
+      `The backup has ${needed} products groups. Start a new marketplace with PRODUCT_GROUPS=${needed}.`,
+    )
+  }
   const empty: GroupCalls[] = []
   let isBegun = false
   for (const calls of groups) {
     const target = await calls.describeTarget(header.id)
-    requireFit(header, calls.group, target)
+    // The marketplace may have more groups than the backup.
+    if (header.tables[calls.group] === undefined && target.isEmpty) continue
+    if (header.tables[calls.group]) requireFit(header, calls.group, target)
     if (target.isRestored) isBegun = true
     else if (target.isEmpty) empty.push(calls)
     else {
@@ -120,9 +127,9 @@ async function groupsToFill(groups: readonly GroupCalls[], header: Header): Prom
   )
 }
 
-function requireFit(header: Header, group: DatabaseGroup, target: RestoreTarget): void {
+function requireFit(header: Header, group: GroupCalls['group'], target: RestoreTarget): void {
   const { stateVersion, currency, tables } = target
-  const difference = schemaDifference(header.tables[group], tables)
+  const difference = schemaDifference(header.tables[group] ?? [], tables)
   if (header.stateVersion !== stateVersion || difference !== undefined) {
     throw new UsageError(
       `The backup is of version ${header.stateVersion} of the data, and this marketplace of ` +
@@ -218,7 +225,7 @@ async function* rowsRequests(
 }
 
 async function fill(calls: GroupCalls, { header, totals }: Contents): Promise<void> {
-  const tables = header.tables[calls.group].filter(isRestored).map(({ name, columns }) => ({
+  const tables = (header.tables[calls.group] ?? []).filter(isRestored).map(({ name, columns }) => ({
     name,
     columns: columns.map((column) => ({ ...column })),
     rows: totals[`${calls.group}.${name}`] ?? 0,

@@ -19,7 +19,7 @@ it('a payment service that hangs costs one pause, and no more than that', async 
       throw new AppError('PAYMENT_UNAVAILABLE', { definite: false })
     },
   }
-  const sources = { customers: group, products: group, ledger } as unknown
+  const sources = { groups: [group, group], ledger } as unknown
   const taking = takeSnapshots(sources as Parameters<typeof takeSnapshots>[0])
   await expect(taking).rejects.toMatchObject({ code: 'PAYMENT_UNAVAILABLE' })
   const pauses = calls.flatMap(([name, request]) =>

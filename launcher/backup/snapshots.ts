@@ -1,5 +1,5 @@
 /**
- * Takes snapshots of both groups and of the ledger that fit together.
+ * Takes snapshots of all groups and of the ledger that fit together.
  *
  * A purchase has its record in customers, its units in products and its charge in the ledger. Each
  * step is recorded before the next one is taken elsewhere. So the snapshots fit if customers comes
@@ -8,6 +8,7 @@
  * and is finished in the same way once the backup is restored.
  */
 import { randomUUID } from 'node:crypto'
+import { assert } from '../../common/assert.ts'
 import { AppError, errorTable } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
@@ -16,18 +17,19 @@ import type { GroupCalls } from './group-calls.ts'
 import type { PaymentLedger } from './payments.ts'
 
 /** An export that this member is making. */
-export type GroupSnapshot = BegunExport & { readonly member: Member }
+export type GroupSnapshot = BegunExport & Chosen
+
+type Chosen = { readonly of: GroupCalls; readonly member: Member }
 
 export type Snapshots = {
-  readonly customers: GroupSnapshot
-  readonly products: GroupSnapshot
+  readonly groups: readonly GroupSnapshot[]
   readonly payments: Promise<readonly ListedPayment[]>
   readonly pausedMs: number
 }
 
 type Sources = {
-  readonly customers: GroupCalls
-  readonly products: GroupCalls
+  /** Customers first. */
+  readonly groups: readonly GroupCalls[]
   readonly ledger: PaymentLedger
 }
 
@@ -38,15 +40,14 @@ const probeTimeoutMs = 3_000
 
 /** Rejects with an AppError. */
 export async function takeSnapshots(sources: Sources): Promise<Snapshots> {
-  const [customers, products] = await Promise.all([
-    answering(sources.customers),
-    answering(sources.products),
-  ])
+  const groups = await Promise.all(
+    sources.groups.map(async (of) => ({ of, up: await answering(of) })),
+  )
   let reason = ''
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
-    const turn = (members: readonly Member[]) => members[attempt % members.length] as Member
+    const chosen = groups.map(({ of, up }) => ({ of, member: up[attempt % up.length] as Member }))
     try {
-      const taken = await tryOnce(sources, turn(customers), turn(products))
+      const taken = await tryOnce(chosen, sources.ledger)
       if (typeof taken !== 'string') return taken
       reason = taken
     } catch (error) {
@@ -77,31 +78,31 @@ async function answering(calls: GroupCalls): Promise<readonly Member[]> {
 
 /** Returns a sentence if the snapshots may not fit. */
 async function tryOnce(
-  { customers, products, ledger }: Sources,
-  customersMember: Member,
-  productsMember: Member,
+  [customers, ...products]: readonly Chosen[],
+  ledger: PaymentLedger,
 ): Promise<Snapshots | string> {
+  assert(customers !== undefined, 'there is a customers group')
   const pause = { id: randomUUID(), forMs: pauseMaxMs }
   const startedAtMs = performance.now()
-  const snapshotOf = async (calls: GroupCalls, member: Member, request = {}) => {
-    const begun = await calls.ask(member, 'TakeSnapshot', request, pauseMaxMs)
-    return { ...begun, member } as GroupSnapshot
+  const snapshotOf = async ({ of, member }: Chosen, request = {}) => {
+    const begun = await of.ask(member, 'TakeSnapshot', request, pauseMaxMs)
+    return { ...begun, of, member } as GroupSnapshot
   }
   let index = 0
   let pausedMs: number
   let taken: Omit<Snapshots, 'pausedMs'>
   let hasLeak: boolean
   try {
-    const first = await snapshotOf(customers, customersMember, { pause })
+    const first = await snapshotOf(customers, { pause })
     index = first.index
-    const [second, { payments }] = await Promise.all([
-      snapshotOf(products, productsMember),
+    const [others, { payments }] = await Promise.all([
+      Promise.all(products.map((one) => snapshotOf(one))),
       ledger.open(pauseMaxMs),
     ])
-    taken = { customers: first, products: second, payments }
+    taken = { groups: [first, ...others], payments }
     pausedMs = performance.now() - startedAtMs
   } finally {
-    hasLeak = await endPause(customers, { pauseId: pause.id, index })
+    hasLeak = await endPause(customers.of, { pauseId: pause.id, index })
   }
   if (pausedMs >= pauseMaxMs) return `they took ${Math.round(pausedMs)} ms`
   return hasLeak ? 'a customers replica has restarted meanwhile' : { ...taken, pausedMs }

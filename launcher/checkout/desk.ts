@@ -4,7 +4,7 @@ import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { purchaseOf } from '../../buyer/purchase/services.ts'
 import { AppError, errorTable, isRetryable } from '../../common/errors.ts'
 import { type BrowsePurchasesRequest, createCustomersClient } from '../../db-customers/api.ts'
-import { createProductsClient } from '../../db-products/api.ts'
+import { connectToProductGroups } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/log.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
@@ -30,9 +30,9 @@ export async function withDesk(
   const logger = createLogger({ name: 'operator', level: 'silent' })
   const shared = { secret: config.clusterSecret, logger }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
-  const products = createProductsClient({ members: config.productDbs, ...shared })
+  const products = connectToProductGroups({ groups: config.productGroups, ...shared })
   try {
-    await work({ customers, products, json, currency: config.currency })
+    await work({ customers, products: products.all, json, currency: config.currency })
     return exitCodes.ok
   } catch (error) {
     if (!(error instanceof AppError || error instanceof ApiProblem)) throw error

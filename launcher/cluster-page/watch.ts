@@ -5,7 +5,7 @@ import { AppError } from '../../common/errors.ts'
 import { connectionProblem } from '../../platform/connection.ts'
 import { monotonicMs } from '../../replication/recording/recorder.ts'
 import { type Cluster, withMemberChanges } from '../cluster/cluster.ts'
-import { isDatabaseGroup, type PlannedProcess, planCluster } from '../cluster/plan.ts'
+import { isDatabaseGroup, type PlannedProcess, planCluster, teamOf } from '../cluster/plan.ts'
 import { killProcess } from '../processes/control.ts'
 import {
   isPaused,
@@ -124,10 +124,11 @@ export class ClusterWatch {
   #tend(): void {
     this.#findRunning()
     const { config } = withMemberChanges(this.#cluster)
-    // Nothing that the page says about members is true of a group without a protocol.
-    const plans = planCluster(config).filter(
-      ({ group }) => !isDatabaseGroup(group) || config.engines[group] !== 'postgres',
-    )
+    const plans = planCluster(config)
+      // Nothing that the page says about members is true of a group without a protocol.
+      .filter(({ group }) => !isDatabaseGroup(group) || config.engines[group] !== 'postgres')
+      // It explains Raft with the first products group.
+      .filter((plan) => teamOf(plan) === plan.group)
     for (const [name, { plan, member, link }] of this.#watched) {
       if (link !== undefined) member?.disturb(link).catch(this.#onError)
       if (

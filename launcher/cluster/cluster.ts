@@ -4,6 +4,12 @@
  * put it.
  */
 import { isLoopback, type Member } from '../../common/host-port.ts'
+import {
+  groupNumbers,
+  productDbsVariable,
+  productGroupName,
+  SLOTS,
+} from '../../common/product-groups.ts'
 import { loadConfig, loadConfigOrExit, processEnvironment } from '../../platform/config.ts'
 import { PartialSecretError, parsePart } from '../../platform/cluster-key.ts'
 import { secretFor } from '../../platform/cluster-secret.ts'
@@ -26,6 +32,23 @@ export type Cluster = {
   readonly config: ClusterConfig
   /** Contains the secret. See environmentOf(). */
   readonly environment: Readonly<Record<string, string>>
+  /** The products group that a command is about. Default: the first. */
+  readonly productGroup?: number
+}
+
+/** The products group that a command is about. */
+export function productsOf({ config, productGroup: number = 1 }: Cluster) {
+  const members = config.productGroups[number - 1] ?? []
+  return { number, name: productGroupName(number), variable: productDbsVariable(number), members }
+}
+
+/** The cluster, for a command about another products group. Throws UsageError. */
+export function aboutProducts(cluster: Cluster, productGroup: number): Cluster {
+  const { length } = cluster.config.productGroups
+  if (productGroup <= length) return { ...cluster, productGroup }
+  throw new UsageError(
+    `There is no ${productGroupName(productGroup)}: PRODUCT_GROUPS is ${length}.`,
+  )
 }
 
 /** The environment for the processes of a group, with their part of the secret. */
@@ -45,14 +68,19 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
   refuseSharedDatabase()
   const directory = openDirectory(dataDir)
   const made = orExit(() => madeWith(directory))
-  const complete = { ...defaultShape, ...made?.shape, ...shape }
+  // If it is not valid, the configuration says so.
+  const given = Number(processEnvironment().PRODUCT_GROUPS)
+  const groups = groupNumbers(SLOTS).includes(given) ? { productGroups: given } : {}
+  const complete = { ...defaultShape, ...made?.shape, ...groups, ...shape }
   const addresses = localAddresses(complete)
   const settings = { ...addresses, CURRENCY: made?.currency ?? '' }
-  const { partners, ...others } = shape
+  const { partners, productGroups, ...others } = shape
   const isPortals = (name: string): boolean => name.endsWith('_PORTALS')
-  // Adding portals moves nothing else.
+  // Adding portals or groups moves nothing else.
   const isOpen = (name: string): boolean =>
-    Object.keys(others).length === 0 && !(isPortals(name) && partners !== undefined)
+    name === 'PRODUCT_GROUPS'
+      ? productGroups === undefined
+      : Object.keys(others).length === 0 && !(isPortals(name) && partners !== undefined)
   const fromEnvironment = addressVariables.filter(isOpen)
   return loadCluster(directory, settings, { fromEnvironment, secret: () => directory.secret() })
 }
@@ -132,8 +160,9 @@ const addressVariables = [
   'ADMIN_PORTALS',
   'ORDER_PORTALS',
   'CUSTOMER_DBS',
-  'PRODUCT_DBS',
-] as const
+  'PRODUCT_GROUPS',
+  ...groupNumbers(SLOTS).map(productDbsVariable),
+]
 
 const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
 
@@ -178,14 +207,22 @@ function orExit<T>(read: () => T): T {
  * read.
  */
 export function withMemberChanges(cluster: Cluster): Cluster {
-  const changes = readMemberChanges(cluster.directory)
-  if (changes.size === 0) return cluster
-  return withProductMembers(cluster, applyMemberChanges(cluster.config.productDbs, changes))
+  let changed = cluster
+  for (const [place, members] of cluster.config.productGroups.entries()) {
+    const changes = readMemberChanges(cluster.directory, place + 1)
+    if (changes.size === 0) continue
+    changed = withProductMembers(
+      aboutProducts(changed, place + 1),
+      applyMemberChanges(members, changes),
+    )
+  }
+  return changed
 }
 
-/** The cluster with these members of the products group. Throws ConfigError. */
+/** The cluster with these members of its products group. Throws ConfigError. */
 export function withProductMembers(cluster: Cluster, members: readonly Member[]): Cluster {
-  const environment = { ...cluster.environment, PRODUCT_DBS: formatMembers(members) }
+  const { variable } = productsOf(cluster)
+  const environment = { ...cluster.environment, [variable]: formatMembers(members) }
   const config = loadConfig(clusterConfig, { ...processEnvironment(), ...environment })
   return { directory: cluster.directory, config, environment }
 }

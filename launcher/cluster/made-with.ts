@@ -7,6 +7,13 @@ import { join } from 'node:path'
 import { parseMember } from '../../common/host-port.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
 import {
+  groupNumbers,
+  productDbsVariable,
+  productGroupName,
+  productGroupOf,
+  SLOTS,
+} from '../../common/product-groups.ts'
+import {
   contradictions,
   otherSecret,
   secretDigest,
@@ -14,12 +21,12 @@ import {
 import type { Cluster } from './cluster.ts'
 import type { ClusterDirectory } from './directory.ts'
 import { applyMemberChanges, readMemberChanges } from './member-changes.ts'
-import { type ClusterShape, type DatabaseGroup, localAddresses } from './plan.ts'
+import { type ClusterShape, localAddresses, type ReplicaGroup, replicaGroups } from './plan.ts'
 
 export type MadeWith = {
   /** What `up` starts if it is not told anything else. */
   readonly shape: Partial<ClusterShape>
-  readonly members: Readonly<Record<DatabaseGroup, readonly MemberId[]>>
+  readonly members: Readonly<Partial<Record<ReplicaGroup['name'], readonly MemberId[]>>>
   /** Undefined: an older version has not recorded it, or cluster.json was deleted. */
   readonly currency: string | undefined
   readonly secretDigest: string | undefined
@@ -31,7 +38,7 @@ export function madeWith(directory: ClusterDirectory): MadeWith | undefined {
   // The folder of a replica may be a disk of its own, which is there before and after the data.
   const hasData = (name: string): boolean =>
     lstatSync(join(directory.path, name, 'postgres'), { throwIfNoEntry: false }) !== undefined
-  const idsIn = (group: DatabaseGroup): number[] =>
+  const idsIn = (group: string): number[] =>
     folders
       .filter((name) => name.startsWith(`${group}-`) && hasData(name))
       .flatMap((name) => new RegExp(`^${group}-(\\d+)$`).exec(name)?.[1] ?? [])
@@ -42,19 +49,32 @@ export function madeWith(directory: ClusterDirectory): MadeWith | undefined {
   const membersOf = (variable: string) =>
     (recorded[variable] ?? '').split(',').flatMap((text) => parseMember(text) ?? [])
   const customers = membersOf('CUSTOMER_DBS').map(({ id }) => id)
-  const products = membersOf('PRODUCT_DBS')
-  // Without a record, the folders tell who the members are.
-  const productFolders = idsIn('products').map((id) => ({ id: memberId(id), host: '', port: 0 }))
-  const members = {
+  const productsIn = (group: number): MemberId[] => {
+    const listed = membersOf(productDbsVariable(group))
+    // Without a record, the folders tell who the members are.
+    const found = idsIn(productGroupName(group)).map((id) => ({
+      id: memberId(id),
+      host: '',
+      port: 0,
+    }))
+    const changes = readMemberChanges(directory, group)
+    return applyMemberChanges(listed.length > 0 ? listed : found, changes).map(({ id }) => id)
+  }
+  const first = {
     customers: customers.length > 0 ? customers : fixedGroup(idsIn('customers')),
-    products: applyMemberChanges(
-      products.length > 0 ? products : productFolders,
-      readMemberChanges(directory),
-    ).map(({ id }) => id),
+    products: productsIn(1),
+  }
+  const others = groupNumbers(SLOTS).filter((group) => group > 1 && productsIn(group).length > 0)
+  const groups = others.length > 0 && {
+    productGroups: Math.max(...others),
+    otherProducts: Object.fromEntries(others.map((group) => [group, productsIn(group)])),
   }
   return {
-    shape: { ...serversIn(recorded), ...members },
-    members,
+    shape: { ...serversIn(recorded), ...first, ...groups },
+    members: {
+      ...first,
+      ...Object.fromEntries(others.map((group) => [productGroupName(group), productsIn(group)])),
+    },
     currency: recorded.CURRENCY,
     secretDigest: record?.secretDigest,
   }
@@ -104,18 +124,25 @@ export function dataProblems(cluster: Cluster): string[] {
   if (ofEngines.length > 0) return ofEngines
   const made = madeWith(directory)
   if (made === undefined) return []
-  const now = { customers: config.customerDbs, products: config.productDbs }
   const data = `The data in ${directory.path}`
-  const problems = (['customers', 'products'] as const).flatMap((group) => {
-    const before = made.members[group].join(', ')
-    const ids = now[group].map(({ id }) => id).join(', ')
+  const problems = replicaGroups(config).flatMap(({ kind, name, members }) => {
+    const before = made.members[name]?.join(', ') ?? ''
+    const ids = members.map(({ id }) => id).join(', ')
     if (before === '' || before === ids) return []
-    const variable = group === 'customers' ? 'CUSTOMER_DBS' : 'PRODUCT_DBS'
+    const variable =
+      kind === 'customers' ? 'CUSTOMER_DBS' : productDbsVariable(productGroupOf(name))
     return (
-      `${data} was made with the ${group} replicas ${before}, and this start has ${ids}. Leave ` +
-      `out --${group} and ${variable} to continue with it.`
+      `${data} was made with the ${name} replicas ${before}, and this start has ${ids}. Leave ` +
+      `out --${kind} and ${variable} to continue with it.`
     )
   })
+  const { productGroups = 1 } = made.shape
+  if (config.productGroups.length < productGroups) {
+    problems.push(
+      `${data} has items in ${productGroups} products groups. Groups can be added, but not taken ` +
+        'away. Leave out --product-groups and PRODUCT_GROUPS to continue with it.',
+    )
+  }
   problems.push(...contradictions(data, { currency: made.currency }, { currency: config.currency }))
   const isOtherSecret =
     made.secretDigest !== undefined && made.secretDigest !== secretDigest(config.clusterSecret)

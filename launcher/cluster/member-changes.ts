@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs'
 import { z } from 'zod'
 import { formatMember, type Member, parseHostPort } from '../../common/host-port.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
+import { productGroupName } from '../../common/product-groups.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { refuseForeign } from '../../platform/private-folder.ts'
 import { readText } from '../../platform/text-file.ts'
@@ -19,16 +20,21 @@ export class MemberChangesError extends Error {
   override readonly name = 'MemberChangesError'
 }
 
-const fileSchema = z.object({ products: z.record(z.string(), z.string().nullable()) })
+/** By the name of the group, and then by id. */
+const fileSchema = z.record(z.string(), z.record(z.string(), z.string().nullable()))
 
 /** Empty if nothing was ever changed. Throws MemberChangesError if the file cannot be read. */
-export function readMemberChanges(directory: ClusterDirectory): MemberChanges {
-  const path = directory.memberChanges
-  if (!existsSync(path)) return new Map()
+export function readMemberChanges(directory: ClusterDirectory, group = 1): MemberChanges {
+  const changes = Object.entries(readChangesFile(directory)[productGroupName(group)] ?? {})
+  return new Map(changes.map(([id, change]) => [memberId(Number(id)), change]))
+}
+
+/** Throws MemberChangesError. */
+export function readChangesFile({ memberChanges: path }: ClusterDirectory) {
+  if (!existsSync(path)) return {}
   refuseForeign(path)
   try {
-    const { products } = fileSchema.parse(JSON.parse(readText(path)))
-    return new Map(Object.entries(products).map(([id, change]) => [memberId(Number(id)), change]))
+    return fileSchema.parse(JSON.parse(readText(path)))
   } catch (cause) {
     throw new MemberChangesError(
       `${path} cannot be read. It lists the members of the products group that were added, moved ` +
@@ -43,13 +49,17 @@ export function writeMemberChange(
   directory: ClusterDirectory,
   id: MemberId,
   change: MemberChange | undefined,
+  group = 1,
 ): void {
-  const changes = new Map(readMemberChanges(directory))
+  const changes = new Map(readMemberChanges(directory, group))
   if (change === undefined) changes.delete(id)
   else changes.set(id, change)
-  const products = Object.fromEntries([...changes].sort(([a], [b]) => a - b))
+  const all = {
+    ...readChangesFile(directory),
+    [productGroupName(group)]: Object.fromEntries(changes),
+  }
   directory.create()
-  writeFileAtomically(directory.memberChanges, `${JSON.stringify({ products }, undefined, 2)}\n`)
+  writeFileAtomically(directory.memberChanges, `${JSON.stringify(all, undefined, 2)}\n`)
 }
 
 /** The members after the changes, by id. */

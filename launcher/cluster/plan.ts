@@ -2,7 +2,15 @@
  * Plans the processes of a cluster: their addresses, their programs, and how to check whether they
  * are ready.
  */
-import { formatHostPort, type HostPort } from '../../common/host-port.ts'
+import { formatHostPort, type HostPort, type Member } from '../../common/host-port.ts'
+import {
+  groupNumbers,
+  type ProductGroupName,
+  productDbsVariable,
+  productGroupName,
+  productGroupOf,
+  productPortOffset,
+} from '../../common/product-groups.ts'
 import { type PortalKind, portalName, portsOf } from '../../partners/config.ts'
 import { paymentAddress } from '../../payment-soap/config.ts'
 import { assetPath } from '../../platform/assets.ts'
@@ -49,8 +57,7 @@ export type PlannedProcess = {
 export function planCluster(config: ClusterConfig): PlannedProcess[] {
   const { tls } = config
   return [
-    ...planReplicas(config, 'customers'),
-    ...planReplicas(config, 'products'),
+    ...replicaGroups(config).flatMap((group) => planReplicas(config, group)),
     {
       name: 'payment',
       group: 'payment',
@@ -67,16 +74,39 @@ export function planCluster(config: ClusterConfig): PlannedProcess[] {
   ]
 }
 
-function planReplicas(config: ClusterConfig, group: DatabaseGroup): PlannedProcess[] {
-  const members = group === 'customers' ? config.customerDbs : config.productDbs
+/** One group of replicas. There can be several of the kind `products`. */
+export type ReplicaGroup = {
+  readonly kind: DatabaseGroup
+  readonly name: 'customers' | ProductGroupName
+  readonly members: readonly Member[]
+}
+
+/** Customers first. */
+export function replicaGroups({ customerDbs, productGroups }: ClusterConfig): ReplicaGroup[] {
+  return [
+    { kind: 'customers', name: 'customers', members: customerDbs },
+    ...productGroups.map((members, place) => {
+      return { kind: 'products' as const, name: productGroupName(place + 1), members }
+    }),
+  ]
+}
+
+/** The same for all processes that do the same work: `products2` for `products2-0`. */
+export function teamOf({ name, group }: Pick<PlannedProcess, 'name' | 'group'>): string {
+  return group === 'products' ? productGroupName(productGroupOf(name)) : group
+}
+
+function planReplicas(config: ClusterConfig, replicas: ReplicaGroup): PlannedProcess[] {
+  const { kind: group, name, members } = replicas
+  const which = name === group ? [] : ['--group', String(productGroupOf(name))]
   return members.map(({ id, host, port }) => ({
-    name: `${group}-${id}`,
+    name: `${name}-${id}`,
     group,
     host,
     port,
     // The members of the customers group exchange datagrams.
     ...(group === 'customers' ? { udpPort: port + 1 } : {}),
-    argv: [programPath(group), '--id', String(id)],
+    argv: [programPath(group), ...which, '--id', String(id)],
     tls: config.tls,
     secret: config.clusterSecret,
   }))
@@ -147,6 +177,10 @@ export type ClusterShape = {
   /** For the database groups: how many, or their ids. */
   readonly customers: number | readonly number[]
   readonly products: number | readonly number[]
+  /** Default: 1. */
+  readonly productGroups?: number
+  /** The ids of the members of further products groups, by number. Default: as in the first. */
+  readonly otherProducts?: Readonly<Record<number, readonly number[]>>
   /** The default shape uses the ports from here to 1,200 above. */
   readonly basePort: number
 }
@@ -184,6 +218,11 @@ export function localAddresses({ basePort, ...shape }: ClusterShape): Record<str
     const ids = typeof group === 'number' ? Array.from({ length: group }, (_, id) => id) : group
     return ids.map((id) => `${id}-127.0.0.1:${basePort + firstPort + id * 5}`).join(',')
   }
+  const { productGroups = 1, otherProducts = {} } = shape
+  const productDbs = (number: number) => [
+    productDbsVariable(number),
+    members(otherProducts[number] ?? shape.products, productPortOffset(number)),
+  ]
   // The default ports, or higher ones if there are more servers than by default.
   const sellers = webPorts(basePort, shape.sellers)
   const buyers = webPorts(Math.max(basePort + 20, sellers.next), shape.buyers)
@@ -198,6 +237,7 @@ export function localAddresses({ basePort, ...shape }: ClusterShape): Record<str
     ADMIN_PORTALS: servers(admin),
     ORDER_PORTALS: servers(order),
     CUSTOMER_DBS: members(shape.customers, 1080),
-    PRODUCT_DBS: members(shape.products, 1180),
+    PRODUCT_GROUPS: String(productGroups),
+    ...Object.fromEntries(groupNumbers(productGroups).map(productDbs)),
   }
 }

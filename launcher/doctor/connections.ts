@@ -4,7 +4,7 @@ import { connectionProblem } from '../../platform/connection.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import { groupDefinition } from '../../replication/operator/service.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { type PlannedProcess, planCluster } from '../cluster/plan.ts'
+import { type PlannedProcess, planCluster, replicaGroups, teamOf } from '../cluster/plan.ts'
 import type { ProcessStatus } from '../status/status.ts'
 import { error, type Finding, ok } from './finding.ts'
 
@@ -22,9 +22,9 @@ export async function checkConnections(
   { config }: Pick<Cluster, 'config'>,
   status: readonly ProcessStatus[],
 ): Promise<Finding[]> {
-  const findings = (['customers', 'products'] as const).map(async (group) => {
-    const members = planCluster(config).filter((plan) => plan.group === group)
-    const seen = status.filter((process) => process.group === group)
+  const findings = replicaGroups(config).map(async ({ name: group }) => {
+    const members = planCluster(config).filter((plan) => teamOf(plan) === group)
+    const seen = status.filter((process) => teamOf(process) === group)
     const answering = members.filter(({ name }) =>
       seen.some((one) => one.name === name && one.replication !== undefined),
     )

@@ -12,7 +12,7 @@ import {
   memberOf,
 } from '../../replication/operator/raft-status.ts'
 import { say } from '../../shop/cli/output.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { type Cluster, productsOf } from '../cluster/cluster.ts'
 import { formatMembers } from '../cluster/member-changes.ts'
 import { runningSupervisor } from '../processes/running.ts'
 import { connectToProducts, type ProductsConnection, withConnection } from './group.ts'
@@ -38,21 +38,21 @@ export function addMember(
     if (belongsToGroup(view, id)) {
       const { role, address } = memberOf(view, id) ?? {}
       say(`Member ${id} already belongs to the group, as a ${role} at ${address}.`)
-      say(`If it has lost its disk: ./agora members products replace ${id}`)
+      say(`If it has lost its disk: ./agora members ${productsOf(cluster).name} replace ${id}`)
       return exitCodes.conflict
     }
     const start = await ensureRunning(cluster, group, member)
     if (start.kind === 'failed') return failed(start.reason)
     const hint =
       `Member ${id} at ${formatHostPort(member)} does not ask for admission. See its log. It needs ` +
-      'PRODUCT_DBS with itself and the other members, and the CLUSTER_SECRET of the cluster.'
+      `${productsOf(cluster).variable} with itself and the other members, and the CLUSTER_SECRET of the cluster.`
     const joining = { hint, timeoutMs: joinTimeoutMs(start) }
     const outcome = await change(group, { kind: 'add', member, learner }, { ...waiting, joining })
     if (outcome.kind === 'refused' && start.kind === 'started') {
       await start.undo()
-      say(`${processName(id)} was stopped again.`)
+      say(`${processName(cluster, id)} was stopped again.`)
     }
-    if (outcome.kind === 'done') say(restartServers)
+    if (outcome.kind === 'done') say(restartServers(productsOf(cluster).variable))
     return outcome.exitCode
   })
 }
@@ -63,7 +63,7 @@ export function promoteMember(
   waiting: WaitOptions,
 ): Promise<ExitCode> {
   return withConnection(connectToProducts(cluster), async (group) => {
-    if (isUnknown(await group.look(), id)) return noSuchMember(id)
+    if (isUnknown(await group.look(), id)) return noSuchMember(cluster, id)
     return (await change(group, { kind: 'promote', id }, waiting)).exitCode
   })
 }
@@ -77,7 +77,7 @@ export function removeMember(
     const view = await group.look()
     const member = memberOf(view, id)
     if (member === undefined || (member.role === 'removed' && member.address === '')) {
-      return noSuchMember(id)
+      return noSuchMember(cluster, id)
     }
     if (isUnknown(view, id)) say(`Member ${id} does not belong to the group.`)
     else {
@@ -95,9 +95,9 @@ export function replaceMember(
 ): Promise<ExitCode> {
   return withConnection(connectToProducts(cluster), async (group) => {
     const view = await group.look()
-    const name = processName(id)
+    const name = processName(cluster, id)
     const member = memberOf(view, id)
-    if (member === undefined || isUnknown(view, id)) return noSuchMember(id)
+    if (member === undefined || isUnknown(view, id)) return noSuchMember(cluster, id)
     if (address === undefined && isHealthy(view, member)) {
       say(`Member ${id} is healthy: it runs and has its data. There is nothing to replace.`)
       say(`To try how a lost disk is replaced: ./agora restart ${name} --wipe`)
@@ -117,7 +117,8 @@ export function replaceMember(
       await start.undo()
       say(`${name} runs at its old address again.`)
     }
-    if (outcome.kind === 'done' && address !== undefined) say(restartServers)
+    if (outcome.kind === 'done' && address !== undefined)
+      say(restartServers(productsOf(cluster).variable))
     return outcome.exitCode
   })
 }
@@ -129,7 +130,7 @@ export function transferLeadership(
 ): Promise<ExitCode> {
   return withConnection(connectToProducts(cluster), async (group) => {
     const view = await group.look()
-    if (to !== undefined && isUnknown(view, to)) return noSuchMember(to)
+    if (to !== undefined && isUnknown(view, to)) return noSuchMember(cluster, to)
     if (to !== undefined && view.leader === to) {
       say(`Member ${to} is already the leader.`)
       return exitCodes.ok
@@ -148,9 +149,9 @@ function isHealthy({ outsiders }: RaftGroupStatus, member: RaftMemberStatus): bo
   return isHeard && outside === undefined && problem === '' && !outsiders.includes(id)
 }
 
-const restartServers =
-  'The servers call the members that PRODUCT_DBS contained when they were started. To make them call\n' +
-  'this member, too, restart them one after the other. On several machines, change PRODUCT_DBS first.'
+const restartServers = (variable: string): string =>
+  `The servers call the members that ${variable} contained when they were started. To make them call\n` +
+  `this member, too, restart them one after the other. On several machines, change ${variable} first.`
 
 /** A new process first creates a PostgreSQL cluster. On a busy machine that takes many seconds. */
 function joinTimeoutMs(start: StartResult | undefined): number {
@@ -167,8 +168,8 @@ function isUnknown(view: RaftGroupStatus, id: MemberId): boolean {
   return view.leader !== undefined && !belongsToGroup(view, id)
 }
 
-function noSuchMember(id: MemberId): ExitCode {
-  say(`There is no member ${id}. To list the members: ./agora members products`)
+function noSuchMember(cluster: Cluster, id: MemberId): ExitCode {
+  say(`There is no member ${id}. To list the members: ./agora members ${productsOf(cluster).name}`)
   return exitCodes.notFound
 }
 
@@ -187,7 +188,7 @@ async function ensureRunning(
   }
   try {
     const start = await startMember(cluster, member)
-    const name = processName(member.id)
+    const name = processName(cluster, member.id)
     if (start.kind === 'started')
       say(`Started ${name}. Its log: ${cluster.directory.logPath(name)}`)
     return start
@@ -197,13 +198,13 @@ async function ensureRunning(
   }
 }
 
-function howToStart({ config }: Cluster, member: Member, problem = ''): string {
-  const others = config.productDbs.filter(({ id }) => id !== member.id)
+function howToStart(cluster: Cluster, member: Member, problem = ''): string {
+  const others = productsOf(cluster).members.filter(({ id }) => id !== member.id)
   const members = formatMembers([...others, member].sort((a, b) => a.id - b.id))
   return [
     `No member ${member.id} runs at ${formatHostPort(member)}${problem && ` (${problem})`}.`,
     'Start it on its machine, with an empty data directory, then repeat this command:',
-    `  PRODUCT_DBS=${members} \\`,
+    `  ${productsOf(cluster).variable}=${members} \\`,
     '    CLUSTER_SECRET=… ./agora start-server-group products',
   ].join('\n')
 }
@@ -213,11 +214,12 @@ async function stopRemovedMember(
   id: MemberId,
   { purge }: { readonly purge: boolean },
 ): Promise<ExitCode> {
-  const name = processName(id)
-  const { directory, config } = cluster
+  const name = processName(cluster, id)
+  const { directory } = cluster
   if (runningSupervisor(directory) === undefined || directory.findProcess(name) === undefined) {
-    const members = formatMembers(config.productDbs.filter((member) => member.id !== id))
-    say(`Stop ${name} on its machine, and set PRODUCT_DBS=${members} on all machines.`)
+    const { variable, members } = productsOf(cluster)
+    const rest = formatMembers(members.filter((member) => member.id !== id))
+    say(`Stop ${name} on its machine, and set ${variable}=${rest} on all machines.`)
     return exitCodes.ok
   }
   if (!(await stopMember(cluster, id))) {

@@ -2,9 +2,15 @@
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { type HostPort, type Member, parseHostPort, parseMember } from '../../common/host-port.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
+import {
+  groupNumbers,
+  productGroupName,
+  productGroupOf,
+  SLOTS,
+} from '../../common/product-groups.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { type Cluster, operatorCluster } from '../cluster/cluster.ts'
-import type { DatabaseGroup } from '../cluster/plan.ts'
+import { aboutProducts, type Cluster, operatorCluster } from '../cluster/cluster.ts'
+import type { ReplicaGroup } from '../cluster/plan.ts'
 import type { WaitOptions } from './request-change.ts'
 import { addUnsupportedCommands, sharingMembers } from './unsupported.ts'
 
@@ -29,10 +35,18 @@ export function addMembersCommands(program: Command, dataDirOption: () => Option
   const members = program
     .command('members')
     .description('show the members of a database group; add, remove or replace members')
-    .addHelpText('after', '\nTo change the products group: ./agora members products --help')
+    .addHelpText(
+      'after',
+      '\nTo change the products group: ./agora members products --help\n' +
+        'Further products groups are called products2, products3 and so on.',
+    )
   addUnsupportedCommands(addShow(members, 'customers', dataDirOption))
-  const products = addShow(members, 'products', dataDirOption)
+  for (const number of groupNumbers(SLOTS)) {
+    addChanges(addShow(members, productGroupName(number), dataDirOption), number, dataDirOption)
+  }
+}
 
+function addChanges(products: Command, number: number, dataDirOption: () => Option): void {
   const addChange = (name: string, description: string): Command =>
     products
       .command(name)
@@ -46,7 +60,7 @@ export function addMembersCommands(program: Command, dataDirOption: () => Option
     command: (commands: Commands, cluster: Cluster, waiting: WaitOptions) => Promise<number>,
   ): Promise<void> => {
     const waiting = { wait, timeoutMs: timeout * 1_000 }
-    const cluster = operatorCluster(dataDir)
+    const cluster = aboutProducts(operatorCluster(dataDir), number)
     if (cluster.config.engines.products === 'postgres') {
       process.stderr.write(`${sharingMembers}\n`)
       process.exitCode = exitCodes.error
@@ -94,9 +108,14 @@ export function addMembersCommands(program: Command, dataDirOption: () => Option
     )
 }
 
-function addShow(members: Command, group: DatabaseGroup, dataDirOption: () => Option): Command {
+function addShow(
+  members: Command,
+  group: ReplicaGroup['name'],
+  dataDirOption: () => Option,
+): Command {
+  const number = productGroupOf(group)
   return members
-    .command(group)
+    .command(group, { hidden: number > 1 })
     .description(`show the members of the ${group} group`)
     .enablePositionalOptions()
     .addOption(
@@ -110,8 +129,13 @@ function addShow(members: Command, group: DatabaseGroup, dataDirOption: () => Op
     .addHelpText('after', showHelp)
     .action(async ({ dataDir, output, json, watch }) => {
       const { showMembers } = await import('./show.ts')
+      const cluster = aboutProducts(operatorCluster(dataDir), number)
       const options = { json: json === true || output === 'json', watch: watch === true }
-      process.exitCode = await showMembers(operatorCluster(dataDir), group, options)
+      process.exitCode = await showMembers(
+        cluster,
+        group === 'customers' ? group : 'products',
+        options,
+      )
     })
 }
 

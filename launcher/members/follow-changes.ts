@@ -1,7 +1,7 @@
 /** Applies the changes that `./agora members` writes to members.json to a running cluster. */
 import { say } from '../../shop/cli/output.ts'
 import { type Cluster, withMemberChanges } from '../cluster/cluster.ts'
-import { readMemberChanges } from '../cluster/member-changes.ts'
+import { readChangesFile } from '../cluster/member-changes.ts'
 
 const pollMs = 1_000
 
@@ -10,7 +10,7 @@ export function followMemberChanges(
   cluster: Cluster,
   { signal, apply }: { readonly signal: AbortSignal; apply(changed: Cluster): Promise<void> },
 ): void {
-  const read = (): string => JSON.stringify([...readMemberChanges(cluster.directory)])
+  const read = (): string => JSON.stringify(readChangesFile(cluster.directory))
   let applied = read()
   let reportedProblem = ''
   const poll = async (): Promise<void> => {

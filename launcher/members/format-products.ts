@@ -3,8 +3,8 @@ import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import type { RaftGroupStatus, RaftMemberStatus } from '../../replication/operator/raft-status.ts'
 import { formatDuration } from './format.ts'
 
-export function formatProducts(view: RaftGroupStatus, width?: number): string {
-  const lines = [`products: ${headline(view)}`]
+export function formatProducts(view: RaftGroupStatus, width?: number, name = 'products'): string {
+  const lines = [`${name}: ${headline(view)}`]
   if (view.changing) lines.push('A change of the members is in progress.')
   if (view.transferring) lines.push('The leadership is being transferred.')
   if (!view.writable) lines.push(`The group takes no writes: ${view.reason}`)

@@ -4,10 +4,9 @@ import type {
   SharingGroupStatus,
   SharingMemberStatus,
 } from '../../replication/operator/sharing-status.ts'
-import type { DatabaseGroup } from '../cluster/plan.ts'
 
 export function formatSharing(
-  group: DatabaseGroup,
+  group: string,
   { writable, reason, members }: SharingGroupStatus,
   width?: number,
 ): string {

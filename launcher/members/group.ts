@@ -10,7 +10,7 @@ import {
   type SharingGroupStatus,
   sharingGroupStatus,
 } from '../../replication/operator/sharing-status.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { type Cluster, productsOf } from '../cluster/cluster.ts'
 import type { DatabaseGroup } from '../cluster/plan.ts'
 
 export type GroupConnection<View> = {
@@ -29,7 +29,7 @@ export function connectToCustomers(cluster: Cluster): GroupConnection<SequencerG
 }
 
 export function connectToProducts(cluster: Cluster): ProductsConnection {
-  const configured = cluster.config.productDbs
+  const configured = productsOf(cluster).members
   return connect(cluster, 'products', configured, (answers) => raftGroupStatus(answers, configured))
 }
 
@@ -38,8 +38,8 @@ export function connectToSharing(
   cluster: Cluster,
   group: DatabaseGroup,
 ): GroupConnection<SharingGroupStatus> {
-  const { customerDbs, productDbs } = cluster.config
-  const configured = group === 'customers' ? customerDbs : productDbs
+  const configured =
+    group === 'customers' ? cluster.config.customerDbs : productsOf(cluster).members
   return connect(cluster, group, configured, (answers) => sharingGroupStatus(answers, configured))
 }
 

@@ -8,7 +8,7 @@ import { formatHostPort, type Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import { removePostgresData } from '../../platform/postgres/embedded/embedded-server.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
-import { type Cluster, withProductMembers } from '../cluster/cluster.ts'
+import { type Cluster, productsOf, withProductMembers } from '../cluster/cluster.ts'
 import { readMemberChanges, writeMemberChange } from '../cluster/member-changes.ts'
 import { planCluster } from '../cluster/plan.ts'
 import { isThisMachine, portProblems } from '../processes/ports.ts'
@@ -17,8 +17,8 @@ import { isRunning, runningSupervisor } from '../processes/running.ts'
 const startTimeoutMs = 30_000
 const stopTimeoutMs = 20_000
 
-export function processName(id: MemberId): string {
-  return `products-${id}`
+export function processName(cluster: Cluster, id: MemberId): string {
+  return `${productsOf(cluster).name}-${id}`
 }
 
 /** Whether the cluster of this data directory can run a process at this address. */
@@ -40,21 +40,22 @@ export type StartResult =
  * collides with another one.
  */
 export async function startMember(cluster: Cluster, member: Member): Promise<StartResult> {
-  const { directory, config } = cluster
+  const { directory } = cluster
+  const { number, members } = productsOf(cluster)
   const { id, host, port } = member
-  const name = processName(id)
+  const name = processName(cluster, id)
   const running = directory.findProcess(name)
   if (running?.host === host && running.port === port) return { kind: 'already running' }
-  const others = config.productDbs.filter((other) => other.id !== id)
+  const others = members.filter((other) => other.id !== id)
   const planned = planCluster(withProductMembers(cluster, [...others, member]).config)
   const problems = await portProblems(planned.filter((plan) => plan.name === name))
   if (problems.length > 0) return { kind: 'failed', reason: problems.join('\n') }
 
-  const before = readMemberChanges(directory).get(id)
+  const before = readMemberChanges(directory, number).get(id)
   directory.release(name)
-  writeMemberChange(directory, id, formatHostPort(member))
+  writeMemberChange(directory, id, formatHostPort(member), number)
   const undo = async (): Promise<void> => {
-    writeMemberChange(directory, id, before)
+    writeMemberChange(directory, id, before, number)
     await hasStopped(cluster, name, port)
   }
   const hasStarted = (): boolean => {
@@ -71,9 +72,9 @@ export async function startMember(cluster: Cluster, member: Member): Promise<Sta
  */
 export async function stopMember(cluster: Cluster, id: MemberId): Promise<boolean> {
   const { directory } = cluster
-  const name = processName(id)
+  const name = processName(cluster, id)
   const running = directory.findProcess(name)
-  writeMemberChange(directory, id, null)
+  writeMemberChange(directory, id, null, productsOf(cluster).number)
   directory.release(name)
   return running === undefined || (await hasStopped(cluster, name, running.port))
 }

@@ -132,7 +132,7 @@ async function follow(
     }
     if (elapsedMs > timeoutMs) {
       say(`Not finished after ${timeoutMs / 1_000} s: ${progress.message}.`)
-      say('The group continues by itself. To see how far it is: ./agora members products')
+      say('The group continues by itself. ./agora members shows how far it is.')
       return unknown
     }
     if (progress.message !== reported && elapsedMs - reportedAtMs > reportEveryMs) {

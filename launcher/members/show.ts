@@ -1,6 +1,6 @@
 /** `./agora members GROUP`: shows the members of a group. */
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { type Cluster, productsOf } from '../cluster/cluster.ts'
 import type { DatabaseGroup } from '../cluster/plan.ts'
 import { printResult } from '../status/print.ts'
 import { formatCustomers } from './format-customers.ts'
@@ -22,13 +22,12 @@ export function showMembers(
   group: DatabaseGroup,
   { json, watch }: ShowOptions,
 ): Promise<number> {
+  const name = group === 'products' ? productsOf(cluster).name : group
   if (cluster.config.engines[group] === 'postgres') {
-    return show(connectToSharing(cluster, group), (view, width) =>
-      formatSharing(group, view, width),
-    )
+    return show(connectToSharing(cluster, group), (view, width) => formatSharing(name, view, width))
   }
   return group === 'products'
-    ? show(connectToProducts(cluster), formatProducts)
+    ? show(connectToProducts(cluster), (view, width) => formatProducts(view, width, name))
     : show(connectToCustomers(cluster), formatCustomers)
 
   function show<View extends { readonly writable: boolean }>(
@@ -38,7 +37,7 @@ export function showMembers(
     const look = async (width: number | undefined) => {
       const view = await connection.look()
       return {
-        text: json ? JSON.stringify({ group, ...view }) : format(view, width),
+        text: json ? JSON.stringify({ group: name, ...view }) : format(view, width),
         exitCode: view.writable ? exitCodes.ok : exitCodes.error,
       }
     }

@@ -12,7 +12,7 @@ import { createMetrics } from '../../platform/metrics.ts'
 import { createRequestLog } from '../../platform/request-log.ts'
 import { say } from '../../shop/cli/output.ts'
 import { type Cluster, withMemberChanges } from '../cluster/cluster.ts'
-import { type PlannedProcess, planCluster } from '../cluster/plan.ts'
+import { type PlannedProcess, planCluster, teamOf } from '../cluster/plan.ts'
 import { trustedBy } from '../processes/readiness.ts'
 import { askReplica } from '../status/status.ts'
 
@@ -46,8 +46,8 @@ export async function serveMetrics(cluster: Cluster, address: HostPort): Promise
 
 /** For the service discovery of Prometheus (http_sd_configs). `host`: where it reaches this one. */
 function targetOf(plan: PlannedProcess, host: string) {
-  const { name, group } = plan
-  const labels = { process: name, group, instance: formatHostPort(plan) }
+  const { name } = plan
+  const labels = { process: name, group: teamOf(plan), instance: formatHostPort(plan) }
   return { targets: [host], labels: { ...labels, __metrics_path__: `/metrics/${name}` } }
 }
 

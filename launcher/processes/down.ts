@@ -97,7 +97,7 @@ export async function stopLeftovers(directory: ClusterDirectory): Promise<Leftov
   return { stopped, elsewhere }
 }
 
-const processName = '((customers|products|seller|buyer|(admin|order)-portal)-\\d+|payment)'
+const processName = '((customers|products\\d*|seller|buyer|(admin|order)-portal)-\\d+|payment)'
 /** What a cluster writes, beside its databases. The same folders may have files of others. */
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
@@ -136,7 +136,7 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
 }
 
 function replicaFolders({ path, group }: ClusterDirectory): string[] {
-  const prefix = new RegExp(`^(${group ?? 'customers|products'})-\\d+$`)
+  const prefix = new RegExp(`^(${group ?? 'customers|products'})\\d*-\\d+$`)
   return namesIn(path).filter((name) => prefix.test(name))
 }
 

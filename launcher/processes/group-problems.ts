@@ -3,7 +3,8 @@
  * finds replicas that run but do not belong to their group.
  */
 import type { MemberId } from '../../common/member.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
+import { aboutProducts, type Cluster } from '../cluster/cluster.ts'
 import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
 import { formatList } from '../members/format.ts'
 
@@ -26,28 +27,35 @@ export function watchGroups(
   timeoutMs: number,
 ): GroupWatch {
   const { engines } = cluster.config
-  const products = connectToProducts(cluster)
+  const products = groupNumbers(cluster.config.productGroups.length).map((number) => {
+    const name = productGroupName(number)
+    const report = problemReporter((reason, missing) => {
+      const who = missing.length === 0 ? '' : ` No answer from ${formatList('member', missing)}.`
+      say(`${name}: ${reason}${who}`)
+    })
+    return { name, report, ...connectToProducts(aboutProducts(cluster, number)) }
+  })
   const customers =
     engines.customers === 'postgres'
       ? connectToSharing(cluster, 'customers')
       : connectToCustomers(cluster)
   const reportCustomers = problemReporter((reason) => say(`customers: ${reason}`))
-  const reportProducts = problemReporter((reason, missing) => {
-    const who = missing.length === 0 ? '' : ` No answer from ${formatList('member', missing)}.`
-    say(`products: ${reason}${who}`)
-  })
-  let outside = new Map<string, string>()
+  const outside = new Map<string, string | undefined>()
   let isStopped = false
   const look = async (): Promise<void> => {
-    const [productsState, customersState] = await Promise.all([products.look(), customers.look()])
+    const [customersState, productsStates] = await Promise.all([
+      customers.look(),
+      Promise.all(products.map(async (group) => ({ ...group, state: await group.look() }))),
+    ])
     if (isStopped) return
-    // Without a leader, the group is still being formed, and no member is outside it.
-    const members = productsState.leader === undefined ? [] : productsState.members
-    outside = new Map(
-      members.flatMap(({ id, outside }) => (outside ? [[`products-${id}`, outside]] : [])),
-    )
+    outside.clear()
     reportCustomers(customersState)
-    reportProducts(productsState)
+    for (const { name, report, state } of productsStates) {
+      // Without a leader, the group is still being formed, and no member is outside it.
+      const members = state.leader === undefined ? [] : state.members
+      for (const member of members) outside.set(`${name}-${member.id}`, member.outside)
+      report(state)
+    }
     timer = setTimeout(look, lookEveryMs)
   }
   let timer = setTimeout(look, Math.min(firstLookMs, timeoutMs / 3))
@@ -56,8 +64,7 @@ export function watchGroups(
     stop: () => {
       isStopped = true
       clearTimeout(timer)
-      products.close()
-      customers.close()
+      for (const one of [...products, customers]) one.close()
     },
   }
 }

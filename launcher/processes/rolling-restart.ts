@@ -6,7 +6,7 @@
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../shop/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { Group } from '../cluster/plan.ts'
+import { type Group, teamOf } from '../cluster/plan.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
 import { stopForRestart, supervisedProcesses } from './control.ts'
@@ -39,7 +39,8 @@ export async function restartRolling(
   const targets = supervised.filter(
     ({ process: { name, group, state } }) =>
       state !== 'stopping' &&
-      (only === undefined || [name, group, group.replace(/s$/, '')].includes(only)),
+      (only === undefined ||
+        [name, teamOf({ name, group }), group, group.replace(/s$/, '')].includes(only)),
   )
   if (targets.length === 0) {
     const names = new Set(supervised.map(({ process }) => process.name))
@@ -90,7 +91,9 @@ async function restart(
   const { part, process } = target
   const { name, group } = process
   const problemsNow = async (): Promise<Map<string, string>> =>
-    groupProblems(await readStatus(cluster, group))
+    groupProblems(
+      (await readStatus(cluster, group)).filter((one) => teamOf(one) === teamOf(process)),
+    )
 
   const missing = await whatRemains(timeoutMs, async () => {
     const problems = await problemsNow()

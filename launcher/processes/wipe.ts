@@ -3,11 +3,12 @@
  * disk had been replaced. Refused if the group cannot spare this disk.
  */
 import { type MemberId, memberId } from '../../common/member.ts'
+import { productGroupOf } from '../../common/product-groups.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { memberOf } from '../../replication/operator/raft-status.ts'
 import { say } from '../../shop/cli/output.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { aboutProducts, type Cluster, productsOf } from '../cluster/cluster.ts'
 import { isDatabaseGroup } from '../cluster/plan.ts'
 import { connectToCustomers, connectToProducts, withConnection } from '../members/group.ts'
 import { deleteReplicaData } from '../members/member-process.ts'
@@ -21,13 +22,14 @@ const returnWait = { timeoutMs: 60_000, pollMs: 200 }
 
 /** Resolves with the exit code. `restart` also starts a replica that `./agora kill` holds down. */
 export async function wipe(
-  cluster: Cluster,
+  whole: Cluster,
   name: string,
   { restart }: { readonly restart: boolean },
 ): Promise<ExitCode> {
-  const { directory } = cluster
+  const { directory } = whole
   const found = findRecorded(directory, name)
   if (typeof found === 'number') return found
+  const cluster = aboutProducts(whole, productGroupOf(name))
   const { group } = found.process
   if (!isDatabaseGroup(group)) {
     say(`${name} has no database. Only replicas of customers and products can be wiped.`)
@@ -68,15 +70,16 @@ export async function wipe(
 
 /** Waits until a products replica knows that the group must admit it again. */
 async function isOutside(cluster: Cluster, id: MemberId): Promise<ExitCode> {
+  const { name } = productsOf(cluster)
   const isDone = await withConnection(connectToProducts(cluster), ({ look }) =>
     waitFor(async () => memberOf(await look(), id)?.outside !== undefined, returnWait),
   )
   if (!isDone) {
-    say(`It does not answer yet. Its log: ${cluster.directory.logPath(`products-${id}`)}`)
+    say(`It does not answer yet. Its log: ${cluster.directory.logPath(`${name}-${id}`)}`)
     return exitCodes.error
   }
   say('Its disk is empty. It does not count as a member until you confirm that its data is lost:')
-  say(`  ./agora members products replace ${id}`)
+  say(`  ./agora members ${name} replace ${id}`)
   return exitCodes.ok
 }
 

@@ -6,6 +6,7 @@ import { styled } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { notMemberReason } from '../../replication/replica/status.ts'
 import type { ReplicaStatus } from '../../replication/replica/status.ts'
+import { teamOf } from '../cluster/plan.ts'
 import type { ProcessStatus } from './status.ts'
 
 type Row = ProcessStatus & { readonly state: string; readonly details: string }
@@ -105,7 +106,9 @@ function describeView(details: ReplicaStatus['protocolDetails']): string {
 }
 
 /** The latest comparison of the rows of all replicas, as one of them knows it. */
-export function describeComparison({ group, replication }: ProcessStatus): string[] {
+export function describeComparison(process: ProcessStatus): string[] {
+  const { replication } = process
+  const group = teamOf(process)
   const check = replication?.lastCheck
   if (check === undefined) return []
   const { outcome, position, equal, differing, missing, unlike, tables } = check

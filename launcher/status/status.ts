@@ -6,7 +6,13 @@ import { createProductsClient } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/log.ts'
 import type { ReplicaStatus, StatusReply } from '../../replication/replica/status.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { type Group, isDatabaseGroup, type PlannedProcess, planCluster } from '../cluster/plan.ts'
+import {
+  type Group,
+  isDatabaseGroup,
+  type PlannedProcess,
+  planCluster,
+  teamOf,
+} from '../cluster/plan.ts'
 import { type Probe, probe } from '../processes/readiness.ts'
 import { isPaused, runningParts, runningProcesses } from '../processes/running.ts'
 import { lastFatalError } from './last-error.ts'
@@ -123,11 +129,10 @@ export const nothingWorks = 15
  * down.
  */
 export function statusExitCode(processes: readonly ProcessStatus[]): number {
-  const writable = new Set(
-    processes.filter(({ replication }) => replication?.writable).map(({ group }) => group),
-  )
-  return processes.reduce((code, { group, probe }) => {
-    const isWorking = isDatabaseGroup(group) ? writable.has(group) : probe.ready
+  const writable = new Set(processes.filter(({ replication }) => replication?.writable).map(teamOf))
+  return processes.reduce((code, process) => {
+    const { group, probe } = process
+    const isWorking = isDatabaseGroup(group) ? writable.has(teamOf(process)) : probe.ready
     return isWorking ? code : code | exitBits[group]
   }, 0)
 }

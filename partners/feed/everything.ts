@@ -33,8 +33,8 @@ export async function* followEverything(
   feeds: Feeds,
   { cursor, signal, onProblem }: Pick<FollowOptions, 'cursor' | 'signal' | 'onProblem'>,
 ): AsyncGenerator<Batch, void> {
-  const given = cursor === '' || cursor === fromNow ? [cursor, cursor] : cursor.split(separator)
-  if (given.length !== groups.length || (cursor !== '' && given.includes(''))) throw notACursor()
+  const given = cursor === '' || cursor === fromNow ? [cursor, cursor] : inTwo(cursor)
+  if (cursor !== '' && given.includes('')) throw notACursor()
   const deadline = { atUnixMs: Date.now() + startTimeoutMs }
   const latest: Page[] = await Promise.all(
     groups.map((group, place) =>
@@ -61,6 +61,12 @@ export async function* followEverything(
   } finally {
     ended.abort()
   }
+}
+
+/** The second part has a position for each products group. */
+function inTwo(cursor: string): string[] {
+  const [customers = '', ...products] = cursor.split(separator)
+  return [customers, products.join(separator)]
 }
 
 /** Whatever comes first, until a source ends or throws. Each source is at most one value ahead. */

@@ -12,7 +12,7 @@ import { startCheckSchedule } from './schedule.ts'
 
 export type CheckedReplica = {
   readonly check: ConsistencyCheck
-  readonly group: 'customers' | 'products'
+  readonly group: string
   readonly self: MemberId
   readonly log: CheckLog
   readonly database: {

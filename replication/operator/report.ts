@@ -106,7 +106,13 @@ const reportSchema = z.object({
   reason: text,
   appliedIndex: z.number(),
   members: z.array(member),
-  madeWith: optional(z.object({ members: optional(z.array(id)), currency: text })),
+  madeWith: optional(
+    z.object({
+      members: optional(z.array(id)),
+      currency: text,
+      productGroup: optional(z.number()),
+    }),
+  ),
   protocolDetails: z.object({ ...raftDetails, ...sequencerDetails, ...postgresDetails }),
   /** While the member fetches or installs the state of another one. */
   stateTransfer: optional(stateTransfer),

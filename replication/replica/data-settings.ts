@@ -1,5 +1,6 @@
 /** Compares the settings that data was made with to those of now, and says what is wrong. */
 import type { MemberId } from '../../common/member.ts'
+import { productDbsVariable } from '../../common/product-groups.ts'
 import { deriveKey } from '../../platform/cluster-key.ts'
 import type { DataSettings } from '../replicated-log.ts'
 
@@ -19,6 +20,12 @@ export function contradictions(data: string, made: DataSettings, now: DataSettin
     problems.push(
       `${data} has prices in ${made.currency}, and CURRENCY is ${now.currency}. Set ` +
         `CURRENCY=${made.currency} on all machines. Another currency needs new data.`,
+    )
+  }
+  const [before, here] = [made.productGroup ?? 1, now.productGroup ?? 1]
+  if (before !== here) {
+    problems.push(
+      `${data} belongs to products group ${before}, and ${productDbsVariable(here)} lists it.`,
     )
   }
   return problems

@@ -4,8 +4,9 @@ import { unreachable } from '../../common/assert.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Postgres } from '../../platform/postgres/postgres.ts'
 import { LogCorruption } from '../storage/framing.ts'
+import { groupNameOf, type Named } from './plan.ts'
 
-type ReplicaId = { readonly group: 'customers' | 'products'; readonly self: MemberId }
+type ReplicaId = Named & { readonly self: MemberId }
 
 /** The replica's log or database files are corrupt. */
 export class DamagedReplica extends Error {
@@ -18,11 +19,11 @@ export class DamagedReplica extends Error {
  */
 export async function explainFailure(
   error: unknown,
-  { group, self, postgres }: ReplicaId & { readonly postgres: Postgres | undefined },
+  { postgres, ...replica }: ReplicaId & { readonly postgres: Postgres | undefined },
 ): Promise<unknown> {
   if (!isDamage(error)) return (await postgres?.explain(error)) ?? error
-  const what = `What ${group}-${self} has stored is damaged: ${error.message}.`
-  const message = `${what} This replica must not use it. ${howToReplace({ group, self })}`
+  const what = `What ${groupNameOf(replica)}-${replica.self} has stored is damaged: ${error.message}.`
+  const message = `${what} This replica must not use it. ${howToReplace(replica)}`
   return new DamagedReplica(message, { cause: error })
 }
 
@@ -33,12 +34,14 @@ function isDamage(error: unknown): error is Error {
 }
 
 /** Advice for a replica whose data cannot be used any more. */
-export function howToReplace({ group, self }: ReplicaId): string {
+export function howToReplace(replica: ReplicaId): string {
+  const { group, self } = replica
+  const name = groupNameOf(replica)
   switch (group) {
     case 'products':
       return (
-        `Delete its data with ./agora wipe products-${self}, then let the group take the empty ` +
-        `replica in its place: ./agora members products replace ${self}`
+        `Delete its data with ./agora wipe ${name}-${self}, then let the group take the empty ` +
+        `replica in its place: ./agora members ${name} replace ${self}`
       )
     case 'customers':
       return (

@@ -10,7 +10,7 @@ import type { Client, ClientBase } from 'pg'
 import { GroupAdmin } from '../operator/client.ts'
 import type { DataSettings } from '../replicated-log.ts'
 import { contradictions, otherSecret, secretDigest } from './data-settings.ts'
-import { type ReplicaPlan, replicaName } from './plan.ts'
+import { groupNameOf, type Named, type ReplicaPlan, replicaName } from './plan.ts'
 
 /** The message is for the operator and says what to do. */
 export class UnfitData extends Error {
@@ -31,7 +31,7 @@ const tableSql = `
     identity jsonb NOT NULL
   );`
 
-type Plan = Pick<ReplicaPlan<never, never>, 'group' | 'self' | 'members' | 'madeWith' | 'config'>
+type Plan = Named & Pick<ReplicaPlan<never, never>, 'self' | 'members' | 'madeWith' | 'config'>
 
 export class DataIdentity {
   readonly #plan: Plan
@@ -97,7 +97,7 @@ export class DataIdentity {
     try {
       for (const { report } of await admin.askAll()) {
         if (report?.madeWith === undefined || report.self === self.id) continue
-        const data = `The data of ${group}-${report.self}`
+        const data = `The data of ${groupNameOf(this.#plan)}-${report.self}`
         const [problem] = contradictions(data, report.madeWith, madeWith)
         if (problem !== undefined) throw new UnfitData(problem)
       }

@@ -28,6 +28,8 @@ import type { DatabaseWatch } from './watch/database-watch.ts'
 
 export type ReplicaPlan<Body extends { readonly type: string }, M> = {
   readonly group: 'customers' | 'products'
+  /** If there are several groups of this kind, such as `products2`. Default: `group`. */
+  readonly groupName?: string
   readonly protocolName: GroupStatus['protocol']
   readonly self: Member
   readonly members: readonly Member[]
@@ -64,8 +66,14 @@ export type ReplicaService = RpcService & {
 }
 
 /** `customers-0`: the name of the process, and of its directory in DATA_DIR. */
-export function replicaName(plan: Pick<ReplicaPlan<never, never>, 'group' | 'self'>): string {
-  return `${plan.group}-${plan.self.id}`
+export function replicaName(plan: Named & Pick<ReplicaPlan<never, never>, 'self'>): string {
+  return `${groupNameOf(plan)}-${plan.self.id}`
+}
+
+export type Named = Pick<ReplicaPlan<never, never>, 'group' | 'groupName'>
+
+export function groupNameOf({ group, groupName }: Named): string {
+  return groupName ?? group
 }
 
 export type ReplicaContext = {

@@ -31,7 +31,7 @@ import type { Engine, EngineOptions } from './engine.ts'
 import { explainFailure, howToReplace } from './failures.ts'
 import { DataIdentity } from './identity.ts'
 import { createReplicaMetrics } from './watch/metrics.ts'
-import { replicaName } from './plan.ts'
+import { groupNameOf, replicaName } from './plan.ts'
 
 /** What both steps need. */
 type Start<Body extends { readonly type: string }, M> = EngineOptions<Body, M> & {
@@ -47,11 +47,11 @@ export async function openReplicated<Body extends { readonly type: string }, M>(
   options: EngineOptions<Body, M>,
 ): Promise<Engine<Body>> {
   const { plan, logger, onFatal } = options
-  const { group, self } = plan
+  const { self } = plan
   const check = new ConsistencyCheck({ self: self.id, clock: systemClock, logger })
   let opened: Opened<Body, M> | undefined
   const explain = (error: unknown) =>
-    explainFailure(error, { group, self: self.id, postgres: opened?.database.postgres })
+    explainFailure(error, { ...plan, self: self.id, postgres: opened?.database.postgres })
   const onFailed = (error: unknown): void => void explain(error).then(onFatal, () => onFatal(error))
   try {
     opened = await open({ ...options, check, onFailed })
@@ -157,11 +157,18 @@ async function drive<Body extends { readonly type: string }, M>(
   stops.add(() => databaseWatch.stop())
 
   const startWatches = (): void => {
-    const shared = { ...opened, group, self: self.id, log: driver, clock: pollClock, metrics }
+    const shared = {
+      ...opened,
+      group: groupNameOf(plan),
+      self: self.id,
+      log: driver,
+      clock: pollClock,
+      metrics,
+    }
     // A plan's own state machine does not report commands to `check`, so no check would have a
     // result.
     const intervalMs = plan.openStateMachine === undefined ? config.groupCheckIntervalMs : 0
-    const advice = howToReplace({ group, self: self.id })
+    const advice = howToReplace({ ...plan, self: self.id })
     const watches = [
       startConsistencyCheck({ ...shared, groupTimeMs, intervalMs, advice }),
       watchDiskSpace({ ...shared, directory: database.postgres.clusterDir }),

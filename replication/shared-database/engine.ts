@@ -16,7 +16,7 @@ import { readPool } from '../replica/database.ts'
 import type { Engine, EngineOptions } from '../replica/engine.ts'
 import { DataIdentity } from '../replica/identity.ts'
 import { createReplicaMetrics } from '../replica/watch/metrics.ts'
-import { type ReplicaPlan, replicaName } from '../replica/plan.ts'
+import { groupNameOf, type ReplicaPlan, replicaName } from '../replica/plan.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'
 import { isUpToDate } from '../state-machine/migrations.ts'
@@ -120,9 +120,10 @@ async function connect<Body extends { readonly type: string }, M>(
   plan: ReplicaPlan<Body, M>,
   { signal, former, members, traces }: ConnectOptions,
 ): Promise<Connected<Body>> {
-  const { group, application, config, readSettings } = plan
+  const { application, config, readSettings } = plan
+  const group = groupNameOf(plan)
   // The data belongs to the whole group, however many processes it has.
-  const madeWith = { currency: plan.madeWith.currency }
+  const madeWith = { ...plan.madeWith, members: undefined }
   const identity = new DataIdentity({ ...plan, members: [], madeWith }, group)
   const postgres = await openSharedPostgres({
     url: withDatabase(requireUrl(config), (name) => `${name || 'agora'}_${group}`),

@@ -19,7 +19,7 @@ export async function contentsOf(path: string): Promise<BackupContents> {
   for await (const line of readBackup(path)) {
     if ('format' in line) {
       for (const group of ['customers', 'products'] satisfies DatabaseGroup[]) {
-        for (const table of line.tables[group]) {
+        for (const table of line.tables[group] ?? []) {
           columns.set(
             `${group}.${table.name}`,
             table.columns.map(({ name }) => name),

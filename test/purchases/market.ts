@@ -4,7 +4,8 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Ports } from '../../buyer/purchase/ports.ts'
-import { purchaseRecords, reservations } from '../../buyer/purchase/services.ts'
+import { reservations } from '../../buyer/purchase/owners.ts'
+import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import { Turns } from '../../buyer/purchase/turns.ts'
 import { assert } from '../../common/assert.ts'
 import type { Card } from '../../common/card.ts'
@@ -17,7 +18,7 @@ import { apply as applyToProducts } from '../../db-products/application.ts'
 import type { ProductsCommand } from '../../db-products/commands/command.ts'
 import { productsService } from '../../db-products/service.ts'
 import { tokenHash } from '../../shop/sessions.ts'
-import type { Customers, Products } from '../../shop/groups.ts'
+import type { Customers, ProductGroup } from '../../shop/groups.ts'
 import { TOKEN } from '../../shop/testing/serve.ts'
 import { customersAnswers, productsAnswers } from './answers.ts'
 import { type Carry, Group } from './group.ts'
@@ -69,11 +70,11 @@ export async function openMarket(options: MarketOptions = {}) {
   }
   const groups = {
     customers: customers.clientOver<Customers>(carry),
-    products: products.clientOver<Products>(carry),
+    products: products.clientOver<ProductGroup>(carry),
   }
   const ports: Ports = {
     records: purchaseRecords(groups.customers),
-    reservations: reservations(groups.products),
+    reservations: reservations([groups.products]),
     payments: payments.clientOver(async (_deadline, effect) => effect()),
     screen: async () => undefined,
     boughtTogether: () => [],

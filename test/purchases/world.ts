@@ -3,7 +3,8 @@
  * payment service, and the ports of purchases over a network with faults.
  */
 import type { Ports } from '../../buyer/purchase/ports.ts'
-import { purchaseRecords, reservations } from '../../buyer/purchase/services.ts'
+import { reservations } from '../../buyer/purchase/owners.ts'
+import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { seededRandom } from '../../common/random.ts'
 import { apply as applyToCustomers } from '../../db-customers/application.ts'
@@ -12,7 +13,7 @@ import { customersService } from '../../db-customers/service.ts'
 import { apply as applyToProducts } from '../../db-products/application.ts'
 import type { ProductsCommand } from '../../db-products/commands/command.ts'
 import { productsService } from '../../db-products/service.ts'
-import type { Customers, Products } from '../../shop/groups.ts'
+import type { Customers, ProductGroup } from '../../shop/groups.ts'
 import { customersAnswers, productsAnswers } from './answers.ts'
 import type { PlantedBug } from './bugs.ts'
 import { Group } from './group.ts'
@@ -110,7 +111,9 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
       const client = payments.clientOver((by, effect) => pay(by ?? { atUnixMs: Infinity }, effect))
       const ports: Ports = {
         records: purchaseRecords(customersFrom(server)),
-        reservations: reservations(products.clientOver<Products>(carrier(server, 'products'))),
+        reservations: reservations([
+          products.clientOver<ProductGroup>(carrier(server, 'products')),
+        ]),
         payments: {
           ...client,
           processPayment: (request, deadline) => {

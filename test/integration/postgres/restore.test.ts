@@ -117,7 +117,7 @@ it('a replica that was down finds the restored items in searches, too', async ()
   const products = productsApplication('USD') as Application<Any>
   const stateMachine = await SqlStateMachine.open(database, products)
   const follower = new IndexFollower({ pool: database as never, rows: stateMachine.committedRows })
-  expect((await follower.catchUp()).size).toBe(0)
+  expect((await follower.catchUp()).lastSerial).toBe(0)
   const commands = jsonCommandCodec<Any>()
   const names = 'serial category seller_id price quantity held up down version created_at_ms'
   const itemColumns = [

@@ -1,0 +1,124 @@
+/**
+ * The units of a purchase, at all their owners. Each owner decides for itself, and holds its units
+ * under the purchase's id until it is told the outcome. So they can all be asked side by side, and
+ * again after any failure. Nothing else connects them.
+ */
+import { z } from 'zod'
+import { AppError, isRetryable } from '../../common/errors.ts'
+import { formatMoney } from '../../common/money.ts'
+import { groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
+import type { ProductGroup } from '../../shop/groups.ts'
+import { moneyOf } from '../../shop/wire.ts'
+import type { Reservations } from './ports.ts'
+import { contextOf } from './services.ts'
+
+const HINT_WITHIN_MS = 1_000
+
+export function reservations(groups: readonly ProductGroup[]): Reservations {
+  const at = (number: number): ProductGroup => {
+    const group = groups[number - 1]
+    if (group !== undefined) return group
+    const message = `This server does not know products group ${number}. See PRODUCT_GROUPS`
+    throw new AppError('UNAVAILABLE', { message })
+  }
+  /** Calls each group that has some of these lines, with its own. */
+  const atEach = <Line extends { readonly itemId: string }, Reply>(
+    lines: readonly Line[],
+    call: (group: ProductGroup, own: Line[]) => Promise<Reply>,
+  ): Promise<Reply[]> =>
+    Promise.all(
+      groupsOf(lines).map(async (number) => {
+        const own = lines.filter(({ itemId }) => groupOfItem(itemId) === number)
+        return await call(at(number), own)
+      }),
+    )
+  const settle =
+    (step: 'confirm' | 'release'): Reservations['confirm'] =>
+    async ({ id: purchaseId, lines }, deadline) => {
+      const request = { context: contextOf(step, purchaseId), purchaseId }
+      await atEach(lines, (group) => group[step](request, { deadline }))
+    }
+
+  return {
+    async seemInStock({ lines }, ofPurchase) {
+      const deadline = { ...ofPurchase, atUnixMs: Date.now() + HINT_WITHIN_MS }
+      const lists = await atEach(lines, (group, own) => {
+        const asked = { context: { local: true }, ids: own.map(({ itemId }) => itemId) }
+        return group.getItems(asked, { deadline })
+      }).catch(() => [])
+      const items = lists.flatMap((list) => list.items)
+      const leftOf = (itemId: string) => items.find(({ id }) => id === itemId)?.quantity ?? Infinity
+      return lines.every(({ itemId, quantity }) => leftOf(itemId) >= quantity)
+    },
+    async reserve({ purchaseId, buyerId, lines }, deadline) {
+      const request = { context: contextOf('reserve', purchaseId), purchaseId, buyerId }
+      // The first refusal ends it. It does not wait for owners that are slow, or down.
+      const replies = await atEach(lines, (group, own) =>
+        group.reserve({ ...request, lines: own }, { deadline }),
+      ).catch((error: unknown) => {
+        throw explained(error, { othersMayHold: groupsOf(lines).length > 1 })
+      })
+      return replies
+        .flatMap((reply) => reply.lines)
+        .map((line) => ({ ...line, price: moneyOf(line.price) }))
+    },
+    confirm: settle('confirm'),
+    release: settle('release'),
+    async countRefund({ id: refundId, purchaseId, lines, restock }, deadline) {
+      const request = {
+        context: contextOf('count refund', refundId),
+        refundId,
+        purchaseId,
+        restock,
+      }
+      await atEach(lines, (group, own) =>
+        group.countRefund({ ...request, lines: own }, { deadline }),
+      )
+    },
+    async listOrdersToRefund(limit, deadline) {
+      // A local read, so that an idle group is not woken.
+      const request = { context: { local: true }, limit }
+      const lists = await Promise.all(
+        groups.map((group) =>
+          group.listOrdersToRefund(request, { deadline }).catch((error: unknown) => {
+            // A group that is down must not hold up the refunds of the others.
+            if (error instanceof AppError && isRetryable(error)) return { json: [] }
+            throw error
+          }),
+        ),
+      )
+      return lists.flatMap(({ json }) => json.map((order) => JSON.parse(order)))
+    },
+    async closeOrder({ id }, deadline) {
+      const context = contextOf('close order', String(id))
+      await at(groupOfNumber(id)).closeStoreOrder({ context, id }, { deadline })
+    },
+  }
+}
+
+function groupsOf(lines: readonly { readonly itemId: string }[]): number[] {
+  return [...new Set(lines.map(({ itemId }) => groupOfItem(itemId)))]
+}
+
+/** The details of a refused reservation: the items that are the reason. */
+const refusedLines = z.array(
+  z.object({
+    itemId: z.string(),
+    available: z.number(),
+    price: z.object({ amount: z.number(), currency: z.string() }),
+  }),
+)
+
+/** The record keeps the message only, so it has to name the items. */
+function explained(error: unknown, more: { readonly othersMayHold: boolean }): unknown {
+  if (!(error instanceof AppError) || isRetryable(error)) return error
+  const sentences = refusedLines
+    .safeParse(error.details.lines)
+    .data?.map(({ itemId, available, price }) =>
+      error.code === 'PRICE_CHANGED'
+        ? `Item ${itemId} now costs ${formatMoney(price)}.`
+        : `Item ${itemId}: only ${available} left.`,
+    )
+  const message = sentences?.join(' ') ?? error.message
+  return new AppError(error.code, { message, details: { ...error.details, ...more }, cause: error })
+}

@@ -1,0 +1,52 @@
+/**
+ * How items are spread over several products groups (docs/product-groups.md).
+ *
+ * All numbers that a group gives out lie in its *slot*: group 2 has those from 2,000,000,001 on,
+ * group 3 those from 3,000,000,001 on, and the first group all below. So an id says where it is
+ * kept, and a group that is added later takes a free slot. Nothing moves.
+ */
+import { parseItemId } from './ids.ts'
+
+export const SLOTS = 8
+const SLOT_SIZE = 1_000_000_000
+
+/** Groups are numbered from 1. The first number of a group is one more than this. */
+export function slotStart(group: number): number {
+  return group === 1 ? 0 : group * SLOT_SIZE
+}
+
+/** Of an item's serial, a store, or an order of a store. There may be no such group. */
+export function groupOfNumber(number: number): number {
+  return Math.max(1, Math.floor(number / SLOT_SIZE))
+}
+
+export function groupOfItem(itemId: string): number {
+  return groupOfNumber(parseItemId(itemId)?.serial ?? 0)
+}
+
+/** `products`, `products2`, … Its replicas are `products2-0`, `products2-1`, … */
+export type ProductGroupName = 'products' | `products${number}`
+
+export function productGroupName(group: number): ProductGroupName {
+  return group === 1 ? 'products' : `products${group}`
+}
+
+/** For the name of a products group, or of one of its replicas. */
+export function productGroupOf(name: string): number {
+  return Number(/^products(\d+)/.exec(name)?.[1] ?? 1)
+}
+
+/** The variable that lists the members of a group. */
+export function productDbsVariable(group: number): string {
+  return group === 1 ? 'PRODUCT_DBS' : `PRODUCT_DBS_${group}`
+}
+
+/** On one machine: the port of a group's member 0, counted from the first port of the cluster. */
+export function productPortOffset(group: number): number {
+  return group === 1 ? 1180 : 100 * (group + 1)
+}
+
+/** 1 to `count`. */
+export function groupNumbers(count: number): number[] {
+  return Array.from({ length: count }, (_, place) => place + 1)
+}

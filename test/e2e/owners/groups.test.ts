@@ -1,0 +1,252 @@
+/** The rules of docs/domain.md about several products groups. The cluster begins with one. */
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { Street } from '../../../bench/stores/street.ts'
+import type { BuyerClient } from '../../../buyer/api.ts'
+import { groupOfItem } from '../../../common/product-groups.ts'
+import { createProductsFeed, follow } from '../../../db-products/api.ts'
+import { parseMember } from '../../../common/host-port.ts'
+import { createLogger } from '../../../platform/log.ts'
+import type { SellerClient } from '../../../seller/api.ts'
+import type { ItemBody } from '../../../shop/bodies.ts'
+import { eventually, until } from '../../until.ts'
+import { startCluster, type TestCluster } from '../cluster.ts'
+import {
+  allPages,
+  decliningCard,
+  goodCard,
+  lamp,
+  newBuyer,
+  newSeller,
+  png,
+  readLedger,
+  uniqueName,
+} from '../people.ts'
+
+const environment = { ARGON2_MEMORY_KIB: '1024', PAYMENT_APPROVAL_RATE: '1' }
+const flags = ['--customers', '1', '--products', '3', '--sellers', '1', '--buyers', '1']
+let cluster: TestCluster
+/** By group. */
+let sellers: [SellerClient, SellerClient]
+let oldItem: string
+
+beforeAll(async () => {
+  cluster = await startCluster({ flags, environment })
+  // With two groups from the start, this second seller would be in the second one.
+  await newSeller(cluster.report)
+  const old = await newSeller(cluster.report)
+  oldItem = (await old.createItem(lamp)).item.id
+  await cluster.stop()
+  flags.push('--product-groups', '2')
+  await cluster.start()
+  await newSeller(cluster.report)
+  sellers = [old, await newSeller(cluster.report)]
+})
+afterAll(() => cluster?.remove())
+
+/** One new item in each group. */
+function offer(more: object = {}): Promise<string[]> {
+  return Promise.all(
+    sellers.map(async (one) => (await one.createItem({ ...lamp, ...more })).item.id),
+  )
+}
+
+async function cartOf(buyer: BuyerClient, ids: readonly string[]) {
+  for (const id of ids) await buyer.addToCart(id, 2)
+  return await buyer.cart()
+}
+
+const unitsOf = (buyer: BuyerClient, ids: readonly string[]) =>
+  Promise.all(ids.map(async (id) => (await buyer.getItem(id)).quantity))
+
+async function leaderOf(group: string): Promise<string> {
+  let leader: number | undefined
+  await until(async () => {
+    leader = JSON.parse((await cluster.agoraMeanwhile(['members', group, '--json'])).stdout).leader
+    return leader !== undefined
+  })
+  return `${group}-${leader}`
+}
+
+it('a group can be added: old sellers stay, and new ones are dealt to all groups [H1, H2]', async () => {
+  const ids = await offer()
+  expect(ids.map(groupOfItem)).toEqual([1, 2])
+  expect(ids[1]).toBe('4-2000000001')
+  expect((await sellers[0].listItems()).items.map(({ id }) => id)).toEqual([ids[0], oldItem])
+  const buyer = await newBuyer(cluster.report)
+  await expect(buyer.getItem('4-3000000001')).rejects.toMatchObject({ code: 'ITEM_NOT_FOUND' })
+  await expect(sellers[0].changeUnits(ids[1] ?? '', 1)).rejects.toMatchObject({ status: 404 })
+})
+
+it('a search has the items of all groups in one order, each once, on pages of any size [H3]', async () => {
+  const word = uniqueName('w').slice(2, 10)
+  const weak = [...(await offer({ name: word })), ...(await offer({ name: word }))]
+  const strong = await offer({ name: `${word} zebra` })
+  const buyer = await newBuyer(cluster.report)
+  const found = async (limit: number) =>
+    (
+      await allPages<ItemBody>(
+        await buyer.search({ keywords: [word, 'zebra'], limit }),
+        buyer.nextPage,
+      )
+    ).map(({ id }) => id)
+  const all = await found(100)
+  expect(all.slice(0, 2).sort()).toEqual(strong.sort())
+  expect(all.slice(2).sort()).toEqual(weak.sort())
+  for (const limit of [1, 2, 5]) expect(await found(limit)).toEqual(all)
+})
+
+it('one purchase buys in two groups; sales, votes, ratings, pictures and refunds follow [H3, H4]', async () => {
+  const ids = await offer()
+  const [, far = ''] = ids
+  const buyer = await newBuyer(cluster.report)
+  const { id, total } = await buyer.buy(await cartOf(buyer, ids), goodCard)
+  expect(await unitsOf(buyer, ids)).toEqual([3, 3])
+  expect(total.amount).toBe(4 * lamp.price.amount)
+  expect((await buyer.bestsellers()).map((item) => item.id).sort()).toEqual([...ids].sort())
+  const { sellerId } = await buyer.giveFeedback(far, 'up')
+  expect(await buyer.sellerRating(sellerId)).toMatchObject({ up: 1, itemsSold: 2 })
+  const { picture } = (await sellers[1].setPicture(far, png('far'))).item
+  expect((await fetch(`${cluster.report.buyers[0]}${picture}`)).status).toBe(200)
+  expect((await cluster.agoraMeanwhile(['refund', id, '--restock'])).status).toBe(0)
+  await eventually(async () => expect(await unitsOf(buyer, ids)).toEqual([5, 5]))
+})
+
+it('"out of stock" in one group frees the other, and does not wait for the payment service [H5]', async () => {
+  const ids = await offer()
+  const buyer = await newBuyer(cluster.report)
+  const cart = await cartOf(buyer, ids)
+  await sellers[1].changeUnits(ids[1] ?? '', -4)
+  cluster.signal('payment', 'SIGSTOP')
+  try {
+    await expect(buyer.buy(cart, goodCard)).rejects.toMatchObject({ code: 'OUT_OF_STOCK' })
+  } finally {
+    cluster.signal('payment', 'SIGCONT')
+  }
+  expect(await unitsOf(buyer, ids)).toEqual([5, 1])
+})
+
+it('while a group is silent the other one sells, and the silent one holds nothing afterwards [H5, H6]', async () => {
+  const ids = await offer()
+  const [near = ''] = ids
+  const [buyer, other] = [await newBuyer(cluster.report), await newBuyer(cluster.report)]
+  const cart = await cartOf(buyer, ids)
+  await sellers[0].changeUnits(near, -4)
+  const silent = ['products2-0', 'products2-1', 'products2-2']
+  for (const name of silent) cluster.signal(name, 'SIGSTOP')
+  const refused = buyer.buy(cart, goodCard).catch((error) => error)
+  try {
+    await until(async () => (await buyer.listPurchases()).items[0]?.state === 'releasing')
+    expect(await other.search()).toMatchObject({ partial: true })
+    expect((await other.buy(await other.addToCart(near, 1), goodCard)).state).toBe('completed')
+    expect((await cluster.agoraMeanwhile(['status'])).status & 1).toBe(1)
+  } finally {
+    for (const name of silent) cluster.signal(name, 'SIGCONT')
+  }
+  expect(await refused).toMatchObject({ code: 'OUT_OF_STOCK' })
+  expect(await unitsOf(buyer, ids)).toEqual([0, 5])
+})
+
+it.each([
+  ['reserve', 'products2', goodCard],
+  ['confirm', 'products2', goodCard],
+  ['confirm', 'products', goodCard],
+  ['release', 'products2', decliningCard],
+] as const)(
+  'the leader dies before the step %s in %s: all lines or none [H4]',
+  async (step, group, card) => {
+    const ids = await offer()
+    const buyer = await newBuyer(cluster.report)
+    const cart = await cartOf(buyer, ids)
+    const leader = await leaderOf(group)
+    cluster.signal('payment', 'SIGSTOP')
+    if (step === 'reserve') cluster.signal(leader, 'SIGKILL')
+    const buying = buyer.buy(cart, card).catch(() => undefined)
+    await until(async () => (await buyer.listPurchases()).items[0]?.state === 'reserved')
+    if (step !== 'reserve') cluster.signal(leader, 'SIGKILL')
+    cluster.signal('payment', 'SIGCONT')
+    await buying
+    const [purchase] = (await buyer.listPurchases()).items
+    const isBought = card === goodCard
+    expect(purchase?.state).toBe(isBought ? 'completed' : 'failed')
+    expect(await unitsOf(buyer, ids)).toEqual(isBought ? [3, 3] : [5, 5])
+    const payments = (await readLedger(cluster.report)).filter(
+      (one) => one.reference === purchase?.id,
+    )
+    expect(payments).toMatchObject([{ status: isBought ? 'APPROVED' : 'DECLINED' }])
+    expect((await cluster.agoraMeanwhile(['status', '--wait', '300'])).status).toBe(0)
+  },
+)
+
+it('a store in the second group gets orders, and a cancelled one is refunded [H2]', async () => {
+  const [, itemId = ''] = await offer()
+  const street = new Street(sellers[1], cluster.report.sellers)
+  try {
+    const store = await street.open({})
+    await sellers[1].setStock(store.id, { itemId, online: 5 })
+    await store.link.catchUp()
+    const buyer = await newBuyer(cluster.report)
+    const { id } = await buyer.buy(await cartOf(buyer, [itemId]), goodCard)
+    const [order] = (await sellers[1].listStoreOrders()).items
+    expect(order).toMatchObject({ id: 2_000_000_001, state: 'offered', storeId: 2_000_000_001 })
+    await sellers[1].endOrder(order?.id ?? 0, 'cancelled')
+    await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
+  } finally {
+    street.close()
+  }
+})
+
+it('the feed has a position for each group, and sellers follow their own [H7]', async () => {
+  const { PRODUCT_DBS = '', PRODUCT_DBS_2 = '' } = cluster.directory.recordedEnvironment()
+  const feed = createProductsFeed({
+    groups: [PRODUCT_DBS, PRODUCT_DBS_2].map((list) =>
+      list.split(',').flatMap((one) => parseMember(one) ?? []),
+    ),
+    secret: cluster.directory.readSecret() ?? '',
+    logger: createLogger({ name: 'test', level: 'silent' }),
+  })
+  const { cursor } = await feed.read({ cursor: 'now' }, { atUnixMs: Date.now() + 60_000 })
+  const own = await sellers[1].listChanges({ cursor: 'now' })
+  expect(cursor.split('~')).toHaveLength(2)
+  const ids = await offer()
+  const keys: string[] = []
+  const options = { cursor, signal: new AbortController().signal, onProblem() {} }
+  for await (const { changes } of follow(feed, options)) {
+    if (keys.push(...changes.map(({ key }) => key)) >= 2) break
+  }
+  feed.close()
+  expect(keys.sort()).toEqual([...ids].sort())
+  expect((await sellers[1].listChanges({ cursor: own.cursor })).items).toMatchObject([
+    { key: ids[1] },
+  ])
+})
+
+it('a replica of the second group is wiped and replaced [H1]', async () => {
+  const wiped = await cluster.agoraMeanwhile(['wipe', 'products2-1'])
+  expect(wiped.stderr).toContain('./agora members products2 replace 1')
+  expect((await cluster.agoraMeanwhile(['members', 'products2', 'replace', '1'])).status).toBe(0)
+})
+
+it('a backup has all groups, and no start may leave one out [H1]', async () => {
+  const ids = await offer({ quantity: 7 })
+  const file = join(cluster.report.dataDir, 'backup.gz')
+  expect(await cluster.agoraMeanwhile(['backup', file])).toMatchObject({ status: 0 })
+  await cluster.stop()
+  expect(cluster.agora(['up', '--product-groups', '1']).stderr).toContain('not taken away')
+  const small = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
+  const restored = await startCluster({
+    flags: small,
+    environment: { ...environment, PRODUCT_GROUPS: '3' },
+  })
+  try {
+    expect(await restored.agoraMeanwhile(['restore', file])).toMatchObject({ status: 0 })
+    const buyer = await newBuyer(restored.report)
+    expect((await buyer.search({ limit: 100 })).items.map(({ id }) => id)).toEqual(
+      expect.arrayContaining(ids),
+    )
+    await buyer.buy(await cartOf(buyer, ids), goodCard)
+    expect(await unitsOf(buyer, ids)).toEqual([5, 5])
+  } finally {
+    await restored.remove()
+  }
+})
