@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { type ErrorCode, errorTable } from '../common/errors.ts'
 import { tiers } from '../common/fair-queue.ts'
 import { purchaseStates } from '../common/purchase-states.ts'
-import { accountFields, money, rating, refund } from '../shop/bodies.ts'
+import { accountFields, money, rating, refund, soldBy } from '../shop/bodies.ts'
 
 const itemId = z.string().meta({ examples: ['3-1042'] })
 const units = z
@@ -37,6 +37,7 @@ const cartLine = z
   .object({
     itemId,
     name: z.string().meta({ examples: ['Red shoe'] }),
+    soldBy,
     quantity: units,
     price: money.meta({
       description: 'Per unit, when it was added or last accepted. The buyer never pays more.',
@@ -52,7 +53,7 @@ const cartLine = z
 const cartProblem = z
   .object({
     itemId,
-    code: z.enum(['SOLD_OUT', 'TOO_FEW', 'PRICE_ROSE', 'PRICE_FELL']),
+    code: z.enum(['SOLD_OUT', 'TOO_FEW', 'PRICE_ROSE', 'PRICE_FELL', 'UNREACHABLE']),
     message: z.string().meta({ examples: ['Red shoe: only 1 left.'] }),
   })
   .meta({ id: 'CartProblem' })
@@ -95,6 +96,7 @@ const purchaseLine = z
       .string()
       .nullable()
       .meta({ examples: ['Red shoe'] }),
+    soldBy,
     quantity: units,
     price: money.meta({
       description:

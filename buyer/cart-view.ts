@@ -23,7 +23,7 @@ export function cartBody(
     lines,
     total: { amount, currency },
     saved: cart.saved,
-    problems: lines.flatMap(problemsOf),
+    problems: lines.flatMap((line) => problemsOf(line, items.get(line.itemId)?.isUnreachable)),
     purchaseId: locked === '' ? null : locked,
   }
 }
@@ -42,6 +42,7 @@ function lineBody(
   return {
     itemId,
     name: item.name,
+    ...(item.soldBy && { soldBy: item.soldBy }),
     quantity,
     price: moneyOf(price),
     available: item.quantity,
@@ -50,11 +51,12 @@ function lineBody(
 }
 
 /** What prevents buying the line, or has changed about its price. */
-function problemsOf(line: CartLineBody): CartProblem[] {
+function problemsOf(line: CartLineBody, isUnreachable = false): CartProblem[] {
   const { itemId, name, quantity, available, price, currentPrice } = line
   const problem = (code: CartProblemCode, message: string): CartProblem[] => [
     { itemId, code, message },
   ]
+  if (isUnreachable) return problem('UNREACHABLE', unreachableMessage(line))
   return [
     ...(available === 0 ? problem('SOLD_OUT', `${name} is sold out.`) : []),
     ...(available > 0 && available < quantity
@@ -67,6 +69,13 @@ function problemsOf(line: CartLineBody): CartProblem[] {
       ? problem('PRICE_FELL', priceMessage(name, 'less', price, currentPrice))
       : []),
   ]
+}
+
+export function unreachableMessage({
+  name,
+  soldBy,
+}: Pick<CartLineBody, 'name' | 'soldBy'>): string {
+  return `${name} is sold by ${soldBy}, which cannot be reached at the moment.`
 }
 
 function priceMessage(name: string, change: 'more' | 'less', seen: Money, now: Money): string {

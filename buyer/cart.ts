@@ -5,6 +5,7 @@
 import type { Request } from 'express'
 import { z } from 'zod'
 import type { Deadline, RequestDeadline } from '../common/deadline.ts'
+import { AppError } from '../common/errors.ts'
 import type { CartReply__Output } from '../db-customers/api.ts'
 import type { Item__Output } from '../db-products/api.ts'
 import type { Api } from '../platform/http/api.ts'
@@ -14,7 +15,7 @@ import * as field from '../shop/fields.ts'
 import { type WriteContext, writeOnce } from '../shop/groups.ts'
 import { moneyOf } from '../shop/wire.ts'
 import { cart, cartVersion } from './bodies.ts'
-import { cartBody } from './cart-view.ts'
+import { cartBody, unreachableMessage } from './cart-view.ts'
 import { itemNotFound } from './catalog.ts'
 import type { BuyerOptions } from './operations.ts'
 import { usedBefore } from './same-cart.ts'
@@ -69,6 +70,7 @@ function addAddToCart(api: Api, options: BuyerOptions): void {
         ...problems,
         'ITEM_NOT_FOUND',
         'OUT_OF_STOCK',
+        'PARTNER_UNAVAILABLE',
         'QUANTITY_LIMIT',
         'CURRENCY_MISMATCH',
       ],
@@ -79,8 +81,14 @@ function addAddToCart(api: Api, options: BuyerOptions): void {
         const wanted = { context: {}, ids: [itemId] }
         const [item] = (await products.getItems(wanted, { deadline })).items
         if (item === undefined) throw itemNotFound(itemId)
-        const added = { itemId, quantity, price: moneyOf(item.price), available: item.quantity }
-        const cart = await customers.addToCart({ ...write, ...added }, { deadline })
+        // The customers group refuses it, so that a repeat still gets its first answer.
+        const available = item.isUnreachable ? 0 : item.quantity
+        const added = { ...write, itemId, quantity, price: moneyOf(item.price), available }
+        const cart = await customers.addToCart(added, { deadline }).catch((error: unknown) => {
+          const isShort = error instanceof AppError && error.code === 'OUT_OF_STOCK'
+          if (!isShort || !item.isUnreachable) throw error
+          throw new AppError('PARTNER_UNAVAILABLE', { message: unreachableMessage(item) })
+        })
         return { cart, items: new Map([[itemId, item]]) }
       }),
   )

@@ -9,6 +9,7 @@ import {
   itemColumns,
   pagePath,
   ratingText,
+  sellerText,
   votesText,
 } from '../shop/cli/items.ts'
 import { printPage, printResult, type ShownColumn, say } from '../shop/cli/output.ts'
@@ -23,9 +24,10 @@ const offerColumns: readonly ShownColumn<ItemBody>[] = [
   ...itemColumns,
   {
     title: 'seller',
-    value: ({ sellerId }) => String(sellerId),
+    value: sellerText,
     align: 'right',
     idOf: 'seller',
+    idIn: ({ sellerId }) => String(sellerId),
   },
 ]
 

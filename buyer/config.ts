@@ -1,4 +1,5 @@
 import { resolve } from 'node:path'
+import { consortiumConfig } from '../consortium/config.ts'
 import { paymentConfig } from '../payment-soap/config.ts'
 import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
@@ -17,6 +18,7 @@ export function buyerConfig(read: ConfigReader) {
     queueMax: read.integer('PURCHASE_QUEUE_MAX', 10_000, [1, 1_000_000]),
     screeningRules: resolve(read.optional('SCREENING_RULES') ?? usualRules),
     hasBookstoreDoor: read.oneOf('BOOKSTORE_CHECKOUT', ['yes', 'no'], 'no') === 'yes',
+    ...consortiumConfig(read),
     ...paymentConfig(read),
     ...shopConfig(read),
   }

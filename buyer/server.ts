@@ -2,6 +2,8 @@
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { seededRandom } from '../common/random.ts'
+import { joinConsortium } from '../consortium/consortium.ts'
+import { openHome, routesForPartners } from '../consortium/http.ts'
 import { createPaymentClient } from '../payment-soap/client.ts'
 import { paymentTls } from '../payment-soap/config.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
@@ -21,6 +23,7 @@ import { createOutcomes } from './purchase/outcomes.ts'
 import { reservations } from './purchase/owners.ts'
 import type { Ports, ReportProblem } from './purchase/ports.ts'
 import { startRecovery } from './purchase/recovery.ts'
+import { openRefundOf } from './purchase/refund.ts'
 import { purchaseRecords } from './purchase/services.ts'
 import { ANSWER_WITHIN_MS } from './purchase/timing.ts'
 import { Turns } from './purchase/turns.ts'
@@ -45,9 +48,11 @@ const payments = createPaymentClient({
 })
 const clock = { nowMs: () => Date.now(), sleep: (durationMs: number) => sleep(durationMs) }
 const screening = rulesOrExit()
+const home = config.partners.length > 0 ? openHome(config, logger) : undefined
+const consortium = home && joinConsortium(home)
 const ports: Ports = {
   records: purchaseRecords(groups.customers),
-  reservations: reservations(shop.productGroups),
+  reservations: reservations(shop.productGroups, consortium),
   payments,
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),
@@ -71,13 +76,20 @@ const recovery = startRecovery({
     requestLog.of(requestId).info({ purchaseId: id, state }, 'a stalled purchase was settled'),
   onError: (error) => logger.error({ err: error }, 'stalled purchases cannot be listed'),
 })
+const stopping = new AbortController()
+consortium?.run({
+  server: name,
+  openRefund: (refund, deadline) => openRefundOf(refund, ports, deadline),
+  signal: stopping.signal,
+})
 
 const readiness: typeof shop.readiness = async () => {
   const { ready, checks } = await shop.readiness()
   const note = screening.isValid ? {} : { screening: { ready: true, detail: invalidRulesNote } }
   return { ready, checks: { ...checks, ...note } }
 }
-const app = createShopApp({ ...shop, readiness }, (api) => {
+const others = home && { others: routesForPartners(home, config) }
+const app = createShopApp({ ...shop, readiness, ...others }, (api) => {
   const accounts = { customers: groups.customers, sessions, passwords, config }
   addAccountOperations(api, { ...accounts, role: 'BUYER', body: buyerBody, schema: buyer })
   const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
@@ -87,8 +99,10 @@ const app = createShopApp({ ...shop, readiness }, (api) => {
 })
 
 await serveShop(shop, app, async () => {
+  stopping.abort()
   await Promise.all([recovery.stop(), checkout.drain(DRAIN_MS)])
   payments.close()
+  home?.close()
 })
 
 function rulesOrExit() {

@@ -87,6 +87,7 @@ export const errorTable = {
   QUANTITY_LIMIT: row('failedPrecondition', 409, 'The quantity would be too large'),
   OUT_OF_STOCK: row('failedPrecondition', 409, 'Not enough units are left'),
   PRICE_CHANGED: row('failedPrecondition', 409, 'A price has risen'),
+  PARTNER_UNAVAILABLE: row('failedPrecondition', 409, 'The partner cannot sell this now'),
   CART_EMPTY: row('failedPrecondition', 409, 'The cart is empty'),
   CART_CHANGED: row('failedPrecondition', 409, 'The cart has changed'),
   PURCHASE_IN_PROGRESS: row('failedPrecondition', 409, 'A purchase is in progress'),

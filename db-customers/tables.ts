@@ -138,6 +138,8 @@ export type PurchaseLine = {
   readonly sellerId: number | null
   readonly price: Money | null
   readonly name: string | null
+  /** Only for the item of another marketplace: its name. */
+  readonly soldBy?: string
   /** Units in refunds that have not failed. Missing until the first refund. */
   readonly refunded?: number
 }

@@ -40,7 +40,8 @@ export const migrations: readonly Migration[] = [
   },
 ]
 
-/** In version 7, a refund has no reason. */
+/** In version 8, the lines of a purchase do not say which partner sells them. */
 export function inVersionBefore(command: CustomersCommand): CustomersCommand | undefined {
-  return command.type === 'openRefund' && command.reason !== undefined ? undefined : command
+  if (command.type !== 'advancePurchase') return command
+  return { ...command, lines: command.lines.map(({ soldBy: _, ...line }) => line) }
 }

@@ -9,6 +9,7 @@ import {
   type GroupClient,
   type GroupClientOptions,
 } from '../replication/replica/group-client.ts'
+import { booksOver, consortiumDefinition } from './consortium/books.ts'
 import type { ProductsDefinition } from './gen/index.ts'
 import { mergedFeed } from './groups/feed.ts'
 import { findingHomes, type HomeOf, routeProducts } from './groups/router.ts'
@@ -23,6 +24,10 @@ export {
   notACursor,
   type Page,
 } from '../replication/feed/client.ts'
+export type { Books } from './consortium/books.ts'
+export { type Offer, tradeShapes } from './consortium/commands.ts'
+export type { CatalogueRow, DueRefund, TradeKey } from './consortium/tables.ts'
+export { deliveredOf, type Trade } from './consortium/trades.ts'
 export type { ShownClient, ShownItem, ShownOrder } from './feed.ts'
 export type * from './gen/index.ts'
 
@@ -94,4 +99,17 @@ export function createPartnersClient(options: GroupClientOptions): PartnersClien
 
 export function partnersDefinition(): PartnersDefinition {
   return loadService<PartnersDefinition>(partnersProto, 'agora.products.v1.Partners')
+}
+
+/** One for each group. */
+export function connectToBooks({ groups, ...shared }: GroupsOptions) {
+  const clients = groups.map((members) =>
+    createGroupClient(consortiumDefinition(), { ...shared, members, group: 'products' }),
+  )
+  return {
+    books: clients.map(booksOver),
+    close() {
+      for (const client of clients) client.close()
+    },
+  }
 }

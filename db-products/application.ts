@@ -23,6 +23,9 @@ import { countRefund } from './apply/refunds.ts'
 import { confirm, release, reserve } from './apply/reservations.ts'
 import { vote } from './apply/votes.ts'
 import type { ProductsCommand } from './commands/command.ts'
+import { noteDelivery, noteHold, noteRefund } from './consortium/buying.ts'
+import { takeOffers } from './consortium/catalogue.ts'
+import { holdUnits, revoke, settleHold } from './consortium/selling.ts'
 import { productsFeed } from './feed.ts'
 import { putBookmark } from './partners/bookmarks.ts'
 import { deleteClient, putClient } from './partners/clients.ts'
@@ -61,6 +64,13 @@ const handlers = {
   takeReports,
   endOrder,
   closeStoreOrder,
+  takeOffers,
+  noteHold,
+  noteDelivery,
+  noteRefund,
+  holdUnits,
+  settleHold,
+  revoke,
 } satisfies Handlers<ProductsCommand>
 
 /** The value that a command returns when it succeeds. */

@@ -2,6 +2,7 @@
 import { itemId } from '../common/ids.ts'
 import { picturePath } from '../common/pictures.ts'
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
+import { offers } from './consortium/tables.ts'
 import { totalOfOrder } from './partners/orders.ts'
 import { type ClientRow, clients, type OrderRow, orders } from './partners/tables.ts'
 import { type ItemRow, items, type SaleRow, sales } from './tables.ts'
@@ -15,6 +16,11 @@ export function productsFeed(currency: string): Feed {
       show: (item) => showItem(item, currency),
       owner: 'seller_id',
     }),
+    defineKind(offers, {
+      name: 'offer',
+      keyOf: ({ copy_id }) => copy_id,
+      show: ({ copy_id, partner, revision }) => ({ id: copy_id, soldBy: partner, revision }),
+    }),
     defineKind(orders, {
       name: 'order',
       keyOf: ({ id }) => id,
@@ -27,17 +33,17 @@ export function productsFeed(currency: string): Feed {
       owner: 'seller_id',
     }),
   ]
-  return { kinds, ownerCallers: ['sellers'], kept: usuallyKept }
+  return { kinds, callers: ['buyers'], ownerCallers: ['sellers'], kept: usuallyKept }
 }
 
 export type ShownItem = NonNullable<ReturnType<typeof showItem>>
 export type ShownClient = ReturnType<typeof showClient>
 export type ShownOrder = ReturnType<typeof showOrder>
 
-/** As in the REST API, and more. Undefined: an item that was removed. */
+/** As in the REST API, and more. Undefined: an item that was removed, or a partner's. */
 export function showItem(item: ItemRow, currency: string) {
   const { product, picture } = item
-  if (item.is_removed) return undefined
+  if (item.is_removed || item.origin !== null) return undefined
   return {
     id: itemId(item.category, item.serial),
     sellerId: item.seller_id,

@@ -8,6 +8,7 @@ import { partnersProto, productsProto } from './api.ts'
 import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './commands/command.ts'
 import type { ProductsReplicaConfig } from './config.ts'
+import { consortiumProto } from './consortium/books.ts'
 import { readSettings } from './queries.ts'
 import { productsService } from './service.ts'
 
@@ -29,6 +30,6 @@ export function productsReplica(
     openProtocol: (seat) => openRaft(group, seat, config),
     service: (parts) => productsService(parts, config.currency, number),
     readSettings,
-    protoFiles: [productsProto, partnersProto],
+    protoFiles: [productsProto, partnersProto, consortiumProto],
   }
 }

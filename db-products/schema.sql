@@ -16,7 +16,7 @@ CREATE TABLE IF NOT EXISTS state.counters (
 -- quantity: units for sale. held: reserved units, which are not part of `quantity` and may come
 -- back. version: incremented by the seller's edits, not by sales. product: {id, fields} if a portal
 -- has put it up. picture: its hash. is_removed: sold out for good, and in no list. The row stays,
--- because carts, orders and sales refer to it. stores: see InStores in tables.ts.
+-- because carts, orders and sales refer to it. stores, origin: see tables.ts.
 CREATE TABLE IF NOT EXISTS state.items (
   serial        bigint PRIMARY KEY,
   category      integer NOT NULL,
@@ -34,7 +34,8 @@ CREATE TABLE IF NOT EXISTS state.items (
   product       jsonb,
   picture       text COLLATE "C",
   is_removed    boolean NOT NULL,
-  stores        jsonb
+  stores        jsonb,
+  origin        jsonb
 ) WITH (fillfactor = 80);
 -- No index contains quantity, held, price, up or down, not even in a predicate. So sales and votes
 -- are heap-only updates.
@@ -211,3 +212,47 @@ CREATE TABLE IF NOT EXISTS state.reports (
   sold     jsonb NOT NULL,
   PRIMARY KEY (store_id, number, id)
 );
+
+-- The other marketplaces of a consortium. consortium/tables.ts explains these three tables.
+CREATE TABLE IF NOT EXISTS state.catalogues (
+  partner       text COLLATE "C" PRIMARY KEY,
+  cursor        text COLLATE "C" NOT NULL,
+  step          bigint NOT NULL,
+  follower      text COLLATE "C" NOT NULL,
+  load          bigint NOT NULL,
+  swept         bigint NOT NULL,
+  copies        bigint NOT NULL,
+  for_sale      bigint NOT NULL,
+  problem       text COLLATE "C",
+  heard_at_ms   bigint NOT NULL,
+  current_at_ms bigint NOT NULL
+) WITH (fillfactor = 30);
+
+CREATE TABLE IF NOT EXISTS state.offers (
+  partner  text COLLATE "C" NOT NULL,
+  item_id  text COLLATE "C" NOT NULL,
+  copy_id  text COLLATE "C" NOT NULL,
+  load     bigint,
+  revision bigint NOT NULL,
+  PRIMARY KEY (partner, item_id)
+) WITH (fillfactor = 80);
+CREATE INDEX IF NOT EXISTS offers_by_load ON state.offers (partner, load, item_id);
+
+CREATE TABLE IF NOT EXISTS state.trades (
+  partner     text COLLATE "C" NOT NULL,
+  side        text COLLATE "C" NOT NULL,
+  purchase_id text COLLATE "C" NOT NULL,
+  month       text COLLATE "C" NOT NULL,
+  state       text COLLATE "C" NOT NULL,
+  lines       jsonb NOT NULL,
+  amount      bigint NOT NULL,
+  refusal     jsonb,
+  is_untold   boolean NOT NULL,
+  refunds     jsonb NOT NULL,
+  is_due      boolean NOT NULL,
+  evidence    jsonb NOT NULL,
+  PRIMARY KEY (partner, side, purchase_id)
+);
+CREATE INDEX IF NOT EXISTS trades_due ON state.trades (partner, side, purchase_id) WHERE is_due;
+CREATE INDEX IF NOT EXISTS trades_by_month ON state.trades (partner, month, side, purchase_id)
+  INCLUDE (amount) WHERE state IN ('held', 'sold');

@@ -18,6 +18,8 @@ import type { ItemView, ReservationView } from './apply/outcomes.ts'
 import type { ProductsCommand } from './commands/command.ts'
 import * as items from './commands/items.ts'
 import * as purchases from './commands/purchases.ts'
+import { findUnreachable } from './consortium/queries.ts'
+import { consortiumService } from './consortium/service.ts'
 import type { ProductsHandlers } from './gen/index.ts'
 import { partnersService } from './partners/service.ts'
 import * as queries from './queries.ts'
@@ -48,6 +50,13 @@ export function productsService(
   const reservationReply = (reservation: ReservationView, replayed: boolean) =>
     wire.reservationReply(reservation, currency, replayed)
 
+  const offered = async (source: ReadSource, page: queries.ItemPage) =>
+    wire.itemList(page, currency, await findUnreachable(source, page.items, context.groupTimeMs()))
+  const counted = (items: readonly queries.Counted[]) => ({
+    ...wire.itemList({ items, nextCursor: '' }, currency),
+    counts: items.map(({ count }) => count),
+  })
+
   const implementation: ProductsHandlers = {
     CreateItem: write(items.createItem(currency), itemReply),
     CreateItems: write(items.createItems(currency), (created, replayed) => ({
@@ -67,13 +76,13 @@ export function productsService(
     CountRefund: write(purchases.countRefund, () => ({})),
 
     GetItems: read(reads.getItems, async (source, asked) =>
-      wire.itemList({ items: await queries.findItems(source, asked), nextCursor: '' }, currency),
+      offered(source, { items: await queries.findItems(source, asked), nextCursor: '' }),
     ),
     Search: read(
       reads.search,
       async (source, asked) => {
         const found = await searchItems(source, follower, asked)
-        return { ...wire.itemList(found, currency), partial: found.isPartial, ranks: found.ranks }
+        return { ...(await offered(source, found)), partial: found.isPartial, ranks: found.ranks }
       },
       costlyReads,
     ),
@@ -92,14 +101,12 @@ export function productsService(
     ),
     ListBoughtTogether: read(
       reads.listBoughtTogether,
-      async ({ pool }, asked) =>
-        wire.countedList(await queries.listBoughtTogether(pool, asked), currency),
+      async ({ pool }, asked) => counted(await queries.listBoughtTogether(pool, asked)),
       costlyReads,
     ),
     ListBestsellers: read(
       reads.listBestsellers,
-      async ({ pool }, { limit }) =>
-        wire.countedList(await queries.listBestsellers(pool, limit), currency),
+      async ({ pool }, { limit }) => counted(await queries.listBestsellers(pool, limit)),
       costlyReads,
     ),
     GetPicture: read(
@@ -136,7 +143,7 @@ export function productsService(
       EndOrder: ['sellers'],
     },
     openMethods: ['GetStatus'],
-    others: [partnersService(context, currency)],
+    others: [partnersService(context, currency), consortiumService(context)],
     upkeep: { run: () => follower.catchUp(), isReady: () => follower.isBuilt },
   }
 }

@@ -30,7 +30,11 @@ export type ItemRow = {
   is_removed: boolean
   /** Null unless it was handed out to stores. */
   stores: InStores | null
+  /** Null unless it is a copy of a partner's item (consortium/catalogue.ts). */
+  origin: Origin | null
 }
+
+export type Origin = { readonly partner: string; readonly itemId: string }
 
 /** stores/units.ts says how these counts fit together. */
 export type InStores = {
@@ -68,6 +72,7 @@ export const items = defineTable<ItemRow>()({
     picture: 'text',
     is_removed: 'boolean',
     stores: 'jsonb',
+    origin: 'jsonb',
   },
 })
 
@@ -126,6 +131,8 @@ export type ReservationLine = {
   readonly quantity: number
   /** Per unit. */
   readonly price: number
+  /** For the item of a partner. Then the partner holds the units, and decides the price. */
+  readonly origin?: Origin
 }
 
 export type ReservationRow = {

@@ -4,6 +4,7 @@
  */
 import type { Migration } from '../replication/state-machine/migrations.ts'
 import type { ProductsCommand } from './commands/command.ts'
+import { consortiumCommands } from './consortium/commands.ts'
 
 export const migrations: readonly Migration[] = [
   {
@@ -86,18 +87,14 @@ export const migrations: readonly Migration[] = [
     // Items can lie in stores.
     sql: 'ALTER TABLE state.items ADD COLUMN stores jsonb',
   },
+  {
+    to: 9,
+    // Items can be those of partners.
+    sql: 'ALTER TABLE state.items ADD COLUMN origin jsonb',
+  },
 ]
 
-const aboutStores = [
-  'openStore',
-  'changeStore',
-  'setStock',
-  'takeReports',
-  'endOrder',
-  'closeStoreOrder',
-]
-
-/** Version 7 has no stores. */
+/** Version 8 has no consortium. */
 export function inVersionBefore(command: ProductsCommand): ProductsCommand | undefined {
-  return aboutStores.includes(command.type) ? undefined : command
+  return Object.hasOwn(consortiumCommands, command.type) ? undefined : command
 }

@@ -14,10 +14,15 @@ import type {
   SaleList__Output,
   SellerRating__Output,
 } from './gen/index.ts'
-import type { Counted, ItemPage, SalePage } from './queries.ts'
+import type { ItemPage, SalePage } from './queries.ts'
 import type { ReservationRow, SaleRow, SellerRow } from './tables.ts'
 
-function itemMessage(item: ItemView, currency: string): Item__Output {
+function itemMessage(
+  item: ItemView,
+  currency: string,
+  unreachable: readonly string[] = [],
+): Item__Output {
+  const soldBy = item.origin?.partner ?? ''
   return {
     id: itemId(item.category, item.serial),
     sellerId: item.seller_id,
@@ -32,6 +37,8 @@ function itemMessage(item: ItemView, currency: string): Item__Output {
     version: item.version,
     createdAtMs: item.created_at_ms,
     picture: item.picture ?? '',
+    soldBy,
+    isUnreachable: unreachable.includes(soldBy),
   }
 }
 
@@ -39,31 +46,36 @@ export function itemReply(item: ItemView, currency: string, replayed: boolean): 
   return { item: itemMessage(item, currency), replayed }
 }
 
-export function itemList({ items, nextCursor }: ItemPage, currency: string): ItemList__Output {
-  return { items: items.map((item) => itemMessage(item, currency)), nextCursor, counts: [] }
-}
-
-export function countedList(items: readonly Counted[], currency: string): ItemList__Output {
+/** `unreachable`: the names of partners. */
+export function itemList(
+  { items, nextCursor }: ItemPage,
+  currency: string,
+  unreachable: readonly string[] = [],
+): ItemList__Output {
   return {
-    ...itemList({ items, nextCursor: '' }, currency),
-    counts: items.map(({ count }) => count),
+    items: items.map((item) => itemMessage(item, currency, unreachable)),
+    nextCursor,
+    counts: [],
   }
 }
 
 export function reservationReply(
-  { state, lines }: ReservationView,
+  { state, lines, month = '' }: ReservationView,
   currency: string,
   replayed: boolean,
 ): ReservationReply__Output {
   return {
     state: state.toUpperCase() as Uppercase<ReservationRow['state']>,
-    lines: lines.map(({ category, serial, sellerId, name, quantity, price }) => ({
+    lines: lines.map(({ category, serial, sellerId, name, quantity, price, origin }) => ({
       itemId: itemId(category, serial),
       sellerId,
       name,
       quantity,
       price: { amount: price, currency },
+      soldBy: origin?.partner ?? '',
+      idAtPartner: origin?.itemId ?? '',
     })),
+    month,
     replayed,
   }
 }

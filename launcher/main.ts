@@ -4,15 +4,13 @@
  */
 import { inspect } from 'node:util'
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
-import { SLOTS } from '../common/product-groups.ts'
 import { paymentTls } from '../payment-soap/config.ts'
 import { PartialSecretError } from '../platform/cluster-key.ts'
 import { secretFor } from '../platform/cluster-secret.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { allowClosedOutput, exitAfterOutput } from '../platform/terminal/output-end.ts'
 import { write } from '../platform/terminal/style.ts'
-import { EncodingError, readText } from '../platform/text-file.ts'
-import type { ServerAddresses } from '../shop/cli/context.ts'
+import { EncodingError } from '../platform/text-file.ts'
 import { UsageError } from '../shop/cli/failures.ts'
 import { say } from '../shop/cli/output.ts'
 import { serverOptions } from '../shop/cli/program.ts'
@@ -21,20 +19,22 @@ import {
   existingCluster,
   joinedCluster,
   operatorCluster,
-  newCluster,
   plannedCluster,
   type Cluster,
 } from './cluster/cluster.ts'
 import { ownDirectory, openDirectory } from './cluster/directory.ts'
-import { type Group, programs, serverUrls } from './cluster/plan.ts'
+import { type Group, programs } from './cluster/plan.ts'
 import { findServers } from './cluster/servers.ts'
 import { addBackupCommands } from './backup/command-line.ts'
 import { addCheckoutCommands } from './checkout/command-line.ts'
 import { addFeedCommand, addPromptCommands } from './clients.ts'
 import { addCompletionCommand } from './completion/command-line.ts'
+import { addPartnersCommands } from './consortium/command-line.ts'
+import { firstOfTrial } from './consortium/trial-folders.ts'
 import { addMembersCommands } from './members/command-line.ts'
 import { addMonitoringCommands } from './metrics/command-line.ts'
 import type { ProcessCommand } from './processes/control.ts'
+import { addUpCommand, parseCount } from './processes/up-command.ts'
 
 const program = new Command('agora')
   .description('A marketplace that keeps selling when machines fail.')
@@ -54,58 +54,17 @@ const dataDirOption = (): Option =>
 const addClusterCommand = (nameAndArguments: string, description: string): Command =>
   program.command(nameAndArguments).description(description).addOption(dataDirOption())
 
-function parseCount(text: string): number {
-  const count = Number(text)
-  if (!Number.isInteger(count) || count < 1) {
-    throw new InvalidArgumentError('Expected a whole number, 1 or more.')
-  }
-  return count
-}
+program.hook('preAction', (_, command) => {
+  if (['up', 'down', 'start-server-group', 'bench'].includes(command.name())) return
+  const { dataDir } = command.optsWithGlobals()
+  const first = firstOfTrial(dataDir || process.env.DATA_DIR || '.agora')
+  if (first === undefined) return
+  // The prompts read their flags themselves.
+  if (dataDir === undefined) process.env.DATA_DIR = first
+  else command.setOptionValue('dataDir', first)
+})
 
-function parsePortals(text: string): number {
-  return text === '0' ? 0 : parseCount(text)
-}
-
-function parseSlots(text: string): number {
-  if (parseCount(text) > SLOTS) throw new InvalidArgumentError(`Expected 1 to ${SLOTS}.`)
-  return Number(text)
-}
-
-function parseGroupSize(text: string): number {
-  if (!['1', '3', '5', '7'].includes(text)) throw new InvalidArgumentError('Expected 1, 3, 5 or 7.')
-  return Number(text)
-}
-
-addClusterCommand('up', 'start a whole cluster on this machine, and run it until Ctrl-C')
-  .option('--customers <n>', 'replicas of the customers group: 1, 3, 5 or 7', parseGroupSize)
-  .option('--products <n>', 'replicas of the products group: 1, 3, 5 or 7', parseGroupSize)
-  .option('--product-groups <n>', `spread the items over n such groups: 1 to ${SLOTS}`, parseSlots)
-  .option('--sellers <n>', 'seller servers', parseCount)
-  .option('--buyers <n>', 'buyer servers', parseCount)
-  .option('--partners [n]', 'portals for partners: 2 of each kind, or n; 0: none', parsePortals)
-  .option('--base-port <port>', 'first port; up to 1,210 ports above it are used', parseCount)
-  .option('--seed', 'add demo sellers and items')
-  .option('--json', 'when everything is ready, print the addresses as JSON')
-  .option('--ready-file <file>', 'when everything is ready, write the same JSON to a file')
-  .option('--ready-timeout <seconds>', 'how long to wait until it is ready', parseCount, 120)
-  .action(async (flags) => {
-    const { customers, products, productGroups, sellers, buyers, basePort } = flags
-    const partners = flags.partners === true ? 2 : flags.partners
-    const shape = { customers, products, productGroups, sellers, buyers, partners, basePort }
-    const given = Object.entries(shape).filter(([, value]) => value !== undefined)
-    const cluster = newCluster(flags.dataDir, Object.fromEntries(given))
-    const { sellers: servers } = serverUrls(cluster.config)
-    const { tls } = cluster.config
-    const ca = tls && readText(tls.caPath)
-    const { up } = await import('./processes/up.ts')
-    process.exitCode = await up(cluster, {
-      json: flags.json === true,
-      readyFile: flags.readyFile,
-      readyTimeoutMs: flags.readyTimeout * 1_000,
-      // If it fails, the user is told. The marketplace runs all the same.
-      ...(flags.seed && { beforeReady: async () => void (await addDemoItems({ servers, ca })) }),
-    })
-  })
+addUpCommand(addClusterCommand)
 
 addClusterCommand('down', 'stop the cluster, or what is left of it')
   .option('--purge', 'delete all its data, too')
@@ -257,6 +216,7 @@ async function wipeReplica(
 addMembersCommands(program, dataDirOption)
 addBackupCommands(addClusterCommand)
 addCheckoutCommands(program, dataDirOption)
+addPartnersCommands(program, dataDirOption)
 
 addClusterCommand('logs <process>', 'show the log of a process')
   .option('-f, --follow', 'continue as the log grows')
@@ -295,13 +255,9 @@ function addClientCommand(name: string, description: string): Command {
 addClientCommand('seed', 'add demo sellers and items to a running marketplace')
   .option('--items <n>', 'add this many generated items instead, for tests', parseCount)
   .action(async (flags: ServerFlags & { readonly items?: number }) => {
-    process.exitCode = await addDemoItems(findServers('seller', flags), flags.items)
+    const { runSeed } = await import('./demo/seed.ts')
+    process.exitCode = await runSeed(findServers('seller', flags), flags.items)
   })
-
-async function addDemoItems(sellers: ServerAddresses, count?: number): Promise<number> {
-  const { runSeed } = await import('./demo/seed.ts')
-  return await runSeed(sellers, count)
-}
 
 addPromptCommands(program)
 addFeedCommand(addClusterCommand)

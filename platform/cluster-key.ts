@@ -16,6 +16,7 @@ export type KeyPurpose =
   | 'identity'
   | 'payment'
   | 'cluster-page'
+  | 'consortium'
 
 /** A part begins with this, then comes its JSON as base64url. */
 const partPrefix = 'agora-part-'

@@ -44,7 +44,7 @@ const rights: Readonly<Record<Exclude<Role, 'operator'>, Rights>> = {
   // The other names are for people on the same machine who call it themselves.
   payment: { serves: [paymentName, 'localhost', '127.0.0.1', '::1'], keys: ['payment'] },
   sellers: { serves: [], keys: ['fingerprint', 'request-id'] },
-  buyers: { serves: [], keys: ['fingerprint', 'request-id', 'payment'] },
+  buyers: { serves: [], keys: ['fingerprint', 'request-id', 'payment', 'consortium'] },
   partners: { serves: [], keys: [] },
   monitoring: { serves: [], keys: [] },
 }

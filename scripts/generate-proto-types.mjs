@@ -14,6 +14,7 @@ const protos = [
   'platform/rpc/calls.proto',
   'db-customers/customers.proto',
   'db-products/products.proto',
+  'db-products/consortium/consortium.proto',
   'db-products/partners/partners.proto',
   'partners/portals.proto',
   'partners/feed/watch.proto',

@@ -91,12 +91,24 @@ export const sessionsEnded = z
 const sellerId = z
   .int()
   .min(0)
-  .meta({ description: '0: the marketplace itself.', examples: [7] })
+  .meta({ description: '0: the marketplace itself, or the partner in `soldBy`.', examples: [7] })
+
+export const soldBy = z
+  .string()
+  .optional()
+  .meta({
+    description: 'Only for the item of a partner: the name of that marketplace.',
+    examples: ['nord'],
+  })
 
 export const item = z
   .object({
     id: z.string().meta({ examples: ['3-1042'] }),
     sellerId,
+    soldBy,
+    unreachable: z.literal(true).optional().meta({
+      description: 'The partner cannot be reached. Until it is back, nobody can buy the item here.',
+    }),
     name: z.string().meta({ examples: ['Red shoe'] }),
     category: z
       .int()

@@ -1,13 +1,14 @@
 /** What the servers for sellers and for buyers have in common: how they start, serve and stop. */
 import process from 'node:process'
 import { parseArgs } from 'node:util'
+import type { Express } from 'express'
 import { formatHostPort, type HostPort } from '../common/host-port.ts'
 import { PICTURE_MAX_BYTES } from '../common/pictures.ts'
 import { createCustomersClient } from '../db-customers/api.ts'
 import { connectToProductGroups, type FeedClient } from '../db-products/api.ts'
 import { type Api, createApi } from '../platform/http/api.ts'
 import { readCredentials } from '../platform/config.ts'
-import { createHttpApp } from '../platform/http/app.ts'
+import { createHttpApp, type HttpAppOptions } from '../platform/http/app.ts'
 import { limitKeysPerDay } from '../platform/http/idempotency.ts'
 import { listenHttp } from '../platform/http/listen.ts'
 import type { ReadinessReport } from '../platform/http/probes.ts'
@@ -76,6 +77,10 @@ type ShopAppOptions = {
   readonly readiness: () => Promise<ReadinessReport>
   readonly config: ShopAppConfig
   readonly site?: Site
+  /** For routes that are not part of the API. */
+  readonly others?: Pick<HttpAppOptions, 'bodiesAt' | 'bodyLimitBytesAt'> & {
+    serve(app: Express): void
+  }
 }
 
 /** `--index` says which of `servers` this process is. If it is not valid, exits with code 2. */
@@ -138,7 +143,7 @@ const description = `A marketplace that keeps selling when machines die.
 
 /** The HTTP application of a server, with the documentation of its operations. */
 export function createShopApp(options: ShopAppOptions, addOperations: (api: Api) => void) {
-  const { role, logger, metrics, readiness, config, site } = options
+  const { role, logger, metrics, readiness, config, site, others } = options
   const http = {
     requestLog: createRequestLog(logger),
     metrics,
@@ -149,6 +154,7 @@ export function createShopApp(options: ShopAppOptions, addOperations: (api: Api)
     corsOrigins: [...config.corsOrigins, ...(site?.origins ?? [])],
     bodyLimitBytes: BODY_MAX_BYTES,
     ...(role === 'seller' && sellersBodies),
+    ...others,
   }
   return createHttpApp(http, (app) => {
     limitKeysPerDay(app, config.rateLimits.keysPerDay)
@@ -159,6 +165,7 @@ export function createShopApp(options: ShopAppOptions, addOperations: (api: Api)
     })
     addOperations(api)
     api.serveDocs()
+    others?.serve(app)
     site?.serve(app)
   })
 }

@@ -44,9 +44,12 @@ export function listedSessionBody(session: ListedSession__Output): ListedSession
 }
 
 export function itemBody(item: Item__Output): ItemBody {
+  const { soldBy, picture } = item
   return {
     id: item.id,
     sellerId: item.sellerId,
+    ...(soldBy && { soldBy }),
+    ...(item.isUnreachable && { unreachable: true }),
     name: item.name,
     category: item.category,
     keywords: item.keywords,
@@ -55,7 +58,7 @@ export function itemBody(item: Item__Output): ItemBody {
     quantity: item.quantity,
     feedback: { up: item.up, down: item.down },
     createdAt: timeOf(item.createdAtMs),
-    ...(item.picture === '' ? {} : { picture: picturePath(item.picture) }),
+    ...(picture && { picture: picturePath(soldBy ? `${soldBy}/${picture}` : picture) }),
   }
 }
 

@@ -1,4 +1,4 @@
-/** Builds the four sites into dist/web. platform/http/pages/pages.ts serves them. */
+/** Builds the five sites into dist/web. platform/http/pages/pages.ts serves them. */
 import { join } from 'node:path'
 import { Marked } from 'marked'
 import { defineConfig, type Plugin } from 'vite'
@@ -56,7 +56,9 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      input: ['shop', 'desk', 'cluster', 'till'].map((site) => here(`${site}/index.html`)),
+      input: ['shop', 'desk', 'cluster', 'till', 'consortium'].map((site) =>
+        here(`${site}/index.html`),
+      ),
     },
   },
 })

@@ -91,12 +91,15 @@ async function begin(purchase: Purchase, context: Context): Promise<Step | 'lost
   return await (mustWait ? joinQueue : reserve)(purchase, context)
 }
 
-/** These refusals are final: no late copy of the request can reserve anything at that owner. */
+/**
+ * From a products group these are final: no late copy of the request can reserve anything there.
+ */
 const reservationRefusals: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'OUT_OF_STOCK',
   'PRICE_CHANGED',
   'ITEM_NOT_FOUND',
   'CURRENCY_MISMATCH',
+  'PARTNER_UNAVAILABLE',
 ])
 
 async function reserve(purchase: Purchase, { ports, retry }: Context): Promise<Step | 'lost'> {
@@ -127,8 +130,8 @@ function withTerms(purchase: Purchase, reserved: readonly ReservedLine[]) {
     const found = reserved.find(({ itemId }) => itemId === line.itemId)
     assert(found !== undefined, `all lines are reserved: ${line.itemId}`)
     assert(found.price.amount <= line.ceiling.amount, 'no price is above the one seen in the cart')
-    const { sellerId, name, price } = found
-    return { ...line, reserved: { sellerId, name, price } }
+    const { sellerId, name, price, soldBy } = found
+    return { ...line, reserved: { sellerId, name, price, soldBy } }
   })
 }
 

@@ -2,19 +2,30 @@
  * The units of a purchase, at all their owners. Each owner decides for itself, and holds its units
  * under the purchase's id until it is told the outcome. So they can all be asked side by side, and
  * again after any failure. Nothing else connects them.
+ *
+ * An owner is one of our products groups, or a partner. The first group has the copies of the
+ * partners' items. Its reservation says which partners to ask, and records that they must be told.
  */
 import { z } from 'zod'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { formatMoney } from '../../common/money.ts'
 import { groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
+import type { PartnerOwners } from '../../consortium/consortium.ts'
+import type { ReservationReply__Output } from '../../db-products/api.ts'
 import type { ProductGroup } from '../../shop/groups.ts'
 import { moneyOf } from '../../shop/wire.ts'
-import type { Reservations } from './ports.ts'
+import type { Reservations, ReservedLine, ReserveRequest } from './ports.ts'
 import { contextOf } from './services.ts'
 
 const HINT_WITHIN_MS = 1_000
 
-export function reservations(groups: readonly ProductGroup[]): Reservations {
+/** For a server without PARTNERS. The items of former partners may still be in carts. */
+const noPartners: PartnerOwners = {
+  hold: () => Promise.reject(new AppError('PARTNER_UNAVAILABLE')),
+  tell: () => undefined,
+}
+
+export function reservations(groups: readonly ProductGroup[], partners = noPartners): Reservations {
   const at = (number: number): ProductGroup => {
     const group = groups[number - 1]
     if (group !== undefined) return group
@@ -36,7 +47,11 @@ export function reservations(groups: readonly ProductGroup[]): Reservations {
     (step: 'confirm' | 'release'): Reservations['confirm'] =>
     async ({ id: purchaseId, lines }, deadline) => {
       const request = { context: contextOf(step, purchaseId), purchaseId }
-      await atEach(lines, (group) => group[step](request, { deadline }))
+      await atEach(lines, async (group) => {
+        const settled = await group[step](request, { deadline })
+        const outcome = step === 'confirm' ? 'sold' : 'released'
+        for (const partner of partnersIn(settled.lines)) partners.tell(partner, purchaseId, outcome)
+      })
     }
 
   return {
@@ -50,17 +65,19 @@ export function reservations(groups: readonly ProductGroup[]): Reservations {
       const leftOf = (itemId: string) => items.find(({ id }) => id === itemId)?.quantity ?? Infinity
       return lines.every(({ itemId, quantity }) => leftOf(itemId) >= quantity)
     },
-    async reserve({ purchaseId, buyerId, lines }, deadline) {
+    async reserve(asked, deadline) {
+      const { purchaseId, buyerId, lines } = asked
       const request = { context: contextOf('reserve', purchaseId), purchaseId, buyerId }
+      let othersMayHold = groupsOf(lines).length > 1
       // The first refusal ends it. It does not wait for owners that are slow, or down.
-      const replies = await atEach(lines, (group, own) =>
-        group.reserve({ ...request, lines: own }, { deadline }),
-      ).catch((error: unknown) => {
-        throw explained(error, { othersMayHold: groupsOf(lines).length > 1 })
+      const reserved = await atEach(lines, async (group, own) => {
+        const reply = await group.reserve({ ...request, lines: own }, { deadline })
+        othersMayHold = true
+        return await heldByPartners(reply, asked, partners)
+      }).catch((error: unknown) => {
+        throw explained(error, { othersMayHold })
       })
-      return replies
-        .flatMap((reply) => reply.lines)
-        .map((line) => ({ ...line, price: moneyOf(line.price) }))
+      return reserved.flat()
     },
     confirm: settle('confirm'),
     release: settle('release'),
@@ -94,6 +111,33 @@ export function reservations(groups: readonly ProductGroup[]): Reservations {
       await at(groupOfNumber(id)).closeStoreOrder({ context, id }, { deadline })
     },
   }
+}
+
+function partnersIn(lines: ReservationReply__Output['lines']): string[] {
+  return [...new Set(lines.map(({ soldBy }) => soldBy))].filter((name) => name !== '')
+}
+
+/** The lines of a group's reservation, once the partners hold theirs, and with their prices. */
+async function heldByPartners(
+  { lines, month }: ReservationReply__Output,
+  { purchaseId, lines: asked }: ReserveRequest,
+  partners: PartnerOwners,
+): Promise<ReservedLine[]> {
+  const wantedFrom = (partner: string) =>
+    asked.flatMap(({ itemId: copyId, quantity, ceiling }) => {
+      const line = lines.find((one) => one.itemId === copyId && one.soldBy === partner)
+      return line ? { itemId: line.idAtPartner, copyId, quantity, ceiling: ceiling.amount } : []
+    })
+  const held = await Promise.all(
+    partnersIn(lines).map((name) =>
+      partners.hold(name, { purchaseId, month, lines: wantedFrom(name) }),
+    ),
+  )
+  const prices = new Map(held.flatMap((ofPartner) => [...ofPartner]))
+  return lines.map((line) => {
+    const { amount, currency } = moneyOf(line.price)
+    return { ...line, price: { amount: prices.get(line.itemId) ?? amount, currency } }
+  })
 }
 
 function groupsOf(lines: readonly { readonly itemId: string }[]): number[] {

@@ -29,6 +29,8 @@ export type PurchaseLine = {
 export type ReservedTerms = {
   readonly sellerId: number
   readonly name: string
+  /** The partner whose item it is. Empty: it is ours. */
+  readonly soldBy: string
   /** Per unit, what is paid. */
   readonly price: Money
 }
@@ -64,6 +66,9 @@ export type Refund = {
   /** Why nobody can deliver its units. Empty if somebody has asked for it. */
   readonly reason: string
 }
+
+/** Units that are paid for, but that nobody can deliver. `id`: of their refund. */
+export type Undeliverable = Pick<Refund, 'id' | 'purchaseId' | 'lines' | 'reason'>
 
 /** A purchase as the customers group records it. Times are group time. */
 export type Purchase = {
@@ -136,8 +141,8 @@ export type PurchaseRecords = {
     request: { readonly idleMs: number; readonly limit: number },
     deadline: Deadline,
   ): Promise<Claimable & { readonly refunds: readonly Refund[] }>
-  /** Once for each order. NOT_REFUNDABLE if somebody has refunded all its units already. */
-  openRefundOf(order: StoreOrderBody, deadline: Deadline): Promise<Refund>
+  /** Once for each id. NOT_REFUNDABLE if somebody has refunded all its units already. */
+  openRefund(units: Undeliverable, deadline: Deadline): Promise<Refund>
   /** Returns the refund as it is then, which may be further. */
   advanceRefund(refund: Refund, to: RefundState, deadline: Deadline): Promise<Refund>
 }
@@ -157,7 +162,7 @@ export type ReservedLine = ReservedTerms & { readonly itemId: string; readonly q
 /** Its lines say which owners have its units. */
 export type Holding = Pick<Purchase, 'id' | 'lines'>
 
-/** The stock, kept by its owners: the products groups. */
+/** The stock, kept by its owners: our products groups, and partners. */
 export type Reservations = {
   /** Only a hint, which may be out of date. True if it cannot be had at once. */
   seemInStock(purchase: Purchase, deadline: Deadline): Promise<boolean>

@@ -8,8 +8,8 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { isRefundOpen, type RefundState } from '../../common/purchase-states.ts'
-import type { StoreOrderBody } from '../../common/stores.ts'
-import type { Ports, Refund } from './ports.ts'
+import { refundIdOf, type StoreOrderBody } from '../../common/stores.ts'
+import type { Ports, Refund, Undeliverable } from './ports.ts'
 import { withRetry } from './retry.ts'
 
 /** When the deadline passes, it throws the last AppError. The refund then stays open. */
@@ -22,6 +22,27 @@ export async function driveRefund(refund: Refund, ports: Ports, deadline: Deadli
   }
 }
 
+/** Afterwards any server finds the refund, and drives it. False: it is too early. */
+export async function openRefundOf(
+  units: Undeliverable,
+  ports: Ports,
+  deadline: Deadline,
+): Promise<boolean> {
+  return (await open(units, ports, deadline)) !== 'too early'
+}
+
+async function open(units: Undeliverable, ports: Ports, deadline: Deadline) {
+  const { records } = ports
+  const retry = <T>(call: (attempt: Deadline) => Promise<T>) => withRetry(call, ports, deadline)
+  // Units are sold one step before their purchase is completed.
+  const { state } = await retry((attempt) => records.get(units.purchaseId, attempt))
+  if (state !== 'completed') return 'too early'
+  return await retry((attempt) => records.openRefund(units, attempt)).catch((error) => {
+    if (error instanceof AppError && error.code === 'NOT_REFUNDABLE') return undefined
+    throw error
+  })
+}
+
 /**
  * Refunds an order that nobody can deliver. The order is closed only when the refund has a record,
  * from which any server can go on. False: it is too early.
@@ -31,15 +52,10 @@ export async function refundOrder(
   ports: Ports,
   deadline: Deadline,
 ): Promise<boolean> {
-  const { records, reservations } = ports
-  const retry = <T>(call: (attempt: Deadline) => Promise<T>) => withRetry(call, ports, deadline)
-  // An order is made one step before its purchase is completed.
-  const { state } = await retry((attempt) => records.get(order.purchaseId, attempt))
-  if (state !== 'completed') return false
-  const refund = await retry((attempt) => records.openRefundOf(order, attempt)).catch((error) => {
-    if (!(error instanceof AppError && error.code === 'NOT_REFUNDABLE')) throw error
-  })
-  await retry((attempt) => reservations.closeOrder(order, attempt))
+  const units = { ...order, id: refundIdOf(order.id), reason: order.reason ?? '' }
+  const refund = await open(units, ports, deadline)
+  if (refund === 'too early') return false
+  await withRetry((attempt) => ports.reservations.closeOrder(order, attempt), ports, deadline)
   if (refund) await driveRefund(refund, ports, deadline)
   return true
 }

@@ -7,7 +7,6 @@ import { assert } from '../../common/assert.ts'
 import { isErrorCode } from '../../common/errors.ts'
 import { noneQueued, type Tier } from '../../common/fair-queue.ts'
 import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
-import { refundIdOf } from '../../common/stores.ts'
 import type {
   Purchase__Output,
   PurchaseReply__Output,
@@ -63,10 +62,9 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
         queued: queued ?? noneQueued,
       }
     },
-    async openRefundOf({ id, purchaseId, lines, reason }, deadline) {
-      const refundId = refundIdOf(id)
-      // Its units went back on sale when the order was cancelled.
-      const what = { refundId, purchaseId, lines: [...lines], reason: reason ?? '', restock: false }
+    async openRefund({ id: refundId, purchaseId, lines, reason }, deadline) {
+      // Their owner has put the units back on sale, if it has them.
+      const what = { refundId, purchaseId, lines: [...lines], reason, restock: false }
       const request = { ...what, context: contextOf('open refund', refundId), sellerId: 0 }
       return refundOf((await customers.openRefund(request, { deadline })).refund)
     },
@@ -125,13 +123,15 @@ export function purchaseOf(purchase: Purchase__Output): Purchase {
     id: purchase.id,
     buyerId: purchase.buyerId,
     state: stateOf(purchase.state),
-    lines: purchase.lines.map(({ itemId, quantity, ceiling, sellerId, price, name, refunded }) => ({
-      itemId,
-      quantity,
-      refunded,
-      ceiling: moneyOf(ceiling),
-      ...(price === null ? {} : { reserved: { sellerId, name, price: moneyOf(price) } }),
-    })),
+    lines: purchase.lines.map(
+      ({ itemId, quantity, ceiling, sellerId, price, name, refunded, soldBy }) => ({
+        itemId,
+        quantity,
+        refunded,
+        ceiling: moneyOf(ceiling),
+        ...(price === null ? {} : { reserved: { sellerId, name, soldBy, price: moneyOf(price) } }),
+      }),
+    ),
     total: moneyOf(purchase.total),
     cardLast4: purchase.cardLast4,
     ...(authorizationId === '' ? {} : { authorizationId }),

@@ -25,6 +25,7 @@ const reservedLine = z.object({
   sellerId: z.union([field.accountId, z.literal(HOUSE_SELLER)]),
   price: field.money,
   name: field.itemName,
+  soldBy: field.unlessEmpty(field.ascii(1, 32)),
 })
 
 /** Other commands lead to `pending` and `admitted`. */

@@ -60,7 +60,8 @@ function reservedAt(reserved: AdvancePurchase['lines'], purchase: PurchaseRow): 
         details: { itemId: line.itemId, price: match.price, ceiling: line.ceiling },
       })
     }
-    lines.push({ ...line, sellerId: match.sellerId, price: match.price, name: match.name })
+    const { sellerId, price, name, soldBy } = match
+    lines.push({ ...line, sellerId, price, name, ...(soldBy && { soldBy }) })
   }
   const total = totalOf(lines, purchase.total.currency)
   assert(

@@ -105,7 +105,7 @@ async function countNewItems(
   return succeed(await nextNumber('item_serial', tables, count))
 }
 
-function newRow(
+export function newRow(
   { name, category, keywords, condition, price, quantity }: Omit<CreateItem, 'type' | 'sellerId'>,
   { serial, sellerId, groupTimeMs }: { serial: number; sellerId: number; groupTimeMs: number },
 ): ItemRow {
@@ -127,6 +127,7 @@ function newRow(
     picture: null,
     is_removed: false,
     stores: null,
+    origin: null,
   }
 }
 

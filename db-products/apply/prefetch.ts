@@ -1,9 +1,13 @@
 /** Which rows the commands of a batch need, so that they are loaded together. */
 import { parseItemId } from '../../common/ids.ts'
+import { reservationIdOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { prefetchWith, type RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { ProductsCommand } from '../commands/command.ts'
+import { copyKeyOf } from '../consortium/catalogue.ts'
+import type { ConsortiumCommand } from '../consortium/commands.ts'
+import { offers, trades } from '../consortium/tables.ts'
 import { skuOf } from '../partners/products.ts'
 import { clients, orders } from '../partners/tables.ts'
 import { shelves, stores } from '../stores/tables.ts'
@@ -12,7 +16,8 @@ import { bought, items, reservations, sellers, skus } from '../tables.ts'
 export const prefetch = prefetchWith<ProductsCommand>({ addNamed, addFound })
 
 function addNamed(command: ProductsCommand, keys: RowKeys): void {
-  if ('purchaseId' in command) keys.add(reservations, { purchase_id: command.purchaseId })
+  if ('partner' in command) addOfPartner(command, keys)
+  else if ('purchaseId' in command) keys.add(reservations, { purchase_id: command.purchaseId })
   if ('item' in command) keys.add(items, { serial: command.item.serial })
   switch (command.type) {
     case 'createItem':
@@ -52,6 +57,20 @@ function addNamed(command: ProductsCommand, keys: RowKeys): void {
   }
 }
 
+function addOfPartner(command: ConsortiumCommand, keys: RowKeys): void {
+  const { partner } = command
+  if (command.type === 'takeOffers') {
+    keys.add(offers, ...command.changes.map(({ itemId }) => ({ partner, item_id: itemId })))
+  }
+  if (command.type !== 'holdUnits') return
+  keys.add(trades, { partner, side: 'sold', purchase_id: command.purchaseId })
+  keys.add(reservations, { purchase_id: reservationIdOf(partner, command.purchaseId) })
+  keys.add(
+    items,
+    ...command.lines.map(({ itemId }) => ({ serial: parseItemId(itemId)?.serial ?? 0 })),
+  )
+}
+
 async function addFound(
   command: ProductsCommand,
   keys: RowKeys,
@@ -62,6 +81,12 @@ async function addFound(
       const known = await tables.get(skus, { seller_id: command.sellerId, sku })
       const reference = parseItemId(known?.item_id ?? '')
       if (reference !== undefined) keys.add(items, { serial: reference.serial })
+    }
+  }
+  if (command.type === 'takeOffers') {
+    for (const { itemId } of command.changes) {
+      const link = await tables.get(offers, { partner: command.partner, item_id: itemId })
+      if (link !== undefined) keys.add(items, copyKeyOf(link))
     }
   }
   if (command.type === 'vote') {

@@ -24,6 +24,8 @@ export async function countRefund(
   const sold = (await tables.select(salesOfPurchaseSql, [purchaseId])).rows as SaleRow[]
   for (const { itemId, quantity } of lines) {
     const before = sold.find(({ serial }) => serial === itemId.serial)
+    // The sale of a partner's item is the partner's to count.
+    if (!before && (await tables.get(items, { serial: itemId.serial }))?.origin) continue
     if (before === undefined || before.refunded + quantity > before.quantity) {
       return refuse('NOT_REFUNDABLE', { message: `Purchase ${purchaseId} lacks these units` })
     }

@@ -2,14 +2,19 @@
  * The units of a purchase or of a partner's order: held, then confirmed or released. Every step is
  * idempotent by purchase id. Holding takes the units out of `quantity`, so none is promised twice.
  * Reservations do not expire: only confirm or release ends them.
+ *
+ * A line with the item of a partner moves no units here. It is part of a trade
+ * (consortium/buying.ts).
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type ItemId, itemId } from '../../common/ids.ts'
 import type { Money } from '../../common/money.ts'
+import { monthOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { Confirm, Release, Reserve, ReserveLine } from '../commands/command.ts'
+import { endTrades, openTrades } from '../consortium/buying.ts'
 import { placeOrders } from '../stores/orders.ts'
 import { withMoreForSale } from '../stores/units.ts'
 import {
@@ -29,11 +34,17 @@ import { countForSeller } from './sellers.ts'
 /** The most lines that a refusal names. It is sent as trailing metadata, which must be small. */
 const REFUSED_LINES_MAX = 50
 
-type Wanted = { readonly line: ReserveLine; readonly item: ItemRow }
+export type Wanted = {
+  readonly line: Pick<ReserveLine, 'quantity' | 'ceiling'>
+  readonly item: ItemRow
+}
+
+const ownOf = (lines: readonly ReservationLine[]) => lines.filter(({ origin }) => !origin)
 
 /**
  * Reserves all lines or none. A repeat returns the reservation that the first request made, as it
- * is now. OUT_OF_STOCK, PRICE_CHANGED, ITEM_NOT_FOUND; PURCHASE_ABANDONED after a release.
+ * is now. OUT_OF_STOCK, PRICE_CHANGED, ITEM_NOT_FOUND, PARTNER_UNAVAILABLE; PURCHASE_ABANDONED
+ * after a release.
  */
 export async function reserve(
   command: Reserve,
@@ -54,12 +65,11 @@ export async function reserve(
   if (refusal !== undefined) return refusal
 
   const lines = wanted.map(({ line, item }) => reservedLine(item, line.quantity))
-  await hold(
-    { purchase_id: command.purchaseId, buyer_id: command.buyerId, lines },
-    tables,
-    groupTimeMs,
-  )
-  return succeed({ state: 'held', lines })
+  const reservation = { purchase_id: command.purchaseId, buyer_id: command.buyerId, lines }
+  const unreachable = await openTrades(reservation, tables, groupTimeMs)
+  if (unreachable !== undefined) return unreachable
+  await hold(reservation, tables, groupTimeMs)
+  return succeed(viewOf({ ...reservation, state: 'held', changed_at_ms: groupTimeMs }))
 }
 
 type Reservation = Pick<ReservationRow, 'purchase_id' | 'buyer_id' | 'lines'>
@@ -76,7 +86,7 @@ export async function hold(
   const before = await tables.get(reservations, { purchase_id: reservation.purchase_id })
   assert(before === undefined || before.state === 'held', 'a reservation that has ended stays so')
   const more = new Map(before?.lines.map(({ serial, quantity }) => [serial, -quantity]))
-  for (const { serial, quantity } of reservation.lines) {
+  for (const { serial, quantity } of ownOf(reservation.lines)) {
     more.set(serial, (more.get(serial) ?? 0) + quantity)
   }
   for (const [serial, units] of more) {
@@ -86,18 +96,21 @@ export async function hold(
 }
 
 /** OUT_OF_STOCK comes first: accepting the new price would not help the buyer then. */
-function refusalOf(wanted: readonly Wanted[], currency: string): Outcome<never> | undefined {
-  const refuseFor = (code: 'OUT_OF_STOCK' | 'PRICE_CHANGED', lines: readonly Wanted[]) =>
-    refuse(code, {
-      details: {
-        lines: lines.slice(0, REFUSED_LINES_MAX).map(({ item }) => currentOffer(item, currency)),
-      },
-    })
+export function shortfallOf(wanted: readonly Wanted[]) {
+  const because = (code: 'OUT_OF_STOCK' | 'PRICE_CHANGED', some: readonly Wanted[]) => ({
+    code,
+    items: some.slice(0, REFUSED_LINES_MAX).map(({ item }) => item),
+  })
   const short = wanted.filter(({ line, item }) => item.quantity < line.quantity)
-  if (short.length > 0) return refuseFor('OUT_OF_STOCK', short)
+  if (short.length > 0) return because('OUT_OF_STOCK', short)
   const risen = wanted.filter(({ line, item }) => item.price > line.ceiling)
-  if (risen.length > 0) return refuseFor('PRICE_CHANGED', risen)
-  return undefined
+  return risen.length > 0 ? because('PRICE_CHANGED', risen) : undefined
+}
+
+function refusalOf(wanted: readonly Wanted[], currency: string): Outcome<never> | undefined {
+  const shortfall = shortfallOf(wanted)
+  const lines = shortfall?.items.map((item) => currentOffer(item, currency))
+  return shortfall && refuse(shortfall.code, { details: { lines } })
 }
 
 type CurrentOffer = { readonly itemId: ItemId; readonly available: number; readonly price: Money }
@@ -118,6 +131,7 @@ export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
     name: item.name,
     quantity,
     price: item.price,
+    ...(item.origin && { origin: item.origin }),
   }
 }
 
@@ -133,10 +147,12 @@ export async function confirm(
   if (reservation.state === 'released') return illegalTransition(reservation)
 
   const sold: SaleRow[] = []
-  for (const line of reservation.lines) {
+  for (const line of ownOf(reservation.lines)) {
     await moveUnits(line.serial, { held: -line.quantity, forSale: 0 }, tables)
     sold.push(await recordSale(reservation, line, tables, groupTimeMs))
   }
+  await allowVotes(reservation, tables)
+  await endTrades(reservation, 'sold', tables)
   await placeOrders(sold, tables, groupTimeMs)
   return end(reservation, 'confirmed', tables, groupTimeMs)
 }
@@ -163,11 +179,16 @@ async function recordSale(
   }
   tables.put(sales, sale)
   await countForSeller(sellerId, { items_sold: quantity }, tables)
-  if (buyer_id === null) return sale
-  // A buyer has one vote per item, however often it is bought.
-  const known = await tables.get(bought, { buyer_id, serial })
-  if (known === undefined) tables.put(bought, { buyer_id, serial, vote: null })
   return sale
+}
+
+/** A buyer has one vote per item, however often it is bought. */
+async function allowVotes({ buyer_id, lines }: ReservationRow, tables: TableSession) {
+  if (buyer_id === null) return
+  for (const { serial } of lines) {
+    const known = await tables.get(bought, { buyer_id, serial })
+    if (known === undefined) tables.put(bought, { buyer_id, serial, vote: null })
+  }
 }
 
 /** Puts the units back on sale. If nothing is reserved yet, a later reserve is refused. */
@@ -184,9 +205,10 @@ export async function release(
   if (reservation.state === 'released') return succeed(viewOf(reservation))
   if (reservation.state === 'confirmed') return illegalTransition(reservation)
 
-  for (const { serial, quantity } of reservation.lines) {
+  for (const { serial, quantity } of ownOf(reservation.lines)) {
     await moveUnits(serial, { held: -quantity, forSale: quantity }, tables)
   }
+  await endTrades(reservation, 'released', tables)
   return end(reservation, 'released', tables, groupTimeMs)
 }
 
@@ -219,6 +241,7 @@ function illegalTransition({ state }: ReservationRow): Outcome<never> {
   return refuse('ILLEGAL_TRANSITION', { message, details: { state } })
 }
 
-function viewOf({ state, lines }: ReservationRow): ReservationView {
-  return { state, lines }
+function viewOf({ state, lines, changed_at_ms }: ReservationRow): ReservationView {
+  const hasTrades = lines.some(({ origin }) => origin)
+  return hasTrades ? { state, lines, month: monthOf(changed_at_ms) } : { state, lines }
 }

@@ -5,6 +5,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Vote } from '../commands/command.ts'
+import { copyChanged } from '../consortium/catalogue.ts'
 import { bought, items } from '../tables.ts'
 import { findItem, itemNotFound } from './items.ts'
 import { type ItemView, itemView } from './outcomes.ts'
@@ -24,6 +25,7 @@ export async function vote(command: Vote, tables: TableSession): Promise<Outcome
   const voted = { ...item, up: item.up + up, down: item.down + down }
   tables.put(bought, { ...purchase, vote: command.vote })
   tables.put(items, voted)
-  await countForSeller(item.seller_id, { up, down }, tables)
+  if (item.origin === null) await countForSeller(item.seller_id, { up, down }, tables)
+  else await copyChanged(item, tables)
   return succeed(itemView(voted))
 }

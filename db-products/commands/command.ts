@@ -1,5 +1,6 @@
 /** Every command of the products group. Commands are sent and stored as JSON. */
 import type { z } from 'zod'
+import type { ConsortiumCommand } from '../consortium/commands.ts'
 import type { PartnerCommand } from '../partners/commands.ts'
 import type { StoreCommand } from '../stores/commands.ts'
 import type * as items from './items.ts'
@@ -34,3 +35,4 @@ export type ProductsCommand =
   | CountRefund
   | PartnerCommand
   | StoreCommand
+  | ConsortiumCommand

@@ -8,7 +8,7 @@ import { ITEM_NAME_LENGTH_MAX } from '../../common/unicode.ts'
 import { command, integer } from '../../replication/replica/requests.ts'
 import * as field from './fields.ts'
 
-const KEYWORD_LENGTH_MAX = 8
+export const KEYWORD_LENGTH_MAX = 8
 
 const newItem = (currency: string) => ({
   name: field.text(ITEM_NAME_LENGTH_MAX),

@@ -1,6 +1,6 @@
 /**
- * The feeds of several products groups as one. Its cursor has a position for each group. The changes
- * of one group keep their order, but the groups are not ordered against each other.
+ * The feeds of several products groups as one. Its cursor has a position for each group. The
+ * changes of one group keep their order, but the groups are not ordered against each other.
  */
 import type { Deadline } from '../../common/deadline.ts'
 import {

@@ -48,8 +48,9 @@ export function mostCounted(
 type Place = { readonly group: ProductGroup; cursor: string | null }
 
 /**
- * Each group sends its best items, and the page takes the best of them all. So the cursor has a part
- * for each group. If a group does not answer, the page is `partial`, and later pages ask it again.
+ * Each group sends its best items, and the page takes the best of them all. So the cursor has a
+ * part for each group. If a group does not answer, the page is `partial`, and later pages ask it
+ * again.
  */
 export async function mergedSearch(
   groups: readonly ProductGroup[],

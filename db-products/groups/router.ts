@@ -35,7 +35,10 @@ export function findingHomes(groups: readonly ProductGroup[]): HomeOf {
   }
 }
 
-/** Resolves as soon as one group has found it. That none has it is known only when all have answered. */
+/**
+ * Resolves as soon as one group has found it. That none has it is known only when all have
+ * answered.
+ */
 function firstFound<Found>(
   groups: readonly ProductGroup[],
   find: (group: ProductGroup, number: number) => Promise<Found | undefined>,

@@ -20,7 +20,7 @@ export async function findProduct(
   const reference = parseItemId(id.slice(ITEM_PREFIX.length))
   const item = reference && (await findItem(reference, tables))
   // A product has only its own id, so that an order cannot have it in two lines.
-  return item?.product === null ? item : undefined
+  return item?.product === null && item.origin === null ? item : undefined
 }
 
 /** ID_TAKEN, ITEM_NOT_FOUND, QUANTITY_LIMIT. */

@@ -165,7 +165,7 @@ export class IndexFollower {
   }
 }
 
-const allItems = { kinds: ['item'], owner: undefined }
+const allItems = { kinds: ['item', 'offer'], owner: undefined }
 
 function numbersAfter(done: number, last: number): number[] {
   return Array.from({ length: Math.min(rowsAtOnce, last - done) }, (_, place) => done + 1 + place)

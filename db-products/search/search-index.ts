@@ -43,8 +43,8 @@ export class SearchIndex {
   lastSerial: number
 
   /**
-   * `slotStart`: serials begin after it. `placesMax`: how many places one search may read. A million
-   * take some milliseconds.
+   * `slotStart`: serials begin after it. `placesMax`: how many places one search may read. A
+   * million take some milliseconds.
    */
   constructor({ slotStart = 0, placesMax = 1_000_000 } = {}) {
     this.lastSerial = slotStart

@@ -7,9 +7,10 @@
  *        └─▶ refunding ─▶ cancelled                     nobody can, or the seller has cancelled it
  */
 import { assert } from '../../common/assert.ts'
-import { parsePurchaseId } from '../../common/ids.ts'
+import { itemId, parsePurchaseId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
+import { cancelUnits } from '../consortium/trades.ts'
 import { items, type SaleRow, sales } from '../tables.ts'
 import { isOnline, type Part, partsOf } from './routing.ts'
 import {
@@ -98,7 +99,9 @@ async function send(
 /** For a waiting order. Returns what changes in it. */
 export async function cancel(order: StoreOrderRow, why: Setback, tables: TableSession) {
   await putBackOnSale(order.lines, tables)
-  // The order of a partner is on account.
+  const units = order.lines.map((line) => ({ ...line, itemId: itemId(line.category, line.serial) }))
+  await cancelUnits(order.purchase_id, units, tables)
+  // Other marketplaces refund their own buyers, and the orders of the portals are on account.
   const isPaid = parsePurchaseId(order.purchase_id) !== undefined
   return { ...unassigned, state: isPaid ? 'refunding' : 'cancelled', setback: why } as const
 }

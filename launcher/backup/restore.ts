@@ -99,7 +99,8 @@ async function groupsToFill(groups: readonly GroupCalls[], header: Header): Prom
   const needed = Object.keys(header.tables).length - 1
   if (groups.length - 1 < needed) {
     throw new UsageError(
-      `The backup has ${needed} products groups. Start a new marketplace with PRODUCT_GROUPS=${needed}.`,
+      `The backup has ${needed} products groups. ` +
+        `Start a new marketplace with PRODUCT_GROUPS=${needed}.`,
     )
   }
   const empty: GroupCalls[] = []

@@ -3,6 +3,7 @@
  * what `./agora up` recorded, then the defaults. So `./agora status` finds a cluster wherever `up`
  * put it.
  */
+import { existsSync } from 'node:fs'
 import { isLoopback, type Member } from '../../common/host-port.ts'
 import {
   groupNumbers,
@@ -15,6 +16,7 @@ import { PartialSecretError, parsePart } from '../../platform/cluster-key.ts'
 import { secretFor } from '../../platform/cluster-secret.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { readText } from '../../platform/text-file.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
 import { type ClusterConfig, clusterConfig } from './config.ts'
 import { type ClusterDirectory, ownDirectory, openDirectory } from './directory.ts'
@@ -73,7 +75,7 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
   const groups = groupNumbers(SLOTS).includes(given) ? { productGroups: given } : {}
   const complete = { ...defaultShape, ...made?.shape, ...groups, ...shape }
   const addresses = localAddresses(complete)
-  const settings = { ...addresses, CURRENCY: made?.currency ?? '' }
+  const settings = { ...addresses, CURRENCY: made?.currency ?? '', ...trialSettings(directory) }
   const { partners, productGroups, ...others } = shape
   const isPortals = (name: string): boolean => name.endsWith('_PORTALS')
   // Adding portals or groups moves nothing else.
@@ -147,7 +149,7 @@ function knownCluster(directory: ClusterDirectory, secret: () => string): Cluste
   const settings: Record<string, string> = localAddresses(defaultShape)
   const recorded = directory.recordedEnvironment()
   // Other variables could make Node run another program.
-  for (const name of [...addressVariables, ...engineVariables, 'CURRENCY']) {
+  for (const name of [...addressVariables, ...sharedVariables]) {
     settings[name] = recorded[name] ?? settings[name] ?? ''
   }
   return loadCluster(directory, settings, { fromEnvironment: addressVariables, secret })
@@ -166,6 +168,15 @@ const addressVariables = [
 
 const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
 
+/** Other terminals must use the same as the processes. */
+const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'PARTNERS']
+
+function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string, string> {
+  if (!existsSync(path)) return {}
+  const { MARKETPLACE_NAME = '', PARTNERS = '' } = JSON.parse(readText(path))
+  return { MARKETPLACE_NAME, PARTNERS }
+}
+
 type LoadOptions = {
   /** The addresses that the environment may set. */
   readonly fromEnvironment: readonly string[]
@@ -180,7 +191,7 @@ function loadCluster(
 ): Cluster {
   const given = processEnvironment()
   const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
-  for (const name of [...fromEnvironment, ...engineVariables, 'CURRENCY']) {
+  for (const name of [...fromEnvironment, ...sharedVariables]) {
     environment[name] = given[name] || (environment[name] ?? '')
   }
   environment.CLUSTER_SECRET = given.CLUSTER_SECRET || secret()

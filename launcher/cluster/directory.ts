@@ -100,6 +100,10 @@ export class ClusterDirectory {
   readonly group: Group | undefined
   /** See member-changes.ts. */
   readonly memberChanges: string
+  /**
+   * MARKETPLACE_NAME and PARTNERS as JSON, if `./agora up --consortium` has made this marketplace.
+   */
+  readonly trialSettings: string
   readonly #record: string
   readonly #logs: string
   readonly #openLogs: string
@@ -110,6 +114,7 @@ export class ClusterDirectory {
     this.path = resolve(dataDir)
     this.group = group
     this.memberChanges = join(this.path, 'members.json')
+    this.trialSettings = join(this.path, 'trial.json')
     this.#record = join(this.path, group === undefined ? 'cluster.json' : `cluster-${group}.json`)
     this.#logs = join(this.path, 'logs')
     this.#openLogs = join(this.path, 'open-logs')
@@ -186,7 +191,7 @@ export class ClusterDirectory {
   /** If everybody can create files in the directory, another user may have written one of ours. */
   whyForeignFile(): string | undefined {
     const records = this.parts().map((part) => part.#record)
-    return [this.#secret, ...records, this.memberChanges].flatMap(
+    return [this.#secret, ...records, this.memberChanges, this.trialSettings].flatMap(
       (path) => whyForeign(path) ?? [],
     )[0]
   }

@@ -33,16 +33,18 @@ export async function runSeed(sellers: ServerAddresses, count?: number): Promise
   }
 }
 
-/** Adds nothing if the demo items are already there. */
+/**
+ * Adds nothing if the demo items are already there. `takes`: which demo sellers, by their place.
+ */
 export async function seed(
   { servers, ca }: ServerAddresses,
-  { withPictures = false } = {},
+  { withPictures = false, takes = (_seller: number): boolean => true } = {},
 ): Promise<void> {
   const onCall = (): (() => void) => progress.begin(() => 'Adding the demo items')
   const add = (seller: DemoSeller): Promise<number> =>
     addItems(createSellerClient({ servers, ca, onCall }), seller, withPictures)
   const startedAtMs = performance.now()
-  const sellers = demoSellers()
+  const sellers = demoSellers().filter((_, place) => takes(place))
   const [first, ...others] = sellers
   // Alone, so that the first item always gets the id 2-1, which the examples in the help use.
   const counts = [first === undefined ? 0 : await add(first)]

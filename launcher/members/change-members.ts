@@ -45,7 +45,8 @@ export function addMember(
     if (start.kind === 'failed') return failed(start.reason)
     const hint =
       `Member ${id} at ${formatHostPort(member)} does not ask for admission. See its log. It needs ` +
-      `${productsOf(cluster).variable} with itself and the other members, and the CLUSTER_SECRET of the cluster.`
+      `${productsOf(cluster).variable} with itself and the other members, and the ` +
+      `CLUSTER_SECRET of the cluster.`
     const joining = { hint, timeoutMs: joinTimeoutMs(start) }
     const outcome = await change(group, { kind: 'add', member, learner }, { ...waiting, joining })
     if (outcome.kind === 'refused' && start.kind === 'started') {
@@ -150,8 +151,9 @@ function isHealthy({ outsiders }: RaftGroupStatus, member: RaftMemberStatus): bo
 }
 
 const restartServers = (variable: string): string =>
-  `The servers call the members that ${variable} contained when they were started. To make them call\n` +
-  `this member, too, restart them one after the other. On several machines, change ${variable} first.`
+  `The servers call the members that ${variable} contained when they were started.\n` +
+  'To make them call this member, too, restart them one after the other.\n' +
+  `On several machines, change ${variable} first.`
 
 /** A new process first creates a PostgreSQL cluster. On a busy machine that takes many seconds. */
 function joinTimeoutMs(start: StartResult | undefined): number {

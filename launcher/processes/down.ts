@@ -11,6 +11,7 @@ import { AlreadyRunning } from '../../platform/postgres/replica-lock.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../shop/cli/output.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
+import { trialDirectories } from '../consortium/trial-folders.ts'
 import {
   isRunning,
   runningParts,
@@ -25,11 +26,20 @@ const supervisorTimeoutMs = 60_000
 /** Longer than a server needs to finish its requests. */
 const processTimeoutMs = 15_000
 
-/** Resolves with the exit code. `purge` deletes the data, too. */
-export async function down(
-  directory: ClusterDirectory,
-  { purge }: { readonly purge: boolean },
-): Promise<number> {
+/** With the marketplaces of `up --consortium`. Resolves with the exit code. */
+export async function down(directory: ClusterDirectory, options: DownOptions): Promise<number> {
+  const trial = trialDirectories(directory.path)
+  const codes = await Promise.all(trial.map((one) => downOne(one, options)))
+  if (options.purge) removeIfEmpty(join(directory.path, 'consortium'))
+  if (trial.length === 0 || directory.exists()) codes.push(await downOne(directory, options))
+  else if (options.purge) removeIfEmpty(directory.path)
+  return Math.max(...codes)
+}
+
+/** `purge` deletes the data, too. */
+type DownOptions = { readonly purge: boolean }
+
+async function downOne(directory: ClusterDirectory, { purge }: DownOptions): Promise<number> {
   // Servers first, then the replicas that they call.
   const running = runningParts(directory).toReversed()
   for (const part of running) if (!(await stopSupervisor(part))) return exitCodes.error
@@ -101,7 +111,8 @@ const processName = '((customers|products\\d*|seller|buyer|(admin|order)-portal)
 /** What a cluster writes, beside its databases. The same folders may have files of others. */
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
-    'members\\.json|cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|cluster-secret)$',
+    '(members|trial)\\.json|' +
+    'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|cluster-secret)$',
 )
 
 async function deleteData(directory: ClusterDirectory): Promise<void> {

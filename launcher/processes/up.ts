@@ -15,6 +15,7 @@ import type { ProcessRecord } from '../cluster/directory.ts'
 import { dataProblems } from '../cluster/made-with.ts'
 import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../cluster/plan.ts'
 import type { ClusterPage } from '../cluster-page/server.ts'
+import type { PartnersPage } from '../consortium/page.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
 import { stopLeftovers } from './down.ts'
 import { watchGroups } from './group-problems.ts'
@@ -31,6 +32,8 @@ export type ReadyReport = {
   readonly payment: string
   /** With the key for its buttons. */
   readonly clusterPage: string
+  /** With its key. Only with PARTNERS. */
+  readonly partnersPage?: string
   /** As `host:port`. Empty without --partners. */
   readonly adminPortals: readonly string[]
   readonly orderPortals: readonly string[]
@@ -64,6 +67,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
   const startedAtUnixMs = Date.now()
   let current = cluster
   let page: ClusterPage | undefined
+  let partnersPage: PartnersPage | undefined
   const running = runUntilStopped({
     directory,
     plans,
@@ -83,10 +87,16 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
         return false
       }
       page = await openClusterPage(cluster)
+      if (cluster.config.partners.length > 0) {
+        partnersPage = await (await import('../consortium/page.ts')).servePartnersPage(cluster)
+      }
       if (!signal.aborted) await options.beforeReady?.()
       // Somebody has stopped the cluster during its start: it must not be reported as ready.
       if (signal.aborted) return true
-      const report = readyReport(cluster, supervisor.processes(), page.url)
+      const report = {
+        ...readyReport(cluster, supervisor.processes(), page.url),
+        ...(partnersPage && { partnersPage: partnersPage.url }),
+      }
       if (options.readyFile !== undefined) {
         writeFileAtomically(options.readyFile, `${JSON.stringify(report, undefined, 2)}\n`)
       }
@@ -95,7 +105,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       return true
     },
   })
-  return await running.finally(() => page?.close())
+  return await running.finally(() => Promise.all([page?.close(), partnersPage?.close()]))
 }
 
 /** Only for this machine. The marketplace does not need it, so any port will do if its own is taken. */
@@ -201,6 +211,7 @@ function readyReport(
 
 function announce(report: ReadyReport, { config }: Cluster, tookMs: number): void {
   const rules = config.screeningRules === usualRules ? 'the usual rules' : config.screeningRules
+  const partners = report.partnersPage ? `\n  partners page    ${report.partnersPage}` : ''
   say(`
 Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
   seller servers   ${shortUrls(report.sellers)}   (REST API: /docs)
@@ -211,7 +222,7 @@ Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
 Open in a browser:
   the shop         ${report.buyers[0]}
   seller's desk    ${report.sellers[0]}
-  cluster page     ${report.clusterPage}
+  cluster page     ${report.clusterPage}${partners}
 
 Or try, in another terminal:
   ./agora seed                  add demo items, if you have not used --seed

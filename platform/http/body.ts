@@ -7,11 +7,15 @@ import { brotliDecompress, gunzip, inflate } from 'node:zlib'
 import type { Request, RequestHandler } from 'express'
 import { AppError } from '../../common/errors.ts'
 
-/** `picture`: JSON, or the file itself, which the route gets as `{ base64 }`. */
-export type BodyKind = 'json' | 'xml' | 'picture'
+/**
+ * `picture`: JSON, or the file itself, which the route gets as `{ base64 }`. `signed`: JSON, which
+ * the route gets as text, to check it first.
+ */
+export type BodyKind = 'json' | 'signed' | 'xml' | 'picture'
 
 const mediaTypes = {
   json: ['application/json', 'application/*+json'],
+  signed: ['application/json'],
   xml: ['text/xml', 'application/xml'],
   picture: ['application/json', 'image/*'],
 }
@@ -29,7 +33,7 @@ export function readBodies(kind: BodyKind, limitBytes: number): RequestHandler {
     } else if (bytes.length > 0) {
       requireMediaType(request, kind)
       const text = decode(bytes, charsetOf(request), kind)
-      request.body = kind === 'xml' ? text : parseJson(text)
+      request.body = kind === 'xml' || kind === 'signed' ? text : parseJson(text)
     }
     next()
   }

@@ -10,6 +10,8 @@ import { defineTable, type Table } from '../../platform/postgres/tables/tables.t
 export type Feed = {
   /** In the order in which a new reader gets their present state. */
   readonly kinds: readonly Kind[]
+  /** Who may read all of it, besides the portals. */
+  readonly callers?: readonly Role[]
   /** Who may read the rows of a single owner. */
   readonly ownerCallers: readonly Role[]
   /** Part of the rules of the group: replicas with other values would keep other rows. */

@@ -55,7 +55,7 @@ export function feedService(context: ReadContext, feed: Feed): RpcService {
       Read: read(feed.kinds, everybody),
       ReadOwn: read(owned, integer(1, Number.MAX_SAFE_INTEGER)),
     },
-    callers: ['partners'],
+    callers: ['partners', ...(feed.callers ?? [])],
     callersOf: { ReadOwn: feed.ownerCallers },
   }
 }

@@ -22,7 +22,8 @@ export async function explainFailure(
   { postgres, ...replica }: ReplicaId & { readonly postgres: Postgres | undefined },
 ): Promise<unknown> {
   if (!isDamage(error)) return (await postgres?.explain(error)) ?? error
-  const what = `What ${groupNameOf(replica)}-${replica.self} has stored is damaged: ${error.message}.`
+  const name = `${groupNameOf(replica)}-${replica.self}`
+  const what = `What ${name} has stored is damaged: ${error.message}.`
   const message = `${what} This replica must not use it. ${howToReplace(replica)}`
   return new DamagedReplica(message, { cause: error })
 }

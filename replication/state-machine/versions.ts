@@ -12,7 +12,7 @@ import type { Application, Command } from './application.ts'
  * The version of everything that the replicas of a group have in common: tables, rows and commands.
  * Increase it once per release that changes any of them.
  */
-export const stateVersion = 8
+export const stateVersion = 9
 
 export type GroupVersions = {
   /** The version in which the group writes commands. */

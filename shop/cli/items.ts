@@ -19,7 +19,7 @@ export function describeItem(item: ItemBody, { withSeller }: { withSeller: boole
   return describeFields({
     item: item.id,
     name: item.name,
-    ...(withSeller ? { seller: String(item.sellerId) } : {}),
+    ...(withSeller ? { seller: sellerText(item) } : {}),
     category: String(item.category),
     keywords: item.keywords.join(' '),
     condition: item.condition,
@@ -27,6 +27,11 @@ export function describeItem(item: ItemBody, { withSeller }: { withSeller: boole
     units: String(item.quantity),
     votes: votesText(item.feedback),
   })
+}
+
+/** The id of a seller, or the name of a partner. */
+export function sellerText({ sellerId, soldBy, unreachable }: ItemBody): string {
+  return unreachable ? `${soldBy} (unreachable)` : (soldBy ?? String(sellerId))
 }
 
 export function votesText({ up, down }: { readonly up: number; readonly down: number }): string {

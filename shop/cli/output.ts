@@ -9,8 +9,14 @@ import type { IdKind } from './seen-ids.ts'
 
 type Context = CliContext<AccountClient<unknown>>
 
-/** `idOf`: the column has ids, which the prompt and shells can complete later. */
-export type ShownColumn<Row> = Column<Row> & { readonly idOf?: IdKind }
+/**
+ * `idOf`: the column has ids, which the prompt and shells can complete later. `idIn`: if it shows
+ * something else.
+ */
+export type ShownColumn<Row> = Column<Row> & {
+  readonly idOf?: IdKind
+  readonly idIn?: (row: Row) => string
+}
 
 /** Prints `result` as JSON if the user asked for that, or else `forPeople`. */
 export function printResult(
@@ -41,8 +47,8 @@ export function printTable<Row>(
 ): void {
   // The id added last is offered first, so the first row comes last.
   for (const row of rows.toReversed()) {
-    for (const { idOf, value } of columns)
-      if (idOf !== undefined) context.seen.add(idOf, value(row))
+    for (const { idOf, value, idIn = value } of columns)
+      if (idOf !== undefined) context.seen.add(idOf, idIn(row))
   }
   if (context.json) printResult(context, result, '')
   else if (rows.length === 0) say(whenEmpty)

@@ -8,7 +8,7 @@ import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import { route } from '../../platform/http/route.ts'
 import type { Products } from '../groups.ts'
 
-const headers = {
+export const pictureHeaders = {
   'Cache-Control': cachedForEver,
   // Pages go on at another server, which is another origin.
   'Cross-Origin-Resource-Policy': 'cross-origin',
@@ -29,7 +29,7 @@ export function servePictures(app: Express, products: Pick<Products, 'getPicture
       if (picture === null) {
         throw new AppError('ROUTE_NOT_FOUND', { message: 'No item has this picture' })
       }
-      response.set(headers).type(picture.type).send(picture.bytes)
+      response.set(pictureHeaders).type(picture.type).send(picture.bytes)
       return {}
     }),
   )

@@ -68,6 +68,8 @@ export function item(fields: Partial<Item__Output> = {}): Item__Output {
   return {
     id: '3-1',
     sellerId: 7,
+    soldBy: '',
+    isUnreachable: false,
     name: 'Red shoe',
     category: 3,
     keywords: ['red', 'shoe'],

@@ -57,6 +57,9 @@ const notHere = [
   'buyCart 409 PURCHASE_ABANDONED',
   // Only for a buyer with many cards: see the rules of screening (G7).
   'buyCart 402 PURCHASE_REFUSED',
+  // Only with partners: see the rules of the consortium (U2).
+  'addToCart 409 PARTNER_UNAVAILABLE',
+  'buyCart 409 PARTNER_UNAVAILABLE',
   // Only for a seller with thousands of items: see the limits (I11).
   'createItem 409 QUANTITY_LIMIT',
   'createItems 409 QUANTITY_LIMIT',

@@ -57,7 +57,10 @@ async function possibleCodes(
     if (codes === undefined)
       throw new Error(`${placed.id} calls ${rpc}, which refusals.ts does not list`)
     for (const code of codes) {
-      outcomes.add(await stage.codeWhen(role, call, { rpc, refuses: new AppError(code) }))
+      const failure = { rpc, refuses: new AppError(code) }
+      outcomes.add(await stage.codeWhen(role, call, failure))
+      if (code !== 'OUT_OF_STOCK') continue
+      outcomes.add(await stage.codeWhen(role, call, { ...failure, isUnreachable: true }))
     }
   }
   outcomes.add(await stage.codeWhen(role, { ...call, token: undefined }, {}))

@@ -88,6 +88,7 @@ export const purchaseFailures: readonly ErrorCode[] = [
   'OUT_OF_STOCK',
   'PRICE_CHANGED',
   'CURRENCY_MISMATCH',
+  'PARTNER_UNAVAILABLE',
   'PAYMENT_DECLINED',
   'PURCHASE_REFUSED',
   'PURCHASE_ABANDONED',

@@ -30,6 +30,8 @@ export type Failure = {
   readonly refuses?: AppError
   /** Reads find nothing, and passwords are wrong. */
   readonly nothingFound?: boolean
+  /** Items are those of a partner that cannot be reached. */
+  readonly isUnreachable?: boolean
   /** Why purchases fail. */
   readonly fails?: ErrorCode
 }
@@ -112,7 +114,7 @@ async function openRole(role: Role) {
     if (failure.rpc === rpc && failure.refuses !== undefined) throw failure.refuses
     // Calls about stores answer with JSON, or with a list of it.
     const json = rpc.startsWith('list') ? [] : '{"id":7}'
-    return { ...replyTo(role, failure.nothingFound === true), json }
+    return { ...replyTo(role, failure), json }
   }
   const parts = new Proxy({}, { get: (_, rpc) => () => answer(String(rpc)) })
   const groups = fakeGroups(parts as Partial<Customers>, parts as Partial<Products>)
@@ -169,9 +171,9 @@ function settled(purchase: Purchase, fails: ErrorCode | undefined): Purchase {
 }
 
 /** One reply with the fields of all rpcs. */
-function replyTo(role: Role, nothingFound: boolean) {
+function replyTo(role: Role, { nothingFound = false, isUnreachable = false }: Failure) {
   const holder = account({ role: role === 'seller' ? 'SELLER' : 'BUYER' })
-  const items = nothingFound ? [] : [item()]
+  const items = nothingFound ? [] : [item({ isUnreachable })]
   return {
     account: holder,
     replayed: false,

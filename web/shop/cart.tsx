@@ -149,6 +149,11 @@ function CartLine({
   const accept = risen > 1 ? `Accept all ${risen} new prices` : 'Accept the new price'
   const explanations = {
     SOLD_OUT: { text: 'This has sold out since you added it.', way: 'Take it out', solve: remove },
+    UNREACHABLE: {
+      text: `${line.soldBy} sells this, and cannot be reached right now.`,
+      way: 'Take it out',
+      solve: remove,
+    },
     TOO_FEW: {
       text: `Only ${available} left, and you have ${quantity} in your cart.`,
       way: `Take ${available}`,
@@ -185,7 +190,7 @@ function CartLine({
       )
     })
   return (
-    <Line itemId={itemId} name={name} quantity={quantity} amount={currentPrice.amount}>
+    <Line {...line} amount={currentPrice.amount}>
       {canEdit && (
         <div class="row spread below">
           <Stepper

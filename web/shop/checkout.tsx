@@ -123,6 +123,7 @@ const refusals: Readonly<Record<string, string>> = {
 function explain(error: unknown): string | undefined {
   if (hasCode(error, 'IDEMPOTENCY_MISMATCH'))
     return 'Your earlier attempt went through: see your purchases. Pay again only if you want all this twice.'
+  if (hasCode(error, 'PARTNER_UNAVAILABLE')) return `${formProblem(error)} You were not charged.`
   const known = error instanceof ApiProblem ? refusals[error.code] : undefined
   const text = known ?? formProblem(error)
   const isRefused = known !== undefined || (error instanceof ApiProblem && error.status === 402)

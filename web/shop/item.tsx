@@ -1,5 +1,5 @@
 /** The page of one item. */
-import { ShoppingBag, Store } from 'lucide-preact'
+import { Handshake, ShoppingBag, Store } from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
 import type { ItemBody } from '../../shop/bodies.ts'
 import { newKey } from '../kit/client-runtime.ts'
@@ -56,8 +56,14 @@ function Offer({ item, reload }: Props & { reload(): void }) {
           {quantity > fewUnits && <Badge tone="good">{quantity.toLocaleString()} in stock</Badge>}
           <Votes {...item.feedback} />
         </div>
-        <AddToCart item={item} reload={reload} />
-        <Seller id={item.sellerId} />
+        {item.unreachable ? (
+          <Notice tone="warning">
+            {item.soldBy} cannot be reached right now. You can buy this when it is back.
+          </Notice>
+        ) : (
+          <AddToCart item={item} reload={reload} />
+        )}
+        {item.soldBy ? <Partner name={item.soldBy} /> : <Seller id={item.sellerId} />}
         <p class="row">
           {item.keywords.map((word) => (
             <a key={word} class="keyword" href={`/search?${new URLSearchParams({ q: word })}`}>
@@ -117,6 +123,20 @@ function AddToCart({ item, reload }: Props & { reload(): void }) {
         </Notice>
       )}
     </>
+  )
+}
+
+function Partner({ name }: { readonly name: string }) {
+  return (
+    <div class="card seller">
+      <Handshake size={28} strokeWidth={1.5} />
+      <div>
+        <p>
+          Sold by <bdi class="name">{name}</bdi>
+        </p>
+        <small class="muted">A partner marketplace. You pay here, once for your whole cart.</small>
+      </div>
+    </div>
   )
 }
 

@@ -25,6 +25,12 @@ export function Tiles({ items }: { readonly items: readonly ItemBody[] }) {
             {item.quantity <= fewUnits && <Badge tone="warning">{item.quantity} left</Badge>}
             <Votes {...item.feedback} />
           </div>
+          {item.soldBy && (
+            <small class="muted">
+              Sold by {item.soldBy}
+              {item.unreachable && ' · not available right now'}
+            </small>
+          )}
         </li>
       ))}
     </ul>
@@ -74,10 +80,11 @@ type LineProps = {
   readonly quantity: number
   /** Per unit. */
   readonly amount: number
+  readonly soldBy?: string | undefined
   readonly children?: ComponentChildren
 }
 
-export function Line({ itemId, name, quantity, amount, children }: LineProps) {
+export function Line({ itemId, name, quantity, amount, soldBy, children }: LineProps) {
   const item = useSeenItem(itemId)
   return (
     <li class="line">
@@ -88,6 +95,7 @@ export function Line({ itemId, name, quantity, amount, children }: LineProps) {
         </a>
         <small class="muted">
           {quantity} × {moneyText({ amount })}
+          {soldBy && ` · sold by ${soldBy}`}
         </small>
       </div>
       <strong class="figure">{moneyText({ amount: amount * quantity })}</strong>

@@ -182,8 +182,8 @@ function Receipt({ purchase }: Props) {
         <p class="muted">{sentence(failure.message || 'It has failed')} You were not charged.</p>
       )}
       <ul class="lines">
-        {lines.map(({ itemId, name, quantity, price }) => (
-          <Line key={itemId} itemId={itemId} name={name} quantity={quantity} amount={price.amount}>
+        {lines.map(({ itemId, price, ...line }) => (
+          <Line key={itemId} itemId={itemId} {...line} amount={price.amount}>
             {isBought && <Vote itemId={itemId} />}
           </Line>
         ))}

@@ -25,7 +25,7 @@ type Build = { readonly html: string; readonly assets: ReadonlyMap<string, Asset
  */
 export function servePages(
   app: Express,
-  site: 'shop' | 'desk' | 'cluster' | 'till',
+  site: 'shop' | 'desk' | 'cluster' | 'till' | 'consortium',
   pageFor: (request: Request) => Page,
 ): void {
   // Read at once and kept: HTML and scripts must fit together, even if a new build replaces them.

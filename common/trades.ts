@@ -1,0 +1,37 @@
+/** What marketplaces of a consortium agree on (docs/consortium.md). */
+
+/** The name of a marketplace. It is part of paths, and of the ids of reservations. */
+export const marketplaceNamePattern = /^[a-z][a-z0-9-]{0,31}$/
+
+export const monthPattern = /^\d{4}-(0[1-9]|1[0-2])$/
+
+/** `2026-12`, in UTC. */
+export function monthOf(unixMs: number): string {
+  return new Date(unixMs).toISOString().slice(0, 7)
+}
+
+/** `bought`: our buyer buys the partner's items. `sold`: its buyer buys ours. */
+export type Side = 'bought' | 'sold'
+
+/** How a purchase has ended. Only the buyer's marketplace decides it. */
+export type TradeOutcome = 'sold' | 'released'
+
+/** Why an owner holds nothing. `RELEASED`: it was told so before, or has revoked the hold. */
+export const holdRefusals = [
+  'OUT_OF_STOCK',
+  'PRICE_CHANGED',
+  'ITEM_NOT_FOUND',
+  'QUANTITY_LIMIT',
+  'RELEASED',
+] as const
+
+export type HoldRefusal = {
+  readonly code: (typeof holdRefusals)[number]
+  /** The items that are the reason, as they are now. */
+  readonly lines: readonly { itemId: string; available: number; price: number }[]
+}
+
+/** The id under which an owner holds units for the purchase of a partner. */
+export function reservationIdOf(partner: string, purchaseId: string): string {
+  return `${partner}/${purchaseId}`
+}

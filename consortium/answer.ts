@@ -1,0 +1,171 @@
+/** Answers the requests of partners. Each of them can be repeated, at any buyer server. */
+import type { z } from 'zod'
+import type { Deadline } from '../common/deadline.ts'
+import { AppError } from '../common/errors.ts'
+import { groupOfItem } from '../common/product-groups.ts'
+import { monthOf } from '../common/trades.ts'
+import { deliveredOf, type ShownItem, tradeShapes } from '../db-products/api.ts'
+import type { Partner } from './config.ts'
+import { firstBooks, type Home, jsonIn } from './link.ts'
+import * as messages from './messages.ts'
+import { type Answer, claimOf, isSignedBy, type Request, signAnswer } from './signatures.ts'
+import { readStatementPage } from './statement.ts'
+
+/** How old a request may be, and so how far the clocks of two marketplaces may be apart. */
+const AGE_MAX_MS = 300_000
+const DAY_MS = 86_400_000
+const CHANGES_PER_PAGE = 500
+
+type Asked = {
+  readonly home: Home
+  readonly partner: Partner
+  /** The purchase or month in the path. */
+  readonly id: string
+  readonly cursor: string
+  readonly body: unknown
+  readonly evidence: string
+  readonly deadline: Deadline
+}
+
+const operations: Readonly<Record<string, (asked: Asked) => Promise<object>>> = {
+  'GET /catalogue': sendCatalogue,
+  'PUT /holds/{id}': hold,
+  'PUT /holds/{id}/outcome': settle,
+  'POST /purchases/{id}': tellOutcome,
+  'GET /statements/{id}': ({ home, partner, id, cursor, deadline }) =>
+    readStatementPage(
+      home,
+      { partner: partner.name, month: parse(tradeShapes.month, id), cursor },
+      deadline,
+    ),
+}
+
+/** Throws an AppError, which the partner gets without a signature. */
+export async function answerPartner(
+  home: Home,
+  request: Request,
+  deadline: Deadline,
+): Promise<Answer> {
+  const partner = await senderOf(home, request)
+  const { pathname, searchParams } = new URL(`http://partner${request.target}`)
+  const [, name, id = '', ...rest] = pathname.slice(messages.basePath.length).split('/')
+  const operation =
+    operations[`${request.method} /${[name, ...(id ? ['{id}'] : []), ...rest].join('/')}`]
+  if (operation === undefined) throw new AppError('ROUTE_NOT_FOUND')
+  const cursor = parse(tradeShapes.cursor, searchParams.get('cursor') ?? '')
+  const given = { id, cursor, body: jsonIn(request.body), evidence: JSON.stringify({ request }) }
+  const body = JSON.stringify(await operation({ home, partner, deadline, ...given }))
+  return await signAnswer(
+    home.self,
+    { status: 200, body },
+    { to: request, nowMs: home.clock.nowMs() },
+  )
+}
+
+async function senderOf({ self, partners, clock }: Home, request: Request): Promise<Partner> {
+  const refusal = (message: string) => new AppError('UNAUTHENTICATED', { message })
+  const claim = claimOf({ request })
+  if (claim === undefined) throw refusal('The request is not signed as docs/consortium.md says')
+  const partner = partners.find(({ name }) => name === claim.name)
+  if (partner === undefined || !(await isSignedBy(partner, { request }))) {
+    throw refusal(`PARTNERS has no ${claim.name} with this key here`)
+  }
+  if (request.headers['agora-to'] !== self.name)
+    throw refusal(`This marketplace is called ${self.name}`)
+  if (Math.abs(clock.nowMs() - claim.atMs) > AGE_MAX_MS) {
+    throw refusal('The request is old, or our clocks are more than five minutes apart')
+  }
+  return partner
+}
+
+function parse<Parsed>(shape: z.ZodType<Parsed>, given: unknown): Parsed {
+  const { data, error } = shape.safeParse(given)
+  const [issue] = error?.issues ?? []
+  if (issue === undefined) return data as Parsed
+  throw new AppError('INVALID_ARGUMENT', {
+    message: `${issue.path.join('.')} ${issue.message}`.trim(),
+  })
+}
+
+const keyOf = ({ partner, id, evidence }: Asked) => ({
+  partner: partner.name,
+  purchaseId: parse(messages.purchaseId, id),
+  evidence,
+})
+
+async function sendCatalogue({ home, cursor, deadline }: Asked) {
+  const read = async (from: string) => {
+    const query = { cursor: from, kinds: ['item'], limit: CHANGES_PER_PAGE, wait: from !== '' }
+    return { ...(await home.feed.read(query, deadline)), isNew: from === '' }
+  }
+  const page = await read(cursor).catch((error: unknown) => {
+    const code = error instanceof AppError ? error.code : undefined
+    if (code !== 'CURSOR_EXPIRED' && code !== 'INVALID_ARGUMENT') throw error
+    return read('')
+  })
+  // The latest change of an item says it all.
+  const latest = new Map(page.changes.map((change) => [change.key, change]))
+  const changes = [...latest.values()].map(({ key: itemId, op, data }) => {
+    const { name, keywords, condition, price, quantity, picture }: ShownItem = JSON.parse(data)
+    if (op === 'DELETE' || quantity === 0) return { itemId }
+    const hash = picture?.split('/').at(-1)
+    return {
+      itemId,
+      offer: { name, keywords, condition, price: price.amount, quantity, picture: hash },
+    }
+  })
+  const { isNew, phase } = page
+  return { currency: home.currency, isNew, changes, cursor: page.cursor, phase }
+}
+
+/**
+ * Each group decides about its own items, and allows its share of the partner's units. If one
+ * refuses, the others hold until the partner releases the purchase.
+ */
+async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>> {
+  const { home, partner, deadline } = asked
+  const { month, currency, lines } = parse(messages.holdRequest, asked.body)
+  if (currency !== home.currency) throw new AppError('CURRENCY_MISMATCH')
+  // Otherwise a partner could hide its debts in the statement of another year.
+  if (![-DAY_MS, DAY_MS].some((offMs) => monthOf(home.clock.nowMs() + offMs) === month)) {
+    throw new AppError('INVALID_ARGUMENT', { message: `It is not ${month} here` })
+  }
+  const terms = {
+    ...keyOf(asked),
+    month,
+    unitsMax: Math.floor(partner.unitsMax / home.books.length),
+  }
+  const booksOf = (itemId: string) => home.books[groupOfItem(itemId) - 1] ?? firstBooks(home)
+  const trades = await Promise.all(
+    [...new Set(lines.map(({ itemId }) => booksOf(itemId)))].map((books) => {
+      const own = lines.filter(({ itemId }) => booksOf(itemId) === books)
+      return books.write('holdUnits', { ...terms, lines: own }, deadline)
+    }),
+  )
+  const refused = trades.find(({ state }) => state === 'released')
+  if (refused) return { refused: refused.refusal ?? { code: 'RELEASED', lines: [] } }
+  const held = trades.flatMap((trade) => trade.lines)
+  return { held: held.map(({ itemId, quantity, price }) => ({ itemId, quantity, price })) }
+}
+
+async function settle(asked: Asked): Promise<z.output<typeof messages.outcomeAnswer>> {
+  const told = { ...keyOf(asked), ...parse(messages.outcomeRequest, asked.body) }
+  const trades = await Promise.all(
+    asked.home.books.map((books) => books.write('settleHold', told, asked.deadline)),
+  )
+  const sold = trades.flatMap((trade) => (trade?.state === 'sold' ? trade.lines : []))
+  return { delivers: sold.map((line) => ({ itemId: line.itemId, quantity: deliveredOf(line) })) }
+}
+
+/** A trade is on record before its hold is sent. So one that is not on record can be released. */
+async function tellOutcome(asked: Asked): Promise<z.output<typeof messages.inquiryAnswer>> {
+  const { delivers } = parse(messages.inquiry, asked.body)
+  const key = keyOf(asked)
+  const books = firstBooks(asked.home)
+  const wanted = { partner: key.partner, side: 'bought', purchase_id: key.purchaseId } as const
+  const trade = await (delivers.length > 0
+    ? books.write('noteDelivery', { ...key, delivers, isAnswer: false }, asked.deadline)
+    : books.read('getTrade', wanted, asked.deadline))
+  const { state = 'released' } = trade ?? {}
+  return { outcome: state === 'asked' || state === 'held' ? 'open' : state }
+}

@@ -1,0 +1,140 @@
+/** Connects the consortium to the world: HTTP to and from partners, gRPC to our own groups. */
+import { createHash } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { rootCertificates } from 'node:tls'
+import type { Express } from 'express'
+import { AppError } from '../common/errors.ts'
+import { LruMap } from '../common/lru-map.ts'
+import { isPictureHash, PICTURE_MAX_BYTES, picturePath, pictureTypes } from '../common/pictures.ts'
+import { connectToBooks, createProductsFeed, type GroupsOptions } from '../db-products/api.ts'
+import { type ProcessConfig, readCredentials } from '../platform/config.ts'
+import { createHttpClient } from '../platform/http/client.ts'
+import { beginWaiting } from '../platform/http/limits.ts'
+import { requestIdOf } from '../platform/http/request-id.ts'
+import type { Logger } from '../platform/log.ts'
+import { createRequestLog } from '../platform/request-log.ts'
+import { pictureHeaders } from '../shop/site/pictures.ts'
+import { answerPartner } from './answer.ts'
+import type { ConsortiumConfig } from './config.ts'
+import type { Home, Send } from './link.ts'
+import { basePath, MESSAGE_MAX_BYTES } from './messages.ts'
+import { identityOf, signedHeaders } from './signatures.ts'
+
+export type HomeConfig = ConsortiumConfig &
+  Pick<ProcessConfig, 'tls'> & {
+    readonly clusterSecret: string
+    readonly currency: string
+    readonly productGroups: GroupsOptions['groups']
+  }
+
+const ANSWER_WITHIN_MS = 6_000
+
+export function openHome(config: HomeConfig, logger: Logger): Home & { close(): void } {
+  const groups = { groups: config.productGroups, secret: config.clusterSecret, logger }
+  const self = identityOf(config.marketplaceName, config.clusterSecret)
+  const connected = connectToBooks(groups)
+  const feed = createProductsFeed(groups)
+  const client = createHttpClient({ anyStatus: true, ca: authorities(config) })
+  const { warnings } = createRequestLog(logger)
+  const send: Send = async (url, { method, target, headers, body }, limits) => {
+    const signal = AbortSignal.timeout(Math.max(1, limits.deadline.atUnixMs - Date.now()))
+    const answer = await client.http
+      .request<Buffer>({
+        url: url + target,
+        method,
+        headers: { ...headers, ...(body && { 'content-type': 'application/json' }) },
+        data: body ? Buffer.from(body) : undefined,
+        responseType: 'arraybuffer',
+        maxContentLength: limits.answerMaxBytes,
+        signal,
+      })
+      .catch((error: NodeJS.ErrnoException) => {
+        throw new Error(signal.aborted ? 'timed out' : error.message || error.code)
+      })
+    return {
+      status: answer.status,
+      headers: signedIn(answer.headers),
+      body: answer.data.toString(),
+    }
+  }
+  return {
+    ...{ self, feed, send, books: connected.books },
+    currency: config.currency,
+    partners: config.partners,
+    clock: { nowMs: () => Date.now(), sleep: (durationMs) => sleep(durationMs) },
+    warn(partner, message, error) {
+      const about = error instanceof AppError ? { reason: error.message } : { err: error }
+      warnings.warn(partner, { partner, ...about }, message)
+    },
+    close() {
+      for (const one of [connected, feed, client]) one.close()
+    },
+  }
+}
+
+/** The usual ones, and our own: a partner may have a certificate of either kind. */
+function authorities({ tls }: HomeConfig): string | undefined {
+  const own = readCredentials(tls)?.ca
+  return own && [...rootCertificates, own].join('\n')
+}
+
+function signedIn(headers: object): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(headers).filter(([name]) => signedHeaders.includes(name)),
+  )
+}
+
+/** What a buyer server adds to its HTTP application. */
+export function routesForPartners(home: Home, config: HomeConfig) {
+  const isOurs = (path: string): boolean => path.startsWith(basePath)
+  return {
+    bodiesAt: (path: string) => (isOurs(path) ? ('signed' as const) : ('json' as const)),
+    bodyLimitBytesAt: (path: string) => (isOurs(path) ? MESSAGE_MAX_BYTES : undefined),
+    serve(app: Express): void {
+      serveMessages(app, home)
+      servePicturesOfPartners(app, home, config)
+    },
+  }
+}
+
+function serveMessages(app: Express, home: Home): void {
+  app.use(basePath, async (request, response) => {
+    const { method, originalUrl: target, body = '' } = request
+    const deadline = { atUnixMs: Date.now() + ANSWER_WITHIN_MS, requestId: requestIdOf(request) }
+    if (request.path === '/catalogue') beginWaiting(response)
+    const given = { method, target, headers: signedIn(request.headers), body }
+    const answer = await answerPartner(home, given, deadline)
+    // A proxy that packs the body must not change what was signed.
+    response.set({ ...answer.headers, 'Cache-Control': 'no-store, no-transform' })
+    response.type('json').end(answer.body)
+  })
+}
+
+const PICTURES_KEPT = 100
+
+/** Browsers get them from us, so a partner does not see who looks. The hash vouches for them. */
+function servePicturesOfPartners(app: Express, { partners }: Home, config: HomeConfig): void {
+  // Anybody can ask for pictures. That must not use up what a partner allows our purchases.
+  const { http } = createHttpClient({ socketsMax: 4, ca: authorities(config) })
+  const kept = new LruMap<string, { type: string; bytes: Buffer }>(PICTURES_KEPT)
+  const fetchFrom = async (url: string, hash: string) => {
+    const limits = { maxContentLength: PICTURE_MAX_BYTES, signal: AbortSignal.timeout(3_000) }
+    const found = await http
+      .get<Buffer>(url + picturePath(hash), { ...limits, responseType: 'arraybuffer' })
+      .catch(() => undefined)
+    const type = pictureTypes.find((one) => `${found?.headers['content-type']}`.startsWith(one))
+    const isRight = found && createHash('sha256').update(found.data).digest('hex') === hash
+    return isRight && type ? { type, bytes: found.data } : undefined
+  }
+  app.get(picturePath(':partner/:hash'), async (request, response) => {
+    const { partner, hash } = request.params as { partner: string; hash: string }
+    const urls = isPictureHash(hash) ? partners.find(({ name }) => name === partner)?.urls : []
+    let picture = kept.get(`${partner}/${hash}`)
+    for (const url of urls ?? []) picture ??= await fetchFrom(url, hash)
+    if (picture === undefined) {
+      throw new AppError('ROUTE_NOT_FOUND', { message: 'No partner has sent this picture' })
+    }
+    kept.set(`${partner}/${hash}`, picture)
+    response.set(pictureHeaders).type(picture.type).send(picture.bytes)
+  })
+}

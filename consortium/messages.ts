@@ -1,0 +1,72 @@
+/**
+ * All that marketplaces say to each other. docs/consortium.md explains it. Prices are minor units.
+ */
+import { z } from 'zod'
+import { parsePurchaseId } from '../common/ids.ts'
+import { holdRefusals } from '../common/trades.ts'
+import { tradeShapes as shape } from '../db-products/api.ts'
+
+export const basePath = '/consortium/v1'
+
+/** A message about one purchase has at most this size. It is kept as evidence. */
+export const MESSAGE_MAX_BYTES = 16_384
+export const PAGE_MAX_BYTES = 4_194_304
+/** How long an owner waits for a change before it answers with an empty page. */
+export const CATALOGUE_WAIT_MS = 2_000
+
+export const purchaseId = z.string().refine((id) => parsePurchaseId(id) !== undefined)
+const currency = z.string().regex(/^[A-Z]{3}$/)
+const outcome = z.enum(['sold', 'released'])
+
+/** `GET /catalogue?cursor=`: the first load and going on after a break are the same call. */
+export const cataloguePage = z.object({
+  currency,
+  /** It begins with all items, because there was no cursor, or it is too old. */
+  isNew: z.boolean(),
+  /** Each offer is checked by itself, so that one bad item does not stop the others. */
+  changes: z.array(z.object({ itemId: shape.itemId, offer: z.unknown().optional() })).max(1_000),
+  cursor: shape.cursor,
+  phase: z.enum(['STATE', 'BEHIND', 'CAUGHT_UP']),
+})
+
+/** `PUT /holds/{purchase}`: the buyer's marketplace asks the owner to hold all lines, or none. */
+export const holdRequest = z.object({ month: shape.month, currency, lines: shape.wanted })
+export const holdAnswer = z.union([
+  z.object({ held: shape.held }),
+  z.object({
+    refused: z.object({
+      code: z.enum(holdRefusals),
+      lines: z
+        .array(z.object({ itemId: shape.itemId, available: z.int().min(0), price: shape.price }))
+        .readonly(),
+    }),
+  }),
+])
+
+/** `PUT /holds/{purchase}/outcome`: it tells the owner, which says what it delivers. */
+export const outcomeRequest = z.object({ outcome })
+export const outcomeAnswer = z.object({ delivers: shape.delivered })
+
+/** `POST /purchases/{purchase}`: the owner asks for the outcome, or says that it delivers less. */
+export const inquiry = z.object({ delivers: shape.delivered })
+export const inquiryAnswer = z.object({ outcome: z.enum([...outcome.options, 'open']) })
+
+/**
+ * `GET /statements/{month}?cursor=`. A purchase may be in several entries, each with some lines.
+ */
+export const statementPage = z.object({
+  entries: z.array(
+    z.object({
+      purchaseId,
+      /** As the marketplace that answers sees it. */
+      side: z.enum(['bought', 'sold']),
+      /** Its outcome is not known yet. */
+      isOpen: z.boolean(),
+      lines: shape.held,
+    }),
+  ),
+  next: shape.cursor.nullable(),
+})
+
+export type StatementPage = z.output<typeof statementPage>
+export type StatementEntry = StatementPage['entries'][number]

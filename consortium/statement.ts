@@ -1,0 +1,120 @@
+/** What two marketplaces owe each other for a month, as each of them has recorded it. */
+import type { Deadline } from '../common/deadline.ts'
+import { AppError } from '../common/errors.ts'
+import { formatMoney } from '../common/money.ts'
+import type { Side } from '../common/trades.ts'
+import { deliveredOf, type TradeKey } from '../db-products/api.ts'
+import { type Home, type Link, soon } from './link.ts'
+import {
+  PAGE_MAX_BYTES,
+  type StatementEntry,
+  type StatementPage,
+  statementPage,
+} from './messages.ts'
+import type { Difference, Statement } from './views.ts'
+
+/** So that a partner cannot keep us reading for ever. */
+const PAGES_MAX = 10_000
+
+/** Our own list, group by group. The cursor names the group, and the last trade that was read. */
+export async function readStatementPage(
+  { books }: Home,
+  { partner, month, cursor }: { partner: string; month: string; cursor: string },
+  deadline: Deadline,
+): Promise<StatementPage> {
+  const [group = '0', side, purchase_id] = cursor === '' ? [] : cursor.split('.')
+  const after = side === undefined ? undefined : ({ side, purchase_id } as TradeKey)
+  const trades = await books[Number(group)]?.read('listMonth', { partner, month, after }, deadline)
+  if (trades === undefined)
+    throw new AppError('INVALID_ARGUMENT', { message: 'The cursor is not valid' })
+  const entries = trades.map(({ purchase_id, side, state, lines }) => ({
+    purchaseId: purchase_id,
+    side,
+    isOpen: state === 'held',
+    lines: lines
+      .map((line) => ({ itemId: line.itemId, quantity: deliveredOf(line), price: line.price }))
+      .filter(({ quantity }) => quantity > 0),
+  }))
+  const last = entries.at(-1)
+  const nextGroup = Number(group) + 1 < books.length ? String(Number(group) + 1) : null
+  return { entries, next: last ? `${group}.${last.side}.${last.purchaseId}` : nextGroup }
+}
+
+/** By side and purchase. */
+type List = Map<string, StatementEntry>
+
+async function readList(readPage: (cursor: string) => Promise<StatementPage>): Promise<List> {
+  const list: List = new Map()
+  for (let cursor: string | null = '', pages = 0; cursor !== null; pages += 1) {
+    if (pages === PAGES_MAX) throw new AppError('UNAVAILABLE', { message: 'its list does not end' })
+    const page: StatementPage = await readPage(cursor)
+    for (const entry of page.entries.filter(({ lines }) => lines.length > 0)) {
+      const key = `${entry.side} ${entry.purchaseId}`
+      const { lines = [], isOpen = false } = list.get(key) ?? {}
+      list.set(key, { ...entry, lines: [...lines, ...entry.lines], isOpen: isOpen || entry.isOpen })
+    }
+    cursor = page.next
+  }
+  return list
+}
+
+const otherSide = { bought: 'sold', sold: 'bought' } as const
+
+/** If the partner does not answer, the statement has only our side. */
+export async function compareStatements(home: Home, link: Link, month: string): Promise<Statement> {
+  const { name: partner } = link.partner
+  const { currency } = home
+  const theirPage = async (cursor: string): Promise<StatementPage> => {
+    const path = `/statements/${month}?${new URLSearchParams({ cursor })}`
+    const limits = { patienceMs: 3_000, attemptMs: 6_000, answerMaxBytes: PAGE_MAX_BYTES }
+    const { reply } = await link.ask({ method: 'GET', path, reply: statementPage, ...limits })
+    return {
+      ...reply,
+      entries: reply.entries.map((one) => ({ ...one, side: otherSide[one.side] })),
+    }
+  }
+  const [ours, theirs] = await Promise.all([
+    readList((cursor) => readStatementPage(home, { partner, month, cursor }, soon(home))),
+    readList(theirPage).catch((error) =>
+      error instanceof AppError ? error : Promise.reject(error),
+    ),
+  ])
+  const own = { partner, month, currency, ours: totalsOf(ours) }
+  if (theirs instanceof AppError)
+    return { ...own, theirs: null, problem: theirs.message, differences: [] }
+  const differences = [...new Map([...ours, ...theirs])].flatMap(
+    ([key, { side, purchaseId }]): Difference[] => {
+      const [here, there] = [ours.get(key), theirs.get(key)]
+      // Nobody owes anything yet.
+      if (here?.isOpen !== false && there?.isOpen !== false) return []
+      const texts = { ours: textOf(here, currency), theirs: textOf(there, currency) }
+      return texts.ours === texts.theirs ? [] : [{ purchaseId, side, ...texts }]
+    },
+  )
+  return { ...own, theirs: totalsOf(theirs), problem: null, differences }
+}
+
+function totalsOf(list: List): Statement['ours'] {
+  const of = (side: Side) => {
+    const sold = [...list.values()].filter((entry) => entry.side === side && !entry.isOpen)
+    const lines = sold.flatMap((entry) => entry.lines)
+    return {
+      purchases: sold.length,
+      units: lines.reduce((sum, { quantity }) => sum + quantity, 0),
+      amount: lines.reduce((sum, { quantity, price }) => sum + quantity * price, 0),
+    }
+  }
+  return { bought: of('bought'), sold: of('sold') }
+}
+
+function textOf(entry: StatementEntry | undefined, currency: string): string {
+  if (entry === undefined) return 'nothing'
+  if (entry.isOpen) return 'still held'
+  return entry.lines
+    .map(
+      ({ itemId, quantity, price }) =>
+        `${quantity} of ${itemId} at ${formatMoney({ amount: price, currency })}`,
+    )
+    .sort()
+    .join(', ')
+}

@@ -1,0 +1,74 @@
+/** What the operator sees of partners, in the terminal and on the page. Amounts are minor units. */
+import type { Side } from '../common/trades.ts'
+
+export type PartnerView = {
+  readonly name: string
+  readonly isReachable: boolean
+  /** Why not. */
+  readonly problem: string | null
+  /** Its items that are for sale here. */
+  readonly items: number
+  /** Since we last had all its changes. Null: the first load is not complete. */
+  readonly behindSeconds: number | null
+  /** Our units that it holds now, and how many it may. */
+  readonly unitsHeld: number
+  readonly unitsMax: number
+  readonly weOwe: number
+  readonly theyOwe: number
+}
+
+/** `month`: that of the amounts. */
+export type Overview = {
+  readonly name: string
+  readonly month: string
+  readonly currency: string
+  readonly partners: readonly PartnerView[]
+}
+
+export function catalogueText({ behindSeconds, isReachable }: PartnerView): string {
+  if (behindSeconds === null) return isReachable ? 'loading' : 'not loaded'
+  // Group time moves in steps of five seconds.
+  if (isReachable && behindSeconds <= 6) return 'up to date'
+  if (behindSeconds < 120) return `${behindSeconds} s behind`
+  const minutes = Math.round(behindSeconds / 60)
+  return minutes < 120 ? `${minutes} min behind` : `${Math.round(minutes / 60)} h behind`
+}
+
+export type Totals = { readonly purchases: number; readonly units: number; readonly amount: number }
+
+/** A purchase that the two lists do not agree on, and what each of them says. */
+export type Difference = {
+  readonly purchaseId: string
+  readonly side: Side
+  readonly ours: string
+  readonly theirs: string
+}
+
+/** Sides are ours in both lists: `bought` is what we owe. */
+export type Statement = {
+  readonly partner: string
+  readonly month: string
+  readonly currency: string
+  readonly ours: Readonly<Record<Side, Totals>>
+  /** Null: the partner has not sent its list, because of `problem`. */
+  readonly theirs: Readonly<Record<Side, Totals>> | null
+  readonly problem: string | null
+  readonly differences: readonly Difference[]
+}
+
+/** `money` writes an amount. */
+export function balanceText({ ours, partner }: Statement, money: (amount: number) => string) {
+  const due = ours.bought.amount - ours.sold.amount
+  if (due === 0) return 'By our list, nobody owes anything.'
+  const who = due > 0 ? `we owe ${partner}` : `${partner} owes us`
+  return `By our list, ${who} ${money(Math.abs(due))}.`
+}
+
+export type Freed = { readonly purchases: number; readonly units: number }
+
+export function revokedText(partner: string, { purchases, units }: Freed): string {
+  if (purchases === 0)
+    return `${partner} held no units. Its items stay withdrawn while it cannot be reached.`
+  const what = units === 1 ? '1 unit is' : `${units} units are`
+  return `${what} for sale again. If ${partner} has charged for any, it will refund its buyers.`
+}

@@ -1,0 +1,130 @@
+/** The tables of schema.sql about the other marketplaces of a consortium, the *partners*. */
+import type { HoldRefusal, Side } from '../../common/trades.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+
+/** How far our copy of a partner's catalogue is. Only the first products group has copies. */
+export type CatalogueRow = {
+  partner: string
+  /** In the partner's feed. */
+  cursor: string
+  /** Counts the changes of this row. A server may change it only if it has seen the latest. */
+  step: number
+  /** The server that has changed it last. */
+  follower: string
+  /** Counts how often the whole catalogue was begun. */
+  load: number
+  /** Once a load is complete, the offers of earlier ones are withdrawn. This is done up to here. */
+  swept: number
+  /** How many of its items have a copy, and how many of these are for sale. */
+  copies: number
+  for_sale: number
+  /** Why the partner cannot be reached. */
+  problem: string | null
+  /** When it has last answered, and when we last had all its changes. 0: never. */
+  heard_at_ms: number
+  current_at_ms: number
+}
+
+export const catalogues = defineTable<CatalogueRow>()({
+  name: 'state.catalogues',
+  key: ['partner'],
+  columns: {
+    partner: 'text',
+    cursor: 'text',
+    step: 'bigint',
+    follower: 'text',
+    load: 'bigint',
+    swept: 'bigint',
+    copies: 'bigint',
+    for_sale: 'bigint',
+    problem: 'text',
+    heard_at_ms: 'bigint',
+    current_at_ms: 'bigint',
+  },
+})
+
+/** Links an item of a partner to its copy, which is a row of `items`. */
+export type OfferRow = {
+  partner: string
+  /** At the partner. */
+  item_id: string
+  copy_id: string
+  /** The latest one that has offered it. Null: it is not for sale. */
+  load: number | null
+  /** Counts the changes of the copy, so that the feed names it to the search index. */
+  revision: number
+}
+
+export const offers = defineTable<OfferRow>()({
+  name: 'state.offers',
+  key: ['partner', 'item_id'],
+  columns: {
+    partner: 'text',
+    item_id: 'text',
+    copy_id: 'text',
+    load: 'bigint',
+    revision: 'bigint',
+  },
+})
+
+export type TradeLine = {
+  /** At its owner. */
+  readonly itemId: string
+  readonly quantity: number
+  /** Per unit. */
+  readonly price: number
+  /** Units that the owner will not deliver after all. Nobody owes anything for them. */
+  readonly cancelled: number
+  /** Only if it is bought: the id that our buyer knows. */
+  readonly copyId?: string
+}
+
+/** Our buyer must get the money for these units back. */
+export type DueRefund = {
+  readonly id: string
+  readonly lines: readonly { readonly itemId: string; readonly quantity: number }[]
+}
+
+export type TradeKey = { partner: string; side: Side; purchase_id: string }
+
+/**
+ * What one purchase has at one partner. Both marketplaces keep such a row, for ever.
+ *
+ *   bought:  asked ─▶ held ─▶ sold          sold:  held ─▶ sold
+ *              └───────┴────▶ released               └───▶ released
+ */
+export type TradeRow = TradeKey & {
+  /** Of the statement. The buyer's marketplace chooses it, so both sides have the same. */
+  month: string
+  state: 'asked' | 'held' | 'sold' | 'released'
+  lines: readonly TradeLine[]
+  /** What the buyer's marketplace owes. */
+  amount: number
+  refusal: HoldRefusal | null
+  /** The partner has yet to hear something from us: the outcome, or that units are cancelled. */
+  is_untold: boolean
+  refunds: readonly DueRefund[]
+  /** There is something to ask, to tell or to refund. */
+  is_due: boolean
+  /** The messages that have changed this row, with the partner's signature. Each is JSON. */
+  evidence: readonly string[]
+}
+
+export const trades = defineTable<TradeRow>()({
+  name: 'state.trades',
+  key: ['partner', 'side', 'purchase_id'],
+  columns: {
+    partner: 'text',
+    side: 'text',
+    purchase_id: 'text',
+    month: 'text',
+    state: 'text',
+    lines: 'jsonb',
+    amount: 'bigint',
+    refusal: 'jsonb',
+    is_untold: 'boolean',
+    refunds: 'jsonb',
+    is_due: 'boolean',
+    evidence: 'jsonb',
+  },
+})

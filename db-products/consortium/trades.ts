@@ -1,0 +1,65 @@
+/** What the trades of both sides have in common: how they are stored, and what callers see. */
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type TradeKey, type TradeLine, type TradeRow, trades } from './tables.ts'
+
+/** A purchase needs two. A partner must not be able to fill our disk with one. */
+const EVIDENCE_MAX = 10
+
+export type Trade = Omit<TradeRow, 'evidence'>
+
+export function tradeView({ evidence: _, ...trade }: TradeRow): Trade {
+  return trade
+}
+
+export function newTrade(
+  key: TradeKey,
+  given: Pick<TradeRow, 'month' | 'state' | 'lines'>,
+): TradeRow {
+  const derived = { amount: 0, is_due: false }
+  return {
+    ...key,
+    ...given,
+    ...derived,
+    refusal: null,
+    is_untold: false,
+    refunds: [],
+    evidence: [],
+  }
+}
+
+export const deliveredOf = ({ quantity, cancelled }: TradeLine): number => quantity - cancelled
+
+export function unitsIn(lines: readonly { readonly quantity: number }[]): number {
+  return lines.reduce((sum, { quantity }) => sum + quantity, 0)
+}
+
+/** Works out `amount` and `is_due`. `evidence`: the message that has led to this. */
+export function putTrade(trade: TradeRow, tables: TableSession, evidence?: string): Trade {
+  const { side, state, lines, is_untold, refunds } = trade
+  const worth = lines.reduce((sum, line) => sum + deliveredOf(line) * line.price, 0)
+  const isKept = evidence !== undefined && trade.evidence.length < EVIDENCE_MAX
+  const row = {
+    ...trade,
+    amount: state === 'sold' ? worth : 0,
+    is_due: is_untold || refunds.length > 0 || (side === 'sold' && state === 'held'),
+    evidence: isKept ? [...trade.evidence, evidence] : trade.evidence,
+  }
+  tables.put(trades, row)
+  return tradeView(row)
+}
+
+/** Nobody can deliver these units of a sale. If a partner has bought them, it must hear of that. */
+export async function cancelUnits(
+  reservationId: string,
+  cancelled: readonly { readonly itemId: string; readonly quantity: number }[],
+  tables: TableSession,
+): Promise<void> {
+  const [partner = '', purchase_id] = reservationId.split('/')
+  const trade = purchase_id && (await tables.get(trades, { partner, side: 'sold', purchase_id }))
+  if (!trade) return
+  const lines = trade.lines.map((line) => ({
+    ...line,
+    cancelled: line.cancelled + unitsIn(cancelled.filter(({ itemId }) => itemId === line.itemId)),
+  }))
+  putTrade({ ...trade, lines, is_untold: true }, tables)
+}

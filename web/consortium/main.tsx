@@ -1,0 +1,121 @@
+/** The operator's page about partners: who can be reached, and who owes what. */
+import { Handshake } from 'lucide-preact'
+import { useEffect, useState } from 'preact/hooks'
+import {
+  catalogueText,
+  type Overview,
+  type PartnerView,
+  revokedText,
+} from '../../consortium/views.ts'
+import { Badge, Button, Dialog, Empty, Notice } from '../kit/components.tsx'
+import { Heading, startSite, toast, toastProblem } from '../kit/frame.tsx'
+import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
+import { counted, sentence } from '../kit/words.ts'
+import { moneyIn, readOverview, revoke } from './server.ts'
+import { StatementPage } from './statement.tsx'
+import './consortium.css'
+
+const refreshEveryMs = 2_000
+
+function PartnersPage() {
+  const overview = useLoad('', readOverview)
+  useEffect(() => {
+    if (overview.isBusy) return
+    const timer = setTimeout(overview.reload, refreshEveryMs)
+    return () => clearTimeout(timer)
+  }, [overview.isBusy, overview.reload])
+  return (
+    <>
+      <Heading title={overview.value?.name ? `Partners of ${overview.value.name}` : 'Partners'} />
+      <Loaded from={overview}>
+        {(value) =>
+          value.partners.length === 0 ? (
+            <Empty icon={Handshake} title="This marketplace has no partners">
+              <p>docs/consortium.md says how to add one.</p>
+            </Empty>
+          ) : (
+            <div class="partners">
+              {value.partners.map((partner) => (
+                <Partner key={partner.name} partner={partner} overview={value} />
+              ))}
+            </div>
+          )
+        }
+      </Loaded>
+    </>
+  )
+}
+
+type Props = { readonly partner: PartnerView }
+
+function Partner({ partner, overview }: Props & { readonly overview: Overview }) {
+  const { name, isReachable, problem, items, unitsHeld, unitsMax, weOwe, theyOwe } = partner
+  const [isRevoking, setRevoking] = useState(false)
+  const money = moneyIn(overview.currency)
+  const facts = [
+    ['Its items in our shop', items.toLocaleString()],
+    ['Its catalogue', catalogueText(partner)],
+    ['Our units that it holds', `${unitsHeld.toLocaleString()} of ${unitsMax.toLocaleString()}`],
+    [`We owe it for ${overview.month}`, money(weOwe)],
+    [`It owes us for ${overview.month}`, money(theyOwe)],
+  ]
+  return (
+    <section class="card stack" aria-label={name}>
+      <div class="row spread">
+        <h2>{name}</h2>
+        <Badge tone={isReachable ? 'good' : 'bad'}>
+          {isReachable ? 'Reachable' : 'Not reachable'}
+        </Badge>
+      </div>
+      <dl>
+        {facts.map(([what, value]) => (
+          <div key={what} class="row spread">
+            <dt class="muted">{what}</dt>
+            <dd class="figure">{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {problem && (
+        <Notice tone="warning">
+          Nobody can buy its items here. The reason: {sentence(problem)}
+        </Notice>
+      )}
+      <div class="row">
+        <a class="button" href={`/statements/${name}`}>
+          Statement
+        </a>
+        {!isReachable && <Button onClick={() => setRevoking(true)}>Revoke</Button>}
+      </div>
+      {isRevoking && <Revoke partner={partner} onClose={() => setRevoking(false)} />}
+    </section>
+  )
+}
+
+function Revoke({ partner: { name, unitsHeld }, onClose }: Props & { onClose(): void }) {
+  const { isBusy, run } = useAction(toastProblem)
+  const confirm = () =>
+    run(async () => {
+      toast(revokedText(name, await revoke(name)))
+      onClose()
+    })
+  return (
+    <Dialog title={`Revoke ${name}?`} onClose={onClose}>
+      <p>
+        This frees the {counted(unitsHeld, 'unit')} that it holds, and takes its items out of the
+        shop until it is back. If it has already charged a buyer for these units, it will have to
+        refund them.
+      </p>
+      <Button look="primary" isBusy={isBusy} onClick={confirm}>
+        Free its units
+      </Button>
+    </Dialog>
+  )
+}
+
+startSite({
+  name: 'Consortium',
+  pages: [
+    { path: '/', page: PartnersPage, link: { text: 'Partners', icon: Handshake } },
+    { path: '/statements/:id', page: StatementPage },
+  ],
+})

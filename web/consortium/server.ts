@@ -1,0 +1,25 @@
+/** The page's own server. It asks the products groups, and for a statement also the partner. */
+import { formatMoney } from '../../common/money.ts'
+import type { Freed, Overview, Statement } from '../../consortium/views.ts'
+import { createApiClient } from '../../shop/http-client.ts'
+import { keyFromAddress } from '../kit/settings.ts'
+
+const key = keyFromAddress('key of the partners page')
+
+async function call<Body>(method: 'get' | 'post', path: string): Promise<Body> {
+  const options = { servers: [location.origin], token: key.value, attemptsMax: 1 }
+  const client = createApiClient({ ...options, giveUpAfterMs: 60_000 })
+  return (await client.request<Body>({ method, path, attemptTimeoutMs: 60_000 })).body
+}
+
+const pathOf = (name: string): string => `/v1/partners/${encodeURIComponent(name)}`
+
+export const readOverview = (): Promise<Overview> => call('get', '/v1/partners')
+
+export const readStatement = (name: string, month: string): Promise<Statement> =>
+  call('get', `${pathOf(name)}/statements/${month}`)
+
+export const revoke = (name: string): Promise<Freed> => call('post', `${pathOf(name)}/revoke`)
+
+/** As in the terminal, so that amounts can be compared with those of a statement there. */
+export const moneyIn = (currency: string) => (amount: number) => formatMoney({ amount, currency })

@@ -1,0 +1,117 @@
+/** The statement of one month with one partner, and where the lists of both sides differ. */
+import { useState } from 'preact/hooks'
+import { monthOf, monthPattern } from '../../common/trades.ts'
+import { balanceText, type Statement } from '../../consortium/views.ts'
+import { Field, Notice } from '../kit/components.tsx'
+import { Heading } from '../kit/frame.tsx'
+import { Loaded, useLoad } from '../kit/loading.tsx'
+import { counted, sentence } from '../kit/words.ts'
+import { moneyIn, readStatement } from './server.ts'
+
+export function StatementPage({ id: name }: { readonly id: string }) {
+  const [month, setMonth] = useState(monthOf(Date.now()))
+  const statement = useLoad(`${name} ${month}`, () => readStatement(name, month))
+  return (
+    <>
+      <Heading title={`Statement with ${name}`} />
+      <div class="row">
+        <Field
+          label="Month"
+          type="month"
+          defaultValue={month}
+          onChange={({ currentTarget: { value } }) => monthPattern.test(value) && setMonth(value)}
+        />
+      </div>
+      <Loaded from={statement}>
+        {(value) => (
+          <>
+            <Totals statement={value} />
+            <Comparison statement={value} />
+          </>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+type Props = { readonly statement: Statement }
+
+function Totals({ statement }: Props) {
+  const { partner, month, ours, theirs } = statement
+  const money = moneyIn(statement.currency)
+  return (
+    <div class="card stack">
+      <table>
+        <thead>
+          <tr>
+            <th>{month}</th>
+            <th class="figure">Our list</th>
+            <th class="figure">Its list</th>
+          </tr>
+        </thead>
+        <tbody>
+          {(['bought', 'sold'] as const).map((side) => (
+            <tr key={side}>
+              <td>
+                {side === 'bought' ? `We owe ${partner}` : `${partner} owes us`}
+                <br />
+                <small class="muted">
+                  {counted(ours[side].purchases, 'purchase')}, {counted(ours[side].units, 'unit')}
+                </small>
+              </td>
+              <td class="figure">{money(ours[side].amount)}</td>
+              <td class="figure">{theirs ? money(theirs[side].amount) : '?'}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <strong>{balanceText(statement, money)}</strong>
+    </div>
+  )
+}
+
+/** More would not help anybody here. The command line prints all. */
+const shownMax = 200
+
+function Comparison({ statement: { partner, problem, differences } }: Props) {
+  if (problem !== null) {
+    return <Notice tone="warning">The lists were not compared: {sentence(problem)}</Notice>
+  }
+  if (differences.length === 0)
+    return <Notice tone="good">Both lists agree, purchase by purchase.</Notice>
+  return (
+    <>
+      <Notice tone="bad">
+        The lists differ in {counted(differences.length, 'purchase')}. One of the last seconds may
+        still be on its way. To see what {partner} has signed:{' '}
+        <code>./agora partners evidence {partner} PURCHASE</code>
+      </Notice>
+      <div class="card">
+        <table>
+          <thead>
+            <tr>
+              <th>Purchase</th>
+              <th>Our list</th>
+              <th>Its list</th>
+            </tr>
+          </thead>
+          <tbody>
+            {differences.slice(0, shownMax).map(({ purchaseId, side, ours, theirs }) => (
+              <tr key={side + purchaseId}>
+                <td>
+                  <bdi>{purchaseId}</bdi>
+                  <br />
+                  <small class="muted">
+                    {side === 'bought' ? 'We have bought' : 'We have sold'}
+                  </small>
+                </td>
+                <td>{ours}</td>
+                <td>{theirs}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </>
+  )
+}
