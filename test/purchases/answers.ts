@@ -3,6 +3,9 @@ import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { openOrderStates } from '../../common/stores.ts'
 import { purchases, refunds } from '../../db-customers/tables.ts'
 import { salesOfPurchaseSql } from '../../db-products/apply/refunds.ts'
+import { staleOffersSql } from '../../db-products/consortium/catalogue.ts'
+import { heldTradesSql } from '../../db-products/consortium/selling.ts'
+import { offers, type TradeRow, trades } from '../../db-products/consortium/tables.ts'
 import { ordersSql } from '../../db-products/stores/orders.ts'
 import {
   type StoreOrderRow,
@@ -38,7 +41,24 @@ const ordersIn = (tables: MemoryTables, isMeant: (order: StoreOrderRow) => boole
     .filter(isMeant)
     .sort((a, b) => a.id - b.id)
 
+const tradesWith = (tables: MemoryTables, [partner, side = '', id = '']: readonly unknown[]) => {
+  const keyOf = (trade: TradeRow): string => `${trade.side} ${trade.purchase_id}`
+  return tables
+    .all(trades)
+    .filter((trade) => trade.partner === partner && keyOf(trade) > `${side} ${id}`)
+    .sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1))
+}
+
 export const productsAnswers: Answers = {
+  'due trades': (tables, values) => tradesWith(tables, values).filter(({ is_due }) => is_due),
+  'trades of a month': (tables, values) =>
+    tradesWith(tables, values).filter(({ state }) => state === 'held' || state === 'sold'),
+  [heldTradesSql]: (tables, values) =>
+    tradesWith(tables, values).filter(({ side, state }) => side === 'sold' && state === 'held'),
+  [staleOffersSql]: (tables, [partner, load]) =>
+    tables
+      .all(offers)
+      .filter((one) => one.partner === partner && (one.load ?? Infinity) < Number(load)),
   [salesOfPurchaseSql]: (tables, [id]) => tables.all(sales).filter((one) => one.purchase_id === id),
   [ordersSql.due]: (tables, [now]) =>
     ordersIn(tables, ({ due_at_ms }) => due_at_ms !== null && due_at_ms <= Number(now)),

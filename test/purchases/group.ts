@@ -10,7 +10,7 @@ import type { Outcome } from '../../common/errors.ts'
 import type { Table, TableSession } from '../../platform/postgres/tables/tables.ts'
 import { errorFromStatus } from '../../platform/rpc/errors.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
-import type { ServiceContext } from '../../replication/replica/plan.ts'
+import type { ReplicaService, ServiceContext } from '../../replication/replica/plan.ts'
 import type { AppliedResult, Command } from '../../replication/state-machine/application.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 
@@ -35,7 +35,7 @@ export type GroupOptions<Body extends { readonly type: string }> = {
    * leaves no row, so if its refusal were forgotten, a late copy could reserve units for ever.
    */
   readonly forgets?: boolean
-  readonly service: (context: ServiceContext<Body>) => RpcService
+  readonly service: (context: ServiceContext<Body>) => ReplicaService
   /** Called after each command that was applied. */
   readonly applied?: (body: Body, outcome: Outcome<unknown>) => void
   readonly complain: (problem: string) => void
@@ -50,7 +50,7 @@ export class Group<Body extends { readonly type: string }> {
   }))
   readonly #outcomes = new Map<string, Outcome<unknown>>()
   readonly #options: GroupOptions<Body>
-  readonly #service: RpcService
+  readonly service: ReplicaService
 
   constructor(options: GroupOptions<Body>) {
     this.#options = options
@@ -87,12 +87,12 @@ export class Group<Body extends { readonly type: string }> {
       },
     }
     // The service uses the rest of its context only for its status.
-    this.#service = options.service(context as unknown as ServiceContext<Body>)
+    this.service = options.service(context as unknown as ServiceContext<Body>)
   }
 
   /** One method per rpc. Messages and errors are encoded and decoded as on the wire. */
-  clientOver<Client>(carry: Carry): Client {
-    const { definition, implementation } = this.#service
+  clientOver<Client>(carry: Carry, service: RpcService = this.service): Client {
+    const { definition, implementation } = service
     const methods = Object.entries(definition as ServiceDefinition).map(([name, method]) => {
       const handler = implementation[name] as handleUnaryCall<unknown, unknown>
       const invoke = (request: unknown): Promise<unknown> =>

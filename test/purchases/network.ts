@@ -9,7 +9,8 @@ import { AppError, type ErrorCode } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
 import type { VirtualTime } from './virtual-time.ts'
 
-export type Service = 'customers' | 'products' | 'payments'
+/** With several marketplaces, such as `nord products2`. */
+export type Service = 'customers' | 'products' | 'payments' | `${string} ${string}`
 
 export type Faults = {
   /** Probability, per call, that something goes wrong with it. */

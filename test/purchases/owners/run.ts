@@ -1,0 +1,228 @@
+/** Runs a scenario with three marketplaces. The same scenario always gives the same run. */
+import { startRecovery } from '../../../buyer/purchase/recovery.ts'
+import { openRefundOf } from '../../../buyer/purchase/refund.ts'
+import { purchaseIn } from '../../../buyer/purchase/services.ts'
+import { settle } from '../../../buyer/purchase/settle.ts'
+import { CLAIM_SECONDS, DRIVE_WITHIN_MS } from '../../../buyer/purchase/timing.ts'
+import type { ItemId } from '../../../common/ids.ts'
+import { groupOfItem } from '../../../common/product-groups.ts'
+import { isOpen } from '../../../common/purchase-states.ts'
+import { readStatement } from '../../../consortium/operator.ts'
+import { purchases } from '../../../db-customers/tables.ts'
+import { card, turnsOf } from '../market.ts'
+import { LATEST_MS, ModelServer, type Service } from '../network.ts'
+import type { PlantedBug } from './bugs.ts'
+import { type Cart, type Name, names, owners, parts, type Scenario } from './scenario.ts'
+import { checkEnd, checkStatement, isSettled, itemAt, snapshotOf } from './verdict.ts'
+import { World } from './world.ts'
+
+const setUpAtMs = 10_000
+const beginMs = setUpAtMs + 1_000
+const faultsUntilMs = beginMs + 20_000
+const allSettledByMs = faultsUntilMs + LATEST_MS + 40_000
+const dayMs = 86_400_000
+
+export type Run = {
+  readonly problems: readonly string[]
+  /** By cart: `completed`, `refunded`, a failure's code, or `never opened`. */
+  readonly endings: readonly string[]
+  /** By cart: how long its first request has waited for the end. */
+  readonly tookMs: readonly number[]
+}
+
+export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
+  const world = new World(scenario, bug)
+  const { time } = world.network
+  const until = async (atMs: number): Promise<void> => {
+    time.after(atMs - time.nowMs(), () => undefined)
+    await time.run(atMs)
+  }
+  await until(setUpAtMs)
+  await putUpItems(world)
+  const stopping = new AbortController()
+  for (const name of names) keepInBackground(world, name, stopping.signal)
+  await until(beginMs)
+  const tookMs: number[] = []
+  for (const [index, cart] of scenario.carts.entries()) await plan(world, { index, cart, tookMs })
+  planTrouble(world)
+
+  await until(beginMs + (scenario.mishapRate > 0 ? faultsUntilMs + LATEST_MS - beginMs : 6_000))
+  while (!isSettled(world) && time.nowMs() < allSettledByMs) await until(time.nowMs() + 2_000)
+  stopping.abort()
+  world.network.faults = { mishapRate: 0, outages: [], untilMs: 0 }
+  await until(time.nowMs() + 5_000)
+  checkEnd(world)
+  const late = replayAndCompare(world).catch(world.complain)
+  await until(time.nowMs() + 60_000)
+  await late
+  const endings = scenario.carts.map(({ market }, index) => {
+    const row = world.markets[market].customers.tables
+      .all(purchases)
+      .find(({ id }) => id === `p-${index}`)
+    if (row?.lines.some(({ refunded }) => refunded)) return 'refunded'
+    return row?.failure_code ?? row?.state ?? 'never opened'
+  })
+  return { problems: [...world.problems], endings, tookMs }
+}
+
+async function putUpItems({ markets, scenario }: World): Promise<void> {
+  for (const [place, { market, itemId }] of owners.entries()) {
+    const thing = {
+      sellerId: 1,
+      name: 'thing',
+      category: 3,
+      keywords: [],
+      condition: 'new' as const,
+    }
+    const terms = scenario.items[place] ?? { quantity: 0, price: 1 }
+    await markets[market].groups[groupOfItem(itemId) - 1]?.apply({
+      type: 'createItem',
+      ...thing,
+      ...terms,
+    })
+  }
+  for (const { customers } of Object.values(markets)) {
+    const names = { username: 'ada', usernameKey: 'ada', name: 'Ada', passwordHash: '$argon2id$' }
+    await customers.apply({
+      type: 'createAccount',
+      role: 'buyer',
+      ...names,
+      address: '',
+      limit: 0,
+      windowSeconds: 60,
+    })
+  }
+}
+
+/** A server that follows, settles and recovers. A second after it has died, a new one starts. */
+function keepInBackground(world: World, name: Name, signal: AbortSignal): void {
+  const { time } = world.network
+  const begin = (server: ModelServer): ModelServer => {
+    const { ports, consortium } = world.serverOf(name, server)
+    const report = (_id: string, error: unknown) => world.report(error)
+    const recovery = startRecovery({
+      ports,
+      turns: turnsOf(ports),
+      claimedBy: server.name,
+      report,
+      onError: world.complain,
+    })
+    signal.addEventListener('abort', () => void recovery.stop())
+    const openRefund = (refund: Parameters<typeof openRefundOf>[0], by: { atUnixMs: number }) =>
+      openRefundOf(refund, ports, by)
+    consortium.run({ server: server.name, openRefund, signal })
+    return server
+  }
+  const first = begin(new ModelServer('first', time, world.scenario.backgroundDiesAfter))
+  const restart = (): void => {
+    if (signal.aborted) return
+    if (first.isAlive) time.after(1_000, restart)
+    else begin(new ModelServer('second', time))
+  }
+  restart()
+}
+
+function planTrouble(world: World): void {
+  const { scenario, network, markets } = world
+  const outages = scenario.outages.flatMap(({ market, part, fromMs, forMs }) =>
+    (part === 'all' ? parts : [part]).map((one) => ({
+      service: `${market} ${one}` as Service,
+      fromMs: beginMs + fromMs,
+      toMs: beginMs + fromMs + forMs,
+    })),
+  )
+  network.faults = { mishapRate: scenario.mishapRate, outages, untilMs: faultsUntilMs }
+  for (const { item, atMs, to: price } of scenario.priceChanges) {
+    const { market, itemId } = owners[item] ?? owners[0]
+    const about = {
+      sellerId: 1,
+      item: { category: 3, serial: Number(itemId.slice(2)) },
+      ifVersion: 0,
+    }
+    const group = markets[market].groups[groupOfItem(itemId) - 1]
+    network.time.after(atMs, () => void group?.apply({ type: 'changePrice', ...about, price }))
+  }
+  if (scenario.revokeAtMs === undefined) return
+  for (const group of markets.nord.groups) {
+    network.time.after(
+      scenario.revokeAtMs,
+      () => void group.apply({ type: 'revoke', partner: 'sud' }),
+    )
+  }
+}
+
+type Buying = { readonly index: number; readonly cart: Cart; readonly tookMs: number[] }
+
+/** Fills the cart now, with what its marketplace shows, and buys it later. */
+async function plan(world: World, buying: Buying): Promise<void> {
+  const { index, cart } = buying
+  const { customers } = world.markets[cart.market]
+  const tokenHash = Buffer.alloc(32, index + 1).toString('hex')
+  await customers.apply({
+    type: 'createSession',
+    role: 'buyer',
+    accountId: 1,
+    tokenHash,
+    idleTimeoutSeconds: 300,
+  })
+  for (const { item, quantity } of cart.lines) {
+    const shown = itemAt(world.markets[cart.market], owners[item] ?? owners[0])
+    if (shown === undefined) continue
+    const terms = { price: { amount: shown.price, currency: 'USD' }, available: shown.quantity }
+    await customers.apply({
+      type: 'addToCart',
+      tokenHash,
+      itemId: `3-${shown.serial}` as ItemId,
+      quantity,
+      ...terms,
+    })
+  }
+  for (const [n, diesAfter] of cart.diesAfter.entries()) {
+    const server = new ModelServer(`buyer-${index}-${n}`, world.network.time, diesAfter)
+    world.network.time.after(
+      cart.atMs + n * 1_000,
+      () => void buy(world, server, buying).catch(world.report),
+    )
+  }
+}
+
+/** Does what a buyer server does for POST /v1/purchases. */
+async function buy(world: World, server: ModelServer, { index, cart, tookMs }: Buying) {
+  const { ports, customers } = world.serverOf(cart.market, server)
+  const startedAtMs = server.nowMs()
+  const deadline = { atUnixMs: startedAtMs + DRIVE_WITHIN_MS, requestId: server.name }
+  const opening = {
+    context: { requestId: `open-${index}`, keepForADay: true },
+    tokenHash: Buffer.alloc(32, index + 1),
+    purchaseId: `p-${index}`,
+    cardLast4: '4242',
+    claimedBy: server.name,
+    claimSeconds: CLAIM_SECONDS,
+  }
+  const purchase = purchaseIn(await customers.openPurchase(opening, { deadline }))
+  const permit = { queue: undefined, end: () => undefined }
+  const work = { purchase, claimedBy: server.name, card, permit, ports, deadline }
+  const settled = await settle({ ...work, report: () => undefined })
+  if (settled && !isOpen(settled.state)) tookMs[index] ??= server.nowMs() - startedAtMs
+}
+
+/** Somebody has recorded all messages, and sends them again: backwards, now and a day later. */
+async function replayAndCompare(world: World): Promise<void> {
+  const before = snapshotOf(world)
+  const recorded = world.sent.splice(0).reverse()
+  for (const offMs of [0, dayMs]) {
+    const answers = await Promise.all(
+      recorded.map(({ to, request }) => world.answer(to, request, offMs)),
+    )
+    const isAnswered =
+      offMs > 0 && world.scenario.lie === undefined && answers.some(({ status }) => status === 200)
+    if (isAnswered) world.complain('U6: a request of yesterday is answered')
+  }
+  if (snapshotOf(world) !== before) world.complain('U6: a repeated message has had an effect')
+  for (const name of names) {
+    const home = world.homeOf(name, new ModelServer('operator', world.network.time))
+    for (const partner of home.partners) {
+      checkStatement(world, name, await readStatement(home, partner.name, '1970-01'))
+    }
+  }
+}

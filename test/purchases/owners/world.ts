@@ -1,0 +1,195 @@
+/**
+ * Three marketplaces in one process: the real groups, purchases and consortium, with real
+ * signatures, over the network of ../network.ts. Only the payment service and the feed are models.
+ */
+import { reservations } from '../../../buyer/purchase/owners.ts'
+import type { Ports } from '../../../buyer/purchase/ports.ts'
+import { purchaseRecords } from '../../../buyer/purchase/services.ts'
+import type { Deadline } from '../../../common/deadline.ts'
+import { AppError } from '../../../common/errors.ts'
+import { groupNumbers, productGroupName } from '../../../common/product-groups.ts'
+import { seededRandom } from '../../../common/random.ts'
+import { answerPartner } from '../../../consortium/answer.ts'
+import { joinConsortium } from '../../../consortium/consortium.ts'
+import type { Home, Send } from '../../../consortium/link.ts'
+import { type Answer, identityOf, type Request } from '../../../consortium/signatures.ts'
+import { apply as applyToCustomers } from '../../../db-customers/application.ts'
+import type { CustomersCommand } from '../../../db-customers/commands/command.ts'
+import { customersService } from '../../../db-customers/service.ts'
+import type { Page } from '../../../db-products/api.ts'
+import { applyInGroup } from '../../../db-products/application.ts'
+import type { ProductsCommand } from '../../../db-products/commands/command.ts'
+import { booksOver } from '../../../db-products/consortium/books.ts'
+import { showItem } from '../../../db-products/feed.ts'
+import { productsService } from '../../../db-products/service.ts'
+import { items } from '../../../db-products/tables.ts'
+import type { Customers, ProductGroup } from '../../../shop/groups.ts'
+import { customersAnswers, productsAnswers } from '../answers.ts'
+import { type Carry, Group } from '../group.ts'
+import { call, type Faults, ModelServer, type Service } from '../network.ts'
+import { createPaymentsModel } from '../payments.ts'
+import { VirtualTime } from '../virtual-time.ts'
+import type { PlantedBug } from './bugs.ts'
+import { withLie } from './lies.ts'
+import { groupCounts, type Name, names, type Scenario } from './scenario.ts'
+import { checkCharge, checkLimit } from './verdict.ts'
+
+const identities = new Map(names.map((name) => [name, identityOf(name, `the secret of ${name}`)]))
+
+export type Market = ReturnType<World['open']>
+
+export class World {
+  readonly scenario: Scenario
+  readonly problems = new Set<string>()
+  /** All that was sent about purchases, whether it has arrived or not. */
+  readonly sent: { readonly to: Name; readonly request: Request }[] = []
+  readonly network
+  readonly markets: Readonly<Record<Name, Market>>
+  readonly #bug: PlantedBug | undefined
+
+  constructor(scenario: Scenario, bug: PlantedBug | undefined) {
+    this.scenario = scenario
+    this.#bug = bug
+    const random = seededRandom(scenario.seed)
+    const faults: Faults = { mishapRate: 0, outages: [], untilMs: 0 }
+    this.network = { time: new VirtualTime(random), random, faults }
+    this.markets = { sud: this.open('sud'), nord: this.open('nord'), est: this.open('est') }
+  }
+
+  readonly complain = (problem: unknown): void => void this.problems.add(String(problem))
+
+  /** Operational errors are part of the game. */
+  readonly report = (error: unknown): void => {
+    if (error !== undefined && !(error instanceof AppError)) this.complain(error)
+  }
+
+  open(name: Name) {
+    const { scenario, complain } = this
+    const groupTimeMs = () => Math.floor(this.network.time.nowMs() / 5_000) * 5_000
+    const shared = { groupTimeMs, complain, forgets: scenario.forgets }
+    const customers = new Group<CustomersCommand>({
+      ...shared,
+      apply: applyToCustomers,
+      answers: customersAnswers,
+      service: customersService,
+    })
+    const groups = groupNumbers(groupCounts[name]).map(
+      (number): Group<ProductsCommand> =>
+        new Group<ProductsCommand>({
+          ...shared,
+          apply: this.#bug?.products?.(applyInGroup(number)) ?? applyInGroup(number),
+          answers: productsAnswers,
+          service: (parts) => productsService(parts, 'USD', number),
+          applied: ({ type }): void => void (type === 'holdUnits' && checkLimit(this, name)),
+        }),
+    )
+    const payments = createPaymentsModel({
+      isCardGood: (id) => scenario.carts[Number(id.slice(2))]?.isCardGood === true,
+      onApproved: (id, { amount }): void => checkCharge(this, name, id, amount),
+    })
+    const partners = names
+      .filter((other) => other !== name)
+      .map((other) => {
+        const publicKey = identities.get(other)?.publicKey ?? ''
+        return { name: other, urls: [other], publicKey, unitsMax: scenario.unitsMax }
+      })
+    return { name, customers, groups, payments, partners }
+  }
+
+  #carrier(from: ModelServer, to: Service): Carry {
+    return (deadline, effect) => call(this.network, { from, to, deadline, effect })
+  }
+
+  /** The marketplace, as one of its servers reaches it. */
+  homeOf(name: Name, server: ModelServer): Home {
+    const { groups, partners } = this.markets[name]
+    const send: Send = (url, request, { deadline }) => {
+      const to = url as Name
+      if (request.method !== 'GET') this.sent.push({ to, request })
+      return this.#carrier(server, `${to} link`)(deadline, () => this.answer(to, request))
+    }
+    const home: Home = {
+      self: identities.get(name) as Home['self'],
+      currency: 'USD',
+      partners,
+      books: groups.map((group, place) => {
+        const carry = this.#carrier(server, `${name} ${productGroupName(place + 1)}`)
+        return booksOver(group.clientOver(carry, group.service.others?.at(-1)))
+      }),
+      feed: { read: ({ cursor }) => this.#readFeed(name, server, cursor) },
+      send,
+      clock: server,
+      warn: (_partner, _message, error) => this.report(error),
+    }
+    return this.#bug?.home?.(home) ?? home
+  }
+
+  /** A server of its own answers each request. While there are mishaps, it may die meanwhile. */
+  async answer(name: Name, request: Request, clockOffMs = 0): Promise<Answer> {
+    const { time, random, faults } = this.network
+    const dies = time.nowMs() < faults.untilMs && random.next() < faults.mishapRate
+    const server = new ModelServer(`${name} answers`, time, dies ? random.integer(1, 4) : undefined)
+    const own = this.homeOf(name, server)
+    const home = {
+      ...own,
+      clock: {
+        ...own.clock,
+        sleep: (ms: number) => server.sleep(ms),
+        nowMs: () => time.nowMs() + clockOffMs,
+      },
+    }
+    const honest = () => answerPartner(home, request, { atUnixMs: time.nowMs() + 6_000 })
+    try {
+      const { lie } = this.scenario
+      return await (name === 'nord' && lie ? withLie(lie, { home, request, honest }) : honest())
+    } catch (error) {
+      this.report(error)
+      return { status: 503, headers: {}, body: '' }
+    }
+  }
+
+  /** Every page has all items, and comes when the owner's wait is over. */
+  async #readFeed(name: Name, server: ModelServer, cursor: string): Promise<Page> {
+    if (cursor !== '') await server.sleep(2_000)
+    const shown = this.markets[name].groups.flatMap(({ tables }) =>
+      tables.all(items).flatMap((item) => showItem(item, 'USD') ?? []),
+    )
+    const changes = shown.map((item) => {
+      return {
+        kind: 'item',
+        op: 'UPDATE' as const,
+        key: item.id,
+        data: JSON.stringify(item),
+        position: 0,
+      }
+    })
+    return { changes, cursor: 'more', phase: 'CAUGHT_UP', position: 0 }
+  }
+
+  /** What a buyer server has. */
+  serverOf(name: Name, server: ModelServer) {
+    const market = this.markets[name]
+    const consortium = joinConsortium(this.homeOf(name, server))
+    const customers = market.customers.clientOver<Customers>(
+      this.#carrier(server, `${name} customers`),
+    )
+    const groups = market.groups.map((group, place) =>
+      group.clientOver<ProductGroup>(
+        this.#carrier(server, `${name} ${productGroupName(place + 1)}`),
+      ),
+    )
+    const pay = this.#carrier(server, 'payments')
+    const ports: Ports = {
+      records: purchaseRecords(customers),
+      reservations: reservations(groups, this.#bug?.partners?.(consortium) ?? consortium),
+      payments: market.payments.clientOver((by: Deadline | undefined, effect) =>
+        pay(by ?? { atUnixMs: Infinity }, async () => effect()),
+      ),
+      screen: async () => undefined,
+      boughtTogether: () => [],
+      clock: server,
+      random: this.network.random,
+    }
+    return { consortium, customers, ports: this.#bug?.ports?.(ports) ?? ports }
+  }
+}
