@@ -11,6 +11,7 @@ import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
+import { consortiumBench } from './consortium/command.ts'
 import { raftBench } from './raft.ts'
 import { describeMachine, formatRuns } from './report.ts'
 import { searchBench } from './search/command.ts'
@@ -63,6 +64,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(feedBench())
     .addCommand(spikeBench())
     .addCommand(storesBench())
+    .addCommand(consortiumBench())
     .addCommand(raftBench())
     .addCommand(broadcastBench())
     .addCommand(datagramsBench())

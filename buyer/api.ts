@@ -45,7 +45,9 @@ export type SeenCart = Pick<CartBody, 'version' | 'pricesVersion'>
 type BuyOptions = WriteOptions & { readonly onQueued?: (purchase: PurchaseBody) => void }
 
 export type BuyerClient = AccountClient<BuyerBody> & {
-  search(query?: SearchQuery): Promise<PageBody<ItemBody> & { readonly partial?: true }>
+  search(
+    query?: SearchQuery,
+  ): Promise<PageBody<ItemBody> & { readonly partial?: true; readonly incomplete?: true }>
   /** What has sold most lately. */
   bestsellers(query?: PageQuery): Promise<readonly ItemBody[]>
   /** Up to three other items that most buyers have bought with these. */

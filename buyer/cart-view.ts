@@ -1,5 +1,4 @@
 /** The cart as a buyer sees it: its lines, and how the items have changed since. */
-import { assert } from '../common/assert.ts'
 import { formatMoney, type Money } from '../common/money.ts'
 import { type CartReply__Output, cartVersion } from '../db-customers/api.ts'
 import type { Item__Output } from '../db-products/api.ts'
@@ -23,7 +22,9 @@ export function cartBody(
     lines,
     total: { amount, currency },
     saved: cart.saved,
-    problems: lines.flatMap((line) => problemsOf(line, items.get(line.itemId)?.isUnreachable)),
+    problems: lines.flatMap((line) =>
+      problemsOf(line, items.get(line.itemId)?.isUnreachable ?? true),
+    ),
     purchaseId: locked === '' ? null : locked,
   }
 }
@@ -38,7 +39,17 @@ function lineBody(
   items: ReadonlyMap<string, Item__Output>,
 ): CartLineBody {
   const item = items.get(itemId)
-  assert(item !== undefined, `the row of an item stays for ever: ${itemId}`)
+  if (item === undefined) {
+    const seen = moneyOf(price)
+    return {
+      itemId,
+      name: `Item ${itemId}`,
+      quantity,
+      price: seen,
+      available: 0,
+      currentPrice: seen,
+    }
+  }
   return {
     itemId,
     name: item.name,
@@ -51,7 +62,7 @@ function lineBody(
 }
 
 /** What prevents buying the line, or has changed about its price. */
-function problemsOf(line: CartLineBody, isUnreachable = false): CartProblem[] {
+function problemsOf(line: CartLineBody, isUnreachable: boolean): CartProblem[] {
   const { itemId, name, quantity, available, price, currentPrice } = line
   const problem = (code: CartProblemCode, message: string): CartProblem[] => [
     { itemId, code, message },
@@ -75,6 +86,7 @@ export function unreachableMessage({
   name,
   soldBy,
 }: Pick<CartLineBody, 'name' | 'soldBy'>): string {
+  if (!soldBy) return `${name} cannot be reached at the moment.`
   return `${name} is sold by ${soldBy}, which cannot be reached at the moment.`
 }
 

@@ -226,7 +226,7 @@ async function changeCart(
   return { body: cartBody(cart, shown, config), replayed: cart.replayed }
 }
 
-/** The items in the cart. It reads only those that are not in `known`. */
+/** The items in the cart. It reads only those that are not in `known`. Those of a group that is down are missing. */
 async function itemsIn(
   { lines }: CartReply__Output,
   { groups }: BuyerOptions,
@@ -235,6 +235,9 @@ async function itemsIn(
 ): Promise<Items> {
   const ids = lines.map(({ itemId }) => itemId).filter((itemId) => !known.has(itemId))
   if (ids.length === 0) return known
-  const { items } = await groups.products.getItems({ context: {}, ids }, { deadline })
+  const { items } = await groups.products.getItems(
+    { context: {}, ids, mayLack: true },
+    { deadline },
+  )
   return new Map([...known, ...items.map((item) => [item.id, item] as const)])
 }

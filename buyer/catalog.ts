@@ -38,6 +38,10 @@ const partial = z.literal(true).optional().meta({
   description: 'Too many items have these words to look at all of them. Better matches may exist.',
 })
 
+const incomplete = z.literal(true).optional().meta({
+  description: 'A part of the marketplace cannot be reached at the moment. Its items are missing.',
+})
+
 export function addCatalogOperations(api: Api, options: BuyerOptions): void {
   addSearch(api, options)
   addBestsellers(api, options)
@@ -69,7 +73,7 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       replies: {
         200: {
           description: 'A page of items, the best matches first',
-          schema: bodies.page(bodies.item).extend({ partial }),
+          schema: bodies.page(bodies.item).extend({ partial, incomplete }),
         },
       },
     },
@@ -89,7 +93,11 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
         groups.products.search({ ...asked, context: { address, accountId } }, { deadline }),
       )
       const page = pageBody(request, found.items.map(itemBody), found.nextCursor)
-      return { body: found.partial ? { ...page, partial: true } : page }
+      const notes = {
+        ...(found.partial && { partial: true }),
+        ...(found.lacksGroups && { incomplete: true }),
+      }
+      return { body: { ...page, ...notes } }
     },
   )
 }

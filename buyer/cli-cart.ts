@@ -12,7 +12,11 @@ type Context = CliContext<BuyerClient>
 
 const cartColumns: readonly ShownColumn<CartLineBody>[] = [
   { title: 'item', value: ({ itemId }) => itemId, idOf: 'item' },
-  { title: 'name', value: ({ name }) => name, mayCut: true },
+  {
+    title: 'name',
+    value: ({ name, soldBy }) => (soldBy ? `${name} (sold by ${soldBy})` : name),
+    mayCut: true,
+  },
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
   { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
   {

@@ -127,8 +127,9 @@ function cartChanged(): ApiProblem {
 
 function describePurchase(purchase: PurchaseBody): string {
   const lines = purchase.lines.map(
-    ({ quantity, itemId, name, price }) =>
-      `${quantity} × ${itemId}${name === null ? '' : ` ${name}`} at ${formatMoney(price)}`,
+    ({ quantity, itemId, name, price, soldBy }) =>
+      `${quantity} × ${itemId}${name === null ? '' : ` ${name}`} at ${formatMoney(price)}` +
+      (soldBy ? `, sold by ${soldBy}` : ''),
   )
   const refunds = purchase.refunds.flatMap(({ createdAt, total, lines, state, reason }) => {
     const units = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`).join(', ')

@@ -60,6 +60,7 @@ export function addShoppingCommands(program: Command, context: () => Context): v
       })
       printPage(context(), page, offerColumns, 'Nothing was found.')
       if (page.partial) say('Too many items have these words to look at all. Try fewer words.')
+      if (page.incomplete) say('Some items cannot be reached at the moment, and are missing here.')
     })
 
   program

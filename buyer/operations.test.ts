@@ -63,13 +63,15 @@ afterEach(async () => {
   await Promise.all(served.splice(0).map((one) => one.close()))
 })
 
+const unmerged = { ranks: [], knownTerms: 0, lacksGroups: false }
+
 describe('searching', () => {
   const search = {
-    search: async () => ({ items: [item()], nextCursor: 'c1', ranks: [], partial: false }),
+    search: async () => ({ items: [item()], nextCursor: 'c1', ...unmerged, partial: false }),
   }
 
   it('says so if the search has not looked at all items [Q9]', async () => {
-    const found = { items: [], nextCursor: '', ranks: [], partial: true }
+    const found = { items: [], nextCursor: '', ...unmerged, partial: true }
     const { http } = await buyerServer(fakeGroups(session, { search: async () => found }))
     expect((await http.get('/v1/items')).data).toEqual({ items: [], next: null, partial: true })
   })

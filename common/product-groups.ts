@@ -10,7 +10,7 @@ import { parseItemId } from './ids.ts'
 export const SLOTS = 8
 const SLOT_SIZE = 1_000_000_000
 
-/** Groups are numbered from 1. The first number of a group is one more than this. */
+/** The number just before the first one of a group. Groups are counted from 1. */
 export function slotStart(group: number): number {
   return group === 1 ? 0 : group * SLOT_SIZE
 }

@@ -10,8 +10,8 @@ export function monthOf(unixMs: number): string {
   return new Date(unixMs).toISOString().slice(0, 7)
 }
 
-/** `bought`: our buyer buys the partner's items. `sold`: its buyer buys ours. */
-export type Side = 'bought' | 'sold'
+/** `buying`: our buyer buys the partner's items. `selling`: its buyer buys ours. */
+export type Side = 'buying' | 'selling'
 
 /** How a purchase has ended. Only the buyer's marketplace decides it. */
 export type TradeOutcome = 'sold' | 'released'

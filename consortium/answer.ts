@@ -8,7 +8,7 @@ import { deliveredOf, type ShownItem, tradeShapes } from '../db-products/api.ts'
 import type { Partner } from './config.ts'
 import { firstBooks, type Home, jsonIn } from './link.ts'
 import * as messages from './messages.ts'
-import { type Answer, claimOf, isSignedBy, type Request, signAnswer } from './signatures.ts'
+import { type Answer, claimedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
 import { readStatementPage } from './statement.ts'
 
 /** How old a request may be, and so how far the clocks of two marketplaces may be apart. */
@@ -24,14 +24,16 @@ type Asked = {
   readonly cursor: string
   readonly body: unknown
   readonly evidence: string
-  readonly deadline: Deadline
-}
+} & Answering
+
+/** `onWait`: a partner's request may now wait for news. */
+type Answering = { readonly deadline: Deadline; readonly onWait?: () => void }
 
 const operations: Readonly<Record<string, (asked: Asked) => Promise<object>>> = {
   'GET /catalogue': sendCatalogue,
   'PUT /holds/{id}': hold,
   'PUT /holds/{id}/outcome': settle,
-  'POST /purchases/{id}': tellOutcome,
+  'POST /purchases/{id}': answerInquiry,
   'GET /statements/{id}': ({ home, partner, id, cursor, deadline }) =>
     readStatementPage(
       home,
@@ -44,7 +46,7 @@ const operations: Readonly<Record<string, (asked: Asked) => Promise<object>>> = 
 export async function answerPartner(
   home: Home,
   request: Request,
-  deadline: Deadline,
+  answering: Answering,
 ): Promise<Answer> {
   const partner = await senderOf(home, request)
   const { pathname, searchParams } = new URL(`http://partner${request.target}`)
@@ -54,7 +56,7 @@ export async function answerPartner(
   if (operation === undefined) throw new AppError('ROUTE_NOT_FOUND')
   const cursor = parse(tradeShapes.cursor, searchParams.get('cursor') ?? '')
   const given = { id, cursor, body: jsonIn(request.body), evidence: JSON.stringify({ request }) }
-  const body = JSON.stringify(await operation({ home, partner, deadline, ...given }))
+  const body = JSON.stringify(await operation({ home, partner, ...answering, ...given }))
   return await signAnswer(
     home.self,
     { status: 200, body },
@@ -64,14 +66,14 @@ export async function answerPartner(
 
 async function senderOf({ self, partners, clock }: Home, request: Request): Promise<Partner> {
   const refusal = (message: string) => new AppError('UNAUTHENTICATED', { message })
-  const claim = claimOf({ request })
+  const claim = claimedSigner({ request })
   if (claim === undefined) throw refusal('The request is not signed as docs/consortium.md says')
   const partner = partners.find(({ name }) => name === claim.name)
   if (partner === undefined || !(await isSignedBy(partner, { request }))) {
-    throw refusal(`PARTNERS has no ${claim.name} with this key here`)
+    throw refusal(`The PARTNERS of ${self.name} have no ${claim.name} with this key`)
   }
   if (request.headers['agora-to'] !== self.name)
-    throw refusal(`This marketplace is called ${self.name}`)
+    throw refusal(`The marketplace at this address is called ${self.name}`)
   if (Math.abs(clock.nowMs() - claim.atMs) > AGE_MAX_MS) {
     throw refusal('The request is old, or our clocks are more than five minutes apart')
   }
@@ -93,10 +95,19 @@ const keyOf = ({ partner, id, evidence }: Asked) => ({
   evidence,
 })
 
-async function sendCatalogue({ home, cursor, deadline }: Asked) {
+/** If an id names no group, the first one says that there is no such item. */
+const booksOf = (home: Home, itemId: string) =>
+  home.books[groupOfItem(itemId) - 1] ?? firstBooks(home)
+
+const allBooksOf = (home: Home, itemIds: readonly string[]) => [
+  ...new Set(itemIds.map((id) => booksOf(home, id))),
+]
+
+async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
+  onWait?.()
   const read = async (from: string) => {
     const query = { cursor: from, kinds: ['item'], limit: CHANGES_PER_PAGE, wait: from !== '' }
-    return { ...(await home.feed.read(query, deadline)), isNew: from === '' }
+    return { ...(await home.feed.read(query, deadline)), startsOver: from === '' }
   }
   const page = await read(cursor).catch((error: unknown) => {
     const code = error instanceof AppError ? error.code : undefined
@@ -114,8 +125,8 @@ async function sendCatalogue({ home, cursor, deadline }: Asked) {
       offer: { name, keywords, condition, price: price.amount, quantity, picture: hash },
     }
   })
-  const { isNew, phase } = page
-  return { currency: home.currency, isNew, changes, cursor: page.cursor, phase }
+  const { startsOver, phase } = page
+  return { currency: home.currency, startsOver, changes, cursor: page.cursor, phase }
 }
 
 /**
@@ -135,10 +146,12 @@ async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>>
     month,
     unitsMax: Math.floor(partner.unitsMax / home.books.length),
   }
-  const booksOf = (itemId: string) => home.books[groupOfItem(itemId) - 1] ?? firstBooks(home)
   const trades = await Promise.all(
-    [...new Set(lines.map(({ itemId }) => booksOf(itemId)))].map((books) => {
-      const own = lines.filter(({ itemId }) => booksOf(itemId) === books)
+    allBooksOf(
+      home,
+      lines.map(({ itemId }) => itemId),
+    ).map((books) => {
+      const own = lines.filter(({ itemId }) => booksOf(home, itemId) === books)
       return books.write('holdUnits', { ...terms, lines: own }, deadline)
     }),
   )
@@ -149,20 +162,25 @@ async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>>
 }
 
 async function settle(asked: Asked): Promise<z.output<typeof messages.outcomeAnswer>> {
-  const told = { ...keyOf(asked), ...parse(messages.outcomeRequest, asked.body) }
+  const { outcome, itemIds } = parse(messages.outcomeRequest, asked.body)
+  const told = { ...keyOf(asked), outcome }
+  // Another of our servers may know that group. Then "we deliver nothing" would be wrong.
+  if (outcome === 'sold' && itemIds.some((id) => groupOfItem(id) > asked.home.books.length)) {
+    throw new AppError('UNAVAILABLE')
+  }
   const trades = await Promise.all(
-    asked.home.books.map((books) => books.write('settleHold', told, asked.deadline)),
+    allBooksOf(asked.home, itemIds).map((books) => books.write('settleHold', told, asked.deadline)),
   )
   const sold = trades.flatMap((trade) => (trade?.state === 'sold' ? trade.lines : []))
   return { delivers: sold.map((line) => ({ itemId: line.itemId, quantity: deliveredOf(line) })) }
 }
 
-/** A trade is on record before its hold is sent. So one that is not on record can be released. */
-async function tellOutcome(asked: Asked): Promise<z.output<typeof messages.inquiryAnswer>> {
+/** We record a trade before we ask for its hold. So if there is no record, we say `released`. */
+async function answerInquiry(asked: Asked): Promise<z.output<typeof messages.inquiryAnswer>> {
   const { delivers } = parse(messages.inquiry, asked.body)
   const key = keyOf(asked)
   const books = firstBooks(asked.home)
-  const wanted = { partner: key.partner, side: 'bought', purchase_id: key.purchaseId } as const
+  const wanted = { partner: key.partner, side: 'buying', purchase_id: key.purchaseId } as const
   const trade = await (delivers.length > 0
     ? books.write('noteDelivery', { ...key, delivers, isAnswer: false }, asked.deadline)
     : books.read('getTrade', wanted, asked.deadline))

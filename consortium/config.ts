@@ -32,7 +32,8 @@ export function consortiumConfig(read: ConfigReader) {
       read.refuse('PARTNERS', `each partner once, and not your own name (${partner.name})`)
     } else partners.push(partner)
   }
-  return { marketplaceName, partners }
+  const partnerItemsMax = read.integer('PARTNER_ITEMS_MAX', 300_000, [0, 10_000_000])
+  return { marketplaceName, partners, partnerItemsMax }
 }
 
 /** Returns what is wrong with it as a string. */
@@ -41,10 +42,10 @@ function parsePartner(entry: string): Partner | string {
   const [publicKey = '', units = ''] = rest.slice(-2)
   const urls = rest.slice(0, -2)
   const isOrigin = (url: string) => /^https?:\/\/[^/?#@]+\/?$/.test(url) && URL.canParse(url)
-  if (urls.length === 0) return 'a part is missing'
+  if (urls.length === 0) return 'a part is missing; commas go only between partners'
   if (!marketplaceNamePattern.test(name)) return `a name has ${nameRule}`
   if (!urls.every(isOrigin)) return 'a URL is like https://shop.example:5020'
-  if (!/^[\w-]{43}$/.test(publicKey)) return 'the key is what ./agora partners key prints there'
+  if (!/^[\w-]{43}$/.test(publicKey)) return 'a key has 43 characters'
   if (!/^\d{1,9}$/.test(units)) return 'the units that it may hold are a whole number'
   return { name, urls: urls.map((url) => new URL(url).origin), publicKey, unitsMax: Number(units) }
 }

@@ -1,19 +1,16 @@
 /** A buyer server's part in the consortium: what its purchases call, and what runs beside them. */
 import { AppError } from '../common/errors.ts'
-import type { TradeOutcome } from '../common/trades.ts'
 import { Follower } from './follow.ts'
 import { type Hold, holdAt } from './hold.ts'
 import { type Home, Link } from './link.ts'
-import { type OpenRefund, settleDue, tell } from './settle.ts'
-
-const SETTLE_EVERY_MS = 2_000
+import { keepSettling, type OpenRefund, type Told, tell } from './settle.ts'
 
 /** The partners, as owners of units. */
 export type PartnerOwners = {
   /** See holdAt(). */
   hold(partner: string, hold: Hold): Promise<ReadonlyMap<string, number>>
   /** Returns at once. If the partner misses it, it is told again later. */
-  tell(partner: string, purchaseId: string, outcome: TradeOutcome): void
+  tell(partner: string, told: Told): void
 }
 
 export type Consortium = PartnerOwners & {
@@ -29,27 +26,20 @@ export function joinConsortium(home: Home): Consortium {
       if (link !== undefined) return await holdAt(home, link, hold)
       throw new AppError('PARTNER_UNAVAILABLE', { message: `${partner} is no longer a partner.` })
     },
-    tell(partner, purchaseId, outcome) {
+    tell(partner, told) {
       const link = links.get(partner)
       if (link === undefined) return
-      tell(home, link, purchaseId, outcome).catch((error: unknown) =>
+      tell(home, link, told).catch((error: unknown) =>
         home.warn(partner, 'a partner will be told an outcome later', error),
       )
     },
     run({ server, ...options }) {
-      for (const [partner, link] of links) {
+      for (const link of links.values()) {
         const follower = new Follower(home, link, server)
-        // Any server could settle. It is left to the follower, so that it is not done four times.
-        const settle = async (): Promise<void> => {
-          while (!options.signal.aborted) {
-            await home.clock.sleep(SETTLE_EVERY_MS)
-            if (!follower.isFollowing) continue
-            await settleDue(home, link, options).catch((error: unknown) =>
-              home.warn(partner, 'trades with a partner cannot be settled', error),
-            )
-          }
-        }
-        void Promise.all([follower.run(options.signal), settle()])
+        void follower.run(options.signal)
+        // Any server could settle. It is left to the follower, so that not all of them do it.
+        const settling = { ...options, isInCharge: () => follower.isFollowing }
+        for (const books of home.books) void keepSettling(home, link, books, settling)
       }
     },
   }

@@ -7,7 +7,7 @@
  */
 import { AppError } from '../common/errors.ts'
 import { type CatalogueRow, type Offer, tradeShapes } from '../db-products/api.ts'
-import { firstBooks, type Home, type Link, soon } from './link.ts'
+import { firstBooks, type Home, type Link, deadlineOf } from './link.ts'
 import { CATALOGUE_WAIT_MS, cataloguePage, PAGE_MAX_BYTES } from './messages.ts'
 
 const ATTEMPT_MS = CATALOGUE_WAIT_MS + 2_000
@@ -30,7 +30,7 @@ export class Follower {
   readonly #link: Link
   readonly #server: string
 
-  /** `server`: the name of this one. After a restart it goes on at once. */
+  /** `server`: this server's name. A follower that restarts knows itself by it. */
   constructor(home: Home, link: Link, server: string) {
     this.#home = home
     this.#link = link
@@ -43,9 +43,14 @@ export class Follower {
     let seen = { step: -1, atMs: 0 }
     while (!signal.aborted) {
       try {
-        const catalogue = await firstBooks(home).read('getCatalogue', { partner }, soon(home), {
-          local: true,
-        })
+        const catalogue = await firstBooks(home).read(
+          'getCatalogue',
+          { partner },
+          deadlineOf(home),
+          {
+            local: true,
+          },
+        )
         const { step, follower } = catalogue
         if (step !== seen.step) seen = { step, atMs: home.clock.nowMs() }
         const isFree = follower === '' || home.clock.nowMs() - seen.atMs > TAKE_OVER_AFTER_MS
@@ -65,8 +70,14 @@ export class Follower {
     const { name: partner, urls } = this.#link.partner
     let catalogue = start
     const takeStep = async (fields: { readonly changes: Change[] } & Partial<Step>) => {
-      const step = { partner, follower: this.#server, step: catalogue.step, ...fields }
-      catalogue = await firstBooks(home).write('takeOffers', step, soon(home))
+      const step = {
+        partner,
+        follower: this.#server,
+        step: catalogue.step,
+        copiesMax: home.partnerItemsMax,
+        ...fields,
+      }
+      catalogue = await firstBooks(home).write('takeOffers', step, deadlineOf(home))
     }
     await takeStep({ changes: [] })
     this.isFollowing = true
@@ -84,11 +95,11 @@ export class Follower {
         await home.clock.sleep(isLasting ? LOOK_EVERY_MS : PAUSE_MS)
         continue
       }
-      const { isNew, cursor, phase } = page
+      const { startsOver, cursor, phase } = page
       const parts = inSteps(page.changes)
       for (const [place, changes] of parts.entries()) {
         const reached = place === parts.length - 1 ? { cursor, phase } : undefined
-        await takeStep({ changes, isNew: isNew && place === 0, reached })
+        await takeStep({ changes, startsOver: startsOver && place === 0, reached })
       }
       failures = 0
       answeredAtMs = home.clock.nowMs()
@@ -98,7 +109,7 @@ export class Follower {
     }
   }
 
-  /** Resolves with the reason if there is none. */
+  /** Resolves with the page, or with the reason why there is no page. */
   async #readPage(cursor: string) {
     const { currency } = this.#home
     try {
@@ -123,7 +134,7 @@ export class Follower {
 }
 
 type Step = {
-  readonly isNew: boolean
+  readonly startsOver: boolean
   readonly reached: { cursor: string; phase: 'STATE' | 'BEHIND' | 'CAUGHT_UP' } | undefined
   readonly problem: string | undefined
 }

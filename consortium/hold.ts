@@ -5,18 +5,19 @@
 import type { z } from 'zod'
 import { AppError } from '../common/errors.ts'
 import type { HoldRefusal } from '../common/trades.ts'
-import { firstBooks, type Home, type Link, soon } from './link.ts'
+import { firstBooks, type Home, type Link, deadlineOf } from './link.ts'
 import { holdAnswer } from './messages.ts'
 
 /** Enough for an election at the partner, or for two of its servers that hang. */
-const PATIENCE_MS = 4_500
+const PATIENCE_MS = 5_000
 
 export type Hold = {
   readonly purchaseId: string
   readonly month: string
   readonly lines: readonly {
-    /** At the partner, and here. */
+    /** At the partner. */
     readonly itemId: string
+    /** The id that our buyer knows. */
     readonly copyId: string
     readonly quantity: number
     readonly ceiling: number
@@ -48,7 +49,7 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<st
     })
   const held = reply && 'held' in reply && isAsAsked(reply.held, hold) ? reply.held : undefined
   const noted = { partner, purchaseId, evidence, held }
-  const trade = await firstBooks(home).write('noteHold', noted, soon(home))
+  const trade = await firstBooks(home).write('noteHold', noted, deadlineOf(home))
   if (trade.state === 'released') throw new AppError('PURCHASE_ABANDONED')
   if (trade.state !== 'asked')
     return new Map(trade.lines.map((one) => [one.copyId ?? '', one.price]))
@@ -84,7 +85,9 @@ function refusalOf(
 ): AppError {
   if (code === 'RELEASED') return unavailable(`${partner} no longer holds the units.`)
   if (code === 'QUANTITY_LIMIT') {
-    return unavailable(`${partner} does not set so many units aside for us. Try fewer, or later.`)
+    return unavailable(
+      `${partner} limits how many units can be bought here at once. Try fewer, or later.`,
+    )
   }
   const lines = asked.flatMap(({ itemId, copyId }) => {
     const reason = reasons.find((one) => one.itemId === itemId)

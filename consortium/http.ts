@@ -10,6 +10,7 @@ import { connectToBooks, createProductsFeed, type GroupsOptions } from '../db-pr
 import { type ProcessConfig, readCredentials } from '../platform/config.ts'
 import { createHttpClient } from '../platform/http/client.ts'
 import { beginWaiting } from '../platform/http/limits.ts'
+import { AddressLimiter } from '../platform/http/rate-limit.ts'
 import { requestIdOf } from '../platform/http/request-id.ts'
 import type { Logger } from '../platform/log.ts'
 import { createRequestLog } from '../platform/request-log.ts'
@@ -49,11 +50,12 @@ export function openHome(config: HomeConfig, logger: Logger): Home & { close(): 
         signal,
       })
       .catch((error: NodeJS.ErrnoException) => {
+        if (error.code === 'EPROTO') throw new Error('it does not speak https')
         throw new Error(signal.aborted ? 'timed out' : error.message || error.code)
       })
     return {
       status: answer.status,
-      headers: signedIn(answer.headers),
+      headers: signedHeadersOf(answer.headers),
       body: answer.data.toString(),
     }
   }
@@ -61,6 +63,7 @@ export function openHome(config: HomeConfig, logger: Logger): Home & { close(): 
     ...{ self, feed, send, books: connected.books },
     currency: config.currency,
     partners: config.partners,
+    partnerItemsMax: config.partnerItemsMax,
     clock: { nowMs: () => Date.now(), sleep: (durationMs) => sleep(durationMs) },
     warn(partner, message, error) {
       const about = error instanceof AppError ? { reason: error.message } : { err: error }
@@ -78,7 +81,7 @@ function authorities({ tls }: HomeConfig): string | undefined {
   return own && [...rootCertificates, own].join('\n')
 }
 
-function signedIn(headers: object): Record<string, string> {
+function signedHeadersOf(headers: object): Record<string, string> {
   return Object.fromEntries(
     Object.entries(headers).filter(([name]) => signedHeaders.includes(name)),
   )
@@ -101,9 +104,11 @@ function serveMessages(app: Express, home: Home): void {
   app.use(basePath, async (request, response) => {
     const { method, originalUrl: target, body = '' } = request
     const deadline = { atUnixMs: Date.now() + ANSWER_WITHIN_MS, requestId: requestIdOf(request) }
-    if (request.path === '/catalogue') beginWaiting(response)
-    const given = { method, target, headers: signedIn(request.headers), body }
-    const answer = await answerPartner(home, given, deadline)
+    const given = { method, target, headers: signedHeadersOf(request.headers), body }
+    const answer = await answerPartner(home, given, {
+      deadline,
+      onWait: () => beginWaiting(response),
+    })
     // A proxy that packs the body must not change what was signed.
     response.set({ ...answer.headers, 'Cache-Control': 'no-store, no-transform' })
     response.type('json').end(answer.body)
@@ -111,13 +116,17 @@ function serveMessages(app: Express, home: Home): void {
 }
 
 const PICTURES_KEPT = 100
+const PICTURES_PER_SECOND = 50
+const PICTURES_BURST = 300
 
 /** Browsers get them from us, so a partner does not see who looks. The hash vouches for them. */
 function servePicturesOfPartners(app: Express, { partners }: Home, config: HomeConfig): void {
   // Anybody can ask for pictures. That must not use up what a partner allows our purchases.
   const { http } = createHttpClient({ socketsMax: 4, ca: authorities(config) })
+  const fetches = new AddressLimiter(PICTURES_PER_SECOND, PICTURES_BURST)
   const kept = new LruMap<string, { type: string; bytes: Buffer }>(PICTURES_KEPT)
   const fetchFrom = async (url: string, hash: string) => {
+    if (fetches.take(url, performance.now()).waitMs > 0) throw new AppError('OVERLOADED')
     const limits = { maxContentLength: PICTURE_MAX_BYTES, signal: AbortSignal.timeout(3_000) }
     const found = await http
       .get<Buffer>(url + picturePath(hash), { ...limits, responseType: 'arraybuffer' })

@@ -22,6 +22,7 @@ export type Home = {
   readonly self: Identity
   readonly currency: string
   readonly partners: readonly Partner[]
+  readonly partnerItemsMax: number
   /** Of each products group. The first one has the copies of catalogues, and all that we buy. */
   readonly books: readonly Books[]
   readonly feed: Pick<FeedClient, 'read'>
@@ -34,7 +35,7 @@ export type Home = {
 export const firstBooks = ({ books }: Home): Books => books[0] as Books
 
 /** For one call to a group. */
-export const soon = ({ clock }: Home): Deadline => ({ atUnixMs: clock.nowMs() + 4_000 })
+export const deadlineOf = ({ clock }: Home): Deadline => ({ atUnixMs: clock.nowMs() + 4_000 })
 
 export type Call<Reply> = {
   readonly method: 'GET' | 'PUT' | 'POST'
@@ -47,7 +48,7 @@ export type Call<Reply> = {
   readonly answerMaxBytes?: number
 }
 
-/** `reply` is undefined if the partner has signed something else. `evidence` is JSON. */
+/** `reply` is undefined if the partner has signed a body of the wrong shape. `evidence` is JSON. */
 export type Signed<Reply> = { readonly reply: Reply | undefined; readonly evidence: string }
 
 const ATTEMPT_MS = 2_000
@@ -70,9 +71,11 @@ export class Link {
     const untilMs = clock.nowMs() + (call.patienceMs ?? 0)
     for (let failures = 1; ; failures += 1) {
       const address = this.#address
+      const leftMs = failures === 1 ? Infinity : untilMs - clock.nowMs()
+      const attempt = { ...call, attemptMs: Math.min(call.attemptMs ?? ATTEMPT_MS, leftMs) }
       const signed = await this.#attempt(
         this.partner.urls[address % this.partner.urls.length] ?? '',
-        call,
+        attempt,
       )
       if (typeof signed !== 'string') return signed
       this.#address = address + 1
@@ -104,6 +107,7 @@ export class Link {
     )
     if (answer instanceof Error) return `${url} does not answer (${answer.message})`
     const json = jsonIn(answer.body)
+    if (answer.status === 404) return `${url} has no PARTNERS yet, or is not a buyer server`
     if (answer.status !== 200) {
       // Refusals are not signed. They decide nothing, but they help whoever sets things up.
       const { detail } = Object(json)

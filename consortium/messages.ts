@@ -22,14 +22,14 @@ const outcome = z.enum(['sold', 'released'])
 export const cataloguePage = z.object({
   currency,
   /** It begins with all items, because there was no cursor, or it is too old. */
-  isNew: z.boolean(),
+  startsOver: z.boolean(),
   /** Each offer is checked by itself, so that one bad item does not stop the others. */
   changes: z.array(z.object({ itemId: shape.itemId, offer: z.unknown().optional() })).max(1_000),
   cursor: shape.cursor,
   phase: z.enum(['STATE', 'BEHIND', 'CAUGHT_UP']),
 })
 
-/** `PUT /holds/{purchase}`: the buyer's marketplace asks the owner to hold all lines, or none. */
+/** `PUT /holds/{purchase}`: the buyer's marketplace asks the owner to hold these lines. */
 export const holdRequest = z.object({ month: shape.month, currency, lines: shape.wanted })
 export const holdAnswer = z.union([
   z.object({ held: shape.held }),
@@ -43,8 +43,8 @@ export const holdAnswer = z.union([
   }),
 ])
 
-/** `PUT /holds/{purchase}/outcome`: it tells the owner, which says what it delivers. */
-export const outcomeRequest = z.object({ outcome })
+/** `PUT /holds/{purchase}/outcome`: the buyer's marketplace tells the outcome. The owner answers with what it delivers of these items. */
+export const outcomeRequest = z.object({ outcome, itemIds: z.array(shape.itemId).min(1).max(100) })
 export const outcomeAnswer = z.object({ delivers: shape.delivered })
 
 /** `POST /purchases/{purchase}`: the owner asks for the outcome, or says that it delivers less. */
@@ -59,7 +59,7 @@ export const statementPage = z.object({
     z.object({
       purchaseId,
       /** As the marketplace that answers sees it. */
-      side: z.enum(['bought', 'sold']),
+      side: z.enum(['buying', 'selling']),
       /** Its outcome is not known yet. */
       isOpen: z.boolean(),
       lines: shape.held,

@@ -1,99 +1,129 @@
 /** What the operator can ask and do about partners. The command line and the page both use it. */
 import { AppError } from '../common/errors.ts'
-import { monthOf } from '../common/trades.ts'
+import { parsePurchaseId } from '../common/ids.ts'
+import { marketplaceNamePattern, monthOf } from '../common/trades.ts'
 import type { Partner } from './config.ts'
-import { firstBooks, type Home, Link, soon } from './link.ts'
+import { firstBooks, type Home, Link, deadlineOf } from './link.ts'
+import { dueTrades } from './settle.ts'
 import { type Evidence, isSignedBy } from './signatures.ts'
 import { compareStatements } from './statement.ts'
-import type { Overview, PartnerView, Statement } from './views.ts'
+import type { Freed, Overview, PartnerView, Statement } from './views.ts'
 
-/** Throws INVALID_ARGUMENT. */
-function partnerCalled({ partners }: Home, name: string): Partner {
-  const found = partners.find((one) => one.name === name)
-  if (found !== undefined) return found
-  const names = partners.map((one) => one.name).join(', ') || 'nobody'
+/** Undefined: it was a partner, but is no longer in PARTNERS. Throws INVALID_ARGUMENT. */
+async function partnerCalled(home: Home, name: string): Promise<Partner | undefined> {
+  const found = home.partners.find((one) => one.name === name)
+  const wasPartner = async () =>
+    marketplaceNamePattern.test(name) &&
+    (await firstBooks(home).read('getCatalogue', { partner: name }, deadlineOf(home))).step > 0
+  if (found !== undefined || (await wasPartner())) return found
+  const names = home.partners.map((one) => one.name).join(', ') || 'nobody'
   const message = `PARTNERS has no ${name}. It has: ${names}.`
   throw new AppError('INVALID_ARGUMENT', { message })
 }
 
 export async function readOverview(home: Home): Promise<Overview> {
   const month = monthOf(home.clock.nowMs())
-  const partners = await Promise.all(home.partners.map((one) => viewOf(home, one, month)))
+  const known = await firstBooks(home).read('listPartners', {}, deadlineOf(home))
+  const names = new Set([...home.partners.map(({ name }) => name), ...known])
+  const all = await Promise.all([...names].map((name) => viewOf(home, name, month)))
+  // A former partner is shown as long as something of it is left.
+  const partners = all.filter(
+    (one) => one.isListed || one.items + one.unitsHeld + one.weOwe + one.theyOwe > 0,
+  )
   return { name: home.self.name, month, currency: home.currency, partners }
 }
 
-async function viewOf(
-  home: Home,
-  { name, unitsMax }: Partner,
-  month: string,
-): Promise<PartnerView> {
+async function viewOf(home: Home, name: string, month: string): Promise<PartnerView> {
   const [catalogue, balances] = await Promise.all([
-    firstBooks(home).read('getCatalogue', { partner: name }, soon(home)),
+    firstBooks(home).read('getCatalogue', { partner: name }, deadlineOf(home)),
     Promise.all(
-      home.books.map((books) => books.read('getBalance', { partner: name, month }, soon(home))),
+      home.books.map((books) =>
+        books.read('getBalance', { partner: name, month }, deadlineOf(home)),
+      ),
     ),
   ])
-  const { isReachable, problem, for_sale, current_at_ms, groupTimeMs } = catalogue
-  const sum = (what: 'held' | 'bought' | 'sold') =>
+  const { problem, for_sale, current_at_ms, groupTimeMs } = catalogue
+  const listed = home.partners.find((one) => one.name === name)
+  const isReachable = listed !== undefined && catalogue.isReachable
+  const unasked =
+    'none of our buyer servers has asked it lately. After a change of PARTNERS, restart them'
+  const former = `it is no longer in PARTNERS. To clear up after it: ./agora partners revoke ${name}`
+  const sum = (what: 'held' | 'buying' | 'selling') =>
     balances.reduce((all, one) => all + one[what], 0)
   return {
     name,
+    isListed: listed !== undefined,
     isReachable,
-    problem: isReachable ? null : (problem ?? 'no buyer server has heard from it lately'),
+    problem: isReachable ? null : listed ? (problem ?? unasked) : former,
     items: for_sale,
+    isFull: catalogue.copies >= home.partnerItemsMax,
     behindSeconds: current_at_ms === 0 ? null : Math.round((groupTimeMs - current_at_ms) / 1_000),
     unitsHeld: sum('held'),
-    unitsMax,
-    weOwe: sum('bought'),
-    theyOwe: sum('sold'),
+    unitsMax: listed?.unitsMax ?? 0,
+    weOwe: sum('buying'),
+    theyOwe: sum('selling'),
   }
 }
 
-export function readStatement(home: Home, name: string, month: string): Promise<Statement> {
-  return compareStatements(home, new Link(home, partnerCalled(home, name)), month)
+export async function readStatement(home: Home, name: string, month: string): Promise<Statement> {
+  const partner = await partnerCalled(home, name)
+  return await compareStatements(home, partner && new Link(home, partner), { partner: name, month })
 }
 
-/** Also for a marketplace that is no longer in PARTNERS. Without `force`: only if it is gone. */
-export async function revoke(home: Home, partner: string, { force }: { readonly force: boolean }) {
-  const { isReachable, step } = await firstBooks(home).read('getCatalogue', { partner }, soon(home))
-  if (step === 0) partnerCalled(home, partner)
-  if (isReachable && !force) {
+/** Without `force`: only if the partner cannot be reached. */
+export async function revoke(
+  home: Home,
+  partner: string,
+  { force }: { readonly force: boolean },
+): Promise<Freed> {
+  const isListed = (await partnerCalled(home, partner)) !== undefined
+  const { isReachable } = await firstBooks(home).read('getCatalogue', { partner }, deadlineOf(home))
+  if (isListed && isReachable && !force) {
     const message =
       `${partner} can be reached, and its buyers may be paying for what it holds. ` +
       'If you are sure, add --force.'
     throw new AppError('ILLEGAL_TRANSITION', { message })
   }
-  const freed = { purchases: 0, units: 0 }
+  const freed = { purchases: 0, units: 0, unconfirmed: [] as string[] }
   for (const books of home.books) {
     for (let isDone = false; !isDone; ) {
-      const step = await books.write('revoke', { partner }, soon(home))
+      const step = await books.write(
+        'revoke',
+        { partner, withdraws: !isListed || !isReachable },
+        deadlineOf(home),
+      )
       freed.purchases += step.purchases
       freed.units += step.units
       isDone = step.isDone
     }
   }
+  for await (const { side, state, purchase_id } of dueTrades(home, firstBooks(home), partner)) {
+    if (side === 'buying' && state === 'sold') freed.unconfirmed.push(purchase_id)
+  }
   return freed
 }
 
-/** All that the partner has signed about a purchase. Each signature is checked again. */
+/** All that the partner has signed about a purchase. `isSigned`: with the key in PARTNERS. */
 export async function readEvidence(home: Home, name: string, purchase_id: string) {
-  const partner = partnerCalled(home, name)
+  const partner = await partnerCalled(home, name)
   const trades = await Promise.all(
-    home.books.flatMap((books) =>
-      (['bought', 'sold'] as const).map((side) =>
-        books.read('getTrade', { partner: name, side, purchase_id }, soon(home)),
+    (parsePurchaseId(purchase_id) ? home.books : []).flatMap((books) =>
+      (['buying', 'selling'] as const).map((side) =>
+        books.read('getTrade', { partner: name, side, purchase_id }, deadlineOf(home)),
       ),
     ),
   )
   if (trades.every((trade) => trade === null)) {
-    throw new AppError('PURCHASE_NOT_FOUND', {
-      message: `There is no purchase ${purchase_id} with ${name}.`,
-    })
+    const message = `There is no purchase ${purchase_id} with ${name}.`
+    throw new AppError('PURCHASE_NOT_FOUND', { message })
   }
-  const kept = trades
-    .flatMap((trade) => trade?.evidence ?? [])
-    .map((json): Evidence => JSON.parse(json))
-  return await Promise.all(
-    kept.map(async (one) => ({ ...one, isSigned: await isSignedBy(partner, one) })),
+  // With several groups, each of them may have kept the same message.
+  const kept = [...new Set(trades.flatMap((trade) => trade?.evidence ?? []))]
+  const messages = await Promise.all(
+    kept.map(async (json) => {
+      const one: Evidence = JSON.parse(json)
+      return { ...one, isSigned: partner !== undefined && (await isSignedBy(partner, one)) }
+    }),
   )
+  return { states: [...new Set(trades.flatMap((trade) => trade?.state ?? []))], messages }
 }

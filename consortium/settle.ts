@@ -1,32 +1,33 @@
 /**
  * Brings the trades with a partner to their end. No purchase waits for this.
  *
- * Both sides work on it: the buyer's marketplace tells the outcome until the owner has answered,
- * and the owner asks until it knows. Either is enough, and both together do no harm.
+ * Both sides work on it: the buyer's marketplace repeats the outcome until the owner answers, and
+ * an owner that holds units asks until it knows. Whichever comes first settles the hold.
  */
 import type { Deadline } from '../common/deadline.ts'
-import { AppError } from '../common/errors.ts'
 import type { TradeOutcome } from '../common/trades.ts'
 import { type Books, deliveredOf, type DueRefund, type Trade } from '../db-products/api.ts'
-import { firstBooks, type Home, type Link, soon } from './link.ts'
+import { firstBooks, type Home, type Link, deadlineOf } from './link.ts'
 import { inquiryAnswer, outcomeAnswer } from './messages.ts'
 
-/** Opens the refund in the customers group, once. False: it is too early. */
+/** Opens the refund in the customers group, once. False: the purchase is not completed yet. */
 export type OpenRefund = (
   refund: DueRefund & { readonly purchaseId: string; readonly reason: string },
   deadline: Deadline,
 ) => Promise<boolean>
 
-export async function tell(home: Home, link: Link, purchaseId: string, outcome: TradeOutcome) {
+/** `itemIds`: at the partner. It asks only the groups that have them. */
+export type Told = {
+  readonly purchaseId: string
+  readonly outcome: TradeOutcome
+  readonly itemIds: readonly string[]
+}
+
+export async function tell(home: Home, link: Link, { purchaseId, ...body }: Told): Promise<void> {
   const path = `/holds/${purchaseId}/outcome`
-  const { reply, evidence } = await link.ask({
-    method: 'PUT',
-    path,
-    body: { outcome },
-    reply: outcomeAnswer,
-  })
+  const { reply, evidence } = await link.ask({ method: 'PUT', path, body, reply: outcomeAnswer })
   const noted = { partner: link.partner.name, purchaseId, evidence, ...reply, isAnswer: true }
-  await firstBooks(home).write('noteDelivery', noted, soon(home))
+  await firstBooks(home).write('noteDelivery', noted, deadlineOf(home))
 }
 
 async function inquire(home: Home, link: Link, books: Books, trade: Trade): Promise<void> {
@@ -40,58 +41,89 @@ async function inquire(home: Home, link: Link, books: Books, trade: Trade): Prom
   if (reply.outcome === 'open') return
   const toldUnits = fewer.reduce((sum, { cancelled }) => sum + cancelled, 0)
   const settled = { partner, purchaseId, evidence, outcome: reply.outcome, toldUnits }
-  await books.write('settleHold', settled, soon(home))
+  await books.write('settleHold', settled, deadlineOf(home))
 }
 
 async function refund(home: Home, trade: Trade, openRefund: OpenRefund): Promise<void> {
   const { partner, purchase_id: purchaseId } = trade
   for (const due of trade.refunds) {
     const reason = `${partner} cannot deliver this.`
-    if (!(await openRefund({ ...due, purchaseId, reason }, soon(home)))) return
+    if (!(await openRefund({ ...due, purchaseId, reason }, deadlineOf(home)))) return
     await firstBooks(home).write(
       'noteRefund',
       { partner, purchaseId, refundId: due.id },
-      soon(home),
+      deadlineOf(home),
     )
   }
 }
 
+function exchange(home: Home, link: Link, books: Books, trade: Trade): Promise<void> {
+  if (trade.side === 'selling') return inquire(home, link, books, trade)
+  const outcome = trade.state === 'sold' ? 'sold' : 'released'
+  const itemIds = trade.lines.map(({ itemId }) => itemId)
+  return tell(home, link, { purchaseId: trade.purchase_id, outcome, itemIds })
+}
+
+const PAUSE_MS = 2_000
 /** After this many failures in a row, the partner is left alone until the next round. */
 const FAILURES_MAX = 3
 
-/** One round over all that is due. What fails stays due, and holds up nothing else. */
-export async function settleDue(
+export type Settling = {
+  readonly openRefund: OpenRefund
+  readonly signal: AbortSignal
+  /** Whether it is this server's job at the moment. */
+  isInCharge(): boolean
+}
+
+/** Goes through all that is due in one group, round after round. What fails stays due. */
+export async function keepSettling(
   home: Home,
   link: Link,
-  { openRefund, signal }: { readonly openRefund: OpenRefund; readonly signal: AbortSignal },
+  books: Books,
+  options: Settling,
 ): Promise<void> {
   const { name: partner } = link.partner
   const failed = (error: unknown): false => {
-    if (!(error instanceof AppError)) throw error
     home.warn(partner, 'a trade with a partner cannot be settled yet', error)
     return false
   }
-  const settleIn = async (books: Books): Promise<void> => {
+  /** The next round goes on after this trade. So some that always fail do not starve the others. */
+  let stoppedAt = ''
+  const round = async (): Promise<void> => {
+    const after = stoppedAt
     let failures = 0
+    stoppedAt = ''
     for await (const trade of dueTrades(home, books, partner)) {
-      if (signal.aborted) return
-      await refund(home, trade, openRefund).catch(failed)
-      if (failures >= FAILURES_MAX || (trade.side === 'bought' && !trade.is_untold)) continue
-      const exchange =
-        trade.side === 'sold'
-          ? inquire(home, link, books, trade)
-          : tell(home, link, trade.purchase_id, trade.state === 'sold' ? 'sold' : 'released')
-      failures = (await exchange.catch(failed)) === false ? failures + 1 : 0
+      if (options.signal.aborted) return
+      const key = `${trade.side} ${trade.purchase_id}`
+      if (key <= after || (trade.side === 'buying' && !trade.is_untold)) continue
+      failures =
+        (await exchange(home, link, books, trade).catch(failed)) === false ? failures + 1 : 0
+      if (failures < FAILURES_MAX) continue
+      stoppedAt = key
+      return
     }
   }
-  await Promise.all(home.books.map((books) => settleIn(books).catch(failed)))
+  // They need nothing from the partner, so they have rounds of their own, which it cannot slow.
+  const refunds = async (): Promise<void> => {
+    for await (const trade of dueTrades(home, books, partner)) {
+      await refund(home, trade, options.openRefund).catch(failed)
+    }
+  }
+  const repeat = async (work: () => Promise<void>): Promise<void> => {
+    while (!options.signal.aborted) {
+      await home.clock.sleep(PAUSE_MS)
+      if (options.isInCharge() && !options.signal.aborted) await work().catch(failed)
+    }
+  }
+  await Promise.all([round, ...(books === firstBooks(home) ? [refunds] : [])].map(repeat))
 }
 
-async function* dueTrades(home: Home, books: Books, partner: string): AsyncGenerator<Trade> {
+export async function* dueTrades(home: Home, books: Books, partner: string): AsyncGenerator<Trade> {
   for (let after: Trade | undefined; ; ) {
     const asked = { partner, after: after && { side: after.side, purchase_id: after.purchase_id } }
     // A row that is out of date costs a message, and changes nothing.
-    const page = await books.read('listDue', asked, soon(home), { local: true })
+    const page = await books.read('listDue', asked, deadlineOf(home), { local: true })
     after = page.at(-1)
     if (after === undefined) return
     yield* page

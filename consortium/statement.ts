@@ -4,7 +4,7 @@ import { AppError } from '../common/errors.ts'
 import { formatMoney } from '../common/money.ts'
 import type { Side } from '../common/trades.ts'
 import { deliveredOf, type TradeKey } from '../db-products/api.ts'
-import { type Home, type Link, soon } from './link.ts'
+import { type Home, type Link, deadlineOf } from './link.ts'
 import {
   PAGE_MAX_BYTES,
   type StatementEntry,
@@ -13,8 +13,10 @@ import {
 } from './messages.ts'
 import type { Difference, Statement } from './views.ts'
 
-/** So that a partner cannot keep us reading for ever. */
-const PAGES_MAX = 10_000
+/** A partner's list may have so many lines more than ours. It must not fill our memory. */
+const EXTRA_LINES_MAX = 50_000
+/** A page counts as so many lines, so that empty ones come to an end, too. */
+const LINES_PER_PAGE = 50
 
 /** Our own list, group by group. The cursor names the group, and the last trade that was read. */
 export async function readStatementPage(
@@ -43,28 +45,37 @@ export async function readStatementPage(
 /** By side and purchase. */
 type List = Map<string, StatementEntry>
 
-async function readList(readPage: (cursor: string) => Promise<StatementPage>): Promise<List> {
+/** Resolves with the list, and with its size in lines. */
+async function readList(readPage: (cursor: string) => Promise<StatementPage>, sizeMax = Infinity) {
   const list: List = new Map()
-  for (let cursor: string | null = '', pages = 0; cursor !== null; pages += 1) {
-    if (pages === PAGES_MAX) throw new AppError('UNAVAILABLE', { message: 'its list does not end' })
+  let size = 0
+  for (let cursor: string | null = ''; cursor !== null; ) {
     const page: StatementPage = await readPage(cursor)
+    size += page.entries.reduce((sum, { lines }) => sum + lines.length, LINES_PER_PAGE)
+    if (size > sizeMax)
+      throw new AppError('UNAVAILABLE', { message: 'its list is far longer than ours' })
     for (const entry of page.entries.filter(({ lines }) => lines.length > 0)) {
       const key = `${entry.side} ${entry.purchaseId}`
       const { lines = [], isOpen = false } = list.get(key) ?? {}
-      list.set(key, { ...entry, lines: [...lines, ...entry.lines], isOpen: isOpen || entry.isOpen })
+      lines.push(...entry.lines)
+      list.set(key, { ...entry, lines, isOpen: isOpen || entry.isOpen })
     }
     cursor = page.next
   }
-  return list
+  return { list, size }
 }
 
-const otherSide = { bought: 'sold', sold: 'bought' } as const
+const otherSide = { buying: 'selling', selling: 'buying' } as const
 
 /** If the partner does not answer, the statement has only our side. */
-export async function compareStatements(home: Home, link: Link, month: string): Promise<Statement> {
-  const { name: partner } = link.partner
+export async function compareStatements(
+  home: Home,
+  link: Link | undefined,
+  { partner, month }: { readonly partner: string; readonly month: string },
+): Promise<Statement> {
   const { currency } = home
   const theirPage = async (cursor: string): Promise<StatementPage> => {
+    if (link === undefined) throw new AppError('UNAVAILABLE', { message: 'it is not in PARTNERS' })
     const path = `/statements/${month}?${new URLSearchParams({ cursor })}`
     const limits = { patienceMs: 3_000, attemptMs: 6_000, answerMaxBytes: PAGE_MAX_BYTES }
     const { reply } = await link.ask({ method: 'GET', path, reply: statementPage, ...limits })
@@ -73,13 +84,17 @@ export async function compareStatements(home: Home, link: Link, month: string): 
       entries: reply.entries.map((one) => ({ ...one, side: otherSide[one.side] })),
     }
   }
-  const [ours, theirs] = await Promise.all([
-    readList((cursor) => readStatementPage(home, { partner, month, cursor }, soon(home))),
-    readList(theirPage).catch((error) =>
-      error instanceof AppError ? error : Promise.reject(error),
-    ),
-  ])
-  const own = { partner, month, currency, ours: totalsOf(ours) }
+  const { list: ours, size } = await readList((cursor) =>
+    readStatementPage(home, { partner, month, cursor }, deadlineOf(home)),
+  )
+  const theirs = await readList(theirPage, size + EXTRA_LINES_MAX).then(
+    ({ list }) => list,
+    (error) => (error instanceof AppError ? error : Promise.reject(error)),
+  )
+  const purchases = [...ours.values()].map((entry) => {
+    return { purchaseId: entry.purchaseId, side: entry.side, ours: textOf(entry, currency) }
+  })
+  const own = { partner, month, currency, ours: totalsOf(ours), purchases }
   if (theirs instanceof AppError)
     return { ...own, theirs: null, problem: theirs.message, differences: [] }
   const differences = [...new Map([...ours, ...theirs])].flatMap(
@@ -104,7 +119,7 @@ function totalsOf(list: List): Statement['ours'] {
       amount: lines.reduce((sum, { quantity, price }) => sum + quantity * price, 0),
     }
   }
-  return { bought: of('bought'), sold: of('sold') }
+  return { buying: of('buying'), selling: of('selling') }
 }
 
 function textOf(entry: StatementEntry | undefined, currency: string): string {

@@ -3,11 +3,15 @@ import type { Side } from '../common/trades.ts'
 
 export type PartnerView = {
   readonly name: string
+  /** It is in PARTNERS. */
+  readonly isListed: boolean
   readonly isReachable: boolean
   /** Why not. */
   readonly problem: string | null
   /** Its items that are for sale here. */
   readonly items: number
+  /** It has reached PARTNER_ITEMS_MAX, so its new items are left out. */
+  readonly isFull: boolean
   /** Since we last had all its changes. Null: the first load is not complete. */
   readonly behindSeconds: number | null
   /** Our units that it holds now, and how many it may. */
@@ -25,7 +29,8 @@ export type Overview = {
   readonly partners: readonly PartnerView[]
 }
 
-export function catalogueText({ behindSeconds, isReachable }: PartnerView): string {
+export function catalogueText({ behindSeconds, isReachable, isFull }: PartnerView): string {
+  if (isFull && isReachable) return 'cut off at PARTNER_ITEMS_MAX'
   if (behindSeconds === null) return isReachable ? 'loading' : 'not loaded'
   // Group time moves in steps of five seconds.
   if (isReachable && behindSeconds <= 6) return 'up to date'
@@ -44,7 +49,7 @@ export type Difference = {
   readonly theirs: string
 }
 
-/** Sides are ours in both lists: `bought` is what we owe. */
+/** Sides are ours in both lists: `buying` is what we owe. */
 export type Statement = {
   readonly partner: string
   readonly month: string
@@ -54,21 +59,33 @@ export type Statement = {
   readonly theirs: Readonly<Record<Side, Totals>> | null
   readonly problem: string | null
   readonly differences: readonly Difference[]
+  /** Our whole list, with those that are still held. */
+  readonly purchases: readonly Omit<Difference, 'theirs'>[]
 }
 
 /** `money` writes an amount. */
 export function balanceText({ ours, partner }: Statement, money: (amount: number) => string) {
-  const due = ours.bought.amount - ours.sold.amount
+  const due = ours.buying.amount - ours.selling.amount
   if (due === 0) return 'By our list, nobody owes anything.'
   const who = due > 0 ? `we owe ${partner}` : `${partner} owes us`
   return `By our list, ${who} ${money(Math.abs(due))}.`
 }
 
-export type Freed = { readonly purchases: number; readonly units: number }
+export type Freed = {
+  readonly purchases: number
+  readonly units: number
+  /** Our buyers have paid for these purchases, and the partner has not answered that. */
+  readonly unconfirmed: readonly string[]
+}
 
-export function revokedText(partner: string, { purchases, units }: Freed): string {
-  if (purchases === 0)
-    return `${partner} held no units. Its items stay withdrawn while it cannot be reached.`
-  const what = units === 1 ? '1 unit is' : `${units} units are`
-  return `${what} for sale again. If ${partner} has charged for any, it will refund its buyers.`
+export function revokedText(partner: string, { units, unconfirmed }: Freed): string {
+  const freed =
+    units === 0
+      ? `${partner} held no units.`
+      : `${units === 1 ? '1 unit is' : `${units} units are`} for sale again. ` +
+        `If ${partner} has charged for any, it will refund its buyers.`
+  if (unconfirmed.length === 0) return freed
+  return `${freed}
+Our buyers have paid for goods of ${partner}, which may never have heard of it. If it does not come
+back, refund them with ./agora refund: ${unconfirmed.join(' ')}`
 }

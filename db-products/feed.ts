@@ -2,7 +2,7 @@
 import { itemId } from '../common/ids.ts'
 import { picturePath } from '../common/pictures.ts'
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
-import { offers } from './consortium/tables.ts'
+import { type OfferRow, offers } from './consortium/tables.ts'
 import { totalOfOrder } from './partners/orders.ts'
 import { type ClientRow, clients, type OrderRow, orders } from './partners/tables.ts'
 import { type ItemRow, items, type SaleRow, sales } from './tables.ts'
@@ -18,8 +18,8 @@ export function productsFeed(currency: string): Feed {
     }),
     defineKind(offers, {
       name: 'offer',
-      keyOf: ({ copy_id }) => copy_id,
-      show: ({ copy_id, partner, revision }) => ({ id: copy_id, soldBy: partner, revision }),
+      keyOf: ({ partner, item_id }) => `${partner}/${item_id}`,
+      show: showOffer,
     }),
     defineKind(orders, {
       name: 'order',
@@ -73,6 +73,13 @@ function showSale(sale: SaleRow, currency: string) {
     refunded: sale.refunded || undefined,
     returned: sale.returned || undefined,
   }
+}
+
+export type ShownOffer = ReturnType<typeof showOffer>
+
+/** Only says which copy has changed. Nobody should take the items of a partner for our stock. */
+function showOffer({ copy_id, former_id, partner, revision }: OfferRow) {
+  return { id: copy_id, formerId: former_id ?? undefined, soldBy: partner, revision }
 }
 
 export function showClient({ id, fields }: ClientRow) {

@@ -91,6 +91,7 @@ export const search = z
     minPrice: priceLimit,
     maxPrice: priceLimit,
     withRanks: z.boolean().default(false),
+    speltRight: z.number().default(0),
     cursor: z.string(),
     limit: pageLimit,
   })
@@ -98,12 +99,12 @@ export const search = z
     path: ['minPrice'],
     error: 'must not be above maxPrice',
   })
-  .transform(({ category, keywords, condition, minPrice, maxPrice, cursor, limit, withRanks }) => {
+  .transform(({ category, keywords, condition, minPrice, maxPrice, cursor, limit, ...merging }) => {
     // An empty box asks for nothing. One that holds only question marks finds nothing. The terms
     // are sorted, so that their order does not matter to the cursor.
     const isEmpty = keywords.every((text) => text.trim() === '')
     const terms = isEmpty ? undefined : termsAskedFor(keywords).sort()
     const filters = { category, condition, minPrice, maxPrice, terms }
-    return { filters, after: decodeCursor(cursor, filters, rank), limit, withRanks }
+    return { filters, after: decodeCursor(cursor, filters, rank), limit, ...merging }
   })
 export type Search = z.output<typeof search>

@@ -229,11 +229,12 @@ CREATE TABLE IF NOT EXISTS state.catalogues (
 ) WITH (fillfactor = 30);
 
 CREATE TABLE IF NOT EXISTS state.offers (
-  partner  text COLLATE "C" NOT NULL,
-  item_id  text COLLATE "C" NOT NULL,
-  copy_id  text COLLATE "C" NOT NULL,
-  load     bigint,
-  revision bigint NOT NULL,
+  partner   text COLLATE "C" NOT NULL,
+  item_id   text COLLATE "C" NOT NULL,
+  copy_id   text COLLATE "C" NOT NULL,
+  former_id text COLLATE "C",
+  load      bigint,
+  revision  bigint NOT NULL,
   PRIMARY KEY (partner, item_id)
 ) WITH (fillfactor = 80);
 CREATE INDEX IF NOT EXISTS offers_by_load ON state.offers (partner, load, item_id);

@@ -82,7 +82,12 @@ export function productsService(
       reads.search,
       async (source, asked) => {
         const found = await searchItems(source, follower, asked)
-        return { ...(await offered(source, found)), partial: found.isPartial, ranks: found.ranks }
+        return {
+          ...(await offered(source, found)),
+          partial: found.isPartial,
+          ranks: found.ranks,
+          knownTerms: found.knownTerms,
+        }
       },
       costlyReads,
     ),

@@ -5,6 +5,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, delimiter, dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
 import { ClusterDirectory } from '../../launcher/cluster/directory.ts'
 import { down } from '../../launcher/processes/down.ts'
 import { sendSignal } from '../../launcher/processes/running.ts'
@@ -129,7 +130,8 @@ export class NewCluster {
     await down(this.#directory, { purge: true })
     rmSync(this.#directory.path, { recursive: true, force: true })
     if (this.#databaseUrl === undefined) return
-    for (const group of ['customers', 'products']) {
+    const products = groupNumbers(Number(this.#settings.PRODUCT_GROUPS || 1)).map(productGroupName)
+    for (const group of ['customers', ...products]) {
       const url = withDatabase(this.#databaseUrl, (name) => `${name}_${group}`)
       await dropDatabase(url, AbortSignal.timeout(dropTimeoutMs))
       say(`Dropped the database of the ${group} group.`)

@@ -3,14 +3,15 @@ import type { Card } from '../../common/card.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import type { Ports, Purchase, PurchaseFailure, Step } from './ports.ts'
+import { SLOW_MS } from './timing.ts'
 
 export type DriveOptions = {
   /** Only the buyer's own request brings a card. Others can only capture an authorization. */
   readonly card?: Card | undefined
   /** Set if the server has no turn for this new purchase. It then joins the queue. */
   readonly queue?: { readonly max: number } | undefined
-  /** Called if the payment service is slow to answer about the card. */
-  readonly onSlowCard?: () => void
+  /** Called if the payment service, or one of several owners, is slow to answer. */
+  readonly onSlow?: () => void
   readonly ports: Ports
   /** Until then, steps that fail for a passing reason are repeated. */
   readonly deadline: Deadline
@@ -24,6 +25,15 @@ export type Context = DriveOptions & {
 
 /** Does what a state calls for, and returns the step to record. */
 export type Action = (purchase: Purchase, context: Context) => Promise<Step | 'lost'>
+
+/** Calls `onSlow` if `work` takes long. */
+export function watched<T>(work: Promise<T>, { ports, onSlow }: Context): Promise<T> {
+  let isAnswered = false
+  void ports.clock.sleep(SLOW_MS).then(() => isAnswered || onSlow?.())
+  return work.finally(() => {
+    isAnswered = true
+  })
+}
 
 export const interrupted: PurchaseFailure = {
   code: 'PURCHASE_ABANDONED',

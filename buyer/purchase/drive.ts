@@ -9,6 +9,7 @@
  * - *Charge only after `reserved` is recorded.* Before that, a card is at most authorized.
  */
 import { assert } from '../../common/assert.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError, type ErrorCode } from '../../common/errors.ts'
 import { isOpen, isWaiting, type OpenState } from '../../common/purchase-states.ts'
 import {
@@ -17,6 +18,7 @@ import {
   type Context,
   type DriveOptions,
   interrupted,
+  watched,
 } from './action.ts'
 import { capture, endReview, joinQueue, screenAndPay } from './pay.ts'
 import type { Purchase, PurchaseFailure, ReservedLine, Step } from './ports.ts'
@@ -83,8 +85,23 @@ export function isClaimLost(error: unknown): boolean {
   return error.code === 'STALE_CLAIM' || error.code === 'ILLEGAL_TRANSITION'
 }
 
+const outOfReach: PurchaseFailure = {
+  code: 'PURCHASE_ABANDONED',
+  message: 'Some of these items cannot be reached at the moment; nothing was charged.',
+}
+
+function atOwners<T>(context: Context, call: (attempt: Deadline) => Promise<T>): Promise<T> {
+  const work = context.retry(call)
+  // If the only owner is slow, more purchases at once would not help.
+  return context.ports.reservations.hasSeveralOwners ? watched(work, context) : work
+}
+
 async function begin(purchase: Purchase, context: Context): Promise<Step | 'lost'> {
   if (context.card === undefined) return { to: 'releasing', failure: interrupted }
+  if (context.ports.reservations.needsSilentGroup(purchase)) {
+    // Nothing is held yet, unless another server was here before. So the cart need not stay locked.
+    return { to: purchase.claim === 1 ? 'failed' : 'releasing', failure: outOfReach }
+  }
   // Nobody should wait, with money held on the card, for what is sold out already.
   const mustWait =
     context.queue && (await context.ports.reservations.seemInStock(purchase, context.deadline))
@@ -102,7 +119,8 @@ const reservationRefusals: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'PARTNER_UNAVAILABLE',
 ])
 
-async function reserve(purchase: Purchase, { ports, retry }: Context): Promise<Step | 'lost'> {
+async function reserve(purchase: Purchase, context: Context): Promise<Step | 'lost'> {
+  const { ports } = context
   const { id: purchaseId, buyerId } = purchase
   const lines = purchase.lines.map(({ itemId, quantity, ceiling }) => ({
     itemId,
@@ -111,7 +129,9 @@ async function reserve(purchase: Purchase, { ports, retry }: Context): Promise<S
   }))
   const request = { purchaseId, buyerId, lines }
   try {
-    const reserved = await retry((attempt) => ports.reservations.reserve(request, attempt))
+    const reserved = await atOwners(context, (attempt) =>
+      ports.reservations.reserve(request, attempt),
+    )
     return { to: 'reserved', lines: withTerms(purchase, reserved) }
   } catch (error) {
     const code = error instanceof AppError ? error.code : undefined
@@ -135,8 +155,9 @@ function withTerms(purchase: Purchase, reserved: readonly ReservedLine[]) {
   })
 }
 
-async function confirm(purchase: Purchase, { ports, retry }: Context): Promise<Step> {
-  await retry((attempt) => ports.reservations.confirm(purchase, attempt))
+async function confirm(purchase: Purchase, context: Context): Promise<Step> {
+  const { ports } = context
+  await atOwners(context, (attempt) => ports.reservations.confirm(purchase, attempt))
   return { to: 'completed', boughtTogether: ports.boughtTogether(purchase) }
 }
 
@@ -144,7 +165,8 @@ async function confirm(purchase: Purchase, { ports, retry }: Context): Promise<S
  * Voids the payment, then releases the units: once units are for sale again, no charge for them
  * can succeed. Both also refuse a charge or a reservation that is still on its way.
  */
-async function compensate(purchase: Purchase, { ports, retry }: Context): Promise<Step> {
+async function compensate(purchase: Purchase, context: Context): Promise<Step> {
+  const { ports, retry } = context
   const { id, failure, claim } = purchase
   assert(failure !== undefined, 'a purchase that is released has a reason')
   // A reservation that is refused under the first claim comes before any use of the card.
@@ -154,6 +176,6 @@ async function compensate(purchase: Purchase, { ports, retry }: Context): Promis
     const { status } = await retry((attempt) => ports.payments.voidPayment(id, attempt))
     assert(status === 'VOIDED' || status === 'DECLINED', `a voided payment is not ${status}`)
   }
-  await retry((attempt) => ports.reservations.release(purchase, attempt))
+  await atOwners(context, (attempt) => ports.reservations.release(purchase, attempt))
   return { to: 'failed', failure }
 }

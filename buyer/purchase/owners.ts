@@ -32,6 +32,20 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
     const message = `This server does not know products group ${number}. See PRODUCT_GROUPS`
     throw new AppError('UNAVAILABLE', { message })
   }
+  /** The groups whose last call has had no answer. The rounds of recovery find out when it ends. */
+  const silent = new Set<ProductGroup>()
+  const noted = async <Reply>(group: ProductGroup, call: Promise<Reply>): Promise<Reply> => {
+    try {
+      const reply = await call
+      silent.delete(group)
+      return reply
+    } catch (error) {
+      const { code } = error as AppError
+      if (groups.length > 1 && (code === 'UNAVAILABLE' || code === 'DEADLINE_EXCEEDED'))
+        silent.add(group)
+      throw error
+    }
+  }
   /** Calls each group that has some of these lines, with its own. */
   const atEach = <Line extends { readonly itemId: string }, Reply>(
     lines: readonly Line[],
@@ -48,13 +62,21 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
     async ({ id: purchaseId, lines }, deadline) => {
       const request = { context: contextOf(step, purchaseId), purchaseId }
       await atEach(lines, async (group) => {
-        const settled = await group[step](request, { deadline })
+        const settled = await noted(group, group[step](request, { deadline }))
         const outcome = step === 'confirm' ? 'sold' : 'released'
-        for (const partner of partnersIn(settled.lines)) partners.tell(partner, purchaseId, outcome)
+        for (const partner of partnersIn(settled.lines)) {
+          const itemIds = settled.lines.flatMap((line) =>
+            line.soldBy === partner ? line.idAtPartner : [],
+          )
+          partners.tell(partner, { purchaseId, outcome, itemIds })
+        }
       })
     }
 
   return {
+    hasSeveralOwners: groups.length > 1 || partners !== noPartners,
+    needsSilentGroup: ({ lines }) =>
+      [...silent].some((group) => groupsOf(lines).includes(groups.indexOf(group) + 1)),
     async seemInStock({ lines }, ofPurchase) {
       const deadline = { ...ofPurchase, atUnixMs: Date.now() + HINT_WITHIN_MS }
       const lists = await atEach(lines, (group, own) => {
@@ -71,7 +93,7 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
       let othersMayHold = groupsOf(lines).length > 1
       // The first refusal ends it. It does not wait for owners that are slow, or down.
       const reserved = await atEach(lines, async (group, own) => {
-        const reply = await group.reserve({ ...request, lines: own }, { deadline })
+        const reply = await noted(group, group.reserve({ ...request, lines: own }, { deadline }))
         othersMayHold = true
         return await heldByPartners(reply, asked, partners)
       }).catch((error: unknown) => {
@@ -93,17 +115,17 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
       )
     },
     async listOrdersToRefund(limit, deadline) {
-      // A local read, so that an idle group is not woken.
-      const request = { context: { local: true }, limit }
-      const lists = await Promise.all(
-        groups.map((group) =>
-          group.listOrdersToRefund(request, { deadline }).catch((error: unknown) => {
-            // A group that is down must not hold up the refunds of the others.
-            if (error instanceof AppError && isRetryable(error)) return { json: [] }
-            throw error
-          }),
-        ),
-      )
+      const listIn = async (group: ProductGroup) => {
+        // A local read does not wake an idle group. But it would not show that a silent one is back.
+        const request = { context: { local: !silent.has(group) }, limit }
+        const list = group.listOrdersToRefund(request, { deadline })
+        return await (silent.has(group) ? noted(group, list) : list).catch((error: unknown) => {
+          // A group that is down must not hold up the refunds of the others.
+          if (error instanceof AppError && isRetryable(error)) return { json: [] }
+          throw error
+        })
+      }
+      const lists = await Promise.all(groups.map(listIn))
       return lists.flatMap(({ json }) => json.map((order) => JSON.parse(order)))
     },
     async closeOrder({ id }, deadline) {
@@ -153,7 +175,7 @@ const refusedLines = z.array(
   }),
 )
 
-/** The record keeps the message only, so it has to name the items. */
+/** The purchase stores only the message of the error. So the message must name the items. */
 function explained(error: unknown, more: { readonly othersMayHold: boolean }): unknown {
   if (!(error instanceof AppError) || isRetryable(error)) return error
   const sentences = refusedLines

@@ -8,9 +8,8 @@
 import { assert } from '../../common/assert.ts'
 import { refusedMessage } from '../../common/purchase-states.ts'
 import type { PaymentResult } from '../../payment-soap/client.ts'
-import { abandonAfter, type Context, interrupted } from './action.ts'
+import { abandonAfter, type Context, interrupted, watched } from './action.ts'
 import type { Purchase, PurchaseFailure, Screening, Step } from './ports.ts'
-import { SLOW_CARD_MS } from './timing.ts'
 
 const refused: PurchaseFailure = { code: 'PURCHASE_REFUSED', message: refusedMessage }
 
@@ -70,22 +69,20 @@ async function paymentSoFar(
 function useCard(
   operation: 'processPayment' | 'authorizePayment',
   { id: reference, total: amount }: Purchase,
-  { card, ports, retry, onSlowCard }: Context,
+  context: Context,
 ): Promise<PaymentResult> {
+  const { card, ports, retry } = context
   assert(card !== undefined, 'charging takes a card')
   let isInDoubt = false
-  let isAnswered = false
-  void ports.clock.sleep(SLOW_CARD_MS).then(() => isAnswered || onSlowCard?.())
-  return retry(async (attempt) => {
+  const used = retry(async (attempt) => {
     if (isInDoubt) {
       const found = await ports.payments.getPayment(reference, attempt)
       if (found.status !== 'UNKNOWN') return found
     }
     isInDoubt = true
     return ports.payments[operation]({ reference, card, amount }, attempt)
-  }).finally(() => {
-    isAnswered = true
   })
+  return watched(used, context)
 }
 
 export async function capture(purchase: Purchase, { ports, retry }: Context): Promise<Step> {

@@ -164,6 +164,10 @@ export type Holding = Pick<Purchase, 'id' | 'lines'>
 
 /** The stock, kept by its owners: our products groups, and partners. */
 export type Reservations = {
+  /** Whether the marketplace has more than one. Then a slow one must not hold up the others. */
+  readonly hasSeveralOwners: boolean
+  /** Whether it needs one of several groups that has not answered lately. */
+  needsSilentGroup(purchase: Holding): boolean
   /** Only a hint, which may be out of date. True if it cannot be had at once. */
   seemInStock(purchase: Purchase, deadline: Deadline): Promise<boolean>
   /**

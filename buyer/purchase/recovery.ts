@@ -11,7 +11,12 @@ import type { StoreOrderBody } from '../../common/stores.ts'
 import { drive, isClaimLost } from './drive.ts'
 import type { Ports, Purchase, Refund, ReportProblem } from './ports.ts'
 import { driveRefund, refundOrder } from './refund.ts'
-import { RECOVERY_INTERVAL_MS, RECOVERY_WORK_MS, STALLED_AFTER_MS } from './timing.ts'
+import {
+  HOPELESS_WORK_MS,
+  RECOVERY_INTERVAL_MS,
+  RECOVERY_WORK_MS,
+  STALLED_AFTER_MS,
+} from './timing.ts'
 import type { Turns } from './turns.ts'
 
 /** Per round. If there are more, later rounds and other servers take them. */
@@ -161,6 +166,9 @@ async function recover(
     { purchaseId: id, expected: claim, claimedBy },
     deadline,
   )
-  const driven = await drive(claimed, { ports, deadline })
+  // The claim keeps it out of the next lists, so that others are not left waiting behind it.
+  const isHopeless = ports.reservations.needsSilentGroup(claimed)
+  const atUnixMs = isHopeless ? ports.clock.nowMs() + HOPELESS_WORK_MS : deadline.atUnixMs
+  const driven = await drive(claimed, { ports, deadline: { ...deadline, atUnixMs } })
   if (driven !== 'lost') onSettled?.(driven, deadline.requestId)
 }

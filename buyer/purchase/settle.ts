@@ -67,7 +67,7 @@ async function driveOrReport(
   // One that is taken over has waited long enough. One without facts is from an upgrade.
   const queue = purchase.claim === 1 && purchase.facts !== undefined ? permit.queue : undefined
   try {
-    const driven = await drive(purchase, { ...options, queue, onSlowCard: permit.end })
+    const driven = await drive(purchase, { ...options, queue, onSlow: permit.end })
     return driven === 'lost' ? undefined : driven
   } catch (error) {
     if (!(error instanceof AppError)) throw error

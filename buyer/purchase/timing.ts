@@ -22,9 +22,11 @@ export const RECOVERY_WORK_MS = 7_500
 export const JOIN_AFTER_MS = 2_000
 /** One that could not even join by then is refused. */
 export const LINE_WAIT_MAX_MS = 60_000
-/** A purchase gives its turn to another one when its card takes this long. */
-export const SLOW_CARD_MS = 1_000
+/** A purchase gives its turn to another one when its card, or one of its owners, takes this long. */
+export const SLOW_MS = 1_000
 /** From the end of the line. After that, the answer is 202, with the purchase as it is. */
 export const ANSWER_WITHIN_MS = 10_000
 /** How long the server that has the card goes on with a purchase, also after it has answered. */
 export const DRIVE_WITHIN_MS = 30_000
+/** How long recovery works on a purchase that needs a group which is down. */
+export const HOPELESS_WORK_MS = 300

@@ -202,7 +202,7 @@ export class Turns {
     // There is no HTTP request. An id of its own still connects the log lines of all processes.
     const requestId = randomUUID()
     const deadline = { atUnixMs: ports.clock.nowMs() + DRIVE_WITHIN_MS, requestId }
-    await drive(purchase, { ports, deadline }).catch((error) =>
+    await drive(purchase, { ports, deadline, onSlow: turn.end }).catch((error) =>
       report(purchase.id, error, requestId),
     )
     turn.end()

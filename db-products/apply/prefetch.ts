@@ -63,7 +63,7 @@ function addOfPartner(command: ConsortiumCommand, keys: RowKeys): void {
     keys.add(offers, ...command.changes.map(({ itemId }) => ({ partner, item_id: itemId })))
   }
   if (command.type !== 'holdUnits') return
-  keys.add(trades, { partner, side: 'sold', purchase_id: command.purchaseId })
+  keys.add(trades, { partner, side: 'selling', purchase_id: command.purchaseId })
   keys.add(reservations, { purchase_id: reservationIdOf(partner, command.purchaseId) })
   keys.add(
     items,

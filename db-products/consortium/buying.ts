@@ -19,7 +19,7 @@ type Reservation = Pick<ReservationRow, 'purchase_id' | 'lines'>
 
 const keyOf = (partner: string, purchase_id: string): TradeKey => ({
   partner,
-  side: 'bought',
+  side: 'buying',
   purchase_id,
 })
 
@@ -27,7 +27,7 @@ function partnersIn(lines: readonly ReservationLine[]): Set<string> {
   return new Set(lines.flatMap(({ origin }) => origin?.partner ?? []))
 }
 
-/** One for each partner that has some of the lines. Undefined: they are open. */
+/** One for each partner that has some of the lines. Returns a refusal if one cannot be reached. */
 export async function openTrades(
   { purchase_id, lines: all }: Reservation,
   tables: TableSession,
@@ -60,7 +60,7 @@ export async function endTrades(
   for (const partner of partnersIn(lines)) {
     const trade = await tables.get(trades, keyOf(partner, purchase_id))
     assert(trade !== undefined, 'a reservation with the items of a partner has a trade')
-    // An owner that has refused needs no outcome, but one that was silent may hold all the same.
+    // Every owner is told, because one that was silent may hold units all the same.
     putTrade({ ...trade, state, is_untold: true }, tables)
   }
 }

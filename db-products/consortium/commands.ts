@@ -70,8 +70,10 @@ export const consortiumCommands = {
       partner,
       follower: ascii(64),
       step: count,
+      /** Further items are left out. */
+      copiesMax: count,
       /** The whole catalogue begins with these. */
-      isNew: z.boolean().optional(),
+      startsOver: z.boolean().optional(),
       /** Without an offer, an item is not for sale. */
       changes: z.array(z.object({ itemId, offer: tradeShapes.offer.optional() })).max(1_000),
       /** With the last changes of a page. */
@@ -109,7 +111,8 @@ export const consortiumCommands = {
       toldUnits: count.optional(),
     }),
   ),
-  revoke: command('revoke', z.object({ partner })),
+  /** `withdraws`: its items, too. */
+  revoke: command('revoke', z.object({ partner, withdraws: z.boolean() })),
 }
 
 export type CommandName = keyof typeof consortiumCommands

@@ -17,7 +17,7 @@ import type { Trade } from './trades.ts'
 /** A trade has up to 100 lines, and a gRPC message at most 4 MiB. */
 export const TRADES_PER_PAGE = 200
 
-const side = z.enum(['bought', 'sold'])
+const side = z.enum(['buying', 'selling'])
 /** Lists are ordered by side and id, and go on after these. */
 const after = z.object({ side, purchase_id: field.purchaseId }).optional()
 
@@ -43,6 +43,13 @@ export const consortiumQueries = {
     const [catalogue = newCatalogue(key.partner)] = await findRows(source, catalogues, [key])
     return { ...catalogue, isReachable: isReachable(catalogue, groupTimeMs), groupTimeMs }
   }),
+  /** All that were ever followed. */
+  listPartners: query(z.object({}), async ({ pool }) => {
+    const sql = 'SELECT partner FROM state.catalogues ORDER BY partner'
+    return (await selectRows<{ partner: string }>(pool, 'partners', sql, [])).map(
+      (row) => row.partner,
+    )
+  }),
   getTrade: query(
     z.object({ partner, side, purchase_id: field.purchaseId }),
     async (source, key) => (await findRows(source, trades, [key]))[0] ?? null,
@@ -64,7 +71,7 @@ export const consortiumQueries = {
       values,
     )
     const sumOf = (wanted: Trade['side']) => sums.find((one) => one.side === wanted)?.amount ?? 0
-    return { held: held?.value ?? 0, bought: sumOf('bought'), sold: sumOf('sold') }
+    return { held: held?.value ?? 0, buying: sumOf('buying'), selling: sumOf('selling') }
   }),
 }
 

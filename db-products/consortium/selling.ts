@@ -31,7 +31,7 @@ import { newTrade, putTrade, type Trade, tradeView, unitsIn } from './trades.ts'
 const REVOKED_AT_ONCE = 20
 
 export const heldTradesSql = `
-  SELECT * FROM state.trades WHERE partner = $1 AND is_due AND side = 'sold' AND state = 'held'
+  SELECT * FROM state.trades WHERE partner = $1 AND is_due AND side = 'selling' AND state = 'held'
   ORDER BY purchase_id LIMIT ${REVOKED_AT_ONCE}`
 
 /** The counter of the units that a partner holds in this group. */
@@ -39,7 +39,7 @@ export const heldBy = (partner: string): string => `held by ${partner}`
 
 const keyOf = (partner: string, purchase_id: string): TradeKey => ({
   partner,
-  side: 'sold',
+  side: 'selling',
   purchase_id,
 })
 
@@ -56,7 +56,7 @@ export async function holdUnits(
   const found = await findWanted(command, tables)
   if ('code' in found) {
     const refused = newTrade(key, { month, state: 'released', lines: [] })
-    return succeed(putTrade({ ...refused, refusal: found }, tables, evidence))
+    return succeed(putTrade({ ...refused, refusal: found }, tables))
   }
   const reserved = found.map(({ item, line }) => reservedLine(item, line.quantity))
   const purchase_id = reservationIdOf(partner, purchaseId)
@@ -101,9 +101,9 @@ export async function settleHold(
   const trade = await tables.get(trades, key)
   if (trade === undefined) {
     if (outcome === 'sold') return succeed(null)
-    // It has overtaken the hold, which must find this row.
+    // The release has come before its hold. This row makes the late hold fail.
     const month = monthOf(groupTimeMs)
-    return succeed(putTrade(newTrade(key, { month, state: outcome, lines: [] }), tables, evidence))
+    return succeed(putTrade(newTrade(key, { month, state: outcome, lines: [] }), tables))
   }
   if (trade.state === 'held')
     return succeed(await end(trade, { outcome, evidence }, tables, groupTimeMs))
@@ -143,14 +143,14 @@ export type Revoked = {
  * learns that they are not delivered, and refunds its buyer.
  */
 export async function revoke(
-  { partner }: CommandOf<'revoke'>,
+  { partner, withdraws }: CommandOf<'revoke'>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<Revoked>> {
   const held = (await tables.select(heldTradesSql, [partner])).rows as TradeRow[]
   for (const trade of held) await end(trade, { outcome: 'released' }, tables, groupTimeMs)
   const isDone =
-    held.length < REVOKED_AT_ONCE && (await withdrawOffers(partner, tables, groupTimeMs))
+    held.length < REVOKED_AT_ONCE && (!withdraws || (await withdrawOffers(partner, tables)))
   return succeed({
     purchases: held.length,
     units: unitsIn(held.flatMap(({ lines }) => lines)),

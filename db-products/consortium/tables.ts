@@ -13,9 +13,9 @@ export type CatalogueRow = {
   follower: string
   /** Counts how often the whole catalogue was begun. */
   load: number
-  /** Once a load is complete, the offers of earlier ones are withdrawn. This is done up to here. */
+  /** The last load after which all offers that it did not name were withdrawn. */
   swept: number
-  /** How many of its items have a copy, and how many of these are for sale. */
+  /** All that were ever made, because their rows stay. Those with long texts count more. */
   copies: number
   for_sale: number
   /** Why the partner cannot be reached. */
@@ -49,7 +49,9 @@ export type OfferRow = {
   /** At the partner. */
   item_id: string
   copy_id: string
-  /** The latest one that has offered it. Null: it is not for sale. */
+  /** The copy that this one has replaced. */
+  former_id: string | null
+  /** The latest load that has offered it. Null: it is not for sale. */
   load: number | null
   /** Counts the changes of the copy, so that the feed names it to the search index. */
   revision: number
@@ -62,6 +64,7 @@ export const offers = defineTable<OfferRow>()({
     partner: 'text',
     item_id: 'text',
     copy_id: 'text',
+    former_id: 'text',
     load: 'bigint',
     revision: 'bigint',
   },
@@ -75,7 +78,7 @@ export type TradeLine = {
   readonly price: number
   /** Units that the owner will not deliver after all. Nobody owes anything for them. */
   readonly cancelled: number
-  /** Only if it is bought: the id that our buyer knows. */
+  /** Only if we are buying: the id that our buyer knows. */
   readonly copyId?: string
 }
 
@@ -90,8 +93,8 @@ export type TradeKey = { partner: string; side: Side; purchase_id: string }
 /**
  * What one purchase has at one partner. Both marketplaces keep such a row, for ever.
  *
- *   bought:  asked ─▶ held ─▶ sold          sold:  held ─▶ sold
- *              └───────┴────▶ released               └───▶ released
+ *   buying:  asked ─▶ held ─▶ sold          selling:  held ─▶ sold
+ *              └───────┴────▶ released                  └───▶ released
  */
 export type TradeRow = TradeKey & {
   /** Of the statement. The buyer's marketplace chooses it, so both sides have the same. */

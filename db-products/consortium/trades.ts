@@ -2,7 +2,7 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type TradeKey, type TradeLine, type TradeRow, trades } from './tables.ts'
 
-/** A purchase needs two. A partner must not be able to fill our disk with one. */
+/** A usual trade keeps two messages. Of more than this, the first ones and the latest are kept. */
 const EVIDENCE_MAX = 10
 
 export type Trade = Omit<TradeRow, 'evidence'>
@@ -37,12 +37,11 @@ export function unitsIn(lines: readonly { readonly quantity: number }[]): number
 export function putTrade(trade: TradeRow, tables: TableSession, evidence?: string): Trade {
   const { side, state, lines, is_untold, refunds } = trade
   const worth = lines.reduce((sum, line) => sum + deliveredOf(line) * line.price, 0)
-  const isKept = evidence !== undefined && trade.evidence.length < EVIDENCE_MAX
   const row = {
     ...trade,
     amount: state === 'sold' ? worth : 0,
-    is_due: is_untold || refunds.length > 0 || (side === 'sold' && state === 'held'),
-    evidence: isKept ? [...trade.evidence, evidence] : trade.evidence,
+    is_due: is_untold || refunds.length > 0 || (side === 'selling' && state === 'held'),
+    evidence: evidence ? [...trade.evidence.slice(0, EVIDENCE_MAX - 1), evidence] : trade.evidence,
   }
   tables.put(trades, row)
   return tradeView(row)
@@ -55,7 +54,7 @@ export async function cancelUnits(
   tables: TableSession,
 ): Promise<void> {
   const [partner = '', purchase_id] = reservationId.split('/')
-  const trade = purchase_id && (await tables.get(trades, { partner, side: 'sold', purchase_id }))
+  const trade = purchase_id && (await tables.get(trades, { partner, side: 'selling', purchase_id }))
   if (!trade) return
   const lines = trade.lines.map((line) => ({
     ...line,

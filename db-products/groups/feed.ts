@@ -11,6 +11,8 @@ import {
   type Page,
   pageChangesMax,
 } from '../../replication/feed/client.ts'
+import { isWithinState } from '../../replication/feed/cursor.ts'
+import { thoseThatAnswer } from './merge.ts'
 import type { HomeOf } from './router.ts'
 
 const separator = '~'
@@ -21,6 +23,9 @@ export function mergedFeed(feeds: readonly FeedClient[], homeOf?: HomeOf): FeedC
   if (feeds.length === 1) return first
   return {
     async read(query, deadline) {
+      // The portals keep these in the first group.
+      const isFirst = query.kinds?.every((kind) => kind === 'client' || kind === 'order')
+      if (isFirst && query.kinds?.length) return await first.read(query, deadline)
       if (query.owner === undefined || homeOf === undefined) return readAll(feeds, query, deadline)
       const home = await homeOf(query.owner, deadline)
       return await (feeds[home - 1] ?? first).read(query, deadline)
@@ -39,12 +44,16 @@ async function readAll(
   const given = query.cursor === fromNow ? feeds.map(() => fromNow) : query.cursor.split(separator)
   if (given.length > feeds.length || (given.length > 1 && given.includes(''))) throw notACursor()
   const limit = Math.ceil((query.limit ?? pageChangesMax) / feeds.length)
-  const pages = await Promise.all(
-    // A group that is newer than the cursor begins with its present state.
-    feeds.map((feed, n) =>
-      feed.read({ ...query, cursor: given[n] ?? '', limit, wait: false }, deadline),
-    ),
-  )
+  // A group that is newer than the cursor begins with its present state.
+  const sources = feeds.map((feed, n) => ({ feed, cursor: given[n] ?? '' }))
+  const read = ({ feed, cursor }: (typeof sources)[number], by: { readonly deadline: Deadline }) =>
+    feed.read({ ...query, cursor, limit, wait: false }, by.deadline)
+  const canSkip =
+    !query.withState && sources.every(({ cursor }) => cursor !== '' && cursor !== fromNow)
+  const found = await (canSkip
+    ? thoseThatAnswer(sources, deadline, read)
+    : Promise.all(sources.map((source) => read(source, { deadline }))))
+  const pages = sources.map(({ cursor }, n) => found[n] ?? stillAt(cursor))
   if (query.wait && pages.every(({ changes, phase }) => phase === 'CAUGHT_UP' && !changes[0])) {
     const waits = feeds.map(async (feed, n) => {
       const asked = { ...query, cursor: pages[n]?.cursor ?? '', limit, withState: false }
@@ -60,4 +69,9 @@ async function readAll(
     phase: (['STATE', 'BEHIND'] as const).find(isIn) ?? 'CAUGHT_UP',
     position: pages.reduce((sum, { position }) => sum + position, 0),
   }
+}
+
+/** For a group that is down. It must not hold up the changes of the others. */
+function stillAt(cursor: string): Page {
+  return { changes: [], cursor, phase: isWithinState(cursor) ? 'STATE' : 'BEHIND', position: 0 }
 }

@@ -29,6 +29,18 @@ export async function thoseThatAnswer<Group, Reply>(
   )
 }
 
+/** Undefined if the group does not answer in time. */
+export function orNothing<Reply>(
+  given: Deadline,
+  ask: (options: { readonly deadline: Deadline }) => Promise<Reply>,
+): Promise<Reply | undefined> {
+  const deadline = { ...given, atUnixMs: Math.min(given.atUnixMs, Date.now() + PATIENCE_MS) }
+  return ask({ deadline }).catch((error: unknown) => {
+    if (error instanceof AppError && isRetryable(error)) return undefined
+    throw error
+  })
+}
+
 export function mostCounted(
   lists: readonly (ItemList__Output | undefined)[],
   limit: number,
@@ -48,21 +60,40 @@ export function mostCounted(
 type Place = { readonly group: ProductGroup; cursor: string | null }
 
 /**
+ * A group looks for similar words if it has no item with a word. That is right only if no group has
+ * one. So for the first page, the groups that lack a word which another one has are asked again.
+ */
+async function searchAll(open: readonly Place[], request: SearchRequest, deadline: Deadline) {
+  const ask = ({ group, cursor }: Place, speltRight: number, options: { deadline: Deadline }) =>
+    group.search({ ...request, cursor: cursor ?? '', withRanks: true, speltRight }, options)
+  const given = request.speltRight ?? 0
+  const first = await thoseThatAnswer(open, deadline, (place, options) =>
+    ask(place, given, options),
+  )
+  if (request.cursor) return { replies: first, speltRight: given }
+  const speltRight = first.reduce((bits, reply) => bits | (reply?.knownTerms ?? 0), 0)
+  const replies = open.map((place, n) => {
+    const reply = first[n]
+    const hasGuessed = reply?.items[0] !== undefined && reply.knownTerms !== speltRight
+    return hasGuessed ? ask(place, speltRight, { deadline }) : reply
+  })
+  return { replies: await Promise.all(replies), speltRight }
+}
+
+/**
  * Each group sends its best items, and the page takes the best of them all. So the cursor has a
- * part for each group. If a group does not answer, the page is `partial`, and later pages ask it
- * again.
+ * part for each group. The list ends when those groups that answer have no more.
  */
 export async function mergedSearch(
   groups: readonly ProductGroup[],
   request: SearchRequest,
   deadline: Deadline,
 ): Promise<SearchReply__Output> {
-  const cursors = decodeCursors(request.cursor ?? '', groups.length)
+  const [words, ...cursors] = decodeCursors(request.cursor ?? '', 1 + groups.length)
   const places = groups.map((group, n): Place => ({ group, cursor: cursors[n] ?? null }))
   const open = places.filter(({ cursor }) => cursor !== null)
-  const replies = await thoseThatAnswer(open, deadline, ({ group, cursor }, options) =>
-    group.search({ ...request, cursor: cursor ?? '', withRanks: true }, options),
-  )
+  const asked = { ...request, speltRight: Number(words) >>> 0 }
+  const { replies, speltRight } = await searchAll(open, asked, deadline)
   const queues = open.flatMap((place, n) => {
     const reply = replies[n]
     if (reply === undefined) return []
@@ -84,9 +115,13 @@ export async function mergedSearch(
   const hasMore = queues.some(({ place }) => place.cursor !== null)
   return {
     items,
-    nextCursor: hasMore ? encodeCursors(places.map(({ cursor }) => cursor)) : '',
-    partial: replies.some((reply) => reply?.partial ?? true),
+    nextCursor: hasMore
+      ? encodeCursors([`${speltRight}`, ...places.map(({ cursor }) => cursor)])
+      : '',
+    partial: replies.some((reply) => reply?.partial),
+    lacksGroups: replies.includes(undefined),
     ranks: [],
+    knownTerms: 0,
   }
 }
 
@@ -95,7 +130,7 @@ type Ranked = {
   readonly rank: SearchReply__Output['ranks'][number] | undefined
 }
 
-/** As within a group, where the higher serial stands for the newer item. */
+/** Serials of different groups cannot be compared, so the time of creation breaks ties. */
 function byRank(a: Ranked, b: Ranked): number {
   return (
     (b.rank?.score ?? 0) - (a.rank?.score ?? 0) ||

@@ -8,9 +8,11 @@ import { HOUSE_SELLER } from '../../common/ids.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import { groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
 import type { ProductGroup, Products } from '../api.ts'
-import { mergedSearch, mostCounted, thoseThatAnswer } from './merge.ts'
+import { mergedSearch, mostCounted, orNothing, thoseThatAnswer } from './merge.ts'
 
 type CallOptions = { readonly deadline: Deadline }
+
+type Part = { readonly group: ProductGroup; readonly ids: string[] }
 
 /** Resolves with the number of the group. */
 export type HomeOf = (sellerId: number, deadline: Deadline) => Promise<number>
@@ -18,7 +20,7 @@ export type HomeOf = (sellerId: number, deadline: Deadline) => Promise<number>
 const HOMES_MAX = 100_000
 
 /**
- * A seller's home is the group that knows them. New sellers are dealt to the groups in turn. So a
+ * A seller's home is the group that knows them. A new seller's id decides it. So a
  * group that is added gets its share of those who come later, and nobody moves.
  */
 export function findingHomes(groups: readonly ProductGroup[]): HomeOf {
@@ -71,7 +73,7 @@ export function routeProducts(groups: readonly ProductGroup[], homeOf: HomeOf): 
   const atStore = routed(({ storeId = 0 }) => groupOfNumber(storeId))
 
   /** Each group that has some of these items, with their ids. */
-  const split = (ids: readonly string[]) =>
+  const split = (ids: readonly string[]): Part[] =>
     groups
       .map((group) => ({ group, ids: ids.filter((id) => at(groupOfItem(id)) === group) }))
       .filter((part) => part.ids.length > 0)
@@ -105,10 +107,14 @@ export function routeProducts(groups: readonly ProductGroup[], homeOf: HomeOf): 
 
     async getItems(request, options) {
       const wanted = [...new Set(request.ids)]
+      const ask = ({ group, ids }: Part, by: CallOptions) => group.getItems({ ...request, ids }, by)
       const lists = await Promise.all(
-        split(wanted).map(({ group, ids }) => group.getItems({ ...request, ids }, options)),
+        split(wanted).map((part) =>
+          request.mayLack ? orNothing(options.deadline, (by) => ask(part, by)) : ask(part, options),
+        ),
       )
-      const found = new Map(lists.flatMap(({ items }) => items.map((item) => [item.id, item])))
+      const items = lists.flatMap((list) => list?.items ?? [])
+      const found = new Map(items.map((item) => [item.id, item]))
       return { items: wanted.flatMap((id) => found.get(id) ?? []), nextCursor: '', counts: [] }
     },
     async getPicture(request, options) {

@@ -13,9 +13,10 @@ import {
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { type Extent, extent, theOne } from '../../replication/feed/feed.ts'
+import { type ChangeRow, type Extent, extent, theOne } from '../../replication/feed/feed.ts'
 import { goesOnFrom, readChanges } from '../../replication/feed/read.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
+import type { ShownOffer } from '../feed.ts'
 import { items } from '../tables.ts'
 import { SearchIndex } from './search-index.ts'
 
@@ -134,7 +135,7 @@ export class IndexFollower {
     while (this.#position !== undefined && feed && this.#position.number < feed.last) {
       const range = { after: this.#position, upTo: feed.last, limit: rowsAtOnce }
       const { found, reached } = await readChanges(source, allItems, range)
-      const changed = found.flatMap(({ op, key }) => (op === 'ADD' ? [] : (parseItemId(key) ?? [])))
+      const changed = found.flatMap(itemsChangedBy).flatMap((id) => parseItemId(id) ?? [])
       await this.#update(source, changed)
       this.#position = { ...this.#position, number: reached }
     }
@@ -166,6 +167,18 @@ export class IndexFollower {
 }
 
 const allItems = { kinds: ['item', 'offer'], owner: undefined }
+
+function itemsChangedBy({
+  kind,
+  op,
+  key,
+  data,
+}: Pick<ChangeRow, 'kind' | 'op' | 'key' | 'data'>): string[] {
+  if (op === 'ADD') return []
+  if (kind === 'item') return [key]
+  const { id, formerId }: ShownOffer = JSON.parse(data)
+  return formerId === undefined ? [id] : [id, formerId]
+}
 
 function numbersAfter(done: number, last: number): number[] {
   return Array.from({ length: Math.min(rowsAtOnce, last - done) }, (_, place) => done + 1 + place)

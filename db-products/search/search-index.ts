@@ -24,6 +24,8 @@ export type Query = {
   /** Of the last item on the page before. */
   readonly after: Rank | undefined
   readonly count: number
+  /** One bit for each term, from the lowest: another group has this word, so it is no slip. */
+  readonly speltRight?: number
 }
 
 export type Found = {
@@ -88,7 +90,7 @@ export class SearchIndex {
   best(terms: readonly string[], query: Query): Found {
     const ranks: Rank[] = []
     let placesLeft = this.#placesMax
-    for (const candidate of this.#candidates(terms)) {
+    for (const candidate of this.#candidates(terms, query)) {
       const last = ranks[query.count - 1]
       if (last !== undefined && compare(highestIn(candidate), last) < 0) break
       if (placesLeft <= 0) return { ranks, isPartial: true }
@@ -98,11 +100,20 @@ export class SearchIndex {
     return { ranks, isPartial: false }
   }
 
+  /** One bit for each term, from the lowest: some item has it. */
+  knownAmong(terms: readonly string[]): number {
+    return terms.reduce(
+      (bits, text, term) => bits | (Number(this.#vocabulary.has(text)) << term),
+      0,
+    )
+  }
+
   /** The segments with any of the words, the most promising first. */
-  #candidates(terms: readonly string[]): Candidate[] {
+  #candidates(terms: readonly string[], { speltRight = 0 }: Query): Candidate[] {
     const all = this.#segments.map((segment): Candidate => ({ segment, matches: [], score: 0 }))
     for (const [term, text] of terms.entries()) {
-      const words = [{ word: text, similarity: 100 }, ...this.#vocabulary.similarTo(text)]
+      const isKnown = this.#vocabulary.has(text) || (speltRight & (1 << term)) !== 0
+      const words = [{ word: text, similarity: 100 }, ...this.#vocabulary.similarTo(text, isKnown)]
       const hashes = words.map(({ word }) => hashOf(word))
       const found = hashes.map((hash) => this.#segments.map((segment) => segment.placesOf(hash)))
       words.forEach(({ similarity }, number) => {

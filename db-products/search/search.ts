@@ -15,16 +15,23 @@ import type { Search } from '../read-requests.ts'
 import { type ItemRow, items } from '../tables.ts'
 import type { IndexFollower } from './follower.ts'
 
+/** The last two are for merging the pages of several groups: see products.proto. */
+type SearchPage = ItemPage & {
+  readonly isPartial: boolean
+  readonly ranks: ItemRank[]
+  readonly knownTerms: number
+}
+
 export async function searchItems(
   source: ReadSource,
   follower: IndexFollower,
-  { filters, after, limit, withRanks }: Search,
-): Promise<ItemPage & { readonly isPartial: boolean; readonly ranks: ItemRank[] }> {
+  { filters, after, limit, withRanks, speltRight }: Search,
+): Promise<SearchPage> {
   // Otherwise a queue of searches that need no SQL would keep the protocol waiting.
   await nextTurn()
   const index = await follower.current()
   const { terms, minPrice = 0, maxPrice = Infinity } = filters
-  const query = { filters, after, count: limit + 1 }
+  const query = { filters, after, count: limit + 1, speltRight }
   const { ranks, isPartial } = terms === undefined ? index.newest(query) : index.best(terms, query)
   const { page, last } = cutPage(ranks, limit)
   const keys = page.map(([, , serial]) => ({ serial }))
@@ -41,5 +48,6 @@ export async function searchItems(
     })),
     nextCursor: last === undefined ? '' : encodeCursor(filters, last),
     isPartial,
+    knownTerms: withRanks ? index.knownAmong(terms ?? []) : 0,
   }
 }

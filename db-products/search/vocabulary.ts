@@ -53,18 +53,22 @@ export class Vocabulary {
     this.#sellerShares.set(sellerId, share + 1 + this.#byTrigram.size - trigramsBefore)
   }
 
+  has(term: string): boolean {
+    return this.#numbers.has(term)
+  }
+
   /**
    * The other words that a search for this term uses, the most similar first: its longer forms, and its singular
    * or plural. If no item has the term, also words that resemble it. So a word that is spelt right
    * brings few unrelated items.
    */
-  similarTo(term: string): Similar[] {
+  similarTo(term: string, isSpeltRight = this.has(term)): Similar[] {
     const trigrams = trigramsOf(term)
     const letters = trigrams.length - 1
     if (letters < 3) return []
     const asked = new Set(trigrams)
     const least = letters >= longWordMin ? 0.4 : 0.5
-    const mayBeMisspelt = letters > 3 && !this.#numbers.has(term)
+    const mayBeMisspelt = letters > 3 && !isSpeltRight
     const near = mayBeMisspelt ? this.#sharing(asked, least) : this.#longerForms(term, trigrams)
     const swapped = mayBeMisspelt ? withLettersSwapped(term) : []
     const forms = singularsAndPlurals(term)

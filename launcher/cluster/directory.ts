@@ -9,7 +9,7 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join, relative, resolve } from 'node:path'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { expandHome, processEnvironment } from '../../platform/config.ts'
 import {
@@ -143,6 +143,11 @@ export class ClusterDirectory {
     // Other programs have folders with logs, too, and perhaps a cluster.json.
     const isRecorded = this.readRecord()?.supervisorPid !== undefined
     return isRecorded || [this.#openLogs, this.#secret].some((path) => existsSync(path))
+  }
+
+  /** For hints. The marketplaces of `up --consortium` have processes with the same names. */
+  get flag(): string {
+    return existsSync(this.trialSettings) ? ` --data-dir ${relative('', this.path)}` : ''
   }
 
   logPath(name: string): string {

@@ -35,6 +35,7 @@ export function addPartnersCommands(program: Command, dataDirOption: () => Optio
         .argParser(parseMonth)
         .default(monthOf(Date.now()), 'this one'),
     )
+    .option('--list', 'also list all purchases of our side')
     .addHelpText(
       'after',
       '\nExit code: 0 the lists agree, 5 they differ, 7 the partner does not answer.',
@@ -45,7 +46,7 @@ export function addPartnersCommands(program: Command, dataDirOption: () => Optio
       (await commands()).evidence(name, purchaseId, flags),
   )
   add('revoke <partner>', 'free the units that a vanished partner holds, and withdraw its items')
-    .option('--force', 'free the units even if it can be reached')
+    .option('--force', 'free the units even if it can be reached; its items then stay')
     .action(async (name: string, flags) => (await commands()).revoke(name, flags))
   partners
     .command('page')

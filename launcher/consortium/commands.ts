@@ -1,12 +1,13 @@
 /** `./agora partners` and its commands. Each sets the exit code. */
 import { once } from 'node:events'
 import { AppError, errorTable, isRetryable } from '../../common/errors.ts'
+import { isLoopback } from '../../common/host-port.ts'
 import { formatMoney } from '../../common/money.ts'
 import { formatPartner } from '../../consortium/config.ts'
 import { openHome } from '../../consortium/http.ts'
 import type { Home } from '../../consortium/link.ts'
 import * as operator from '../../consortium/operator.ts'
-import { claimOf, identityOf } from '../../consortium/signatures.ts'
+import { claimedSigner, identityOf } from '../../consortium/signatures.ts'
 import {
   balanceText,
   catalogueText,
@@ -95,28 +96,41 @@ export function key(flags: Flags): void {
   const { name, publicKey } = identityOf(config.marketplaceName, config.clusterSecret)
   const urls = config.siteUrls.buyer.length > 0 ? config.siteUrls.buyer : serverUrls(config).buyers
   const entry = { name, urls, publicKey, unitsMax: usualUnitsMax }
+  if (urls.every((url) => isLoopback(new URL(url).hostname))) {
+    say('These addresses work only on this machine. For others, see docs/several-machines.md.')
+  }
   say(`Give this line to your partner, for its PARTNERS. It has no secret.
 The partner must be able to reach these addresses.
 The number is how many of its units you may hold at a time. It can choose another one.`)
   print(flags, entry, formatPartner(entry))
 }
 
-export function statement(name: string, flags: Flags & { readonly month: string }): Promise<void> {
+export function statement(
+  name: string,
+  flags: Flags & { readonly month: string; readonly list?: boolean },
+): Promise<void> {
   return atHome(flags, async (home) => {
     const found = await operator.readStatement(home, name, flags.month)
-    print(flags, found, statementText(found))
+    const list = flags.list ? `${table(found.purchases, purchaseColumns(name))}\n\n` : ''
+    print(flags, found, list + statementText(found))
     if (found.theirs === null) return exitCodes.unavailable
     return found.differences.length > 0 ? exitCodes.conflict : exitCodes.ok
   })
 }
 
+const purchaseColumns = (partner: string): Column<Statement['purchases'][number]>[] => [
+  { title: 'purchase', value: (one) => one.purchaseId },
+  { title: 'owner', value: (one) => (one.side === 'buying' ? partner : 'we') },
+  { title: 'our list', value: (one) => one.ours },
+]
+
 function statementText(statement: Statement): string {
   const { partner, month, currency, ours, theirs, problem, differences } = statement
   const money = (amount: number) => formatMoney({ amount, currency })
-  const totals = table(['bought', 'sold'] as const, [
+  const totals = table(['buying', 'selling'] as const, [
     {
       title: month,
-      value: (side) => (side === 'bought' ? `we owe ${partner}` : `${partner} owes us`),
+      value: (side) => (side === 'buying' ? `we owe ${partner}` : `${partner} owes us`),
     },
     { title: 'purchases', value: (side) => String(ours[side].purchases), align: 'right' },
     { title: 'units', value: (side) => String(ours[side].units), align: 'right' },
@@ -132,30 +146,32 @@ function statementText(statement: Statement): string {
   if (differences.length === 0)
     return [...lines, 'Both lists agree, purchase by purchase.'].join('\n')
   const named = table(differences, [
-    { title: 'purchase', value: (one) => one.purchaseId },
-    { title: 'owner', value: (one) => (one.side === 'bought' ? partner : 'we') },
-    { title: 'our list', value: (one) => one.ours },
+    ...purchaseColumns(partner),
     { title: 'its list', value: (one) => one.theirs },
   ])
-  const hint = `A purchase of the last seconds may still be on its way.
+  const hint = `Items have the ids of their owner. A purchase of the last seconds may still be on its way.
 To see what ${partner} has signed: ./agora partners evidence ${partner} PURCHASE`
   return [...lines, 'The lists differ:', '', named, '', hint].join('\n')
 }
 
 export function evidence(name: string, purchaseId: string, flags: Flags): Promise<void> {
   return atHome(flags, async (home) => {
-    const all = await operator.readEvidence(home, name, purchaseId)
-    const texts = all.map(({ request, answer, isSigned }) => {
-      const at = new Date(claimOf({ request, ...(answer && { answer }) })?.atMs ?? 0).toISOString()
+    const all = await operator.readEvidence(home, name, purchaseId.replace(`${name}/`, ''))
+    const texts = all.messages.map(({ request, answer, isSigned }) => {
+      const at = new Date(
+        claimedSigner({ request, ...(answer && { answer }) })?.atMs ?? 0,
+      ).toISOString()
       return [
-        `${at}  ${isSigned ? `signed by ${name}` : `not signed with the key that ${name} has now`}`,
+        `${at}  ${isSigned ? `signed by ${name}` : 'cannot be checked: PARTNERS no longer has this key'}`,
         `  ${answer ? 'we' : name} sent: ${request.method} ${request.target} ${request.body}`,
         ...(answer ? [`  ${name} answered: ${answer.body}`] : []),
       ]
         .map((line, place) => (place === 0 ? line : `  ${oneLine(line).trim()}`))
         .join('\n')
     })
-    print(flags, all, texts.join('\n\n') || `${name} has signed nothing about this purchase.`)
+    const state = `In our books, the units are ${all.states.join(' and ').replace('asked', 'asked for')}.`
+    const said = texts.length > 0 ? texts : [`${name} has signed nothing about this purchase.`]
+    print(flags, all, [...said, state].join('\n\n'))
     return exitCodes.ok
   })
 }

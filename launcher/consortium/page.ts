@@ -42,7 +42,8 @@ export async function servePartnersPage({ config }: Cluster): Promise<PartnersPa
     routes.get(
       '/v1/partners/:name/statements/:month',
       route({ params: ofMonth }, async ({ params }) => ({
-        body: await readStatement(home, params.name, params.month),
+        // The page does not show the whole list.
+        body: { ...(await readStatement(home, params.name, params.month)), purchases: [] },
       })),
     )
     routes.post(

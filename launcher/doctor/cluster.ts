@@ -2,8 +2,11 @@
 import { invalidRulesNote } from '../../buyer/config.ts'
 import { parseHostPort } from '../../common/host-port.ts'
 import { howToCheckRules, rulesProblems, withInvalidRules } from '../checkout/rules-file.ts'
+import { openHome } from '../../consortium/http.ts'
+import { readOverview } from '../../consortium/operator.ts'
+import { createLogger } from '../../platform/log.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { isDatabaseGroup, type PlannedProcess } from '../cluster/plan.ts'
+import { isDatabaseGroup, teamOf, type PlannedProcess } from '../cluster/plan.ts'
 import { portProblems } from '../processes/ports.ts'
 import { describeProcess } from '../status/format-status.ts'
 import { type ProcessStatus, readStatus, statusExitCode } from '../status/status.ts'
@@ -34,7 +37,22 @@ export async function checkCluster(
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
     ...(await checkConnections(cluster, status)),
     ...checkClocks(status),
+    ...(await checkPartners(cluster)),
   ]
+}
+
+async function checkPartners({ config }: Cluster): Promise<Finding[]> {
+  if (config.partners.length === 0) return []
+  const home = openHome(config, createLogger({ name: 'doctor', level: 'silent' }))
+  // If the groups do not answer, the findings about their processes say why.
+  const { partners = [] } = await readOverview(home)
+    .catch(() => ({ partners: [] }))
+    .finally(home.close)
+  return partners.map(({ name, problem }) =>
+    problem === null
+      ? ok(name, 'can be reached')
+      : warning(name, problem, 'see ./agora partners, and docs/consortium.md'),
+  )
 }
 
 export function checkPorts(problems: readonly string[], processes: number): Finding {
@@ -50,10 +68,14 @@ export function checkProcesses(status: readonly ProcessStatus[]): Finding[] {
     .filter(({ state }) => state !== 'ready')
   if (problems.length === 0) return [ok('cluster', `all ${status.length} processes are ready`)]
   const isServing = statusExitCode(status) === 0
-  return problems.map(({ process: { name, group }, state, details }) => {
+  return problems.map(({ process, state, details }) => {
+    const { name, group } = process
     const found = [state.toLowerCase(), ...details].join(', ')
     // A database group works without some of its members.
-    const level = isServing || isDatabaseGroup(group) ? warning : error
+    const isWritable = status.some(
+      (one) => teamOf(one) === teamOf(process) && one.replication?.writable,
+    )
+    const level = isServing || (isDatabaseGroup(group) && isWritable) ? warning : error
     return level(name, found, `see its log: ./agora logs ${name}`)
   })
 }

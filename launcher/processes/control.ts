@@ -31,7 +31,9 @@ export async function controlProcess(
   switch (command) {
     case 'kill':
       killProcess(directory, name)
-      say(`Killed ${name}. It stays down. To start it again: ./agora restart ${name}`)
+      say(
+        `Killed ${name}. It stays down. To start it again: ./agora restart ${name}${directory.flag}`,
+      )
       return exitCodes.ok
     case 'pause':
     case 'resume':
@@ -41,7 +43,7 @@ export async function controlProcess(
       }
       say(
         command === 'pause'
-          ? `Paused ${name}. To let it continue: ./agora resume ${name}`
+          ? `Paused ${name}. To let it continue: ./agora resume ${name}${directory.flag}`
           : `${name} continues.`,
       )
       return exitCodes.ok

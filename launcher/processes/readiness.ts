@@ -56,7 +56,9 @@ async function probeServer(url: string, trusted: Trusted | undefined): Promise<A
   try {
     const { status, data } = await http.get(url, { timeout: probeTimeoutMs })
     const checks: ReadinessReport['checks'] = data?.checks ?? {}
-    const notes = Object.values(checks).flatMap(({ detail }) => detail || [])
+    const notes = Object.entries(checks).flatMap(([name, { ready, detail }]) =>
+      ready ? detail || [] : `${name} does not answer`,
+    )
     if (status === 200) return { answered: true, reason: '', notes }
     const details = data === undefined ? '' : `: ${JSON.stringify(data)}`
     return { answered: true, reason: `answers ${status}${details}` }

@@ -209,7 +209,8 @@ export class Supervisor {
     if (this.#isStopping || this.#processes.get(name) !== supervised) return
     if (this.#options.directory.isHeldDown(name)) {
       supervised.state = 'down'
-      this.#options.say(`${name} is down (${how}). To start it again: ./agora restart ${name}`)
+      const restart = `./agora restart ${name}${this.#options.directory.flag}`
+      this.#options.say(`${name} is down (${how}). To start it again: ${restart}`)
     } else {
       const delayMs = this.#restartLater(supervised)
       const reason = lastFatalError(this.#options.directory.logPath(name), Date.now())

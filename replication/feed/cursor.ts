@@ -40,6 +40,11 @@ export function parseCursor(text: string, kinds: readonly Kind[]): Cursor {
   return { ...position, state: { kind, after } }
 }
 
+/** Whether the reader lacks some of the present state. */
+export function isWithinState(text: string): boolean {
+  return cursorPattern.exec(text)?.[3] !== undefined
+}
+
 export function notACursor(): AppError {
   const field = { path: 'cursor', message: 'is not a cursor of this feed' }
   const message = `${field.path} ${field.message}`

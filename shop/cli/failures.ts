@@ -55,7 +55,9 @@ function reportProblem(problem: ApiProblem, context: ReportContext): ExitCode {
   }
   const hint = hintFor(problem, context)
   if (hint !== undefined) say(hint)
-  return exitCodeOfStatus(problem.status)
+  return problem.code === 'PARTNER_UNAVAILABLE'
+    ? exitCodes.unavailable
+    : exitCodeOfStatus(problem.status)
 }
 
 /** What to do next, in terms of commands, which the servers do not know. */
@@ -82,6 +84,8 @@ export function hintFor(
       return `See it as it is now: ${typed('cart')}   Then repeat your command.`
     case 'OUT_OF_STOCK':
       return `See what is left: ${typed('cart')}`
+    case 'PARTNER_UNAVAILABLE':
+      return `Nothing was charged. See the cart: ${typed('cart')}   Take an item out: ${typed('remove ITEM')}`
     case 'PRICE_CHANGED':
       return `See the new prices: ${typed('cart')}   Accept them: ${typed('accept-prices')}`
     case 'PAYMENT_DECLINED':

@@ -6,6 +6,8 @@ export type SiteSettings = {
   readonly currency: string
   /** By number. A category may have none. */
   readonly categoryNames: Readonly<Record<number, string>>
+  /** Only for buyers: the name by which partners know this marketplace, if it has one. */
+  readonly marketplaceName?: string | undefined
   /** Only for sellers. */
   readonly itemNameMax?: number | undefined
 }

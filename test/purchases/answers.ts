@@ -54,7 +54,7 @@ export const productsAnswers: Answers = {
   'trades of a month': (tables, values) =>
     tradesWith(tables, values).filter(({ state }) => state === 'held' || state === 'sold'),
   [heldTradesSql]: (tables, values) =>
-    tradesWith(tables, values).filter(({ side, state }) => side === 'sold' && state === 'held'),
+    tradesWith(tables, values).filter(({ side, state }) => side === 'selling' && state === 'held'),
   [staleOffersSql]: (tables, [partner, load]) =>
     tables
       .all(offers)

@@ -10,7 +10,7 @@ import {
 import { Badge, Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading, startSite, toast, toastProblem } from '../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
-import { counted, sentence } from '../kit/words.ts'
+import { counted } from '../kit/words.ts'
 import { moneyIn, readOverview, revoke } from './server.ts'
 import { StatementPage } from './statement.tsx'
 import './consortium.css'
@@ -76,9 +76,7 @@ function Partner({ partner, overview }: Props & { readonly overview: Overview })
         ))}
       </dl>
       {problem && (
-        <Notice tone="warning">
-          Nobody can buy its items here. The reason: {sentence(problem)}
-        </Notice>
+        <Notice tone="warning">Nobody can buy its items here. The reason: {problem}</Notice>
       )}
       <div class="row">
         <a class="button" href={`/statements/${name}`}>
@@ -105,9 +103,12 @@ function Revoke({ partner: { name, unitsHeld }, onClose }: Props & { onClose(): 
         shop until it is back. If it has already charged a buyer for these units, it will have to
         refund them.
       </p>
-      <Button look="primary" isBusy={isBusy} onClick={confirm}>
-        Free its units
-      </Button>
+      <div class="row">
+        <Button look="primary" isBusy={isBusy} onClick={confirm}>
+          Free its units
+        </Button>
+        <Button onClick={onClose}>Cancel</Button>
+      </div>
     </Dialog>
   )
 }

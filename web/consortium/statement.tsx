@@ -5,7 +5,7 @@ import { balanceText, type Statement } from '../../consortium/views.ts'
 import { Field, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { Loaded, useLoad } from '../kit/loading.tsx'
-import { counted, sentence } from '../kit/words.ts'
+import { counted } from '../kit/words.ts'
 import { moneyIn, readStatement } from './server.ts'
 
 export function StatementPage({ id: name }: { readonly id: string }) {
@@ -50,10 +50,10 @@ function Totals({ statement }: Props) {
           </tr>
         </thead>
         <tbody>
-          {(['bought', 'sold'] as const).map((side) => (
+          {(['buying', 'selling'] as const).map((side) => (
             <tr key={side}>
               <td>
-                {side === 'bought' ? `We owe ${partner}` : `${partner} owes us`}
+                {side === 'buying' ? `We owe ${partner}` : `${partner} owes us`}
                 <br />
                 <small class="muted">
                   {counted(ours[side].purchases, 'purchase')}, {counted(ours[side].units, 'unit')}
@@ -75,7 +75,7 @@ const shownMax = 200
 
 function Comparison({ statement: { partner, problem, differences } }: Props) {
   if (problem !== null) {
-    return <Notice tone="warning">The lists were not compared: {sentence(problem)}</Notice>
+    return <Notice tone="warning">The lists were not compared: {problem}</Notice>
   }
   if (differences.length === 0)
     return <Notice tone="good">Both lists agree, purchase by purchase.</Notice>
@@ -102,7 +102,7 @@ function Comparison({ statement: { partner, problem, differences } }: Props) {
                   <bdi>{purchaseId}</bdi>
                   <br />
                   <small class="muted">
-                    {side === 'bought' ? 'We have bought' : 'We have sold'}
+                    {side === 'buying' ? 'We have bought' : 'We have sold'}
                   </small>
                 </td>
                 <td>{ours}</td>

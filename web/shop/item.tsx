@@ -50,10 +50,12 @@ function Offer({ item, reload }: Props & { reload(): void }) {
         <div class="row">
           <Badge>{item.condition === 'new' ? 'New' : 'Used'}</Badge>
           {quantity === 0 && <Badge tone="bad">Sold out</Badge>}
-          {quantity > 0 && quantity <= fewUnits && (
+          {quantity > 0 && quantity <= fewUnits && !item.unreachable && (
             <Badge tone="warning">Only {quantity} left</Badge>
           )}
-          {quantity > fewUnits && <Badge tone="good">{quantity.toLocaleString()} in stock</Badge>}
+          {quantity > fewUnits && !item.unreachable && (
+            <Badge tone="good">{quantity.toLocaleString()} in stock</Badge>
+          )}
           <Votes {...item.feedback} />
         </div>
         {item.unreachable ? (

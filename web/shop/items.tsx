@@ -22,15 +22,13 @@ export function Tiles({ items }: { readonly items: readonly ItemBody[] }) {
           <div class="row">
             <strong class="figure">{moneyText(item.price)}</strong>
             {item.condition === 'used' && <Badge>Used</Badge>}
-            {item.quantity <= fewUnits && <Badge tone="warning">{item.quantity} left</Badge>}
+            {item.unreachable && <Badge tone="bad">Not available now</Badge>}
+            {!item.unreachable && item.quantity <= fewUnits && (
+              <Badge tone="warning">{item.quantity} left</Badge>
+            )}
             <Votes {...item.feedback} />
           </div>
-          {item.soldBy && (
-            <small class="muted">
-              Sold by {item.soldBy}
-              {item.unreachable && ' · not available right now'}
-            </small>
-          )}
+          {item.soldBy && <small class="muted">Sold by {item.soldBy}</small>}
         </li>
       ))}
     </ul>

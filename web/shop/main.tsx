@@ -1,5 +1,6 @@
 /** The shop. A new page needs a line in `pages`; with `link`, it is in the header, too. */
 import { ReceiptText, ShoppingBag } from 'lucide-preact'
+import { settings } from '../kit/market.ts'
 import { AccountMenu } from '../kit/account.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { session, unitsInCart } from './buyer.ts'
@@ -21,4 +22,9 @@ const pages: readonly SitePage[] = [
   { path: '/checkout', page: CheckoutPage },
 ]
 
-startSite({ pages, middle: <SearchBox />, end: <AccountMenu session={session} /> })
+startSite({
+  name: settings.marketplaceName ?? '',
+  pages,
+  middle: <SearchBox />,
+  end: <AccountMenu session={session} />,
+})

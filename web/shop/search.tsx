@@ -100,6 +100,11 @@ export function SearchPage() {
                     Very many items match. Add a word to find better ones.
                   </Notice>
                 )}
+                {first.incomplete && (
+                  <Notice tone="warning">
+                    Some items cannot be reached right now, and are missing here.
+                  </Notice>
+                )}
                 {items.length > 0 ? <Tiles items={items} /> : <NothingFound words={words} />}
               </>
             )}

@@ -13,6 +13,7 @@ import { eventually, until } from '../../until.ts'
 import { startCluster, type TestCluster } from '../cluster.ts'
 import {
   allPages,
+  buyCart,
   decliningCard,
   goodCard,
   lamp,
@@ -23,7 +24,11 @@ import {
   uniqueName,
 } from '../people.ts'
 
-const environment = { ARGON2_MEMORY_KIB: '1024', PAYMENT_APPROVAL_RATE: '1' }
+const environment = {
+  ARGON2_MEMORY_KIB: '1024',
+  PAYMENT_APPROVAL_RATE: '1',
+  PURCHASES_AT_ONCE: '1',
+}
 const flags = ['--customers', '1', '--products', '3', '--sellers', '1', '--buyers', '1']
 let cluster: TestCluster
 /** By group. */
@@ -96,6 +101,16 @@ it('a search has the items of all groups in one order, each once, on pages of an
   for (const limit of [1, 2, 5]) expect(await found(limit)).toEqual(all)
 })
 
+it('a word that only one group has is not taken for a slip by the other [H3]', async () => {
+  await sellers[0].createItem({ ...lamp, name: 'Knife' })
+  await sellers[1].createItem({ ...lamp, name: 'Knit Hat' })
+  const buyer = await newBuyer(cluster.report)
+  const names = async (word: string) =>
+    (await buyer.search({ keywords: [word] })).items.map(({ name }) => name)
+  expect(await names('knife')).toEqual(['Knife'])
+  expect(await names('knifr')).toContain('Knife')
+})
+
 it('one purchase buys in two groups; sales, votes, ratings, pictures and refunds follow [H3, H4]', async () => {
   const ids = await offer()
   const [, far = ''] = ids
@@ -131,15 +146,22 @@ it('while a group is silent the other one sells, and the silent one holds nothin
   const [near = ''] = ids
   const [buyer, other] = [await newBuyer(cluster.report), await newBuyer(cluster.report)]
   const cart = await cartOf(buyer, ids)
+  const late = await newBuyer(cluster.report)
+  await late.addToCart(ids[1] ?? '', 1)
   await sellers[0].changeUnits(near, -4)
   const silent = ['products2-0', 'products2-1', 'products2-2']
   for (const name of silent) cluster.signal(name, 'SIGSTOP')
   const refused = buyer.buy(cart, goodCard).catch((error) => error)
   try {
     await until(async () => (await buyer.listPurchases()).items[0]?.state === 'releasing')
-    expect(await other.search()).toMatchObject({ partial: true })
+    expect(await other.search()).toMatchObject({ incomplete: true })
     expect((await other.buy(await other.addToCart(near, 1), goodCard)).state).toBe('completed')
     expect((await cluster.agoraMeanwhile(['status'])).status & 1).toBe(1)
+    expect((await cluster.agoraMeanwhile(['doctor'])).status).toBe(1)
+    // Once the server knows that the group is silent, it does not lock more carts.
+    expect((await late.cart()).problems).toMatchObject([{ code: 'UNREACHABLE' }])
+    await expect(buyCart(late)).rejects.toMatchObject({ code: 'PURCHASE_ABANDONED' })
+    expect((await late.removeFromCart(ids[1] ?? '')).lines).toEqual([])
   } finally {
     for (const name of silent) cluster.signal(name, 'SIGCONT')
   }

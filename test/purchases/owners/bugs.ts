@@ -10,8 +10,11 @@ import type { ProductsCommand } from '../../../db-products/commands/command.ts'
 import { trades } from '../../../db-products/consortium/tables.ts'
 import { reservations } from '../../../db-products/tables.ts'
 import type { Apply } from '../group.ts'
+import type { Scenario } from './scenario.ts'
 
 export type PlantedBug = {
+  /** What the bug needs to show itself, if that is rare. */
+  readonly given?: Partial<Scenario>
   readonly products?: (apply: Apply<ProductsCommand>) => Apply<ProductsCommand>
   readonly ports?: (ports: Ports) => Ports
   readonly partners?: (partners: PartnerOwners) => PartnerOwners
@@ -42,7 +45,7 @@ const inReads = (name: string, change: (found: never) => unknown): PlantedBug =>
 })
 
 const keyOf = ({ partner, purchaseId }: { partner: string; purchaseId: string }) =>
-  ({ partner, side: 'sold', purchase_id: purchaseId }) as const
+  ({ partner, side: 'selling', purchase_id: purchaseId }) as const
 
 export const bugs: Readonly<Record<string, PlantedBug>> = {
   'released at one owner only': inReservations((own) => ({
@@ -76,6 +79,7 @@ export const bugs: Readonly<Record<string, PlantedBug>> = {
     (trade: { state: string } | null) => (trade?.state === 'held' ? null : trade),
   ),
   'a forged answer is believed': {
+    given: { lie: 'signature' },
     home: (home) => ({
       ...home,
       async send(url, request, limits) {
@@ -88,6 +92,7 @@ export const bugs: Readonly<Record<string, PlantedBug>> = {
     }),
   },
   'units that are not delivered are not refunded': {
+    given: { lie: 'delivery' },
     ports: (ports) => ({
       ...ports,
       records: {

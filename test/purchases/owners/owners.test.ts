@@ -76,7 +76,7 @@ describe('purchases with several owners', () => {
         outages,
       })
       expect(problems).toEqual([])
-      expect(tookMs[0]).toBeLessThan(endings[0] === 'completed' ? 1_000 : 7_500)
+      expect(tookMs[0]).toBeLessThan(endings[0] === 'completed' ? 1_000 : 6_000)
       seen.add(endings.join())
     }
     expect([...seen].sort()).toEqual(['PARTNER_UNAVAILABLE', 'completed'])
@@ -122,7 +122,7 @@ describe('purchases with several owners', () => {
 describe('the property test finds each planted bug, and replays it', () => {
   it.each(Object.entries(bugs))('%s', async (_, bug) => {
     const property = fc.asyncProperty(
-      scenarios,
+      scenarios.map((one) => ({ ...one, ...bug.given })),
       async (one) => (await run(one, bug)).problems.length === 0,
     )
     const found = await fc.check(property, { seed: 1, numRuns: 300, endOnFailure: true })

@@ -146,7 +146,7 @@ function planTrouble(world: World): void {
   for (const group of markets.nord.groups) {
     network.time.after(
       scenario.revokeAtMs,
-      () => void group.apply({ type: 'revoke', partner: 'sud' }),
+      () => void group.apply({ type: 'revoke', partner: 'sud', withdraws: false }),
     )
   }
 }

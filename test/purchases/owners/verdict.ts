@@ -173,8 +173,8 @@ export function checkStatement(world: World, name: Name, statement: Statement): 
   const paid = sumOf(market.customers.tables.all(purchases), (one) =>
     keptFor(world, market, one, partner),
   )
-  if (ours.bought.amount !== paid)
-    world.complain(`U11: ${name} owes ${partner} ${ours.bought.amount}, and has taken ${paid}`)
+  if (ours.buying.amount !== paid)
+    world.complain(`U11: ${name} owes ${partner} ${ours.buying.amount}, and has taken ${paid}`)
   const agree = JSON.stringify(ours) === JSON.stringify(theirs)
   if (agree !== (differences.length === 0))
     world.complain('U11: the totals differ, or the purchases, but not both')

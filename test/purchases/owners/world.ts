@@ -112,6 +112,7 @@ export class World {
       self: identities.get(name) as Home['self'],
       currency: 'USD',
       partners,
+      partnerItemsMax: 100,
       books: groups.map((group, place) => {
         const carry = this.#carrier(server, `${name} ${productGroupName(place + 1)}`)
         return booksOver(group.clientOver(carry, group.service.others?.at(-1)))
@@ -138,7 +139,8 @@ export class World {
         nowMs: () => time.nowMs() + clockOffMs,
       },
     }
-    const honest = () => answerPartner(home, request, { atUnixMs: time.nowMs() + 6_000 })
+    const honest = () =>
+      answerPartner(home, request, { deadline: { atUnixMs: time.nowMs() + 6_000 } })
     try {
       const { lie } = this.scenario
       return await (name === 'nord' && lie ? withLie(lie, { home, request, honest }) : honest())

@@ -1,0 +1,46 @@
+/** Comparing statements with a partner whose list is wrong. */
+import { expect, it } from 'vitest'
+import type { Home, Link } from './link.ts'
+import type { StatementEntry, StatementPage } from './messages.ts'
+import { compareStatements } from './statement.ts'
+
+const line = { itemId: '3-1', quantity: 2, price: 500 }
+const entry = (purchaseId: string, more: Partial<StatementEntry> = {}): StatementEntry => ({
+  ...{ purchaseId, side: 'selling', isOpen: false, lines: [line] },
+  ...more,
+})
+
+/** We have bought p1, p2 and p3. */
+function compareWith(page: () => StatementPage) {
+  const ours = ['p1', 'p2', 'p3'].map((purchase_id) => {
+    return { purchase_id, side: 'buying', state: 'sold', lines: [{ ...line, cancelled: 0 }] }
+  })
+  const books = { read: async (_: string, { after }: { after?: object }) => (after ? [] : ours) }
+  const home = { currency: 'USD', books: [books], clock: { nowMs: () => 0 } }
+  const link = { ask: async () => ({ reply: page() }) }
+  return compareStatements(home as unknown as Home, link as unknown as Link, {
+    partner: 'nord',
+    month: '2026-12',
+  })
+}
+
+it('names each purchase that is missing, invented, or has other terms', async () => {
+  const entries = [entry('p1'), entry('p2', { lines: [{ ...line, price: 501 }] }), entry('p4')]
+  const { differences } = await compareWith(() => ({ entries, next: null }))
+  expect(differences.map(({ purchaseId, ours, theirs }) => [purchaseId, ours, theirs])).toEqual([
+    ['p2', '2 of 3-1 at 5.00 USD', '2 of 3-1 at 5.01 USD'],
+    ['p3', '2 of 3-1 at 5.00 USD', 'nothing'],
+    ['p4', 'nothing', '2 of 3-1 at 5.00 USD'],
+  ])
+})
+
+it.each([0, 20_000])(
+  'gives up on a list without end, with %i entries on each page',
+  async (length) => {
+    const entries = Array.from({ length }, () => entry('p1'))
+    expect(await compareWith(() => ({ entries, next: 'more' }))).toMatchObject({
+      theirs: null,
+      problem: 'its list is far longer than ours',
+    })
+  },
+)

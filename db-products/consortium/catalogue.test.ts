@@ -1,0 +1,70 @@
+/** What a partner's catalogue can and cannot do to our copy of it. */
+import { expect, it } from 'vitest'
+import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
+import { apply } from '../application.ts'
+import { items } from '../tables.ts'
+import type { CommandOf, Offer } from './commands.ts'
+import { catalogues, offers } from './tables.ts'
+
+const camera: Offer = { name: 'Camera', keywords: [], condition: 'new', price: 900, quantity: 3 }
+
+function follow() {
+  const tables: MemoryTables = new MemoryTables((_sql, [, load]) => ({
+    rows: tables.all(offers).filter((row) => (row.load ?? Infinity) < Number(load)),
+  }))
+  const step = (more: Partial<CommandOf<'takeOffers'>>) => {
+    const known = { partner: 'nord', follower: 'buyer-0', copiesMax: 5, changes: [] }
+    return apply(
+      { type: 'takeOffers', step: tables.all(catalogues)[0]?.step ?? 0, ...known, ...more },
+      tables,
+      1,
+    )
+  }
+  const offer = (itemId: string, more: Partial<Offer> = {}) =>
+    step({ changes: [{ itemId, offer: { ...camera, ...more } }] })
+  const copies = () =>
+    tables.all(items).map(({ name, price, quantity }) => `${quantity} ${name} ${price}`)
+  return { step, offer, copies }
+}
+
+it('prices and units follow, but other goods under the same id get a copy of their own', async () => {
+  const { offer, copies } = follow()
+  await offer('3-1')
+  await offer('3-1', { price: 800, quantity: 2 })
+  expect(copies()).toEqual(['2 Camera 800'])
+  await offer('3-1', { name: 'Empty box' })
+  await offer('3-1', { name: 'Empty box', condition: 'used' })
+  expect(copies()).toEqual(['0 Camera 800', '0 Empty box 900', '3 Empty box 900'])
+})
+
+it('neither many names nor long ones take more room than a partner is given', async () => {
+  const [renaming, wordy] = [follow(), follow()]
+  for (let n = 1; n <= 10; n += 1) {
+    await renaming.offer('3-1', { name: `Camera ${n}` })
+    await wordy.offer(`3-${n}`, { name: 'x'.repeat(200) })
+  }
+  expect([renaming.copies().length, wordy.copies().length]).toEqual([5, 2])
+})
+
+it('a load that begins anew withdraws what it has not named, once it is complete', async () => {
+  const { step, offer, copies } = follow()
+  await offer('3-1')
+  await offer('3-2')
+  await step({
+    startsOver: true,
+    changes: [{ itemId: '3-2', offer: camera }],
+    reached: { cursor: 'a', phase: 'STATE' },
+  })
+  expect(copies()).toEqual(['3 Camera 900', '3 Camera 900'])
+  await step({ reached: { cursor: 'b', phase: 'BEHIND' } })
+  expect(copies()).toEqual(['0 Camera 900', '3 Camera 900'])
+})
+
+it('a follower that has missed a step changes nothing', async () => {
+  const { step, offer, copies } = follow()
+  await offer('3-1')
+  expect(await step({ step: 0, changes: [{ itemId: '3-1' }] })).toMatchObject({
+    code: 'STALE_CLAIM',
+  })
+  expect(copies()).toEqual(['3 Camera 900'])
+})

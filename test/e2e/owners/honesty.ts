@@ -1,0 +1,173 @@
+/** The test speaks for nord, with its key: it sends what nord would not, and answers in its place. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import { text } from 'node:stream/consumers'
+import { expect, it } from 'vitest'
+import { monthOf } from '../../../common/trades.ts'
+import { basePath } from '../../../consortium/messages.ts'
+import {
+  type Answer,
+  identityOf,
+  type Request,
+  signAnswer,
+  signRequest,
+} from '../../../consortium/signatures.ts'
+import { until } from '../../until.ts'
+import { buyCart, newBuyer, readLedger } from '../people.ts'
+import { type Three, whileDown } from './three.ts'
+
+const stranger = identityOf('nord', 'the secret of a stranger')
+
+export function honestyTests(three: () => Three): void {
+  const asNord = () => identityOf('nord', three().nord.directory.readSecret() ?? '')
+  const signed = (
+    path: string,
+    body: object,
+    { as = asNord(), to = 'sud', nowMs = Date.now() } = {},
+  ) =>
+    signRequest(
+      as,
+      { method: 'PUT', target: basePath + path, body: JSON.stringify(body) },
+      { to, nowMs },
+    )
+  async function send({ method, target, headers, body }: Request) {
+    const init = { method, headers: { ...headers, 'content-type': 'application/json' }, body }
+    const response = await fetch(`${three().sud.report.buyers[0]}${target}`, init)
+    return { status: response.status, ...((await response.json()) as object) }
+  }
+  const holdOf = (itemId: string, quantity = 1) => ({
+    month: monthOf(Date.now()),
+    currency: 'USD',
+    lines: [{ itemId, quantity, ceiling: 9_999 }],
+  })
+
+  it('a request that is forged, changed, old or meant for another has no effect [U6, U7]', async () => {
+    const { sud } = three()
+    const item = await sud.offer()
+    const good = await signed('/holds/p1', holdOf(item.id))
+    const more = await signed('/holds/p1', holdOf(item.id, 2))
+    const bad = [
+      { ...good, headers: {} },
+      { ...good, body: more.body },
+      { ...more, headers: { ...more.headers, signature: good.headers.signature ?? '' } },
+      { ...good, target: `${basePath}/holds/p2` },
+      await signed('/holds/p1', holdOf(item.id), { as: stranger }),
+      await signed('/holds/p1', holdOf(item.id), { to: 'est' }),
+      await signed('/holds/p1', holdOf(item.id), { nowMs: Date.now() - 86_400_000 }),
+    ]
+    for (const request of bad) expect(await send(request)).toMatchObject({ status: 401 })
+    expect(await sud.unitsOf(item)).toBe(5)
+  })
+
+  it('messages that are repeated or out of order have no effect beyond the first [U6]', async () => {
+    const { sud, nord, est } = three()
+    const item = await sud.offer()
+    const outcome = (id: string, how: string) =>
+      signed(`/holds/${id}/outcome`, { outcome: how, itemIds: [item.id] })
+    const passedOn = await sud.find(await est.offer())
+    // Otherwise sud would ask nord, and release what nord knows nothing of.
+    await whileDown(nord, async () => {
+      await send(await outcome('late', 'released'))
+      expect(await send(await signed('/holds/late', holdOf(item.id)))).toMatchObject({
+        refused: { code: 'RELEASED' },
+      })
+      expect(await send(await signed('/holds/far', holdOf(passedOn.id)))).toMatchObject({
+        refused: { code: 'ITEM_NOT_FOUND' },
+      })
+      const hold = await signed('/holds/twice', holdOf(item.id, 2))
+      const first = await send(hold)
+      await send(await outcome('twice', 'sold'))
+      expect(await send(hold)).toEqual(first)
+      expect(await send(await outcome('twice', 'released'))).toMatchObject({
+        delivers: [{ quantity: 2 }],
+      })
+    })
+    expect(await sud.unitsOf(item)).toBe(3)
+  })
+
+  it('a purchase that one list lacks is named, and the evidence shows who has signed it [U11]', async () => {
+    const { sud } = three()
+    expect((await sud.statement('nord')).differences).toMatchObject([
+      { purchaseId: 'twice', side: 'selling', theirs: 'nothing' },
+    ])
+    expect((await sud.run('partners', 'statement', 'nord')).status).toBe(5)
+    const evidence = await sud.json('partners', 'evidence', 'nord', 'twice')
+    expect(evidence).toMatchObject({
+      states: ['sold'],
+      messages: [{ isSigned: true }, { isSigned: true }],
+    })
+  })
+
+  it('a lie about the price is kept, and neither it nor a forged answer costs anything [U7, U8]', async () => {
+    const { sud, nord } = three()
+    const item = await nord.offer()
+    const buyer = await newBuyer(sud.report)
+    await buyer.addToCart((await sud.find(item)).id, 1)
+    const heldAt = (price: number) => ({
+      status: 200,
+      body: JSON.stringify({ held: [{ itemId: item.id, quantity: 1, price }] }),
+    })
+    const lies: ((to: Request) => Promise<Answer>)[] = [
+      (to) => signAnswer(asNord(), heldAt(item.price.amount + 1), { to, nowMs: Date.now() }),
+      (to) => signAnswer(stranger, heldAt(1), { to, nowMs: Date.now() }),
+      async () =>
+        signAnswer(asNord(), heldAt(1), {
+          to: await signed('/holds/other', {}),
+          nowMs: Date.now(),
+        }),
+    ]
+    let [lie] = lies
+    const impostor = createServer(async (incoming, response) => {
+      const { method = '', url: target = '', headers } = incoming
+      const to = {
+        method,
+        target,
+        headers: headers as Request['headers'],
+        body: await text(incoming),
+      }
+      const cursor = new URL(target, 'http://nord').searchParams.get('cursor')
+      const page = { currency: 'USD', startsOver: false, changes: [], cursor, phase: 'CAUGHT_UP' }
+      const honest = {
+        status: 200,
+        body: JSON.stringify(method === 'GET' ? page : { delivers: [] }),
+      }
+      const isHold = /holds\/[^/]+$/.test(target)
+      const answer = await (isHold && lie
+        ? lie(to)
+        : signAnswer(asNord(), honest, { to, nowMs: Date.now() }))
+      response.writeHead(200, answer.headers).end(answer.body)
+    })
+    const kept = await whileDown(nord, async () => {
+      const isUnreachable = async () => (await buyer.cart()).problems.length > 0
+      await until(isUnreachable)
+      await once(
+        impostor.listen(Number(new URL(nord.report.buyers[0] ?? '').port), '127.0.0.1'),
+        'listening',
+      )
+      try {
+        await until(async () => !(await isUnreachable()))
+        const bodies: string[][] = []
+        for (lie of lies) {
+          const { code, body } = await buyCart(buyer).catch((error) => error)
+          expect(code).toBe('PARTNER_UNAVAILABLE')
+          expect((await readLedger(sud.report)).map(({ reference }) => reference)).not.toContain(
+            body.purchaseId,
+          )
+          const all = await sud.json<{ messages: { answer: Answer }[] }>(
+            'partners',
+            'evidence',
+            'nord',
+            body.purchaseId,
+          )
+          bodies.push(
+            all.messages.map(({ answer }) => answer.body).filter((said) => said.includes('held')),
+          )
+        }
+        return bodies
+      } finally {
+        impostor.close().closeAllConnections()
+      }
+    })
+    expect(kept).toEqual([[heldAt(item.price.amount + 1).body], [], []])
+  })
+}

@@ -1,0 +1,53 @@
+/** The shop with the goods of partners, and the operator's page about them, in a real browser. */
+import { it } from 'vitest'
+import { createAccount, follow, look, press, see, type Windows } from '../pages/browser.ts'
+import { uniqueName } from '../people.ts'
+import { type Three, whileDown } from './three.ts'
+
+export function pageTests(visit: () => Three & { readonly windows: Windows }): void {
+  it('the shop says whose goods they are, from the search to the receipt [U1]', async () => {
+    const { sud, nord, windows } = visit()
+    await sud.find(await nord.offer({ name: 'Birch Stool' }))
+    const page = await windows.open(`${sud.report.buyers[0]}/cart`)
+    await createAccount(page, uniqueName('b'))
+    await page.goto(`${sud.report.buyers[0]}/search?q=birch`)
+    await see(page, 'Sold by nord')
+    await follow(page, 'Birch Stool')
+    await see(page, 'A partner marketplace')
+    await look(page, 'partner-item')
+    await press(page, 'Add to cart')
+    await follow(page, 'Go to cart')
+    await see(page, 'sold by nord')
+    await follow(page, 'Check out')
+    await press(page, /^Pay /)
+    await see(page, 'Paid')
+    await see(page, 'sold by nord')
+  })
+
+  it('the operator sees partners come and go, reads a statement, and revokes [U2, U11]', async () => {
+    const { sud, est, windows } = visit()
+    const copy = await sud.find(await est.offer({ name: 'Amber Bowl' }))
+    const stranger = await windows.open(new URL(sud.report.partnersPage ?? '').origin)
+    await see(stranger, 'with its key')
+    const page = await windows.open(sud.report.partnersPage ?? '')
+    await see(page, 'Partners of sud')
+    await follow(page, 'Statement')
+    await see(page, 'Both lists agree')
+    await see(page, /By our list, we owe nord/)
+    await look(page, 'statement')
+    await follow(page, 'Partners')
+    await whileDown(est, async () => {
+      await see(page, 'Not reachable')
+      await look(page, 'partners')
+      const shop = await windows.open(`${sud.report.buyers[0]}/items/${copy.id}`)
+      await see(shop, 'est cannot be reached right now')
+      await press(page, 'Revoke')
+      await press(page, 'Free its units')
+      await see(page, 'est held no units')
+    })
+    await page
+      .getByRole('region', { name: 'est' })
+      .getByText('Reachable', { exact: true })
+      .waitFor()
+  })
+}

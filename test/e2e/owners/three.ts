@@ -1,0 +1,144 @@
+/** Three small marketplaces, as `./agora up --consortium 3` starts them. Each has two groups. */
+import { execFile, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { createInterface } from 'node:readline'
+import type { BuyerClient } from '../../../buyer/api.ts'
+import type { Overview, Statement } from '../../../consortium/views.ts'
+import { ClusterDirectory } from '../../../launcher/cluster/directory.ts'
+import type { TrialReport } from '../../../launcher/consortium/trial.ts'
+import type { ReadyReport } from '../../../launcher/processes/up.ts'
+import { assetPath } from '../../../platform/assets.ts'
+import type { ItemRequest } from '../../../seller/api.ts'
+import type { ItemBody } from '../../../shop/bodies.ts'
+import { firstPort } from '../../ports.ts'
+import { until } from '../../until.ts'
+import type { AgoraRun } from '../cluster.ts'
+import { lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
+
+const launcher = assetPath('dist/launcher/main.js')
+const env = { ...process.env, ARGON2_MEMORY_KIB: '1024', RATE_LIMIT_FAILED_PURCHASES: '0' }
+
+function agora(dataDir: string, args: readonly string[]): Promise<AgoraRun> {
+  return new Promise((resolve) => {
+    const options = { env: { ...env, DATA_DIR: dataDir } }
+    const child = execFile(process.execPath, [launcher, ...args], options, (_, stdout, stderr) =>
+      resolve({ status: child.exitCode ?? -1, stdout, stderr }),
+    )
+  })
+}
+
+export type Marketplace = Awaited<ReturnType<typeof marketplaceOf>>
+
+async function marketplaceOf(name: string, report: ReadyReport) {
+  const directory = new ClusterDirectory(report.dataDir)
+  const run = (...args: string[]) => agora(report.dataDir, args)
+  const json = async <Result>(...args: string[]): Promise<Result> =>
+    JSON.parse((await run(...args, '--json')).stdout)
+  // With two groups, these two are in different ones.
+  const sellers = [await newSeller(report), await newSeller(report)] as const
+  const visitor = await newBuyer(report)
+  return {
+    ...{ name, report, directory, run, json, sellers, visitor },
+    signal: (target: string, signal: NodeJS.Signals) =>
+      process.kill(directory.findProcess(target)?.pid ?? Number.NaN, signal),
+    /** A new item with a name of its own. */
+    async offer(more: Partial<ItemRequest> = {}, seller: 0 | 1 = 0): Promise<ItemBody> {
+      return (
+        await sellers[seller].createItem({
+          ...lamp,
+          name: uniqueName('x').slice(2),
+          keywords: [],
+          ...more,
+        })
+      ).item
+    },
+    /** Waits until the search here finds it. */
+    async find({ name: wanted }: ItemBody): Promise<ItemBody> {
+      let found: ItemBody | undefined
+      await until(async () => {
+        found = (await visitor.search({ keywords: [wanted] })).items.find(
+          (item) => item.name === wanted,
+        )
+        return found !== undefined && !found.unreachable
+      }, `${name} sells ${wanted}`)
+      return found as ItemBody
+    },
+    unitsOf: async ({ id }: ItemBody) => (await visitor.getItem(id)).quantity,
+    partner: async (wanted: string) =>
+      (await json<Overview>('partners')).partners.find((one) => one.name === wanted),
+    statement: (partner: string) => json<Statement>('partners', 'statement', partner),
+  }
+}
+
+export type Three = Awaited<ReturnType<typeof startThree>>
+
+export async function startThree() {
+  const dataDir = mkdtempSync(join(tmpdir(), 'agora-e2e-'))
+  const flags = [
+    '--consortium',
+    '3',
+    '--no-seed',
+    '--product-groups',
+    '2',
+    '--buyers',
+    '2',
+    '--json',
+  ]
+  const where = ['--data-dir', dataDir, '--base-port', String(firstPort), '--ready-timeout', '600']
+  const child = spawn(process.execPath, [launcher, 'up', ...flags, ...where], { env })
+  let said = ''
+  child.stderr.on('data', (text) => {
+    said += text
+  })
+  const closed = once(child, 'close')
+  const [line] = await Promise.race([once(createInterface(child.stdout), 'line'), closed])
+  if (typeof line !== 'string') throw new Error(`The consortium did not start:\n${said}`)
+  const reports: TrialReport = JSON.parse(line)
+  const open = (name: string) => marketplaceOf(name, reports[name] as ReadyReport)
+  const [sud, nord, est] = await Promise.all([open('sud'), open('nord'), open('est')])
+  return {
+    ...{ sud, nord, est },
+    /** Without naming a marketplace. */
+    run: (...args: string[]) => agora(dataDir, args),
+    async remove(): Promise<void> {
+      await agora(dataDir, ['down', '--purge'])
+      await closed
+      rmSync(dataDir, { recursive: true, force: true })
+    },
+  }
+}
+
+export const buyerServers = ['buyer-0', 'buyer-1']
+
+/** Nobody can call this marketplace while `work` runs. Afterwards, all its partners reach it again. */
+export async function whileDown<T>(market: Marketplace, work: () => Promise<T>): Promise<T> {
+  await Promise.all(buyerServers.map((name) => market.run('kill', name)))
+  try {
+    return await work()
+  } finally {
+    await Promise.all(buyerServers.map((name) => market.run('restart', name)))
+    await market.run('status', '--wait', '300')
+  }
+}
+
+/** Starts a purchase, and stops it between its holds and its charge. `pay` lets it go on. */
+export async function heldPurchase(
+  market: Marketplace,
+  buyer: BuyerClient,
+  buy: () => Promise<unknown>,
+) {
+  market.signal('payment', 'SIGSTOP')
+  const buying = buy().catch((error) => error)
+  const latest = async () => (await buyer.listPurchases()).items[0]
+  await until(async () => (await latest())?.state === 'reserved', 'all owners hold')
+  return {
+    id: (await latest())?.id ?? '',
+    pay(): Promise<unknown> {
+      market.signal('payment', 'SIGCONT')
+      return buying
+    },
+  }
+}
