@@ -104,7 +104,7 @@ export class Follower {
       failures = 0
       answeredAtMs = home.clock.nowMs()
       // A large catalogue leaves the products group some time for our own buyers.
-      const restMs = Math.min(PAUSE_MS, Math.max(20, (answeredAtMs - readAtMs) / 2))
+      const restMs = Math.min(PAUSE_MS, Math.max(20, (answeredAtMs - readAtMs) / 5))
       await home.clock.sleep(phase === 'CAUGHT_UP' ? PAUSE_MS : restMs)
     }
   }

@@ -75,10 +75,14 @@ function showSale(sale: SaleRow, currency: string) {
   }
 }
 
-export type ShownOffer = ReturnType<typeof showOffer>
+export type ShownOffer = NonNullable<ReturnType<typeof showOffer>>
 
-/** Only says which copy has changed. Nobody should take the items of a partner for our stock. */
+/**
+ * Only says which copy has changed, for the search index. That finds new copies by itself, so they
+ * are left out: a large catalogue would push all other changes out of the feed.
+ */
 function showOffer({ copy_id, former_id, partner, revision }: OfferRow) {
+  if (revision === 1 && former_id === null) return undefined
   return { id: copy_id, formerId: former_id ?? undefined, soldBy: partner, revision }
 }
 

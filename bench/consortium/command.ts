@@ -23,7 +23,7 @@ type Flags = Readonly<Record<'items' | 'purchases' | 'replicas' | 'basePort', nu
 export function consortiumBench(): Command {
   return new Command('consortium')
     .description("measure two marketplaces: taking in a partner's items, and buying them")
-    .option('--items <n>', 'of the partner', positive, 100_000)
+    .option('--items <n>', 'of the partner; one in twenty is sold out', positive, 106_000)
     .option('--purchases <n>', 'of each kind, in turns', positive, 300)
     .option('--replicas <n>', 'of each group of both marketplaces', groupSize, 5)
     .option('--base-port <port>', 'first port of the clusters', positive, 15_000)

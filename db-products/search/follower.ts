@@ -174,8 +174,7 @@ function itemsChangedBy({
   key,
   data,
 }: Pick<ChangeRow, 'kind' | 'op' | 'key' | 'data'>): string[] {
-  if (op === 'ADD') return []
-  if (kind === 'item') return [key]
+  if (kind === 'item') return op === 'ADD' ? [] : [key]
   const { id, formerId }: ShownOffer = JSON.parse(data)
   return formerId === undefined ? [id] : [id, formerId]
 }
