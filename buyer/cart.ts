@@ -226,7 +226,10 @@ async function changeCart(
   return { body: cartBody(cart, shown, config), replayed: cart.replayed }
 }
 
-/** The items in the cart. It reads only those that are not in `known`. Those of a group that is down are missing. */
+/**
+ * The items in the cart. It reads only those that are not in `known`. Those of a group that is down
+ * are missing.
+ */
 async function itemsIn(
   { lines }: CartReply__Output,
   { groups }: BuyerOptions,

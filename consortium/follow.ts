@@ -6,8 +6,8 @@
  * names the one before, so two servers cannot both take it.
  */
 import { AppError } from '../common/errors.ts'
-import { type CatalogueRow, type Offer, tradeShapes } from '../db-products/api.ts'
-import { firstBooks, type Home, type Link, deadlineOf } from './link.ts'
+import { type CatalogueRow, type CommandOf, type Offer, tradeShapes } from '../db-products/api.ts'
+import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
 import { CATALOGUE_WAIT_MS, cataloguePage, PAGE_MAX_BYTES } from './messages.ts'
 
 const ATTEMPT_MS = CATALOGUE_WAIT_MS + 2_000
@@ -22,6 +22,8 @@ const PAUSE_MS = 250
 const STEP_LENGTH_MAX = 80_000
 
 type Change = { readonly itemId: string; readonly offer: Offer | undefined }
+
+type Step = Pick<CommandOf<'takeOffers'>, 'changes' | 'startsOver' | 'reached' | 'problem'>
 
 export class Follower {
   /** Whether this server is the follower, as far as it knows. */
@@ -40,17 +42,12 @@ export class Follower {
   async run(signal: AbortSignal): Promise<void> {
     const home = this.#home
     const { name: partner } = this.#link.partner
+    const books = firstBooks(home)
+    const local = { local: true }
     let seen = { step: -1, atMs: 0 }
     while (!signal.aborted) {
       try {
-        const catalogue = await firstBooks(home).read(
-          'getCatalogue',
-          { partner },
-          deadlineOf(home),
-          {
-            local: true,
-          },
-        )
+        const catalogue = await books.read('getCatalogue', { partner }, deadlineOf(home), local)
         const { step, follower } = catalogue
         if (step !== seen.step) seen = { step, atMs: home.clock.nowMs() }
         const isFree = follower === '' || home.clock.nowMs() - seen.atMs > TAKE_OVER_AFTER_MS
@@ -69,7 +66,7 @@ export class Follower {
     const home = this.#home
     const { name: partner, urls } = this.#link.partner
     let catalogue = start
-    const takeStep = async (fields: { readonly changes: Change[] } & Partial<Step>) => {
+    const takeStep = async (fields: Step) => {
       const step = {
         partner,
         follower: this.#server,
@@ -131,12 +128,6 @@ export class Follower {
       throw error
     }
   }
-}
-
-type Step = {
-  readonly startsOver: boolean
-  readonly reached: { cursor: string; phase: 'STATE' | 'BEHIND' | 'CAUGHT_UP' } | undefined
-  readonly problem: string | undefined
 }
 
 /** At least one, even without changes. */

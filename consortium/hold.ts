@@ -5,7 +5,7 @@
 import type { z } from 'zod'
 import { AppError } from '../common/errors.ts'
 import type { HoldRefusal } from '../common/trades.ts'
-import { firstBooks, type Home, type Link, deadlineOf } from './link.ts'
+import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
 import { holdAnswer } from './messages.ts'
 
 /** Enough for an election at the partner, or for two of its servers that hang. */

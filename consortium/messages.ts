@@ -43,7 +43,10 @@ export const holdAnswer = z.union([
   }),
 ])
 
-/** `PUT /holds/{purchase}/outcome`: the buyer's marketplace tells the outcome. The owner answers with what it delivers of these items. */
+/**
+ * `PUT /holds/{purchase}/outcome`: the buyer's marketplace tells the outcome. The owner answers
+ * with what it delivers of these items.
+ */
 export const outcomeRequest = z.object({ outcome, itemIds: z.array(shape.itemId).min(1).max(100) })
 export const outcomeAnswer = z.object({ delivers: shape.delivered })
 

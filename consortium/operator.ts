@@ -3,7 +3,7 @@ import { AppError } from '../common/errors.ts'
 import { parsePurchaseId } from '../common/ids.ts'
 import { marketplaceNamePattern, monthOf } from '../common/trades.ts'
 import type { Partner } from './config.ts'
-import { firstBooks, type Home, Link, deadlineOf } from './link.ts'
+import { deadlineOf, firstBooks, type Home, Link } from './link.ts'
 import { dueTrades } from './settle.ts'
 import { type Evidence, isSignedBy } from './signatures.ts'
 import { compareStatements } from './statement.ts'
@@ -47,7 +47,7 @@ async function viewOf(home: Home, name: string, month: string): Promise<PartnerV
   const isReachable = listed !== undefined && catalogue.isReachable
   const unasked =
     'none of our buyer servers has asked it lately. After a change of PARTNERS, restart them'
-  const former = `it is no longer in PARTNERS. To clear up after it: ./agora partners revoke ${name}`
+  const former = `it is no longer in PARTNERS. To clear up: ./agora partners revoke ${name}`
   const sum = (what: 'held' | 'buying' | 'selling') =>
     balances.reduce((all, one) => all + one[what], 0)
   return {

@@ -7,7 +7,7 @@
 import type { Deadline } from '../common/deadline.ts'
 import type { TradeOutcome } from '../common/trades.ts'
 import { type Books, deliveredOf, type DueRefund, type Trade } from '../db-products/api.ts'
-import { firstBooks, type Home, type Link, deadlineOf } from './link.ts'
+import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
 import { inquiryAnswer, outcomeAnswer } from './messages.ts'
 
 /** Opens the refund in the customers group, once. False: the purchase is not completed yet. */

@@ -4,7 +4,7 @@ import { AppError } from '../common/errors.ts'
 import { formatMoney } from '../common/money.ts'
 import type { Side } from '../common/trades.ts'
 import { deliveredOf, type TradeKey } from '../db-products/api.ts'
-import { type Home, type Link, deadlineOf } from './link.ts'
+import { deadlineOf, type Home, type Link } from './link.ts'
 import {
   PAGE_MAX_BYTES,
   type StatementEntry,

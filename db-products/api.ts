@@ -25,7 +25,7 @@ export {
   type Page,
 } from '../replication/feed/client.ts'
 export type { Books } from './consortium/books.ts'
-export { type Offer, tradeShapes } from './consortium/commands.ts'
+export { type CommandOf, type Offer, tradeShapes } from './consortium/commands.ts'
 export type { CatalogueRow, DueRefund, TradeKey } from './consortium/tables.ts'
 export { deliveredOf, type Trade } from './consortium/trades.ts'
 export type { ShownClient, ShownItem, ShownOrder } from './feed.ts'

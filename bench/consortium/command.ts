@@ -1,4 +1,6 @@
-/** `./agora bench consortium`: what a partner costs a purchase, and how fast its catalogue comes. */
+/**
+ * `./agora bench consortium`: what a partner costs a purchase, and how fast its catalogue comes.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'
 import { type BuyerClient, createBuyerClient } from '../../buyer/api.ts'
@@ -124,9 +126,9 @@ async function measure(flags: Flags, signal: AbortSignal): Promise<number> {
     ]
     const parts = [
       `Machine: ${describeMachine()}. Each group has ${flags.replicas} replicas.`,
-      `${load.items} items of the partner were taken in within ${(load.tookMs / 1_000).toFixed(1)} s.`,
+      `${load.items} items were taken in within ${(load.tookMs / 1_000).toFixed(1)} s.`,
       table(['', 'calls', 'median, ms', 'longest, ms'], rows),
-      `A purchase with a partner takes ${(median(remote) / median(local)).toFixed(2)} times as long.`,
+      `With a partner it takes ${(median(remote) / median(local)).toFixed(2)} times as long.`,
     ]
     writeReport(`${parts.join('\n\n')}\n`, flags.out)
     return 0

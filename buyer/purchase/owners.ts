@@ -16,6 +16,7 @@ import type { ProductGroup } from '../../shop/groups.ts'
 import { moneyOf } from '../../shop/wire.ts'
 import type { Reservations, ReservedLine, ReserveRequest } from './ports.ts'
 import { contextOf } from './services.ts'
+import { Silence } from './silence.ts'
 
 const HINT_WITHIN_MS = 1_000
 
@@ -32,20 +33,7 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
     const message = `This server does not know products group ${number}. See PRODUCT_GROUPS`
     throw new AppError('UNAVAILABLE', { message })
   }
-  /** The groups whose last call has had no answer. The rounds of recovery find out when it ends. */
-  const silent = new Set<ProductGroup>()
-  const noted = async <Reply>(group: ProductGroup, call: Promise<Reply>): Promise<Reply> => {
-    try {
-      const reply = await call
-      silent.delete(group)
-      return reply
-    } catch (error) {
-      const { code } = error as AppError
-      if (groups.length > 1 && (code === 'UNAVAILABLE' || code === 'DEADLINE_EXCEEDED'))
-        silent.add(group)
-      throw error
-    }
-  }
+  const silence = new Silence(groups)
   /** Calls each group that has some of these lines, with its own. */
   const atEach = <Line extends { readonly itemId: string }, Reply>(
     lines: readonly Line[],
@@ -62,7 +50,7 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
     async ({ id: purchaseId, lines }, deadline) => {
       const request = { context: contextOf(step, purchaseId), purchaseId }
       await atEach(lines, async (group) => {
-        const settled = await noted(group, group[step](request, { deadline }))
+        const settled = await silence.watch(group, group[step](request, { deadline }))
         const outcome = step === 'confirm' ? 'sold' : 'released'
         for (const partner of partnersIn(settled.lines)) {
           const itemIds = settled.lines.flatMap((line) =>
@@ -76,7 +64,7 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
   return {
     hasSeveralOwners: groups.length > 1 || partners !== noPartners,
     needsSilentGroup: ({ lines }) =>
-      [...silent].some((group) => groupsOf(lines).includes(groups.indexOf(group) + 1)),
+      lines.some(({ itemId }) => silence.has(groups[groupOfItem(itemId) - 1])),
     async seemInStock({ lines }, ofPurchase) {
       const deadline = { ...ofPurchase, atUnixMs: Date.now() + HINT_WITHIN_MS }
       const lists = await atEach(lines, (group, own) => {
@@ -93,7 +81,10 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
       let othersMayHold = groupsOf(lines).length > 1
       // The first refusal ends it. It does not wait for owners that are slow, or down.
       const reserved = await atEach(lines, async (group, own) => {
-        const reply = await noted(group, group.reserve({ ...request, lines: own }, { deadline }))
+        const reply = await silence.watch(
+          group,
+          group.reserve({ ...request, lines: own }, { deadline }),
+        )
         othersMayHold = true
         return await heldByPartners(reply, asked, partners)
       }).catch((error: unknown) => {
@@ -116,14 +107,16 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
     },
     async listOrdersToRefund(limit, deadline) {
       const listIn = async (group: ProductGroup) => {
-        // A local read does not wake an idle group. But it would not show that a silent one is back.
-        const request = { context: { local: !silent.has(group) }, limit }
+        // A local read does not wake an idle group, but cannot show that a silent one is back.
+        const request = { context: { local: !silence.has(group) }, limit }
         const list = group.listOrdersToRefund(request, { deadline })
-        return await (silent.has(group) ? noted(group, list) : list).catch((error: unknown) => {
-          // A group that is down must not hold up the refunds of the others.
-          if (error instanceof AppError && isRetryable(error)) return { json: [] }
-          throw error
-        })
+        return await (silence.has(group) ? silence.watch(group, list) : list).catch(
+          (error: unknown) => {
+            // A group that is down must not hold up the refunds of the others.
+            if (error instanceof AppError && isRetryable(error)) return { json: [] }
+            throw error
+          },
+        )
       }
       const lists = await Promise.all(groups.map(listIn))
       return lists.flatMap(({ json }) => json.map((order) => JSON.parse(order)))

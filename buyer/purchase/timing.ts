@@ -22,7 +22,9 @@ export const RECOVERY_WORK_MS = 7_500
 export const JOIN_AFTER_MS = 2_000
 /** One that could not even join by then is refused. */
 export const LINE_WAIT_MAX_MS = 60_000
-/** A purchase gives its turn to another one when its card, or one of its owners, takes this long. */
+/**
+ * A purchase gives its turn to another one when its card, or one of its owners, takes this long.
+ */
 export const SLOW_MS = 1_000
 /** From the end of the line. After that, the answer is 202, with the purchase as it is. */
 export const ANSWER_WITHIN_MS = 10_000

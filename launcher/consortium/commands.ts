@@ -28,6 +28,7 @@ import { serverUrls } from '../cluster/plan.ts'
 type Flags = { readonly dataDir?: string; readonly json?: boolean }
 
 const usualUnitsMax = 1_000
+const unchecked = 'cannot be checked: PARTNERS no longer has this key'
 
 const print = ({ json = false }: Flags, result: unknown, text: string): void =>
   printResult({ json }, result, text)
@@ -149,7 +150,8 @@ function statementText(statement: Statement): string {
     ...purchaseColumns(partner),
     { title: 'its list', value: (one) => one.theirs },
   ])
-  const hint = `Items have the ids of their owner. A purchase of the last seconds may still be on its way.
+  const hint = `Items have the ids of their owner.
+A purchase of the last seconds may still be on its way.
 To see what ${partner} has signed: ./agora partners evidence ${partner} PURCHASE`
   return [...lines, 'The lists differ:', '', named, '', hint].join('\n')
 }
@@ -162,14 +164,14 @@ export function evidence(name: string, purchaseId: string, flags: Flags): Promis
         claimedSigner({ request, ...(answer && { answer }) })?.atMs ?? 0,
       ).toISOString()
       return [
-        `${at}  ${isSigned ? `signed by ${name}` : 'cannot be checked: PARTNERS no longer has this key'}`,
+        `${at}  ${isSigned ? `signed by ${name}` : unchecked}`,
         `  ${answer ? 'we' : name} sent: ${request.method} ${request.target} ${request.body}`,
         ...(answer ? [`  ${name} answered: ${answer.body}`] : []),
       ]
         .map((line, place) => (place === 0 ? line : `  ${oneLine(line).trim()}`))
         .join('\n')
     })
-    const state = `In our books, the units are ${all.states.join(' and ').replace('asked', 'asked for')}.`
+    const state = `Its state in our books: ${all.states.join(', ')}.`
     const said = texts.length > 0 ? texts : [`${name} has signed nothing about this purchase.`]
     print(flags, all, [...said, state].join('\n\n'))
     return exitCodes.ok

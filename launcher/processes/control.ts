@@ -32,7 +32,8 @@ export async function controlProcess(
     case 'kill':
       killProcess(directory, name)
       say(
-        `Killed ${name}. It stays down. To start it again: ./agora restart ${name}${directory.flag}`,
+        `Killed ${name}. It stays down. ` +
+          `To start it again: ./agora restart ${name}${directory.flag}`,
       )
       return exitCodes.ok
     case 'pause':

@@ -85,7 +85,7 @@ export function hintFor(
     case 'OUT_OF_STOCK':
       return `See what is left: ${typed('cart')}`
     case 'PARTNER_UNAVAILABLE':
-      return `Nothing was charged. See the cart: ${typed('cart')}   Take an item out: ${typed('remove ITEM')}`
+      return `Nothing was charged. Try again later, or take the item out: ${typed('remove ITEM')}`
     case 'PRICE_CHANGED':
       return `See the new prices: ${typed('cart')}   Accept them: ${typed('accept-prices')}`
     case 'PAYMENT_DECLINED':

@@ -150,7 +150,9 @@ function CartLine({
   const explanations = {
     SOLD_OUT: { text: 'This has sold out since you added it.', way: 'Take it out', solve: remove },
     UNREACHABLE: {
-      text: `${line.soldBy ? `${line.soldBy} sells this, and` : 'This item'} cannot be reached right now.`,
+      text: line.soldBy
+        ? `${line.soldBy} sells this, and cannot be reached right now.`
+        : 'This item cannot be reached right now.',
       way: 'Take it out',
       solve: remove,
     },

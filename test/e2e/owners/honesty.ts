@@ -1,4 +1,6 @@
-/** The test speaks for nord, with its key: it sends what nord would not, and answers in its place. */
+/**
+ * The test speaks for nord, with its key: it sends what nord would not, and answers in its place.
+ */
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { text } from 'node:stream/consumers'

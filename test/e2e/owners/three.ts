@@ -113,7 +113,9 @@ export async function startThree() {
 
 export const buyerServers = ['buyer-0', 'buyer-1']
 
-/** Nobody can call this marketplace while `work` runs. Afterwards, all its partners reach it again. */
+/**
+ * Nobody can call this marketplace while `work` runs. Afterwards, all its partners reach it again.
+ */
 export async function whileDown<T>(market: Marketplace, work: () => Promise<T>): Promise<T> {
   await Promise.all(buyerServers.map((name) => market.run('kill', name)))
   try {
