@@ -1,20 +1,24 @@
 /** Where `./agora up --consortium` keeps its marketplaces, and how other commands find them. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { ClusterDirectory } from '../cluster/directory.ts'
+import { ClusterDirectory, openDirectory } from '../cluster/directory.ts'
 import { runningSupervisor } from '../processes/running.ts'
 
 export const trialNames = ['sud', 'nord', 'est', 'ouest'] as const
 
+const folderOf = (dataDir: string, name: string): string => join(dataDir, 'consortium', name)
+
+/** Throws UsageError if it belongs to another user. */
 export function trialDirectory(dataDir: string, name: string): ClusterDirectory {
-  return new ClusterDirectory(join(dataDir, 'consortium', name))
+  return openDirectory(folderOf(dataDir, name))
 }
 
 /** Those that were ever started. */
 export function trialDirectories(dataDir: string): ClusterDirectory[] {
   return trialNames
-    .map((name) => trialDirectory(dataDir, name))
-    .filter(({ path }) => existsSync(path))
+    .map((name) => folderOf(dataDir, name))
+    .filter((path) => existsSync(path))
+    .map((path) => openDirectory(path))
 }
 
 /** While a trial runs and no other cluster does, commands mean its first marketplace. */

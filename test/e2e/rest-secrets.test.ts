@@ -199,7 +199,13 @@ describe.skipIf(!isInstalled('openssl'))('a call to a replica', () => {
         path.includes(`.${service}/`),
       )
       expect(ofService.map((path) => path.split('/').at(-1))).toEqual(['GetStatus'])
-      expect(await servicesFor('buyers')).toEqual(['Calls', service])
+      expect(await servicesFor('buyers')).toEqual([
+        'Calls',
+        ...ofProducts('Consortium'),
+        ...ofProducts('GroupFeed'),
+        service,
+      ])
+      expect(await allowedTo('buyers')).not.toContain('/agora.products.v1.Consortium/Revoke')
       expect(await servicesFor(other)).toEqual(['Calls', 'Group', service].sort())
       const ofMembers = ['Calls', 'Group', ...ofProducts('Peers'), 'StateTransfer', service].sort()
       expect(await servicesFor(group)).toEqual(ofMembers)

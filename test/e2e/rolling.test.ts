@@ -9,7 +9,7 @@ import { until } from '../until.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { startWorkload } from './workload.ts'
 
-const lastRelease = '4c0c217'
+const lastRelease = '9ef2140'
 const isThere = spawnSync('git', ['cat-file', '-e', `${lastRelease}^{commit}`]).status === 0
 if (!isThere) {
   console.error(`

@@ -130,7 +130,8 @@ describe('the id of the HTTP request', () => {
     await checkout.drain(5_000)
     const steps = ['reserve', 'advance', 'processPayment', 'advance', 'confirm', 'advance']
     // When the time to answer is up, the record is read once. That may happen between any steps.
-    expect(calls.filter(([method]) => method !== 'get')).toEqual(steps.map((one) => [one, 'r-me']))
+    const isStep = (method: unknown) => method !== 'get' && method !== 'needsSilentGroup'
+    expect(calls.filter(([method]) => isStep(method))).toEqual(steps.map((one) => [one, 'r-me']))
     expect(calls.filter(([method]) => method === 'get')).toEqual([['get', 'r-me']])
     expect(reported).toEqual(['r-me'])
   })

@@ -26,6 +26,7 @@ import {
 
 const environment = {
   ARGON2_MEMORY_KIB: '1024',
+  SESSION_IDLE_SECONDS: '86400',
   PAYMENT_APPROVAL_RATE: '1',
   PURCHASES_AT_ONCE: '1',
 }
@@ -263,6 +264,7 @@ it('a backup has all groups, and no start may leave one out [H1]', async () => {
   try {
     expect(await restored.agoraMeanwhile(['restore', file])).toMatchObject({ status: 0 })
     const buyer = await newBuyer(restored.report)
+    await until(async () => !(await buyer.search()).incomplete, 'all groups have built their index')
     expect((await buyer.search({ limit: 100 })).items.map(({ id }) => id)).toEqual(
       expect.arrayContaining(ids),
     )

@@ -19,7 +19,12 @@ import type { AgoraRun } from '../cluster.ts'
 import { lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
 
 const launcher = assetPath('dist/launcher/main.js')
-const env = { ...process.env, ARGON2_MEMORY_KIB: '1024', RATE_LIMIT_FAILED_PURCHASES: '0' }
+const env = {
+  ...process.env,
+  ARGON2_MEMORY_KIB: '1024',
+  SESSION_IDLE_SECONDS: '86400',
+  RATE_LIMIT_FAILED_PURCHASES: '0',
+}
 
 function agora(dataDir: string, args: readonly string[]): Promise<AgoraRun> {
   return new Promise((resolve) => {
@@ -113,9 +118,7 @@ export async function startThree() {
 
 export const buyerServers = ['buyer-0', 'buyer-1']
 
-/**
- * Nobody can call this marketplace while `work` runs. Afterwards, all its partners reach it again.
- */
+/** Nobody can call this marketplace while `work` runs. */
 export async function whileDown<T>(market: Marketplace, work: () => Promise<T>): Promise<T> {
   await Promise.all(buyerServers.map((name) => market.run('kill', name)))
   try {

@@ -50,7 +50,8 @@ export function tradeTests(three: () => Three): void {
     const found = async (market: Marketplace) =>
       (await market.visitor.search({ keywords: [item.name] })).items
     expect(await found(est)).toHaveLength(1)
-    expect(await sud.partner('est')).toMatchObject({ isReachable: true, items: 0 })
+    await until(async () => (await sud.partner('est'))?.isReachable === true)
+    expect(await sud.partner('est')).toMatchObject({ items: 0 })
     await seller.removeItems([item.id])
     await until(async () => (await found(sud)).length === 0, 'it has disappeared')
   })
@@ -161,6 +162,7 @@ export function tradeTests(three: () => Three): void {
 
   it('a hold that is revoked while the buyer pays is refunded, and the other lines stay [U10]', async () => {
     const { sud, nord, est } = three()
+    await until(async () => (await nord.partner('sud'))?.isReachable === true)
     const [freed, kept] = [await nord.offer(), await est.offer()]
     const buyer = await buyerWith(sud, [freed, kept])
     const { id, pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
