@@ -413,9 +413,11 @@ describe('purchases', () => {
   test('reserve, confirm: sales, counts, the right to vote', async () => {
     const { id } = await putUp({ sellerId: 50, name: 'Clock', price: usd(900) })
     const reserved = await reserve('clock', id, 2, 1000)
-    expect(reserved).toMatchObject({
+    const line = { itemId: id, sellerId: 50, name: 'Clock', quantity: 2, price: usd(900) }
+    expect(reserved).toEqual({
       state: 'HELD',
-      lines: [{ itemId: id, sellerId: 50, name: 'Clock', quantity: 2, price: usd(900) }],
+      lines: [{ ...line, soldBy: '', idAtPartner: '' }],
+      month: '',
       replayed: false,
     })
     expect(await itemNow(id)).toMatchObject({ quantity: 3, version: 1 })
@@ -492,7 +494,12 @@ describe('purchases', () => {
     expect(await release('back')).toMatchObject({ state: 'RELEASED' })
     expect(await itemNow(id)).toMatchObject({ quantity: 3 })
     expect(await refusal(confirm('back'))).toMatchObject({ code: 'ILLEGAL_TRANSITION' })
-    expect(await release('never')).toMatchObject({ state: 'RELEASED', lines: [], replayed: false })
+    expect(await release('never')).toEqual({
+      state: 'RELEASED',
+      lines: [],
+      month: '',
+      replayed: false,
+    })
     expect(await refusal(reserve('never', id))).toMatchObject({ code: 'PURCHASE_ABANDONED' })
     expect(await refusal(confirm('unheard'))).toMatchObject({ code: 'PURCHASE_NOT_FOUND' })
   })
