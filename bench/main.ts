@@ -6,6 +6,7 @@ import { Command } from 'commander'
 import { broadcastBench } from './broadcast.ts'
 import { positive, positives, someOf, untilInterrupted, writeReport } from './command-line.ts'
 import { datagramsBench } from './datagrams/command.ts'
+import { failuresBench } from './failures/command.ts'
 import { feedBench } from './marketplace/feed.ts'
 import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
@@ -60,6 +61,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .action(async (flags: MarketplaceFlags) => {
       process.exitCode = await untilInterrupted((signal) => measureMarketplace(flags, signal))
     })
+    .addCommand(failuresBench())
     .addCommand(idleBench())
     .addCommand(feedBench())
     .addCommand(spikeBench())

@@ -82,6 +82,11 @@ export class Crowd {
     return { summary, elections, processorUse, contextSwitches }
   }
 
+  /** The server that each client uses at the moment, in the order of their logins. */
+  servers(): string[] {
+    return this.#clients.map(({ server }) => server)
+  }
+
   close(): void {
     for (const client of this.#clients) client.close()
   }

@@ -1,0 +1,98 @@
+/**
+ * `./agora bench failures`: throughput and response time while nothing, two servers, a follower or
+ * the leader fails. The conditions take turns, because the speed of a machine changes by the minute.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Command } from 'commander'
+import { seededRandom, shuffled } from '../../common/random.ts'
+import { seed } from '../../launcher/demo/seed.ts'
+import { killProcess } from '../../launcher/processes/control.ts'
+import { becomesWhole } from '../../launcher/status/problems.ts'
+import { positive, positives, say, untilInterrupted, writeReport } from '../command-line.ts'
+import { NewCluster, type Target } from '../marketplace/cluster.ts'
+import { Crowd } from '../marketplace/crowd.ts'
+import { mixes } from '../marketplace/mixes.ts'
+import { setupsOf } from '../marketplace/setups.ts'
+import { type Condition, conditions, type Scene } from './conditions.ts'
+import { type FailureRun, formatFailures, openPage } from './report.ts'
+
+type Flags = {
+  readonly clients: readonly number[]
+  readonly repeat: number
+  readonly seconds: number
+  readonly warmUp: number
+  readonly basePort: number
+  readonly into?: string
+}
+
+const settleMs = 1_000
+const returnsWithinMs = 600_000
+
+export function failuresBench(): Command {
+  return new Command('failures')
+    .description('Measure while nothing, two servers, a follower or the leader fails.')
+    .option('--clients <list>', 'numbers of buyers, with as many sellers', positives, [1, 10, 100])
+    .option('--repeat <n>', 'runs of each condition and number', positive, 10)
+    .option('--seconds <n>', 'measured time of each run, from the failure on', positive, 5)
+    .option('--warm-up <n>', 'seconds before the first run of each number', positive, 20)
+    .option('--base-port <port>', 'first port of the new cluster', positive, 15_000)
+    .option('--into <page>', 'put the table and the pictures into this page: docs/evaluation.md')
+    .action(async (flags: Flags) => {
+      process.exitCode = await untilInterrupted((signal) => measureAndReport(flags, signal))
+    })
+}
+
+/** Resolves with the exit code: 1 if a call has failed. */
+async function measureAndReport(flags: Flags, signal: AbortSignal): Promise<number> {
+  const page = flags.into === undefined ? undefined : openPage(flags.into)
+  const [setup] = setupsOf({})
+  if (setup === undefined) throw new Error('this build is always a setup')
+  const cluster = new NewCluster(setup)
+  const runs: FailureRun[] = []
+  try {
+    say('Starting a marketplace ...')
+    const target = await cluster.start(flags.basePort, signal)
+    await seed({ ...target, servers: target.sellers })
+    for (const count of flags.clients)
+      runs.push(...(await measureLoad(target, count, flags, signal)))
+  } finally {
+    await cluster.remove()
+  }
+  writeReport(`${formatFailures(runs)}\n`, undefined)
+  await page?.write(runs)
+  return runs.some(({ summary }) => summary.errorCount > 0) ? 1 : 0
+}
+
+async function measureLoad(target: Target, count: number, flags: Flags, signal: AbortSignal) {
+  const load = `${count}+${count}`
+  const scene = { target, crowd: new Crowd(target), random: seededRandom(count) }
+  const runs: FailureRun[] = []
+  say(`${load}: warming up ...`)
+  await scene.crowd.gather(mixes.all, count, signal)
+  await scene.crowd.run({ warmUpMs: flags.warmUp * 1_000, measuredMs: 0, signal })
+  for (let round = 1; round <= flags.repeat; round += 1) {
+    // A restarted process is slow at first. That must not always hit the same condition.
+    for (const condition of shuffled(conditions, scene.random)) {
+      const summary = await measureOnce(condition, scene, flags.seconds * 1_000, signal)
+      const figures = `${summary.callsPerSecond.toFixed(0)} calls/s, ${summary.all.meanMs.toFixed(1)} ms`
+      say(`${load}, ${condition.name}, run ${round}: ${figures}`)
+      runs.push({ load, condition: condition.name, summary })
+    }
+  }
+  scene.crowd.close()
+  return runs
+}
+
+/** The victims die under load, at the start of the measured time, and stay down until its end. */
+async function measureOnce(condition: Condition, scene: Scene, forMs: number, signal: AbortSignal) {
+  const { cluster } = scene.target
+  const victims = await condition.victims(scene)
+  const measuredMs = (): Promise<void> => {
+    for (const name of victims) killProcess(cluster.directory, name)
+    return sleep(forMs, undefined, { signal })
+  }
+  const { summary } = await scene.crowd.run({ warmUpMs: settleMs, measuredMs, signal })
+  for (const name of victims) cluster.directory.release(name)
+  if (await becomesWhole(cluster, returnsWithinMs)) return summary
+  throw new Error(`The marketplace has not recovered after "${condition.name}".`)
+}

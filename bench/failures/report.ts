@@ -1,0 +1,119 @@
+/** The table and the pictures of `./agora bench failures`. */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { readText } from '../../platform/text-file.ts'
+import type { RunSummary } from '../measure.ts'
+import { drawChart } from '../picture.ts'
+import { describeMachine, table } from '../report.ts'
+import { conditions } from './conditions.ts'
+
+export type FailureRun = {
+  readonly load: string
+  readonly condition: string
+  readonly summary: RunSummary
+}
+
+type Figure = { readonly title: string; readonly of: (summary: RunSummary) => number }
+
+const figures = {
+  throughput: { title: 'Calls per second', of: ({ callsPerSecond }) => callsPerSecond },
+  'response-time': { title: 'Mean response time, ms', of: ({ all }) => all.meanMs },
+  'longest-gap': { title: 'Longest time without an answer, ms', of: (one) => one.longestGapMs },
+} satisfies Record<string, Figure>
+
+const loadsOf = (runs: readonly FailureRun[]) => [...new Set(runs.map(({ load }) => load))]
+
+const summariesOf = (runs: readonly FailureRun[], load: string, name: string): RunSummary[] =>
+  runs.flatMap((run) => (run.load === load && run.condition === name ? [run.summary] : []))
+
+const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0)
+const mean = (values: readonly number[]): number => sum(values) / values.length
+
+/** `mean ± standard deviation` of a sample. */
+function spread(values: readonly number[]): string {
+  const middle = mean(values)
+  const squares = sum(values.map((one) => (one - middle) ** 2))
+  const deviation = Math.sqrt(squares / Math.max(1, values.length - 1))
+  const digits = middle < 100 ? 1 : 0
+  return `${middle.toFixed(digits)} ± ${deviation.toFixed(digits)}`
+}
+
+export function formatFailures(runs: readonly FailureRun[]): string {
+  const rows = loadsOf(runs).flatMap((load) =>
+    conditions.map(({ name }) => {
+      const own = summariesOf(runs, load, name)
+      const spreads = Object.values(figures).map(({ of }) => spread(own.map(of)))
+      const errors = sum(own.map(({ errorCount }) => errorCount))
+      return [`${load}, ${name}`, String(own.length), ...spreads, String(errors)]
+    }),
+  )
+  const errors = new Set(runs.flatMap(({ summary }) => Object.keys(summary.errors)))
+  const header = [
+    'clients, condition',
+    'runs',
+    'calls/s',
+    'response ms',
+    'longest gap ms',
+    'errors',
+  ]
+  return [
+    `Machine (${new Date().toISOString().slice(0, 10)}): ${describeMachine()}.`,
+    table(header, rows),
+    ...(errors.size === 0 ? [] : [`Errors: ${[...errors].join(', ')}.`]),
+  ].join('\n\n')
+}
+
+/** One panel for each number of clients, because their figures are far apart. */
+function drawFigure(runs: readonly FailureRun[], { title, of }: Figure): Promise<string> {
+  const loads = loadsOf(runs)
+  const [width, height] = [900, 280]
+  const panel = width / loads.length
+  return drawChart(
+    {
+      title: { text: title, left: 8, top: 6, textStyle: { fontSize: 15 } },
+      legend: { top: 8, right: 8 },
+      grid: loads.map((_, n) => ({ left: n * panel + 52, width: panel - 68, top: 64, bottom: 32 })),
+      xAxis: loads.map((load, n) => ({
+        gridIndex: n,
+        type: 'category',
+        data: [`${load} clients`],
+      })),
+      yAxis: loads.map((_, n) => ({ gridIndex: n, type: 'value' })),
+      series: loads.flatMap((load, n) =>
+        conditions.map(({ name }) => {
+          const value = mean(summariesOf(runs, load, name).map(of))
+          const data = [Number(value.toFixed(value < 100 ? 1 : 0))]
+          const label = { show: true, position: 'top' } as const
+          return { name, type: 'bar', xAxisIndex: n, yAxisIndex: n, data, label } as const
+        }),
+      ),
+    },
+    { width, height },
+  )
+}
+
+const marks = ['<!-- bench failures: begin -->', '<!-- bench failures: end -->'] as const
+
+/** Throws at once if the page has no place for the results, and not after all the runs. */
+export function openPage(path: string): { write(runs: readonly FailureRun[]): Promise<void> } {
+  const around = (): readonly [string, string] => {
+    const text = readText(path)
+    const [from, to] = [text.indexOf(marks[0]), text.indexOf(marks[1])]
+    if (from < 0 || to < from) throw new Error(`${path} needs these lines:\n${marks.join('\n')}`)
+    return [text.slice(0, from + marks[0].length), text.slice(to)]
+  }
+  around()
+  return {
+    write: async (runs) => {
+      const parts = [formatFailures(runs)]
+      mkdirSync(join(dirname(path), 'pictures'), { recursive: true })
+      for (const [name, figure] of Object.entries(figures)) {
+        const file = `pictures/failures-${name}.svg`
+        writeFileSync(join(dirname(path), file), await drawFigure(runs, figure))
+        parts.push(`![${figure.title}](${file})`)
+      }
+      const [before, after] = around()
+      writeFileSync(path, [before, ...parts, after].join('\n\n'))
+    },
+  }
+}
