@@ -37,6 +37,18 @@ it('takes IPv6, names, comments and settings', () => {
   expect(settings).toEqual({ CORS_ORIGINS: 'https://shop.example' })
 })
 
+it('gives portals their ports, whichever others there are', () => {
+  const portals = 'a order-portal-1\nb order-portal-0\n'
+  const settings = clusterSettings(parseHosts(example + portals))
+  expect(settings).toMatchObject({ ORDER_PORTALS: 'b:5150,a:5155' })
+  expect(settings).not.toHaveProperty('ADMIN_PORTALS')
+  expect(clusterSettings(parseHosts(`${example}${portals}a admin-portal-0`))).toMatchObject({
+    ADMIN_PORTALS: 'a:5100',
+    ORDER_PORTALS: 'b:5150,a:5155',
+  })
+  expect(() => clusterSettings(parseHosts(`${example}a admin-portal-1`))).toThrow('Expected 0, 1')
+})
+
 it.each([
   ['10.10.1.1', 'Line 1 of the hosts file: "" is no process'],
   ['\n10.10.1.1 customers', 'Line 2 of the hosts file: "customers" is no process'],

@@ -4,6 +4,7 @@
  */
 import { parseHostPort } from '../../common/host-port.ts'
 import { type Group, localAddresses } from '../../launcher/cluster/plan.ts'
+import { type PortalKind, portalVariables } from '../../partners/config.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
 
 export type Host = {
@@ -13,6 +14,8 @@ export type Host = {
   readonly group: Group | 'client'
   /** The id of a replica, or the number of a server. */
   readonly number: number
+  /** Of a portal. */
+  readonly kind?: PortalKind
 }
 
 export type HostsFile = {
@@ -49,6 +52,10 @@ function parseHost(line: string, where: string): Host {
   if (parseHostPort(`${address}:1`) === undefined) {
     throw new UsageError(`${where}: "${address}" is not the address of a machine.`)
   }
+  const [, kind, place] = /^(admin|order)-portal-(\d)$/.exec(name) ?? []
+  if (kind === 'admin' || kind === 'order') {
+    return { address, group: 'partners', number: Number(place), kind }
+  }
   const [, word = '', number] = /^([a-z]+)(?:-(\d{1,2}))?$/.exec(name) ?? []
   const group = groups.get(word)
   const isNumbered = group !== 'payment' && group !== 'client'
@@ -57,7 +64,7 @@ function parseHost(line: string, where: string): Host {
   }
   throw new UsageError(
     `${where}: "${name}" is no process. Expected customers-0, products-0, seller-0, buyer-0, ` +
-      'payment or client.',
+      'admin-portal-0, order-portal-0, payment or client.',
   )
 }
 
@@ -69,14 +76,7 @@ export function clusterSettings({ hosts, settings }: HostsFile): Record<string, 
     throw new UsageError(`The hosts file has no line for ${group}.`)
   }
   const numbers = (group: Group): number[] => members(group).map(({ number }) => number)
-  /** Servers are known by their place in the list. */
-  const count = (group: Group): number => {
-    const found = numbers(group)
-    if (found.every((number, index) => number === index)) return found.length
-    throw new UsageError(
-      `The hosts file numbers the ${group} ${found.join(', ')}. Expected 0, 1, 2 and so on.`,
-    )
-  }
+  const count = (group: Group): number => requireNumbered(members(group), group)
   const onLoopback = localAddresses({
     customers: numbers('customers'),
     products: numbers('products'),
@@ -92,10 +92,36 @@ export function clusterSettings({ hosts, settings }: HostsFile): Record<string, 
   }
   return {
     ...settings,
+    ...portalSettings(hosts),
     CUSTOMER_DBS: placed('CUSTOMER_DBS', 'customers'),
     PRODUCT_DBS: placed('PRODUCT_DBS', 'products'),
     SELLER_SERVERS: placed('SELLER_SERVERS', 'sellers'),
     BUYER_SERVERS: placed('BUYER_SERVERS', 'buyers'),
     PAYMENT_URL: placed('PAYMENT_URL', 'payment'),
   }
+}
+
+const firstPortalPorts: Readonly<Record<PortalKind, number>> = { admin: 5100, order: 5150 }
+
+/** Only for the kinds that the hosts file has. */
+function portalSettings(hosts: readonly Host[]): Record<string, string> {
+  const settings: Record<string, string> = {}
+  for (const kind of ['admin', 'order'] as const) {
+    const portals = hosts.filter((host) => host.kind === kind).sort((a, b) => a.number - b.number)
+    if (portals.length === 0) continue
+    requireNumbered(portals, `${kind} portals`)
+    settings[portalVariables[kind]] = portals
+      .map(({ address, number }) => `${address}:${firstPortalPorts[kind] + 5 * number}`)
+      .join(',')
+  }
+  return settings
+}
+
+/** Servers are known by their place in the list. Returns how many there are. */
+function requireNumbered(servers: readonly Host[], name: string): number {
+  const found = servers.map(({ number }) => number)
+  if (found.every((number, index) => number === index)) return found.length
+  throw new UsageError(
+    `The hosts file numbers the ${name} ${found.join(', ')}. Expected 0, 1, 2 and so on.`,
+  )
 }
