@@ -4,7 +4,9 @@ import type { EChartsOption } from 'echarts'
 /** They can be told apart with each kind of colour blindness (Okabe and Ito). */
 export const colours = ['#0072b2', '#009e73', '#e69f00', '#d55e00', '#cc79a7', '#56b4e9'] as const
 
+/** `title` is for those who cannot see it. */
 export async function drawChart(
+  title: string,
   chart: EChartsOption,
   size: { readonly width: number; readonly height: number },
 ): Promise<string> {
@@ -13,7 +15,9 @@ export async function drawChart(
   const drawing = init(null, null, { renderer: 'svg', ssr: true, ...size })
   try {
     drawing.setOption({ animation: false, backgroundColor: '#fff', color: [...colours], ...chart })
-    return drawing.renderToSVGString()
+    // Its only styles are for a mouse that points at something.
+    const svg = drawing.renderToSVGString().replace(/<style[\s\S]*<\/style>/, '')
+    return svg.replace('>', `><title>${title}</title>`)
   } finally {
     drawing.dispose()
   }

@@ -41,7 +41,7 @@ function familyProcessorMs(pid: number, all = readAll()): number {
   )
 }
 
-async function postmasterIn(dataDir: string): Promise<number | undefined> {
+export async function postmasterIn(dataDir: string): Promise<number | undefined> {
   const place = await findCluster(dataDir)
   return place && (await findPostmaster(place))?.pid
 }

@@ -4,7 +4,7 @@ import type { Measured } from './marketplace/crowd.ts'
 import { type ProcessorUse, totalMs } from './processor-time.ts'
 
 /** `side`: `this`, or the marketplace that it is compared with. */
-export type Run = Measured & { readonly load: string; readonly side: string }
+export type Run = Omit<Measured, 'toTheEnd'> & { readonly load: string; readonly side: string }
 
 export function describeMachine(): string {
   const [first] = cpus()

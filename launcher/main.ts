@@ -55,7 +55,7 @@ const addClusterCommand = (nameAndArguments: string, description: string): Comma
   program.command(nameAndArguments).description(description).addOption(dataDirOption())
 
 program.hook('preAction', (_, command) => {
-  if (['up', 'down', 'start-server-group', 'bench'].includes(command.name())) return
+  if (['up', 'down', 'start-server-group', 'bench', 'torture'].includes(command.name())) return
   const { dataDir } = command.optsWithGlobals()
   const first = firstOfTrial(dataDir || process.env.DATA_DIR || '.agora')
   if (first === undefined) return
@@ -287,6 +287,18 @@ program
   .action(async (words: string[]) => {
     const { runBench } = await import('../bench/main.ts')
     process.exitCode = await runBench(words)
+  })
+
+program
+  .command('torture')
+  .description('let clients trade while everything fails, and check what they were told')
+  .helpOption(false)
+  .allowUnknownOption()
+  .passThroughOptions()
+  .argument('[words...]')
+  .action(async (words: string[]) => {
+    const { runTorture } = await import('../test/torture/main.ts')
+    process.exitCode = await runTorture(words)
   })
 
 program.addHelpText(

@@ -26,10 +26,13 @@ const keepDirname = {
 const leaveOut = {
   name: 'leave out',
   setup({ onResolve }) {
-    onResolve({ filter: /\/(open-telemetry|bench\/main)\.ts$/ }, ({ path, resolveDir }) => ({
-      path: `../${relative(root, join(resolveDir, path)).replace(/ts$/, 'js')}`,
-      external: true,
-    }))
+    onResolve(
+      { filter: /\/(open-telemetry|(bench|torture)\/main)\.ts$/ },
+      ({ path, resolveDir }) => ({
+        path: `../${relative(root, join(resolveDir, path)).replace(/ts$/, 'js')}`,
+        external: true,
+      }),
+    )
   },
 }
 

@@ -91,8 +91,9 @@ async function measureOnce(condition: Condition, scene: Scene, forMs: number, si
     for (const name of victims) killProcess(cluster.directory, name)
     return sleep(forMs, undefined, { signal })
   }
-  const { summary } = await scene.crowd.run({ warmUpMs: settleMs, measuredMs, signal })
+  const { summary, toTheEnd } = await scene.crowd.run({ warmUpMs: settleMs, measuredMs, signal })
+  const { all, errors, errorCount } = toTheEnd
   for (const name of victims) cluster.directory.release(name)
-  if (await becomesWhole(cluster, returnsWithinMs)) return summary
+  if (await becomesWhole(cluster, returnsWithinMs)) return { ...summary, all, errors, errorCount }
   throw new Error(`The marketplace has not recovered after "${condition.name}".`)
 }

@@ -18,6 +18,7 @@ type Figure = { readonly title: string; readonly of: (summary: RunSummary) => nu
 const figures = {
   throughput: { title: 'Calls per second', of: ({ callsPerSecond }) => callsPerSecond },
   'response-time': { title: 'Mean response time, ms', of: ({ all }) => all.meanMs },
+  'slowest-call': { title: 'The slowest call, ms', of: ({ all }) => all.worstMs },
   'longest-gap': { title: 'Longest time without an answer, ms', of: (one) => one.longestGapMs },
 } satisfies Record<string, Figure>
 
@@ -53,6 +54,7 @@ export function formatFailures(runs: readonly FailureRun[]): string {
     'runs',
     'calls/s',
     'response ms',
+    'slowest ms',
     'longest gap ms',
     'errors',
   ]
@@ -69,6 +71,7 @@ function drawFigure(runs: readonly FailureRun[], { title, of }: Figure): Promise
   const [width, height] = [900, 280]
   const panel = width / loads.length
   return drawChart(
+    title,
     {
       title: { text: title, left: 8, top: 6, textStyle: { fontSize: 15 } },
       legend: { top: 8, right: 8 },

@@ -19,6 +19,8 @@ import type { Mix, Task } from './mixes.ts'
 /** All in the measured time. */
 export type Measured = {
   readonly summary: RunSummary
+  /** With the calls that were still under way at its end. Among them may be the slowest. */
+  readonly toTheEnd: Pick<RunSummary, 'all' | 'errors' | 'errorCount'>
   readonly elections: number
   /** Empty if it is not known. */
   readonly processorUse: ProcessorUse
@@ -78,8 +80,9 @@ export class Crowd {
     this.#isRunning = false
     while (this.#waiting.length < this.#clients.length) await sleep(10)
     signal.throwIfAborted()
+    const toTheEnd = this.#recorder.summary()
     const elections = (await this.#target.elections()) - electionsBefore
-    return { summary, elections, processorUse, contextSwitches }
+    return { summary, toTheEnd, elections, processorUse, contextSwitches }
   }
 
   /** The server that each client uses at the moment, in the order of their logins. */

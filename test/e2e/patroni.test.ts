@@ -1,12 +1,7 @@
-/** A short `npm run drill:patroni`. */
-import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterAll, expect, it } from 'vitest'
-import { assetPath } from '../../platform/assets.ts'
-import type { DrillReport } from '../drill/drill.ts'
-import { whyNoPatroni } from '../drill/patroni.ts'
+/** A short `./agora torture --patroni`. */
+import { expect, it } from 'vitest'
+import { whyNoPatroni } from '../torture/cluster/patroni.ts'
+import { torture } from '../torture/for-tests.ts'
 
 const missing = whyNoPatroni()
 if (missing !== undefined) {
@@ -16,24 +11,11 @@ if (missing !== undefined) {
 `)
 }
 
-const folder = mkdtempSync(join(tmpdir(), 'agora-patroni-report-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
-
 it.skipIf(missing !== undefined)(
   'a marketplace on a highly available PostgreSQL loses and doubles nothing when the primary dies',
-  () => {
-    const file = join(folder, 'report.json')
-    const times = ['--settle-within', '300', '--pause-max', '300']
-    const words = [assetPath('dist/test/drill/main.js'), '--patroni', '1', ...times]
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      [...words, '--seed', '1', '--report', file],
-      { encoding: 'utf8' },
-    )
-    expect(status, stdout + stderr).toBe(0)
-    const report = JSON.parse(readFileSync(file, 'utf8')) as DrillReport
-    expect(report.wrong).toEqual([])
-    expect(report.completed).toBeGreaterThanOrEqual(10)
-    expect(report.faults.map(({ kind }) => kind)).toEqual(['primary'])
+  async () => {
+    const { figures, faults } = await torture(['--patroni', '1', '--seed', '1'])
+    expect(figures.purchases).toBeGreaterThanOrEqual(10)
+    expect(faults.map(({ kind }) => kind)).toEqual(['primary'])
   },
 )

@@ -1,26 +1,23 @@
 /** Somebody sets the clocks of all machines while people trade. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { assetPath } from '../../platform/assets.ts'
+import { WrongClock } from '../torture/cluster/settings.ts'
 import { until } from '../until.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { goodCard, lamp, newBuyer, newSeller, password, uniqueName } from './people.ts'
 
 const hourMs = 3_600_000
 const folder = mkdtempSync(join(tmpdir(), 'agora-clock-'))
-const clockFile = join(folder, 'clock')
-const setClocks = (aheadMs: number): void => writeFileSync(clockFile, String(aheadMs))
+const clock = new WrongClock(join(folder, 'clock'))
+const setClocks = (aheadMs: number): void => clock.set({ aheadMs })
 let cluster: TestCluster
 
 beforeAll(async () => {
-  setClocks(0)
   const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '2']
   const environment = {
-    CLOCK_FILE: clockFile,
-    NODE_OPTIONS: `--import ${pathToFileURL(assetPath('test/e2e/set-clock.mjs')).href}`,
+    ...clock.environment,
     RATE_LIMIT_FAILED_LOGINS: '2',
     RATE_LIMIT_WINDOW_SECONDS: '10',
   }

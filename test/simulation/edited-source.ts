@@ -37,7 +37,7 @@ export async function importEdited<Module>(
     for (const part of ['common', 'replication', 'package.json']) {
       cpSync(join(root, part), join(copy, part), { recursive: true })
     }
-    for (const edit of edits) apply(edit, join(copy, dirname(core)))
+    for (const edit of edits) applyEdit(edit, join(copy, dirname(core)))
     compile(copy, core)
     const compiled = join(copy, 'dist', core.replace(/\.ts$/, '.js'))
     return (await import(pathToFileURL(compiled).href)) as Module
@@ -46,7 +46,7 @@ export async function importEdited<Module>(
   }
 }
 
-function apply({ file, find, replace }: SourceEdit, folder: string): void {
+export function applyEdit({ file, find, replace }: SourceEdit, folder: string): void {
   const path = join(folder, file)
   const parts = readFileSync(path, 'utf8').split(find)
   if (parts.length !== 2) {

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import type { FeedDrillReport } from '../../drill/feed/main.ts'
+import type { FeedDrillReport } from '../../feed-drill/main.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'agora-drill-report-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
@@ -13,7 +13,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 it('orders, stock and the copies of all readers are right after kills of every kind [N1, N2, N6, N7, N8, O11]', () => {
   const file = join(folder, 'report.json')
   const flags = ['--seed', '1', '--minutes', '0', '--replicas', '3', '--report', file]
-  const program = assetPath('dist/test/drill/feed/main.js')
+  const program = assetPath('dist/test/feed-drill/main.js')
   const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...flags], {
     encoding: 'utf8',
   })

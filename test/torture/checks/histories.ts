@@ -1,0 +1,28 @@
+/** The checks that need nothing but what clients have seen. They also run during the faults. */
+import type { Everybody } from '../clients/everybody.ts'
+import type { AnyKey } from '../clients/key.ts'
+import { type Check, counted } from './check.ts'
+
+export function checkHistories({ items, carts, sessions }: Everybody): Check[] {
+  const { live, ended } = sessions.leftAlone
+  const ofSessions = ofKeys('Sessions end where they should', sessions.keys, 'sessions')
+  return [
+    ofKeys('Items are linearizable', items.keys, 'items'),
+    ofKeys('Carts are linearizable', carts.keys, 'carts'),
+    {
+      ...ofSessions,
+      covered: `${ofSessions.covered}; left alone, ${live} lived on and ${ended} expired`,
+    },
+    {
+      claim: 'A repeated write gets its first answer',
+      covered: counted(items.repeats.count + carts.repeats.count, 'repeats, up to minutes later'),
+      findings: [...items.repeats.findings, ...carts.repeats.findings],
+    },
+  ]
+}
+
+function ofKeys(claim: string, keys: readonly AnyKey[], name: string): Check {
+  const operations = keys.reduce((sum, key) => sum + key.operations.length, 0)
+  const covered = `${counted(operations, 'operations')} on ${counted(keys.length, name)}`
+  return { claim, covered, findings: keys.flatMap((key) => key.findings()) }
+}

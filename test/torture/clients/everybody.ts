@@ -1,0 +1,53 @@
+/** Gathers all clients of a torture run, and lets them work until it ends. */
+import type { TortureCluster } from '../cluster/cluster.ts'
+import type { FaultRecord } from '../faults/schedule.ts'
+import { type Consortium, openConsortium } from './consortium.ts'
+import { type Contention, contendForCarts, contendForItems } from './contention.ts'
+import { type Market, type MarketSize, openMarket } from './market.ts'
+import { newPerson, type Round, type Stage } from './people.ts'
+import { Sessions } from './sessions.ts'
+import { openTrade, type Trade } from './trade.ts'
+
+export type Everybody = {
+  readonly market: Market
+  readonly trade: Trade
+  readonly consortium: Consortium
+  readonly items: Contention
+  readonly carts: Contention
+  readonly sessions: Sessions
+  /** Rejects when a call had no outcome, or an impossible one. Otherwise it never settles. */
+  readonly failed: Promise<never>
+  /** Resolves when all have finished their round. */
+  stop(): Promise<void>
+}
+
+/** `faults` grows during the run. */
+export async function gatherEverybody(
+  cluster: TortureCluster,
+  stage: Stage & MarketSize,
+  faults: readonly FaultRecord[],
+): Promise<Everybody> {
+  const market = await openMarket(newPerson(stage))
+  const trade = await openTrade(market.online, newPerson(stage))
+  const consortium = await openConsortium(cluster.neighbour.report, newPerson(stage))
+  const items = await contendForItems(newPerson(stage))
+  const carts = await contendForCarts(newPerson(stage))
+  const sessions = new Sessions(newPerson(stage), faults)
+  const rounds = [market, trade, consortium, items, carts].flatMap((some) => some.rounds)
+  rounds.push(...(await sessions.open()))
+
+  let isStopped = false
+  const work = async (round: Round): Promise<void> => {
+    while (!isStopped) await round()
+  }
+  const working = Promise.all(rounds.map(work))
+  const failed = new Promise<never>((_, reject) => working.catch(reject))
+  failed.catch(() => {
+    isStopped = true
+  })
+  const stop = async (): Promise<void> => {
+    isStopped = true
+    await working
+  }
+  return { market, trade, consortium, items, carts, sessions, failed, stop }
+}

@@ -1,0 +1,37 @@
+/** The machines of a torture run, and their hosts file (see deploy/cloudlab/hosts.example). */
+import type { Settings } from './settings.ts'
+
+/** The processes of each machine, as the hosts file names them. The clients are on the last one. */
+export type Layout = readonly (readonly string[])[]
+
+const oneEach = (group: string, count: number): string[][] =>
+  Array.from({ length: count }, (_, number) => [`${group}-${number}`])
+
+export const layouts = {
+  /** Machines that run a bit of everything. */
+  small: [
+    ['customers-0', 'products-0', 'seller-0', 'buyer-0', 'order-portal-0'],
+    ['customers-1', 'products-1', 'seller-1', 'buyer-1'],
+    ['customers-2', 'products-2', 'payment', 'order-portal-1'],
+    ['client'],
+  ],
+  /** 22 machines: one for each process, and one for the clients. */
+  full: [
+    ...oneEach('customers', 5),
+    ...oneEach('products', 5),
+    ...oneEach('seller', 4),
+    ...oneEach('buyer', 4),
+    ...oneEach('order-portal', 2),
+    ['payment'],
+    ['client'],
+  ],
+} satisfies Record<string, Layout>
+
+export function hostsFile(
+  layout: Layout,
+  addresses: readonly string[],
+  settings: Settings,
+): string {
+  const lines = layout.flatMap((names, n) => names.map((name) => `${addresses[n]} ${name}`))
+  return [...lines, ...Object.entries(settings).map((setting) => setting.join('=')), ''].join('\n')
+}

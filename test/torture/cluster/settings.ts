@@ -1,0 +1,38 @@
+/** How a marketplace under torture differs from one with the default settings. */
+import { writeFileSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
+import { generousLimits } from '../../../bench/marketplace/cluster.ts'
+import { assetPath } from '../../../platform/assets.ts'
+
+export type Settings = Readonly<Record<string, string>>
+
+export const partnerKey = 'the-key-of-all-partners'
+
+export const tortureSettings: Settings = {
+  ...generousLimits,
+  // Clients log in all the time, and leave sessions behind on purpose.
+  ARGON2_MEMORY_KIB: '1024',
+  SESSIONS_MAX: '0',
+  // So that purchases wait in the queue, too.
+  PURCHASES_AT_ONCE: '2',
+  GROUP_CHECK_INTERVAL_MS: '60000',
+  PARTNER_KEYS: partnerKey,
+}
+
+/** The clock of all Node.js processes that are started with `environment`. */
+export class WrongClock {
+  readonly environment: Settings
+  readonly #file: string
+
+  constructor(file: string) {
+    this.#file = file
+    const preload = pathToFileURL(assetPath('test/set-clock.mjs')).href
+    this.environment = { CLOCK_FILE: file, NODE_OPTIONS: `--import ${preload}` }
+    this.set({})
+  }
+
+  /** Processes notice it within a quarter of a second. */
+  set({ aheadMs = 0, speed = 1 }: { readonly aheadMs?: number; readonly speed?: number }): void {
+    writeFileSync(this.#file, `${aheadMs} ${speed}`)
+  }
+}

@@ -1,0 +1,102 @@
+/**
+ * `./agora torture`: starts a marketplace, tortures it (run.ts), and reports. With --plant it first
+ * starts itself again in an edited copy of the project, and with --hosts in a network namespace.
+ */
+import { basename, join } from 'node:path'
+import { namespacesOf } from '../../bench/corosync/namespaces.ts'
+import { assetPath } from '../../platform/assets.ts'
+import type { TortureCluster } from './cluster/cluster.ts'
+import { layouts } from './cluster/layout.ts'
+import { moveLogs } from './cluster/logs.ts'
+import { startMachines } from './cluster/machines.ts'
+import { runInside, whyNoHosts } from './cluster/namespaces.ts'
+import { startOnOneMachine } from './cluster/one-machine.ts'
+import { whyNoPatroni } from './cluster/patroni.ts'
+import { startOnPatroni } from './cluster/patroni-cluster.ts'
+import { tortureSettings } from './cluster/settings.ts'
+import { commandOf, type Flags, parseFlags } from './command-line.ts'
+import { kindNames, kindsAnywhere } from './faults/kinds.ts'
+import { runWithBug } from './planted.ts'
+import { findingsOf, terminalReport, writeReports } from './report/report.ts'
+import { Torture } from './run.ts'
+import { soakSettings } from './soak/soak.ts'
+
+const exitCodes = { nothingFound: 0, wrong: 1, cannotRun: 2, stopped: 130 }
+
+/** Resolves with the exit code. The caller must exit, because clients may still be at work. */
+export async function runTorture(words: readonly string[]): Promise<number> {
+  const flags = parseFlags(words)
+  const obstacle = whyNot(flags)
+  if (obstacle !== undefined) {
+    console.error(obstacle)
+    return exitCodes.cannotRun
+  }
+  const again = ['torture', ...words, '--seed', String(flags.seed)]
+  if (flags.plant !== undefined && !flags.planted) {
+    console.log(`Planting the bug ${flags.plant} in a copy of the project ...`)
+    return await runWithBug(flags.plant, [...again, '--planted'])
+  }
+  if (flags.hosts !== undefined && flags.inside === undefined) {
+    const agora = [process.execPath, assetPath('dist/launcher/main.js')]
+    return await runInside(layouts[flags.hosts], [...agora, ...again])
+  }
+  return await torture(flags, commandOf(words, flags))
+}
+
+function whyNot({ hosts, patroni, faults = [], plant, soak }: Flags): string | undefined {
+  if (hosts !== undefined) {
+    const reason = whyNoHosts()
+    return reason && `--hosts does not work here: ${reason}. Without it, fewer things fail.`
+  }
+  const impossible = faults.filter((name) => !kindsAnywhere.includes(name))
+  if (impossible.length > 0) return `These faults need --hosts: ${impossible.join(', ')}.`
+  if (plant === 'not-durable') return 'Only a power cut shows this bug, and that needs --hosts.'
+  if (soak && process.platform !== 'linux') return '--soak needs Linux.'
+  const missing = patroni === undefined ? undefined : whyNoPatroni()
+  return missing && `--patroni needs other programs: ${missing}`
+}
+
+async function torture(flags: Flags, command: string): Promise<number> {
+  const { seed, hosts, out } = flags
+  const place = hosts === undefined ? 'one machine' : `${layouts[hosts].length} machines`
+  let isStopped = false
+  const stopped = new Promise<void>((resolve) => {
+    for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, () => resolve())
+  }).then(() => {
+    isStopped = true
+    console.log('Stopping ...')
+  })
+  console.log(`Seed ${seed}. Starting a marketplace on ${place}, and a small one beside it ...`)
+  if (hosts === undefined && !flags.patroni && !flags.soak) {
+    const missing = kindNames.filter((name) => !kindsAnywhere.includes(name))
+    console.log(`NOT TRIED without --hosts: ${missing.join(', ')}.`)
+  }
+  const cluster = await startCluster(flags)
+  try {
+    if (isStopped) return exitCodes.stopped
+    console.log(
+      flags.soak ? 'The soak begins.' : 'Trading begins. Faults are told when they are over.',
+    )
+    const run = await new Torture(cluster, flags).run(stopped)
+    const isWrong = findingsOf(run).length > 0
+    await writeReports(run, { seed, place, command }, out)
+    if (isWrong || flags.keepLogs) {
+      const logs = join(out, `logs-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}`)
+      cluster.saveLogs(logs)
+      moveLogs(cluster.neighbour.report.dataDir, join(logs, 'neighbour'))
+    }
+    console.log(`\n${terminalReport(run, { seed, place, command }, out)}`)
+    if (isWrong) return exitCodes.wrong
+    return run.isComplete ? exitCodes.nothingFound : exitCodes.stopped
+  } finally {
+    await cluster.remove()
+  }
+}
+
+function startCluster({ hosts, inside, patroni, soak }: Flags): Promise<TortureCluster> {
+  const settings = { ...tortureSettings, ...(soak && soakSettings) }
+  if (patroni !== undefined) return startOnPatroni(patroni, settings)
+  if (hosts === undefined || inside === undefined) return startOnOneMachine(settings)
+  const layout = layouts[hosts]
+  return startMachines(namespacesOf(basename(inside), layout.length), layout, inside, settings)
+}

@@ -1,0 +1,171 @@
+/**
+ * A torture run on a cluster: clients work, faults happen, and the checks follow. The seed decides
+ * what happens. The timing of the machine decides in which order.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { seededRandom } from '../../common/random.ts'
+import { until } from '../until.ts'
+import { audit } from './checks/audit.ts'
+import { type Check, counted } from './checks/check.ts'
+import { checkHistories } from './checks/histories.ts'
+import { checkLogs } from './checks/logs.ts'
+import { longestPauses, outagesOf, tooLong } from './checks/pauses.ts'
+import { type Everybody, gatherEverybody } from './clients/everybody.ts'
+import { History, type RecordedCall } from './clients/history.ts'
+import { readRows, type TortureCluster } from './cluster/cluster.ts'
+import { kindsFor } from './faults/kinds.ts'
+import { causeFaults, type FaultRecord, textOf } from './faults/schedule.ts'
+import { Soak, type SoakResult } from './soak/soak.ts'
+
+export type RunOptions = {
+  readonly seed: number
+  readonly buyers: number
+  readonly tills: number
+  /** How long there are faults, at least. */
+  readonly minutes: number
+  /** Calls per second of all clients together, at most. */
+  readonly rate?: number
+  /** The names of kinds of faults. Default: all that this cluster can have. */
+  readonly faults?: readonly string[]
+  readonly soak?: true
+  /** In seconds: how long a fault lasts at most, and the limits of two checks. */
+  readonly faultMax: number
+  readonly settleWithin: number
+  readonly pauseMax: number
+}
+
+/** Times are those of performance.now(). */
+export type Run = {
+  readonly startMs: number
+  /** When the clients stopped. */
+  readonly endMs: number
+  readonly calls: readonly RecordedCall[]
+  readonly faults: readonly FaultRecord[]
+  readonly checks: readonly Check[]
+  /** False if a finding or the user has ended it before the audit. */
+  readonly isComplete: boolean
+  readonly figures: Readonly<Record<string, number>>
+  readonly soak: SoakResult | undefined
+}
+
+/** Without purchases a run proves nothing, so trading goes on until there are so many. */
+const purchasesMin = 10
+const lookEveryMs = 10_000
+
+export class Torture {
+  readonly #cluster: TortureCluster
+  readonly #options: RunOptions
+  readonly #history = new History()
+  readonly #faults: FaultRecord[] = []
+  readonly #soak: Soak | undefined
+  #startMs = 0
+  #endMs: number | undefined
+
+  constructor(cluster: TortureCluster, options: RunOptions) {
+    this.#cluster = cluster
+    this.#options = options
+    this.#soak = options.soak && new Soak(cluster, this.#history)
+  }
+
+  /** Ends early at the first finding, and when `stopped` resolves. The caller must then exit. */
+  async run(stopped: Promise<unknown>): Promise<Run> {
+    const { seed, buyers, tills, rate = Infinity } = this.#options
+    const [cluster, history] = [this.#cluster, this.#history]
+    const stage = { report: cluster.report, history, random: seededRandom(seed), buyers, tills }
+    const everybody = await gatherEverybody(cluster, stage, this.#faults)
+    history.callsPerSecondMax = rate
+    this.#startMs = performance.now()
+    const failures: string[] = []
+    const audited = await Promise.race([
+      this.#tradeAndAudit(everybody),
+      this.#untilFinding(everybody),
+      stopped.then(() => undefined),
+      everybody.failed,
+    ]).catch(
+      (error: unknown) => void failures.push(error instanceof Error ? error.message : `${error}`),
+    )
+    this.#endMs ??= performance.now()
+    const recovery = {
+      claim: 'Every fault is overcome, and every answer is a possible one',
+      covered: counted(this.#faults.length, 'faults'),
+      findings: failures.map((text) => ({ text })),
+    }
+    const checks = [...checkHistories(everybody), ...(audited?.checks ?? []), recovery]
+    checks.push(await checkLogs(cluster))
+    const soak = await this.#soak?.finish({ isComplete: audited !== undefined })
+    everybody.market.stores.street.close()
+    return {
+      ...{ startMs: this.#startMs, endMs: this.#endMs, calls: history.calls, faults: this.#faults },
+      checks: [...checks, ...(soak?.checks ?? [])],
+      isComplete: audited !== undefined,
+      figures: audited?.figures ?? {},
+      soak,
+    }
+  }
+
+  async #untilFinding(everybody: Everybody): Promise<undefined> {
+    for (;;) {
+      await sleep(lookEveryMs, undefined, { ref: false })
+      // The audit is worth waiting for.
+      if (this.#endMs !== undefined) continue
+      const checks = [...checkHistories(everybody), await checkLogs(this.#cluster)]
+      if (checks.some(({ findings }) => findings.length > 0)) return undefined
+    }
+  }
+
+  async #tradeAndAudit(everybody: Everybody) {
+    const { settleWithin, rate } = this.#options
+    const { market, items, carts, sessions } = everybody
+    const endAtMs = this.#startMs + 60_000 * this.#options.minutes
+    await (this.#soak?.watchUntil(endAtMs, rate) ?? this.#causeFaultsUntil(endAtMs))
+    const calmSinceUnixMs = await this.#groupTimeMs()
+    const bought = () => market.attempts.filter(({ called }) => called.outcome.ok).length
+    await until(() => bought() >= purchasesMin, `${purchasesMin} purchases are made`)
+    this.#history.callsPerSecondMax = Infinity
+    await everybody.stop()
+    this.#endMs = performance.now()
+    console.log('The clients have stopped. Checking ...')
+    const pauses = this.#checkPauses()
+    const { calls } = this.#history
+    const times = { calmSinceUnixMs, settleWithinMs: 1_000 * settleWithin }
+    const last = async (): Promise<void> => {
+      for (const some of [items, carts, sessions]) await some.finish()
+    }
+    const [{ checks, figures }] = await Promise.all([
+      audit(this.#cluster, everybody, { ...times, calls }),
+      last(),
+    ])
+    return { checks: [...checks, pauses], figures }
+  }
+
+  #causeFaultsUntil(endAtMs: number): Promise<void> {
+    const { seed, faults, faultMax } = this.#options
+    return causeFaults(this.#cluster, seededRandom(seed + 1), {
+      kinds: kindsFor(this.#cluster).filter(({ name }) => faults?.includes(name) ?? true),
+      timeline: this.#faults,
+      isEnough: () => this.#endMs !== undefined || performance.now() >= endAtMs,
+      onEnd: (fault) => console.log(textOf(fault, this.#startMs)),
+      lastsMaxMs: 1_000 * Math.max(1, Math.round(faultMax)),
+    })
+  }
+
+  /** It stays ahead of the clocks once these have been ahead. Else it is a few seconds behind. */
+  async #groupTimeMs(): Promise<number> {
+    const [row] = await readRows(this.#cluster, 'customers', 'SELECT unix_ms FROM state.group_time')
+    return Math.max(Date.now(), Number(row?.unix_ms))
+  }
+
+  #checkPauses(): Check {
+    const { pauseMax } = this.#options
+    const outages = outagesOf(this.#faults, this.#cluster.processes())
+    const longestMs = longestPauses(this.#history.calls, outages)
+    const outagesMs = outages.reduce((sum, { fromMs, untilMs }) => sum + untilMs - fromMs, 0)
+    const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`
+    const longest = seconds(Math.max(...Object.values(longestMs)))
+    return {
+      claim: `Nobody waits ${pauseMax} s while enough processes work`,
+      covered: `the longest wait was ${longest}; too few worked for ${seconds(outagesMs)}`,
+      findings: tooLong(longestMs, 1_000 * pauseMax).map((text) => ({ text })),
+    }
+  }
+}
