@@ -39,10 +39,9 @@ export class Ledger<LineRecord> {
     const file = await open(path, 'a+', 0o600)
     try {
       const { records, soundBytes, bytes } = parseLines<LineRecord>(await file.readFile(), path)
-      if (soundBytes < bytes) {
-        await file.truncate(soundBytes)
-        await file.sync()
-      }
+      if (soundBytes < bytes) await file.truncate(soundBytes)
+      // The last process may have died before its fsync. We are about to answer from its records.
+      await file.sync()
       await syncDirectory(dirname(path))
       return { ledger: new Ledger(file, failed), records }
     } catch (error) {

@@ -5,12 +5,16 @@ import { afterAll, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
 import { ClusterDirectory } from '../../launcher/cluster/directory.ts'
 import { readMemberChanges, writeMemberChange } from '../../launcher/cluster/member-changes.ts'
+import { Ledger } from '../../payment-soap/ledger.ts'
 import { linkCluster } from '../../platform/postgres/embedded/cluster-location.ts'
 import { buildOnce } from '../../platform/postgres/embedded/installation.ts'
 import { mountFailingDisk } from '../power-cut.ts'
 
 const disk = mountFailingDisk()
-afterAll(() => disk?.unmount())
+const ledgerDisk = mountFailingDisk()
+afterAll(() => {
+  for (const one of [disk, ledgerDisk]) one?.unmount()
+})
 
 it.runIf(disk)('keeps the small files that a cluster cannot do without', async () => {
   const { path = '', cutPower = () => '' } = disk ?? {}
@@ -32,3 +36,15 @@ it.runIf(disk)('keeps the small files that a cluster cannot do without', async (
   expect(await readFile(join(after, 'cluster.owner'), 'utf8')).toBe(path)
   expect(await readFile(join(after, 'template', 'base', 'PG_VERSION'), 'utf8')).toBe('17')
 })
+
+it.runIf(ledgerDisk)(
+  'keeps a payment that a killed process had written, once it is told',
+  async () => {
+    const { path = '', cutPower = () => '' } = ledgerDisk ?? {}
+    await writeFile(join(path, 'ledger'), '{"reference":"p1"}\n')
+    const { ledger, records } = await Ledger.open(join(path, 'ledger'), expect.fail as () => never)
+    await ledger.close()
+    expect(records).toEqual([{ reference: 'p1' }])
+    expect(await readFile(join(cutPower(), 'ledger'), 'utf8')).toBe('{"reference":"p1"}\n')
+  },
+)
