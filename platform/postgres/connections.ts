@@ -1,5 +1,5 @@
 /** The settings of this process's database connections. They do not depend on the environment. */
-import pg, { type ClientConfig } from 'pg'
+import pg, { type ClientBase, type ClientConfig, type Pool, type PoolConfig } from 'pg'
 
 export type ConnectOptions = {
   /** 'off': a commit returns before it is durable. A crash loses the latest commits, in order. */
@@ -76,6 +76,18 @@ export function clientConfig(
     password: '',
     ssl: false,
   }
+}
+
+/**
+ * `check` may refuse a new connection. A pool listens for errors only on its idle connections. On
+ * one that somebody has taken out, an error would be uncaught, and stop the process.
+ */
+export function newPool(config: PoolConfig, check: (client: ClientBase) => Promise<void>): Pool {
+  const onConnect = (client: ClientBase): Promise<void> => {
+    client.on('error', () => {}) // Its next query fails, too.
+    return check(client)
+  }
+  return new pg.Pool({ ...config, onConnect })
 }
 
 /** Parameters of a URL that pg would use instead of our settings, on which durability depends. */

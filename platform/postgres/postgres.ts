@@ -6,7 +6,13 @@ import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg, { type Client, type Pool } from 'pg'
 import type { Logger } from 'pino'
-import { applicationName, clientConfig, type ConnectOptions, type Target } from './connections.ts'
+import {
+  applicationName,
+  clientConfig,
+  newPool,
+  type ConnectOptions,
+  type Target,
+} from './connections.ts'
 import { type DiskWatch, explainFailure, watchDisk } from './disk-space.ts'
 import {
   type EmbeddedServer,
@@ -133,12 +139,9 @@ function assemble(options: PostgresOptions, { target, lock, watch, server }: Par
       return client
     },
     pool(name, size, connectOptions) {
-      const pool = new pg.Pool({
-        ...clientConfig(target, applicationName(runtimeName, name), connectOptions),
-        max: size,
-        idleTimeoutMillis: 60_000,
-        onConnect: (client) => lock.check(client),
-      })
+      const config = clientConfig(target, applicationName(runtimeName, name), connectOptions)
+      const limits = { max: size, idleTimeoutMillis: 60_000 }
+      const pool = newPool({ ...config, ...limits }, (client) => lock.check(client))
       pool.on('error', (error) => {
         if (!isStopping) logger?.warn({ err: error, pool: name }, 'a pooled connection was lost')
       })

@@ -7,7 +7,7 @@
  */
 import { Socket } from 'node:net'
 import pg, { type Client, type ClientBase, type Pool, type PoolConfig } from 'pg'
-import { applicationName, clientConfig, type ConnectOptions } from './connections.ts'
+import { applicationName, clientConfig, newPool, type ConnectOptions } from './connections.ts'
 import { findPrimary, findSuccessor, type Primary, type Search } from './primary.ts'
 import { waitFor } from './processes.ts'
 import { AlreadyRunning, holderOfLock, requireUsable, tryLock, unlock } from './replica-lock.ts'
@@ -72,8 +72,7 @@ export async function openSharedPostgres(options: SharedPostgresOptions): Promis
     if (problem !== undefined) throw problem
     await requirePrimary(client)
   }
-  const poolOf = (config: PoolConfig): Pool =>
-    new pg.Pool({ ...config, onConnect }).on('error', () => {})
+  const poolOf = (config: PoolConfig): Pool => newPool(config, onConnect).on('error', () => {})
   const probes = poolOf({ ...configOf('probe', {}), max: 1, query_timeout: silentMaxMs })
   const probe = async (): Promise<void> => {
     try {

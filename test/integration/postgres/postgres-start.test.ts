@@ -91,6 +91,16 @@ describe('a server of its own', () => {
     await expect(valueIn(postgres, 'SELECT 9007199254740993::bigint')).rejects.toThrow('too large')
   })
 
+  it('can end a connection that was taken from a pool, without ending this process', async () => {
+    const postgres = await places.start(await places.dataDir())
+    const taken = await postgres.pool('taken', 1).connect()
+    const { pid } = (await taken.query('SELECT pg_backend_pid() AS pid')).rows[0]
+    expect(() => taken.emit('error', new Error('as pg does it'))).not.toThrow()
+    await valueIn(postgres, `SELECT pg_terminate_backend(${pid}, 60000)`)
+    await expect(taken.query('SELECT 1')).rejects.toThrow()
+    taken.release(true)
+  })
+
   it('has its socket in a private directory', async () => {
     const postgres = await places.start(await places.dataDir())
     const { mode, uid } = await stat(postgres.socketDir ?? '')
