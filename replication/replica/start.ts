@@ -1,4 +1,5 @@
 /** Starts one replica in three steps: open its engine, serve, watch. Stops it in the opposite order. */
+import type { Deadline } from '../../common/deadline.ts'
 import type { Logger } from '../../platform/log.ts'
 import { createRequestLog } from '../../platform/request-log.ts'
 import { startGrpcServer } from '../../platform/rpc/server.ts'
@@ -8,7 +9,7 @@ import { feedProto } from '../feed/client.ts'
 import { feedService } from '../feed/service.ts'
 import { openSharedDatabase } from '../shared-database/engine.ts'
 import { groupProto, groupService } from '../operator/service.ts'
-import { startGroupClock } from '../state-machine/group-clock.ts'
+import { type GroupClock, startGroupClock } from '../state-machine/group-clock.ts'
 import { inGroupVersion } from '../state-machine/versions.ts'
 import { Batching } from './batching.ts'
 import { type Engine, type EngineOptions, StopList } from './engine.ts'
@@ -72,6 +73,10 @@ async function serve<Body extends { readonly type: string }, M>(
   const transitions = new TransitionLog(ordered, pollClock, logger)
   stops.add(() => transitions.stop())
   const batching = new Batching(systemClock)
+  /** It starts when this replica listens. */
+  const time: { clock?: GroupClock } = {}
+  const onTime = <T>(deadline: Deadline, work: () => Promise<T>): Promise<T> =>
+    time.clock?.untilCurrent(deadline)?.then(work) ?? work()
   const context: ServiceContext<Body> = {
     self,
     members,
@@ -79,11 +84,13 @@ async function serve<Body extends { readonly type: string }, M>(
     requestLog: createRequestLog(logger),
     log: {
       submit: (command, deadline) =>
-        batching.run(() => {
-          const { group } = stateMachine.versions()
-          return ordered.submit(inGroupVersion(command, group, plan.application), deadline)
-        }),
-      barrier: (deadline) => ordered.barrier(deadline),
+        onTime(deadline, () =>
+          batching.run(() => {
+            const { group } = stateMachine.versions()
+            return ordered.submit(inGroupVersion(command, group, plan.application), deadline)
+          }),
+        ),
+      barrier: (deadline) => onTime(deadline, () => ordered.barrier(deadline)),
       administer: (action, deadline) => ordered.administer(action, deadline),
       status: () => ({ ...transitions.status(), ...engine.status(), madeWith: plan.madeWith }),
       close: () => ordered.close(),
@@ -115,14 +122,14 @@ async function serve<Body extends { readonly type: string }, M>(
     const durationMs = Math.round(performance.now() - startedAtMs)
     logger.info({ handover, durationMs }, 'this replica is stopping')
   })
-  return { server, log: context.log, upkeep: service.upkeep }
+  return { server, time, log: context.log, upkeep: service.upkeep }
 }
 
 /** Starts everything that runs from time to time, and tells clients when this replica is ready. */
 function watch<Body extends { readonly type: string }, M>(
   { plan, stops, logger, clockIntervalMs = 5_000 }: Start<Body, M>,
   { log: ordered, stateMachine, databaseWatch }: Engine<Body>,
-  { server, log, upkeep }: Served,
+  { server, time, log, upkeep }: Served,
 ): Replica {
   const groupTime = () => stateMachine.groupTime()
   const readiness = serveWhenReady({
@@ -143,6 +150,7 @@ function watch<Body extends { readonly type: string }, M>(
     groupTime,
     onFailure: (error) => logger.debug({ err: error }, 'could not submit the clock'),
   })
+  time.clock = groupClock
   for (const one of [groupClock, watchWritable(log, pollClock, logger), readiness])
     stops.add(() => one.stop())
   if (upkeep !== undefined) {

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { type MemberId, memberId } from '../../common/member.ts'
+import { ManualClock } from '../driver/manual-clock.fixture.ts'
 import type { Clock } from '../ports.ts'
 import type { ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from './application.ts'
@@ -225,5 +226,63 @@ describe('wrong clocks', () => {
       }),
       { numRuns: 300 },
     )
+  })
+})
+
+describe('callers', () => {
+  /** Group time is that of the start, until `others.areThere`. */
+  function group() {
+    const clock = new ManualClock()
+    const others = { areThere: false }
+    let unixMs = clock.nowUnixMs()
+    const log = {
+      submit: async () => {
+        if (others.areThere) unixMs = clock.nowUnixMs()
+      },
+      barrier: async () => undefined,
+      status: () => ({ members: [] }),
+    } as unknown as ReplicatedLog<Command<ClockBody>, AppliedResult>
+    const versions = () => ({ group: stateVersion, programs: new Map() })
+    const groupTime = () => ({ ...noGroupTime, unixMs })
+    const options = { log, self: memberId(0), clock, intervalMs: 5_000, versions, groupTime }
+    const pass = async (ms: number): Promise<void> => {
+      for (let left = ms; left > 0; left -= 100) {
+        await new Promise(setImmediate)
+        clock.pass(100)
+      }
+    }
+    return { clock, others, pass, start: () => startGroupClock(options) }
+  }
+
+  it('do not wait while group time moves', async () => {
+    const { clock, others, pass, start } = group()
+    others.areThere = true
+    const running = start()
+    for (let n = 0; n < 40; n += 1) {
+      expect(running.untilCurrent(clock.deadlineIn(1_000))).toBeUndefined()
+      await pass(500)
+    }
+  })
+
+  it('wait after an outage until group time has jumped [S5]', async () => {
+    const { clock, others, pass, start } = group()
+    clock.pass(60_000)
+    const running = start()
+    const ends: string[] = []
+    running.untilCurrent(clock.deadlineIn(1_000))?.catch(({ code }) => ends.push(code))
+    void running.untilCurrent(clock.deadlineIn(9_000))?.then(() => ends.push('served'))
+    await pass(2_000)
+    expect(ends).toEqual(['UNAVAILABLE'])
+    others.areThere = true
+    await pass(4_000)
+    expect(ends).toEqual(['UNAVAILABLE', 'served'])
+  })
+
+  it('do not wait for long if only our own clock is ahead', async () => {
+    const { clock, pass, start } = group()
+    clock.pass(3_600_000)
+    const running = start()
+    await pass(8_000)
+    expect(running.untilCurrent(clock.deadlineIn(1_000))).toBeUndefined()
   })
 })

@@ -3,7 +3,10 @@
  * nothing else happens, and the group learns when all replicas run a new version. If that fails,
  * for example because there is no majority yet, it tries again soon.
  */
+import { type Deadline, remainingMs } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
+import { pause } from '../driver/timers.ts'
 import type { Clock } from '../ports.ts'
 import type { ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from './application.ts'
@@ -23,21 +26,37 @@ export type GroupClockOptions = {
   readonly onFailure?: (error: unknown) => void
 }
 
+export type GroupClock = {
+  /**
+   * Group time stands still during an outage, and jumps when a majority has submitted new readings.
+   * A session or a claim from just before that jump would end early by the length of the outage. So
+   * callers wait for this. Undefined: they need not.
+   */
+  untilCurrent(deadline: Deadline): Promise<void> | undefined
+  stop(): void
+}
+
 /** Short, because the group accepts no writes before its first clock is ordered. */
 const pollMs = 500
 /** Readings are a few seconds ahead of group time, which is their median. */
 const outlierMs = 60_000
+/** Beyond the interval: what a poll and an election may add to the age of group time. */
+const lagMaxMs = 2_500
+const lookEveryMs = 20
 
 /**
  * Submits at once, then whenever the wall clock reaches a multiple of `intervalMs`. So the commands
  * of all members share their messages and writes.
  */
-export function startGroupClock(options: GroupClockOptions): { stop(): void } {
+export function startGroupClock(options: GroupClockOptions): GroupClock {
   const { log, self, clock, intervalMs, versions, groupTime } = options
   const steady = new SteadyClock(options)
   const memberIds = () => log.status().members.map(({ id }) => id)
   let dueAtMs = clock.nowMs()
   let isSubmitting = false
+  const ageMaxMs = intervalMs + lagMaxMs
+  /** The time in which our own readings have been ordered without a break. */
+  let ordered = { fromMs: -Infinity, untilMs: -Infinity }
 
   const submit = async (): Promise<void> => {
     if (isSubmitting || clock.nowMs() < dueAtMs) return
@@ -51,6 +70,9 @@ export function startGroupClock(options: GroupClockOptions): { stop(): void } {
         ? clockCommand(self, unixMs + more.aheadMs)
         : clockCommand(self, unixMs, { ...more, members: memberIds() })
       await log.submit(command, deadline)
+      const nowMs = clock.nowMs()
+      const isUnbroken = nowMs - ordered.untilMs <= ageMaxMs
+      ordered = { fromMs: isUnbroken ? ordered.fromMs : nowMs, untilMs: nowMs }
       if (isUpgradeDue(versions(), log.status().members)) {
         await log.submit(upgradeCommand(stateVersion), deadline)
       }
@@ -62,9 +84,32 @@ export function startGroupClock(options: GroupClockOptions): { stop(): void } {
     }
   }
 
+  const isBehind = (): boolean => {
+    const nowMs = clock.nowMs()
+    // All others have had their turn, too. If our reading is still ahead, then it is wrong.
+    if (nowMs - ordered.untilMs <= ageMaxMs && nowMs - ordered.fromMs > ageMaxMs) return false
+    const { unixMs } = groupTime()
+    return unixMs > 0 && steady.read().unixMs - unixMs > ageMaxMs
+  }
+
+  const catchUp = async (deadline: Deadline): Promise<void> => {
+    // Without a majority, this says so at once.
+    await log.barrier(deadline)
+    while (isBehind()) {
+      if (remainingMs(deadline, clock.nowUnixMs()) < lookEveryMs) {
+        const message = 'The group is agreeing on the time after an outage. Try again in a moment'
+        throw new AppError('UNAVAILABLE', { message })
+      }
+      await pause(clock, lookEveryMs)
+    }
+  }
+
   void submit()
   const timer = clock.every(Math.min(pollMs, intervalMs), () => void submit())
-  return { stop: () => timer.cancel() }
+  return {
+    untilCurrent: (deadline) => (isBehind() ? catchUp(deadline) : undefined),
+    stop: () => timer.cancel(),
+  }
 }
 
 /**
