@@ -46,7 +46,11 @@ const payments = createPaymentClient({
   timeoutMs: PAYMENT_TIMEOUT_MS,
   trusted: paymentTls(config.paymentUrl, config.tls, config.payment.clusterSecret)?.trusted,
 })
-const clock = { nowMs: () => Date.now(), sleep: (durationMs: number) => sleep(durationMs) }
+const clock = {
+  nowMs: () => Date.now(),
+  steadyMs: () => performance.now(),
+  sleep: (durationMs: number) => sleep(durationMs),
+}
 const screening = rulesOrExit()
 const home = config.partners.length > 0 ? openHome(config, logger) : undefined
 const consortium = home && joinConsortium(home)

@@ -49,8 +49,8 @@ export class Follower {
       try {
         const catalogue = await books.read('getCatalogue', { partner }, deadlineOf(home), local)
         const { step, follower } = catalogue
-        if (step !== seen.step) seen = { step, atMs: home.clock.nowMs() }
-        const isFree = follower === '' || home.clock.nowMs() - seen.atMs > TAKE_OVER_AFTER_MS
+        if (step !== seen.step) seen = { step, atMs: home.clock.steadyMs() }
+        const isFree = follower === '' || home.clock.steadyMs() - seen.atMs > TAKE_OVER_AFTER_MS
         if (isFree || follower === this.#server) await this.#follow(catalogue, signal)
       } catch (error) {
         const isOvertaken = error instanceof AppError && error.code === 'STALE_CLAIM'
@@ -78,10 +78,10 @@ export class Follower {
     }
     await takeStep({ changes: [] })
     this.isFollowing = true
-    for (let failures = 0, answeredAtMs = home.clock.nowMs(); !signal.aborted; ) {
+    for (let failures = 0, answeredAtMs = home.clock.steadyMs(); !signal.aborted; ) {
       const page = await this.#readPage(catalogue.cursor)
       if (signal.aborted) return
-      const readAtMs = home.clock.nowMs()
+      const readAtMs = home.clock.steadyMs()
       if (typeof page === 'string') {
         failures += 1
         const isLasting =
@@ -99,7 +99,7 @@ export class Follower {
         await takeStep({ changes, startsOver: startsOver && place === 0, reached })
       }
       failures = 0
-      answeredAtMs = home.clock.nowMs()
+      answeredAtMs = home.clock.steadyMs()
       // A large catalogue leaves the products group some time for our own buyers.
       const restMs = Math.min(PAUSE_MS, Math.max(20, (answeredAtMs - readAtMs) / 5))
       await home.clock.sleep(phase === 'CAUGHT_UP' ? PAUSE_MS : restMs)

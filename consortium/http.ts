@@ -64,7 +64,11 @@ export function openHome(config: HomeConfig, logger: Logger): Home & { close(): 
     currency: config.currency,
     partners: config.partners,
     partnerItemsMax: config.partnerItemsMax,
-    clock: { nowMs: () => Date.now(), sleep: (durationMs) => sleep(durationMs) },
+    clock: {
+      nowMs: () => Date.now(),
+      steadyMs: () => performance.now(),
+      sleep: (durationMs) => sleep(durationMs),
+    },
     warn(partner, message, error) {
       const about = error instanceof AppError ? { reason: error.message } : { err: error }
       warnings.warn(partner, { partner, ...about }, message)

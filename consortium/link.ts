@@ -27,7 +27,8 @@ export type Home = {
   readonly books: readonly Books[]
   readonly feed: Pick<FeedClient, 'read'>
   readonly send: Send
-  readonly clock: { nowMs(): number; sleep(durationMs: number): Promise<void> }
+  /** `steadyMs`: for how long something has taken. Setting the date does not move it. */
+  readonly clock: { nowMs(): number; steadyMs(): number; sleep(durationMs: number): Promise<void> }
   /** Something that the operator should know, although the work goes on. */
   readonly warn: (partner: string, message: string, error?: unknown) => void
 }
@@ -68,10 +69,10 @@ export class Link {
   /** Rejects with UNAVAILABLE, and the reason. */
   async call<Reply>(call: Call<Reply>): Promise<Signed<Reply>> {
     const { clock } = this.#home
-    const untilMs = clock.nowMs() + (call.patienceMs ?? 0)
+    const untilMs = clock.steadyMs() + (call.patienceMs ?? 0)
     for (let failures = 1; ; failures += 1) {
       const address = this.#address
-      const leftMs = failures === 1 ? Infinity : untilMs - clock.nowMs()
+      const leftMs = failures === 1 ? Infinity : untilMs - clock.steadyMs()
       const attempt = { ...call, attemptMs: Math.min(call.attemptMs ?? ATTEMPT_MS, leftMs) }
       const signed = await this.#attempt(
         this.partner.urls[address % this.partner.urls.length] ?? '',
@@ -79,7 +80,7 @@ export class Link {
       )
       if (typeof signed !== 'string') return signed
       this.#address = address + 1
-      if (clock.nowMs() + RETRY_AFTER_MS >= untilMs) throw unavailable(signed)
+      if (clock.steadyMs() + RETRY_AFTER_MS >= untilMs) throw unavailable(signed)
       if (failures >= this.partner.urls.length) await clock.sleep(RETRY_AFTER_MS)
     }
   }

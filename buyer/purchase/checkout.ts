@@ -119,9 +119,9 @@ export function createCheckout(options: CheckoutOptions): Checkout {
       return await runWith(turns.takeFree() ?? (await waitForPermit(request)), request)
     },
     async drain(graceMs) {
-      const untilMs = clock.nowMs() + graceMs
+      const untilMs = clock.steadyMs() + graceMs
       turns.stop()
-      while ((inProgress.size > 0 || !turns.isIdle) && clock.nowMs() < untilMs) {
+      while ((inProgress.size > 0 || !turns.isIdle) && clock.steadyMs() < untilMs) {
         await clock.sleep(DRAIN_POLL_MS)
       }
     },

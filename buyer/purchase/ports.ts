@@ -189,7 +189,10 @@ export type Payments = Omit<PaymentClient, 'close'>
 
 /** Local time, used for waiting only. What has expired is decided by the group, on group time. */
 export type Clock = {
+  /** The date, for deadlines. */
   nowMs(): number
+  /** For how long something has taken. Setting the date does not move it. */
+  steadyMs(): number
   sleep(durationMs: number): Promise<void>
 }
 

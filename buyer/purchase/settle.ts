@@ -101,7 +101,7 @@ function stallDetector({ card, ports }: SettleOptions): (purchase: Purchase) => 
   return (purchase) => {
     // A repeat may bring another card. Only the card that the purchase was opened with may pay.
     if (!card.number.endsWith(purchase.cardLast4)) return false
-    const nowMs = ports.clock.nowMs()
+    const nowMs = ports.clock.steadyMs()
     const seen = `${purchase.state} ${purchase.claim} ${purchase.claimExpiresAtMs}`
     if (seen !== lastSeen) {
       lastSeen = seen

@@ -78,7 +78,7 @@ export class Turns {
 
   /** OVERLOADED if the line is full, or the wait is too long. */
   async waitInLine(tier: Tier, address: string): Promise<Permit> {
-    const sinceMs = this.#options.ports.clock.nowMs()
+    const sinceMs = this.#options.ports.clock.steadyMs()
     if (this.#line.length >= LINE_MAX || !this.#inLine.take(address))
       throw new AppError('OVERLOADED')
     const permit = await new Promise<Permit | undefined>((wake) => {
@@ -133,7 +133,7 @@ export class Turns {
     this.#isWatching = true
     while (this.#line.length > 0) {
       await clock.sleep(LOOK_EVERY_MS)
-      for (const { wake } of this.#line.takeOlder(clock.nowMs() - LINE_WAIT_MAX_MS)) wake()
+      for (const { wake } of this.#line.takeOlder(clock.steadyMs() - LINE_WAIT_MAX_MS)) wake()
       this.#moveOn()
     }
     this.#isWatching = false
@@ -151,7 +151,7 @@ export class Turns {
     }
     void this.#admit()
     while (this.#busy.joining < Math.min(atOnce / 4, queueMax - this.#queueLength)) {
-      const among = line.tiersWaiting(ports.clock.nowMs() - JOIN_AFTER_MS)
+      const among = line.tiersWaiting(ports.clock.steadyMs() - JOIN_AFTER_MS)
       if (among.length === 0) break
       line.takeNext(among).wake(this.#permit('joining'))
     }

@@ -32,7 +32,7 @@ const answering = {
 }
 
 async function screened(text: string, products: object = answering) {
-  const clock = { nowMs: () => 1_000, sleep }
+  const clock = { nowMs: () => 1_000, steadyMs: () => 0, sleep }
   const screen = createScreen(() => parseRules(text), { products: products as Lookups, clock })
   return (await screen(purchase, { atUnixMs: Infinity }))?.screening
 }

@@ -78,7 +78,11 @@ export async function openMarket(options: MarketOptions = {}) {
     payments: payments.clientOver(async (_deadline, effect) => effect()),
     screen: async () => undefined,
     boughtTogether: () => [],
-    clock: { nowMs: () => Date.now(), sleep: (durationMs) => sleep(durationMs) },
+    clock: {
+      nowMs: () => Date.now(),
+      steadyMs: () => performance.now(),
+      sleep: (durationMs) => sleep(durationMs),
+    },
     random: seededRandom(1),
   }
   const changePrice = (to: number) => offer(products, { stock: 2, price: to })

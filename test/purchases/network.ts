@@ -51,6 +51,10 @@ export class ModelServer implements Clock {
     return this.isAlive
   }
 
+  steadyMs(): number {
+    return this.nowMs()
+  }
+
   nowMs(): number {
     return this.#time.nowMs()
   }

@@ -32,7 +32,7 @@ function openServer({ queued = noneQueued, queueMax = 100, atOnce = 1 } = {}) {
       },
       (error) => events.push(`${tier} ${error.code}`),
     )
-  return { turns, time, events, permits, arrive }
+  return { turns, time, clock, events, permits, arrive }
 }
 
 it('serves a short wait from the line, the higher tier first, without the queue [W1]', async () => {
@@ -96,4 +96,13 @@ it('lets only a higher tier pass the queue, and not for ever [W2]', async () => 
   expect(events).toEqual(['admits', ...eight, 'admits', ...eight.slice(1), ...events.slice(17)])
   await time.run(JOIN_AFTER_MS + 200)
   expect(events.filter((event) => event.startsWith('standard'))).toEqual(['standard joins'])
+})
+
+it('lets nobody wait longer because the date is set back', async () => {
+  const { turns, time, clock, events, arrive } = openServer()
+  turns.takeFree()
+  arrive('standard')
+  Object.assign(clock, { nowMs: () => time.nowMs() - 3_600_000, steadyMs: () => time.nowMs() })
+  await time.run(2 * JOIN_AFTER_MS)
+  expect(events).toEqual(['standard joins'])
 })

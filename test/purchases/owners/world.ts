@@ -135,6 +135,7 @@ export class World {
       ...own,
       clock: {
         ...own.clock,
+        steadyMs: () => server.steadyMs(),
         sleep: (ms: number) => server.sleep(ms),
         nowMs: () => time.nowMs() + clockOffMs,
       },
