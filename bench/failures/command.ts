@@ -46,7 +46,7 @@ export function failuresBench(): Command {
 async function measureAndReport(flags: Flags, signal: AbortSignal): Promise<number> {
   const page = flags.into === undefined ? undefined : openPage(flags.into)
   const [setup] = setupsOf({})
-  if (setup === undefined) throw new Error('this build is always a setup')
+  if (setup === undefined) throw new Error('setupsOf() has returned nothing')
   const cluster = new NewCluster(setup)
   const runs: FailureRun[] = []
   try {
@@ -87,11 +87,15 @@ async function measureLoad(target: Target, count: number, flags: Flags, signal: 
 async function measureOnce(condition: Condition, scene: Scene, forMs: number, signal: AbortSignal) {
   const { cluster } = scene.target
   const victims = await condition.victims(scene)
-  const measuredMs = (): Promise<void> => {
+  const killAndWait = (): Promise<void> => {
     for (const name of victims) killProcess(cluster.directory, name)
     return sleep(forMs, undefined, { signal })
   }
-  const { summary, toTheEnd } = await scene.crowd.run({ warmUpMs: settleMs, measuredMs, signal })
+  const { summary, toTheEnd } = await scene.crowd.run({
+    warmUpMs: settleMs,
+    measuredMs: killAndWait,
+    signal,
+  })
   const { all, errors, errorCount } = toTheEnd
   for (const name of victims) cluster.directory.release(name)
   if (await becomesWhole(cluster, returnsWithinMs)) return { ...summary, all, errors, errorCount }

@@ -129,7 +129,9 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     await options.prepare?.(dataDir)
     await start()
   } catch (error) {
-    supervisor?.kill('SIGTERM')
+    await stop()
+    agora(['down', '--purge'])
+    rmSync(dataDir, { recursive: true, force: true })
     throw error
   }
   return {

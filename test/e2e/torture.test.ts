@@ -25,6 +25,9 @@ it(
     expect(figures['failed purchases']).toBeGreaterThan(0)
     expect(figures.receipts).toBeGreaterThan(10)
     expect(figures['orders delivered']).toBeGreaterThan(0)
+    for (const name of ['refunds', 'orders of partners', 'purchases across marketplaces']) {
+      expect(figures[name], name).toBeGreaterThan(0)
+    }
     expect(calls.unknown).toBeGreaterThan(0)
     expect(new Set(faults.map(({ kind }) => kind))).toEqual(
       new Set(obstacle ? kindsAnywhere : kindNames),

@@ -37,14 +37,23 @@ export function parseFlags(words: readonly string[]): Flags {
   const flags = new Command('agora torture')
     .description('Clients trade while everything fails. Then checkers judge what they were told.')
     .option('--seed <n>', 'decides the faults, and what clients choose (default: a new one)', whole)
-    .option('--minutes <n>', 'each kind of fault happens at least once (default: 5)', whole)
+    .option(
+      '--minutes <n>',
+      'run at least this long, and until each fault has happened (default: 5)',
+      whole,
+    )
     .addOption(
       new Option('--hosts [size]', 'on 4 or 22 machines made of network namespaces; needs root')
         .choices(Object.keys(layouts))
         .preset('small'),
     )
     .option('--faults <kinds>', 'only these; see below', someOf(kindNames))
-    .option('--fault-max <seconds>', 'how long each fault lasts at most', positive, 6)
+    .option(
+      '--fault-max <seconds>',
+      'how long a cut, a pause and the like last at most',
+      positive,
+      6,
+    )
     .option('--buyers <n>', 'who buy at the same time', positive, 6)
     .option('--tills <n>', 'stores that sell, and deliver online orders', positive, 3)
     .option('--rate <n>', 'calls per second (default: as many as there can be)', positive)
@@ -61,7 +70,10 @@ export function parseFlags(words: readonly string[]): Flags {
       ),
     )
     .addOption(
-      new Option('--patroni [kills]', 'on a PostgreSQL that fails over: kill its primary so often')
+      new Option(
+        '--patroni [kills]',
+        'on a PostgreSQL that fails over: kill its primary this many times',
+      )
         .argParser(positive)
         .preset('10')
         .conflicts(['hosts', 'faults', 'soak', 'minutes']),

@@ -9,11 +9,11 @@ import type { TortureCluster } from './cluster/cluster.ts'
 import { layouts } from './cluster/layout.ts'
 import { moveLogs } from './cluster/logs.ts'
 import { startMachines } from './cluster/machines.ts'
-import { runInside, whyNoHosts } from './cluster/namespaces.ts'
+import { runInside, stopSignals, whyNoHosts } from './cluster/namespaces.ts'
 import { startOnOneMachine } from './cluster/one-machine.ts'
 import { whyNoPatroni } from './cluster/patroni.ts'
 import { startOnPatroni } from './cluster/patroni-cluster.ts'
-import { tortureSettings } from './cluster/settings.ts'
+import { ignoreUsersSettings, tortureSettings } from './cluster/settings.ts'
 import { commandOf, type Flags, parseFlags } from './command-line.ts'
 import { kindNames, kindsAnywhere } from './faults/kinds.ts'
 import { runWithBug } from './planted.ts'
@@ -26,6 +26,7 @@ const exitCodes = { nothingFound: 0, wrong: 1, cannotRun: 2, stopped: 130 }
 /** Resolves with the exit code. The caller must exit, because clients may still be at work. */
 export async function runTorture(words: readonly string[]): Promise<number> {
   const flags = parseFlags(words)
+  ignoreUsersSettings()
   const obstacle = whyNot(flags)
   if (obstacle !== undefined) {
     console.error(obstacle)
@@ -61,7 +62,7 @@ async function torture(flags: Flags, command: string): Promise<number> {
   const place = hosts === undefined ? 'one machine' : `${layouts[hosts].length} machines`
   let isStopped = false
   const stopped = new Promise<void>((resolve) => {
-    for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, () => resolve())
+    for (const name of stopSignals) process.on(name, () => resolve())
   }).then(() => {
     isStopped = true
     console.log('Stopping ...')
@@ -71,13 +72,17 @@ async function torture(flags: Flags, command: string): Promise<number> {
     const missing = kindNames.filter((name) => !kindsAnywhere.includes(name))
     console.log(`NOT TRIED without --hosts: ${missing.join(', ')}.`)
   }
-  const cluster = await startCluster(flags)
+  const cluster = await startCluster(flags).catch((error: Error) => {
+    if (!isStopped) console.error(error.message)
+  })
+  if (!cluster) return isStopped ? exitCodes.stopped : exitCodes.cannotRun
   try {
     if (isStopped) return exitCodes.stopped
     console.log(
-      flags.soak ? 'The soak begins.' : 'Trading begins. Faults are told when they are over.',
+      flags.soak ? 'The soak begins.' : 'Trading begins. Each fault is printed when it ends.',
     )
     const run = await new Torture(cluster, flags).run(stopped)
+    if (run === undefined) return exitCodes.stopped
     const isWrong = findingsOf(run).length > 0
     await writeReports(run, { seed, place, command }, out)
     if (isWrong || flags.keepLogs) {

@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { packageRoot } from '../../platform/assets.ts'
 import { applyEdit, type SourceEdit } from '../simulation/edited-source.ts'
+import { stopSignals } from './cluster/namespaces.ts'
 
 type PlantedBug = { readonly about: string; readonly edits: readonly SourceEdit[] }
 
@@ -86,7 +87,7 @@ export async function runWithBug(name: BugName, words: readonly string[]): Promi
     symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'))
     for (const edit of plantedBugs[name].edits) applyEdit(edit, copy)
     const child = spawn(join(copy, 'agora'), words, { stdio: 'inherit' })
-    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => child.kill())
+    for (const signal of stopSignals) process.on(signal, () => child.kill())
     const [code] = await once(child, 'exit')
     return code ?? 1
   } finally {

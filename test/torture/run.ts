@@ -1,10 +1,10 @@
 /**
  * A torture run on a cluster: clients work, faults happen, and the checks follow. The seed decides
- * what happens. The timing of the machine decides in which order.
+ * the faults. How they fall among the calls is up to the timing of the machine.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { seededRandom } from '../../common/random.ts'
-import { until } from '../until.ts'
+import { eventually, until } from '../until.ts'
 import { audit } from './checks/audit.ts'
 import { type Check, counted } from './checks/check.ts'
 import { checkHistories } from './checks/histories.ts'
@@ -48,6 +48,9 @@ export type Run = {
   readonly soak: SoakResult | undefined
 }
 
+/** With neither, a finding or the user has ended the run. */
+type Ending = { readonly audited?: Pick<Run, 'checks' | 'figures'>; readonly failure?: string }
+
 /** Without purchases a run proves nothing, so trading goes on until there are so many. */
 const purchasesMin = 10
 const lookEveryMs = 10_000
@@ -58,6 +61,7 @@ export class Torture {
   readonly #history = new History()
   readonly #faults: FaultRecord[] = []
   readonly #soak: Soak | undefined
+  readonly #over = new AbortController()
   #startMs = 0
   #endMs: number | undefined
 
@@ -67,53 +71,67 @@ export class Torture {
     this.#soak = options.soak && new Soak(cluster, this.#history)
   }
 
-  /** Ends early at the first finding, and when `stopped` resolves. The caller must then exit. */
-  async run(stopped: Promise<unknown>): Promise<Run> {
+  /**
+   * Ends early at the first finding, and when `stopped` resolves. The caller must then exit.
+   * Undefined: it was stopped before the clients began.
+   */
+  async run(stopped: Promise<void>): Promise<Run | undefined> {
     const { seed, buyers, tills, rate = Infinity } = this.#options
-    const [cluster, history] = [this.#cluster, this.#history]
-    const stage = { report: cluster.report, history, random: seededRandom(seed), buyers, tills }
-    const everybody = await gatherEverybody(cluster, stage, this.#faults)
+    const history = this.#history
+    const { report } = this.#cluster
+    const stage = { report, history, random: seededRandom(seed), buyers, tills }
+    const everybody = await Promise.race([
+      gatherEverybody(this.#cluster, stage, this.#faults),
+      stopped,
+    ])
+    if (!everybody) return undefined
     history.callsPerSecondMax = rate
     this.#startMs = performance.now()
-    const failures: string[] = []
-    const audited = await Promise.race([
+    const ending: Ending = await Promise.race([
       this.#tradeAndAudit(everybody),
-      this.#untilFinding(everybody),
-      stopped.then(() => undefined),
+      this.#untilFinding(everybody).then(() => ({})),
+      stopped.then(() => ({})),
       everybody.failed,
-    ]).catch(
-      (error: unknown) => void failures.push(error instanceof Error ? error.message : `${error}`),
-    )
+    ]).catch((error: Error) => ({ failure: error.message }))
+    this.#over.abort()
     this.#endMs ??= performance.now()
-    const recovery = {
-      claim: 'Every fault is overcome, and every answer is a possible one',
-      covered: counted(this.#faults.length, 'faults'),
-      findings: failures.map((text) => ({ text })),
-    }
-    const checks = [...checkHistories(everybody), ...(audited?.checks ?? []), recovery]
-    checks.push(await checkLogs(cluster))
-    const soak = await this.#soak?.finish({ isComplete: audited !== undefined })
+    const { audited, failure } = ending
+    const isComplete = audited !== undefined
+    const checks = [
+      ...checkHistories(everybody),
+      ...(audited?.checks ?? []),
+      {
+        claim: 'It recovers from every fault, and no client gets an unexpected error',
+        covered: counted(this.#faults.length, 'faults'),
+        findings: failure === undefined ? [] : [{ text: failure }],
+      },
+      await checkLogs(this.#cluster),
+    ]
+    const soak = await this.#soak?.finish({ isComplete })
     everybody.market.stores.street.close()
     return {
-      ...{ startMs: this.#startMs, endMs: this.#endMs, calls: history.calls, faults: this.#faults },
+      startMs: this.#startMs,
+      endMs: this.#endMs,
+      calls: history.calls,
+      faults: this.#faults,
       checks: [...checks, ...(soak?.checks ?? [])],
-      isComplete: audited !== undefined,
+      isComplete,
       figures: audited?.figures ?? {},
       soak,
     }
   }
 
-  async #untilFinding(everybody: Everybody): Promise<undefined> {
+  async #untilFinding(everybody: Everybody): Promise<void> {
     for (;;) {
       await sleep(lookEveryMs, undefined, { ref: false })
-      // The audit is worth waiting for.
+      // Once the clients have stopped, let the audit finish.
       if (this.#endMs !== undefined) continue
       const checks = [...checkHistories(everybody), await checkLogs(this.#cluster)]
-      if (checks.some(({ findings }) => findings.length > 0)) return undefined
+      if (checks.some(({ findings }) => findings.length > 0)) return
     }
   }
 
-  async #tradeAndAudit(everybody: Everybody) {
+  async #tradeAndAudit(everybody: Everybody): Promise<Ending> {
     const { settleWithin, rate } = this.#options
     const { market, items, carts, sessions } = everybody
     const endAtMs = this.#startMs + 60_000 * this.#options.minutes
@@ -135,7 +153,7 @@ export class Torture {
       audit(this.#cluster, everybody, { ...times, calls }),
       last(),
     ])
-    return { checks: [...checks, pauses], figures }
+    return { audited: { checks: [...checks, pauses], figures } }
   }
 
   #causeFaultsUntil(endAtMs: number): Promise<void> {
@@ -143,16 +161,24 @@ export class Torture {
     return causeFaults(this.#cluster, seededRandom(seed + 1), {
       kinds: kindsFor(this.#cluster).filter(({ name }) => faults?.includes(name) ?? true),
       timeline: this.#faults,
-      isEnough: () => this.#endMs !== undefined || performance.now() >= endAtMs,
-      onEnd: (fault) => console.log(textOf(fault, this.#startMs)),
+      isEnough: () => performance.now() >= endAtMs,
+      signal: this.#over.signal,
+      onEnd: (fault) => {
+        if (!this.#over.signal.aborted) console.log(textOf(fault, this.#startMs))
+      },
       lastsMaxMs: 1_000 * Math.max(1, Math.round(faultMax)),
     })
   }
 
-  /** It stays ahead of the clocks once these have been ahead. Else it is a few seconds behind. */
+  /** The later of now and group time, which stays ahead after a clock fault. */
   async #groupTimeMs(): Promise<number> {
-    const [row] = await readRows(this.#cluster, 'customers', 'SELECT unix_ms FROM state.group_time')
-    return Math.max(Date.now(), Number(row?.unix_ms))
+    let unixMs = 0
+    // A replica whose PostgreSQL was just killed may still look ready.
+    await eventually(async () => {
+      const sql = 'SELECT unix_ms FROM state.group_time'
+      unixMs = Number((await readRows(this.#cluster, 'customers', sql))[0]?.unix_ms)
+    })
+    return Math.max(Date.now(), unixMs)
   }
 
   #checkPauses(): Check {

@@ -55,6 +55,7 @@ describe('payments', () => {
     ['a completed purchase without a payment', [purchase], []],
     ['a completed purchase whose payment was voided', [purchase], [{ ...paid, status: 'VOIDED' }]],
     ['a failed purchase that was paid', [failed], [{ ...paid, reference: 'p2' }]],
+    ['money that is still held', [failed], [{ ...paid, reference: 'p2', status: 'AUTHORIZED' }]],
     ['a payment of another amount', [purchase], [{ ...paid, amount: 199 }]],
     ['a payment without a purchase', [], [paid]],
     ['two payments under one reference', [purchase], [paid, paid]],
@@ -81,6 +82,14 @@ it('finds a purchase that was settled more than 30 s after the last fault', () =
 })
 
 describe('answers to clients', () => {
+  it('find a refused purchase that completed', () => {
+    const refused = attempt({ ok: false, code: 'OUT_OF_STOCK', purchaseId: 'p1' })
+    expect(answersAgree([refused], [purchase])).toEqual([
+      'b was told OUT_OF_STOCK, p1 is completed',
+      'purchase p1 is completed, but no buyer was told so',
+    ])
+  })
+
   it('that match the records are accepted', () => {
     const declined = attempt({ ok: false, code: 'PAYMENT_DECLINED', purchaseId: 'p2' })
     const second = attempt({ ok: false, code: 'PURCHASE_IN_PROGRESS', purchaseId: 'p1' })
@@ -90,11 +99,14 @@ describe('answers to clients', () => {
 
   it.each([
     ['an acknowledged purchase that is missing', bought, []],
+    ['one request that has bought twice', bought, [purchase, { ...purchase, id: 'p3' }]],
+    ['a purchase behind a refusal', attempt({ ok: false, code: 'CART_EMPTY' }), [purchase]],
+    ['another total than was told', bought, [{ ...purchase, total: usd(201) }]],
     ['an acknowledged purchase that failed', bought, [{ ...purchase, state: 'failed' } as const]],
     [
-      'a refused purchase that completed',
+      'a refused purchase that is still open',
       attempt({ ok: false, code: 'OUT_OF_STOCK', purchaseId: 'p1' }),
-      [purchase],
+      [{ ...purchase, state: 'paid' } as const],
     ],
     [
       'a part of a cart',

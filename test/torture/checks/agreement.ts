@@ -5,7 +5,7 @@
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import type { LedgerEntry } from '../../e2e/people.ts'
 import type { Span } from '../clients/history.ts'
-import type { Attempt, Offer, Search } from '../clients/market.ts'
+import type { PurchaseAttempt, Offer, Search } from '../clients/market.ts'
 
 /** P12. Transitions have group time, and so must `calmSinceUnixMs`. */
 export function settledInTime(
@@ -20,7 +20,7 @@ export function settledInTime(
   })
 }
 
-/** P3, P4, R3: one approved payment of the total for each completed purchase, and no others. */
+/** P3, P4, P18, R3: one approved payment of the total for each completed purchase, and no others. */
 export function paymentsAgree(
   purchases: readonly PurchaseBody[],
   ledger: readonly LedgerEntry[],
@@ -34,6 +34,7 @@ export function paymentsAgree(
     if (isPaid !== (state === 'completed')) {
       wrong.push(`purchase ${id} is ${state}, its payment ${payment?.status ?? 'unknown'}`)
     }
+    if (payment?.status === 'AUTHORIZED') wrong.push(`money for ${id} is still held on the card`)
     if (!isPaid) continue
     expectEqual(wrong, `what was charged for ${id}`, payment.amount, total.amount)
     expectEqual(wrong, `the total of ${id}`, total.amount, amountOf(lines))
@@ -49,7 +50,7 @@ export function paymentsAgree(
 
 /** The answers to clients match the records. P1: a purchase has all lines of the cart, or none. */
 export function answersAgree(
-  attempts: readonly Attempt[],
+  attempts: readonly PurchaseAttempt[],
   purchases: readonly PurchaseBody[],
 ): string[] {
   const wrong: string[] = []
@@ -72,6 +73,13 @@ export function answersAgree(
     const seen = cart.lines.map(({ itemId, quantity }) => `${quantity} ${itemId}`)
     const bought = outcome.value.lines.map(({ itemId, quantity }) => `${quantity} ${itemId}`)
     expectEqual(wrong, `${outcome.value.id}: lines`, bought.sort().join(), seen.sort().join())
+    if (recorded === undefined) continue
+    expectEqual(wrong, `${recorded.id}: total`, recorded.total.amount, outcome.value.total.amount)
+  }
+  // P4. Buyers repeat each purchase until they know its outcome.
+  const told = new Set(attempts.map(({ called: { outcome } }) => outcome.ok && outcome.value.id))
+  for (const { id } of purchases.filter(isCompleted)) {
+    if (!told.has(id)) wrong.push(`purchase ${id} is completed, but no buyer was told so`)
   }
   return wrong
 }
@@ -82,7 +90,7 @@ export function answersAgree(
  */
 export function fairPrices(
   offers: readonly Pick<Offer, 'id' | 'prices'>[],
-  attempts: readonly Attempt[],
+  attempts: readonly PurchaseAttempt[],
 ): string[] {
   const wrong: string[] = []
   const offerOf = new Map(offers.map((offer) => [offer.id, offer]))

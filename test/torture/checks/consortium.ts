@@ -1,4 +1,4 @@
-/** The books of two marketplaces that sell each other's goods: U3, U5 and U11. */
+/** The books of two marketplaces that sell each other's goods: U1, U3, U5 and U11. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import type { Statement } from '../../../consortium/views.ts'
@@ -50,6 +50,8 @@ async function compare(
     const { name, quantity } = await owner.buyer.getItem(owner.itemId)
     const all = quantity + unitsOf(atHome) + unitsOf(abroad)
     expectEqual(wrong, `units of ${name}, left and sold at both marketplaces`, all, owner.putUp)
+    const copy = await other.buyer.getItem(other.copyId)
+    expectEqual(wrong, `units of ${name} that the other marketplace shows`, copy.quantity, quantity)
     const owed = statements.reduce((sum, one) => sum + one.ours[column].amount, 0)
     expectEqual(wrong, `cents for ${name} in the statement`, owed, amountOf(abroad))
   }

@@ -6,8 +6,8 @@ import type { ReadyReport } from '../../../launcher/processes/up.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { decliningCard, goodCard, lamp } from '../../e2e/people.ts'
 import { until } from '../../until.ts'
-import type { Attempt } from './market.ts'
-import { type Login, newPerson, type Round, type Stage, signUp } from './people.ts'
+import type { PurchaseAttempt } from './market.ts'
+import { type Login, withOwnRandom, type Round, type Stage, signUp } from './people.ts'
 
 /** One of the two marketplaces. */
 export type Side = {
@@ -19,7 +19,7 @@ export type Side = {
   putUp: number
   /** The id under which it sells the item of the other side. */
   copyId: string
-  readonly attempts: Attempt[]
+  readonly attempts: PurchaseAttempt[]
 }
 
 export type Consortium = {
@@ -34,7 +34,7 @@ export async function openConsortium(neighbour: ReadyReport, stage: Stage): Prom
   ] as const
   await Promise.all([findCopy(sides[0], 'Honey'), findCopy(sides[1], 'Olives')])
   const rounds = sides.map((side) => {
-    const person = newPerson(stage)
+    const person = withOwnRandom(stage)
     return () => tradeOnce(side, person)
   })
   return { sides, rounds }

@@ -21,7 +21,7 @@ import {
 } from '../linearizability/models.ts'
 import type { Attempt } from './history.ts'
 import { type AnyKey, Key, lineOf } from './key.ts'
-import { Gambler, newPerson, type Round, type Stage, signUp } from './people.ts'
+import { AnyServer, withOwnRandom, type Round, type Stage, signUp } from './people.ts'
 
 export type Contention = {
   readonly rounds: readonly Round[]
@@ -34,7 +34,7 @@ export type Contention = {
 /** `send` makes one attempt at an operation on this key. */
 type Target<State, In extends { readonly do: string }, Out> = {
   readonly key: Key<State, In, Out>
-  send(input: In, via: Gambler): Attempt<Out>
+  send(input: In, via: AnyServer): Attempt<Out>
 }
 
 type Kind<State, In extends { readonly do: string }, Out> = {
@@ -42,20 +42,24 @@ type Kind<State, In extends { readonly do: string }, Out> = {
   readonly read: In
   create(): Promise<Target<State, In, Out>>
   choose(person: Stage, key: Key<State, In, Out>): In
-  refused(code: string): Out | undefined
+  /** Undefined: the refusal does not show whether the write has happened. */
+  refused(code: string, input: In, idleMs: number): Out | undefined
 }
 
 const repeatAfterMaxMs = 120_000
 
 function contend<State, In extends { readonly do: string }, Out>(
   stage: Stage,
-  { clients, read, create, choose, refused }: Kind<State, In, Out>,
+  { clients, read, create, choose, ...kind }: Kind<State, In, Out>,
 ): Contention {
   const { history } = stage
   const [keys, targets]: [AnyKey[], Target<State, In, Out>[]] = [[], []]
   const repeats: Contention['repeats'] = { count: 0, findings: [] }
-  const due: { readonly atMs: number; repeat(via: Gambler): Promise<void> }[] = []
+  const due: { readonly atMs: number; repeat(via: AnyServer): Promise<void> }[] = []
   let next: Promise<unknown> | undefined
+
+  const refusedAt = (key: Key<State, In, Out>, input: In) => (code: string) =>
+    kind.refused(code, input, performance.now() - key.usedAtMs)
 
   async function current(): Promise<Target<State, In, Out>> {
     if (targets.at(-1)?.key.isUsedUp ?? true) {
@@ -69,19 +73,20 @@ function contend<State, In extends { readonly do: string }, Out>(
     return targets.at(-1) as Target<State, In, Out>
   }
 
-  async function round(client: string, person: Stage, via: Gambler): Promise<void> {
+  async function round(client: string, person: Stage, via: AnyServer): Promise<void> {
     const ripe = due.findIndex(({ atMs }) => atMs <= performance.now())
     if (ripe >= 0) await due.splice(ripe, 1)[0]?.repeat(via)
     const { random } = person
     const { key, send } = await current()
     const input = random.next() < 0.5 ? read : choose(person, key)
     const givesUp = input === read || random.next() < 0.3
+    const refused = refusedAt(key, input)
     const request = { client, input, attempt: send(input, via), refused, givesUp }
     const { operation, ...options } = await key.perform(history, request)
     const { answer } = operation
     // Once the cart has changed, a second "clear" is refused (rule K2).
     if (!answer || ['read', 'clear'].includes(input.do) || random.next() >= 0.1) return
-    const repeat = async (later: Gambler): Promise<void> => {
+    const repeat = async (later: AnyServer): Promise<void> => {
       const { outcome, ...span } = await history.call('repeat a write', send(input, later), options)
       const output = outcome.ok ? outcome.value : refused(outcome.code)
       if (output === undefined) return
@@ -97,14 +102,15 @@ function contend<State, In extends { readonly do: string }, Out>(
   }
 
   const rounds = Array.from({ length: clients }, (_, n) => {
-    const person = newPerson(stage)
-    const via = new Gambler(person)
+    const person = withOwnRandom(stage)
+    const via = new AnyServer(person)
     return () => round(`client ${n}`, person, via)
   })
   const finish = async (): Promise<void> => {
-    const via = new Gambler(stage)
+    const via = new AnyServer(stage)
     for (const { repeat } of due.splice(0)) await repeat(via)
     for (const { key, send } of targets) {
+      const refused = refusedAt(key, read)
       const request = { input: read, attempt: send(read, via), refused, givesUp: false }
       await key.perform(history, { client: 'the audit', ...request })
     }
@@ -134,7 +140,7 @@ export async function contendForItems(stage: Stage): Promise<Contention> {
         seller.createItem(pebble, key),
       )
       const { id } = made.item
-      const send = (input: ItemInput, via: Gambler): Attempt<ItemOutput> => {
+      const send = (input: ItemInput, via: AnyServer): Attempt<ItemOutput> => {
         const isBuyer = input.do === 'read' && stage.random.next() < 0.5
         return async (key) => {
           if (isBuyer) {
@@ -164,11 +170,8 @@ export async function contendForItems(stage: Stage): Promise<Contention> {
 const linesOf = ({ lines }: CartBody): Cart =>
   Object.fromEntries(lines.map(({ itemId, quantity }) => [itemId, quantity]))
 
-/**
- * Carts that are used up go with their sessions; sessions.ts checks when these end. And a "clear"
- * that has taken effect is refused if it is repeated after another change (rule K2).
- */
-const sayNothing = new Set(['UNAUTHENTICATED', 'SESSION_EXPIRED', 'IDEMPOTENCY_MISMATCH'])
+/** Well under the five minutes of a session. */
+const cartLastsMinMs = 200_000
 
 export async function contendForCarts(stage: Stage): Promise<Contention> {
   const { report, history } = stage
@@ -182,10 +185,16 @@ export async function contendForCarts(stage: Stage): Promise<Contention> {
   return contend<Cart, CartInput, CartOutput>(stage, {
     clients: 4,
     read: { do: 'read' },
-    refused: (code) => (sayNothing.has(code) ? undefined : code),
+    refused(code, input, idleMs) {
+      // A "clear" that has taken effect is refused if it is repeated after another change (K2).
+      if (code === 'IDEMPOTENCY_MISMATCH' && input.do === 'clear') return undefined
+      // A cart that is used up expires with its session. sessions.ts checks the exact time.
+      const hasExpired = /^(UNAUTHENTICATED|SESSION_EXPIRED)$/.test(code) && idleMs > cartLastsMinMs
+      return hasExpired ? undefined : code
+    },
     async create() {
       const { token } = await history.require('log in', () => buyer.login(login))
-      const send = (input: CartInput, via: Gambler): Attempt<CartOutput> => {
+      const send = (input: CartInput, via: AnyServer): Attempt<CartOutput> => {
         return async (key) => {
           const at = via.buyer(token)
           if (!('item' in input)) {

@@ -4,7 +4,7 @@ import type { FaultRecord } from '../faults/schedule.ts'
 import { type Consortium, openConsortium } from './consortium.ts'
 import { type Contention, contendForCarts, contendForItems } from './contention.ts'
 import { type Market, type MarketSize, openMarket } from './market.ts'
-import { newPerson, type Round, type Stage } from './people.ts'
+import { withOwnRandom, type Round, type Stage } from './people.ts'
 import { Sessions } from './sessions.ts'
 import { openTrade, type Trade } from './trade.ts'
 
@@ -27,12 +27,12 @@ export async function gatherEverybody(
   stage: Stage & MarketSize,
   faults: readonly FaultRecord[],
 ): Promise<Everybody> {
-  const market = await openMarket(newPerson(stage))
-  const trade = await openTrade(market.online, newPerson(stage))
-  const consortium = await openConsortium(cluster.neighbour.report, newPerson(stage))
-  const items = await contendForItems(newPerson(stage))
-  const carts = await contendForCarts(newPerson(stage))
-  const sessions = new Sessions(newPerson(stage), faults)
+  const market = await openMarket(withOwnRandom(stage))
+  const trade = await openTrade(market.online, withOwnRandom(stage))
+  const consortium = await openConsortium(cluster.neighbour.report, withOwnRandom(stage))
+  const items = await contendForItems(withOwnRandom(stage))
+  const carts = await contendForCarts(withOwnRandom(stage))
+  const sessions = new Sessions(withOwnRandom(stage), faults)
   const rounds = [market, trade, consortium, items, carts].flatMap((some) => some.rounds)
   rounds.push(...(await sessions.open()))
 

@@ -55,7 +55,7 @@ export class History {
   async require<Value>(what: string, attempt: Attempt<Value>): Promise<Value> {
     const { outcome } = await this.call(what, attempt)
     if (outcome.ok) return outcome.value
-    throw new Error(`"${what}" was refused without a reason: ${outcome.code}`)
+    throw new Error(`"${what}" was refused unexpectedly: ${outcome.code}`)
   }
 
   /** Does not repeat the call. Undefined: its outcome is unknown. */
@@ -98,6 +98,7 @@ function summaryOf(outcome: Outcome<unknown>) {
   if (!outcome.ok) {
     return { outcome: 'refused', code: outcome.code, purchaseId: outcome.purchaseId } as const
   }
+  // Of all answers, only a purchase has transitions.
   const { id, transitions } = Object(outcome.value)
   return { outcome: 'known', purchaseId: transitions && id } as const
 }

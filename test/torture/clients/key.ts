@@ -24,6 +24,8 @@ export class Key<State, In extends Input, Out> {
   readonly kind: string
   readonly id: string
   readonly operations: Operation<In, Out>[] = []
+  /** When the latest operation with a known outcome began. */
+  usedAtMs = performance.now()
   readonly #model: ShrinkableModel<State, In, Out>
   #unknownWrites = 0
   #isChecked = true
@@ -69,6 +71,7 @@ export class Key<State, In extends Input, Out> {
     }
     const operation = { ...begun, answer: { output, atMs: called.returnedAtMs } }
     this.operations[place] = operation
+    this.usedAtMs = Math.max(this.usedAtMs, begun.fromMs)
     this.#isChecked = false
     return { operation, ...options }
   }

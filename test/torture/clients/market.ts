@@ -11,7 +11,7 @@ import type { SellerClient } from '../../../seller/api.ts'
 import type { ItemBody, PageBody } from '../../../shop/bodies.ts'
 import { goodCard, lamp, newSeller, usd } from '../../e2e/people.ts'
 import type { Called, Span } from './history.ts'
-import { type Login, newPerson, type Round, type Stage, signUp } from './people.ts'
+import { type Login, withOwnRandom, type Round, type Stage, signUp } from './people.ts'
 import { openStores, type Stores } from './tills.ts'
 
 export type Offer = {
@@ -27,7 +27,7 @@ export type Offer = {
 /** The items that a search has found. */
 export type Search = Called<PageBody<ItemBody>>
 
-export type Attempt = {
+export type PurchaseAttempt = {
   readonly buyer: string
   /** The cart just before the purchase. */
   readonly cart: CartBody
@@ -46,7 +46,7 @@ export type Market = {
   /** Those of the seller without stores. */
   readonly online: readonly Offer[]
   readonly shoppers: readonly Shopper[]
-  readonly attempts: readonly Attempt[]
+  readonly attempts: readonly PurchaseAttempt[]
   readonly searches: readonly Search[]
   readonly stores: Stores
   readonly rounds: readonly Round[]
@@ -87,11 +87,11 @@ export async function openMarket(stage: Stage & MarketSize): Promise<Market> {
   const records: Records = { offers, attempts: [], searches: [] }
   const rounds = [
     ...offers.map((offer) => {
-      const person = newPerson(stage)
+      const person = withOwnRandom(stage)
       return () => sellOnce(offer, online.includes(offer), person)
     }),
     ...shoppers.map((shopper) => {
-      const person = newPerson(stage)
+      const person = withOwnRandom(stage)
       return () => shopOnce(shopper, records, person)
     }),
     ...stores.rounds,
@@ -137,7 +137,7 @@ async function sellOnce(offer: Offer, addsUnits: boolean, { random, history }: S
 
 type Records = {
   readonly offers: readonly Offer[]
-  readonly attempts: Attempt[]
+  readonly attempts: PurchaseAttempt[]
   readonly searches: Search[]
 }
 

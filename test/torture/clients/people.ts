@@ -18,7 +18,7 @@ export type Stage = {
 export type Round = () => Promise<void>
 
 /** With choices of their own, so that these depend less on what the others do. */
-export function newPerson<Own extends Stage>(stage: Own): Own {
+export function withOwnRandom<Own extends Stage>(stage: Own): Own {
   return { ...stage, random: seededRandom(stage.random.integer(0, 2 ** 31)) }
 }
 
@@ -30,8 +30,8 @@ export async function signUp(client: AccountClient<unknown>, username: string): 
   return { username, password }
 }
 
-/** Sends each request once, to a server that it picks at random. Our usual clients avoid the sick. */
-export class Gambler {
+/** Sends each request once, to a server that it picks at random. Normal clients avoid failing ones. */
+export class AnyServer {
   readonly #random: Random
   readonly #sellers
   readonly #buyers
@@ -47,6 +47,7 @@ export class Gambler {
     this.#buyers = report.buyers.map((url) => createBuyerClient(once(url)))
   }
 
+  /** Make the call at once: the next caller sets another token. */
   seller(token: string | undefined) {
     return Object.assign(pick(this.#sellers, this.#random), { token })
   }

@@ -6,8 +6,9 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import type { FaultRecord } from '../faults/schedule.ts'
 import { type Session, type SessionInput, sessionModel } from '../linearizability/models.ts'
+import type { Attempt } from './history.ts'
 import { Key } from './key.ts'
-import { Gambler, type Login, newPerson, type Round, type Stage, signUp } from './people.ts'
+import { AnyServer, type Login, withOwnRandom, type Round, type Stage, signUp } from './people.ts'
 
 /** The default of SESSION_IDLE_SECONDS, and how late rule S5 lets a session end. */
 const idleMs = 300_000
@@ -42,18 +43,21 @@ export class Sessions {
   async open(): Promise<Round[]> {
     const client = createBuyerClient({ servers: this.#stage.report.buyers })
     const [restless, sleepy] = [await signUp(client, 'restless'), await signUp(client, 'sleepy')]
-    const [one, other] = [newPerson(this.#stage), newPerson(this.#stage)]
-    const [via, otherVia] = [new Gambler(one), new Gambler(other)]
-    return [() => this.#endOne(restless, one, via), () => this.#leaveOne(sleepy, other, otherVia)]
+    const [one, other] = [withOwnRandom(this.#stage), withOwnRandom(this.#stage)]
+    const [via, otherVia] = [new AnyServer(one), new AnyServer(other)]
+    return [
+      () => this.#endSession(restless, one, via),
+      () => this.#leaveIdle(sleepy, other, otherVia),
+    ]
   }
 
   /** Uses those that are still idle. */
   async finish(): Promise<void> {
-    const via = new Gambler(this.#stage)
+    const via = new AnyServer(this.#stage)
     for (const idle of this.#idle.splice(0)) await this.#comeBack(idle, via)
   }
 
-  async #logIn(login: Login, via: Gambler): Promise<string> {
+  async #logIn(login: Login, via: AnyServer): Promise<string> {
     const attempt = () => via.buyer(undefined).login(login)
     return (await this.#stage.history.require('log in', attempt)).token
   }
@@ -64,29 +68,29 @@ export class Sessions {
     return key
   }
 
-  async #perform(key: SessionKey, input: SessionInput, call: () => Promise<unknown>) {
+  async #perform(key: SessionKey, input: SessionInput, call: Attempt<unknown>) {
     const isUse = input.do === 'use'
     const { operation } = await key.perform(this.#stage.history, {
       client: isUse ? 'a user' : 'its owner',
       input,
-      attempt: async () => call().then(() => (isUse ? 'live' : 'ended')),
+      attempt: (idempotency) => call(idempotency).then(() => (isUse ? 'live' : 'ended')),
       refused: (code) => {
         if (isUse && /^(UNAUTHENTICATED|SESSION_EXPIRED)$/.test(code)) return 'ended'
-        throw new Error(`"${input.do}" was refused without a reason: ${code}`)
+        throw new Error(`"${input.do}" was refused unexpectedly: ${code}`)
       },
       givesUp: false,
     })
     return operation
   }
 
-  #use(key: SessionKey, token: string, via: Gambler) {
-    // The servers check the session for one of these, and the group does for the other.
+  #use(key: SessionKey, token: string, via: AnyServer) {
+    // For me() a server checks the session. For saveCart() the group does.
     const isRead = this.#stage.random.next() < 0.7
     const call = () => (isRead ? via.buyer(token).me() : via.buyer(token).saveCart())
     return this.#perform(key, { do: 'use' }, call)
   }
 
-  async #endOne(login: Login, { random }: Stage, via: Gambler): Promise<void> {
+  async #endSession(login: Login, { random }: Stage, via: AnyServer): Promise<void> {
     await sleep(random.integer(200, 1_000))
     const token = await this.#logIn(login, via)
     const key = this.#newKey()
@@ -99,14 +103,15 @@ export class Sessions {
         return await this.#perform(key, { do: 'log out' }, () => via.buyer(token).logout())
       }
       const other = await this.#logIn(login, via)
-      const call = () => via.buyer(other).endOtherSessions()
+      // With its key, an attempt that arrives late cannot end the next session.
+      const call: Attempt<unknown> = (idempotency) => via.buyer(other).endOtherSessions(idempotency)
       return await this.#perform(key, { do: 'end from elsewhere' }, call)
     }
     await Promise.all([end(), use(2)])
     await use(3)
   }
 
-  async #leaveOne(login: Login, { random }: Stage, via: Gambler): Promise<void> {
+  async #leaveIdle(login: Login, { random }: Stage, via: AnyServer): Promise<void> {
     for (const idle of this.#idle.filter((one) => this.#isDue(one))) {
       this.#idle.splice(this.#idle.indexOf(idle), 1)
       await this.#comeBack(idle, via)
@@ -137,7 +142,7 @@ export class Sessions {
     return usedFromMs + idleMs - faultTimeMs(fast, usedFromMs)
   }
 
-  async #comeBack(idle: Idle, via: Gambler): Promise<void> {
+  async #comeBack(idle: Idle, via: AnyServer): Promise<void> {
     const { key, token } = idle
     const atMs = this.#latestEndMs(idle)
     const answer = atMs < performance.now() ? ({ output: 'ended', atMs } as const) : undefined

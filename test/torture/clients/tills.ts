@@ -8,7 +8,7 @@ import { AppError } from '../../../common/errors.ts'
 import { pick } from '../../../common/random.ts'
 import type { Receipt } from '../../../stores/view.ts'
 import type { MarketSize, Offer } from './market.ts'
-import { newPerson, type Round, type Stage } from './people.ts'
+import { withOwnRandom, type Round, type Stage } from './people.ts'
 
 export type TorturedStore = RunningStore & {
   /** All that it has printed. */
@@ -35,7 +35,7 @@ export async function openStores(
     all.push({ ...store, receipts: [], handedOver: [] })
   }
   const rounds = all.flatMap((store) => {
-    const [cashier, seller] = [newPerson(stage), newPerson(stage)]
+    const [cashier, seller] = [withOwnRandom(stage), withOwnRandom(stage)]
     return [
       () => serve(store, offers, cashier),
       () => handOut(store, pick(offers, seller.random), seller),

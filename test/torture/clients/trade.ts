@@ -6,7 +6,7 @@ import type { SellerClient } from '../../../seller/api.ts'
 import type { RefundBody } from '../../../shop/bodies.ts'
 import { partnerKey } from '../cluster/settings.ts'
 import type { Offer } from './market.ts'
-import { newPerson, type Round, type Stage } from './people.ts'
+import { withOwnRandom, type Round, type Stage } from './people.ts'
 
 /** Units by item. */
 type Lines = Readonly<Record<string, number>>
@@ -35,9 +35,9 @@ export async function openTrade(offers: readonly Offer[], stage: Stage): Promise
     await portal.call('CreateClient', { CID: id, data: JSON.stringify({ name: id }) })
   }
   const refunds: RefundBody[] = []
-  const refunder = newPerson(stage)
+  const refunder = withOwnRandom(stage)
   const rounds = partners.map((partner) => {
-    const person = newPerson(stage)
+    const person = withOwnRandom(stage)
     return () => orderOnce(partner, offers, person)
   })
   rounds.push(() => refundOnce((offers[0] as Offer).seller, refunds, refunder))

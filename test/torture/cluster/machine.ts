@@ -86,8 +86,19 @@ export class Machine {
     return this.#inTurn(async () => {
       if (this.#timesOff > 0) return
       if (!this.disk.isMounted) await this.disk.mount()
-      void this.boot()
+      void this.#bootUntilUp()
     })
+  }
+
+  /** A boot fails while the disk is full. Then somebody tries again. */
+  async #bootUntilUp(): Promise<void> {
+    for (;;) {
+      const booting = this.boot()
+      const own = this.#boot
+      if ((await booting).code === 0) return
+      await sleep(1_000)
+      if (this.#timesOff > 0 || this.#boot !== own) return
+    }
   }
 
   #inTurn(work: () => Promise<void>): Promise<void> {

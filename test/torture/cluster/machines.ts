@@ -81,7 +81,8 @@ export async function startMachines(
     logFolders: () => all.flatMap(({ disk, oldLogs }) => [...logPlaces(disk.path), oldLogs]),
     saveLogs: (to) => {
       for (const [index, { disk, oldLogs }] of all.entries()) {
-        for (const from of [oldLogs, disk.path]) moveLogs(from, join(to, `machine-${index}`))
+        const folders = disk.isMounted ? [oldLogs, disk.path] : [oldLogs]
+        for (const from of folders) moveLogs(from, join(to, `machine-${index}`))
       }
     },
     neighbour,

@@ -1,12 +1,16 @@
 /** Creates the namespaces of a torture run, and starts this program again in that of the clients. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, existsSync, mkdtempSync, rmSync } from 'node:fs'
+import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { createNamespaces } from '../../../bench/corosync/namespaces.ts'
+import { createNamespaces, namespacesOf } from '../../../bench/corosync/namespaces.ts'
 import { passageMode } from '../../../platform/private-folder.ts'
-import type { Layout } from './layout.ts'
+import { type Layout, layouts } from './layout.ts'
+
+export const stopSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const
+
+const prefix = 'agora-hosts-'
 
 const programs = {
   ip: 'iproute2',
@@ -31,11 +35,12 @@ export function whyNoHosts(): string | undefined {
  * removes the namespaces with all that runs there, whatever has happened.
  */
 export async function runInside(layout: Layout, words: readonly string[]): Promise<number> {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-torture-'))
+  removeAbandoned()
+  const folder = mkdtempSync(join(tmpdir(), `${prefix}${process.pid}-`))
   // PostgreSQL must be able to enter it.
   chmodSync(folder, passageMode)
   let child: ChildProcess | undefined
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) {
+  for (const name of stopSignals) {
     process.on(name, () => child?.kill('SIGTERM'))
   }
   const namespaces = createNamespaces(basename(folder), layout.length)
@@ -50,5 +55,15 @@ export async function runInside(layout: Layout, words: readonly string[]): Promi
   } finally {
     namespaces.remove()
     rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** What runs have left that were killed with -9. */
+function removeAbandoned(): void {
+  for (const name of readdirSync(tmpdir())) {
+    const [, owner] = new RegExp(`^${prefix}(\\d+)-`).exec(name) ?? []
+    if (owner === undefined || existsSync(`/proc/${owner}`)) continue
+    namespacesOf(name, layouts.full.length).remove()
+    rmSync(join(tmpdir(), name), { recursive: true, force: true })
   }
 }

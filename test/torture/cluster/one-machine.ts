@@ -20,7 +20,10 @@ export async function startOnOneMachine(settings: Settings): Promise<TortureClus
   const clock = new WrongClock(join(folder, 'clock'))
   const planned = planNeighbour(address)
   const environment = { ...settings, ...planned.settings, ...clock.environment }
-  const started = await startCluster({ flags, environment })
+  const started = await startCluster({ flags, environment }).catch((error: unknown) => {
+    rmSync(folder, { recursive: true })
+    throw error
+  })
   const { report, directory } = started
   const removeOurs = async (): Promise<void> => {
     await started.remove()

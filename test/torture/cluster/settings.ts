@@ -2,7 +2,9 @@
 import { writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { generousLimits } from '../../../bench/marketplace/cluster.ts'
+import { groupNumbers, SLOTS, productDbsVariable } from '../../../common/product-groups.ts'
 import { assetPath } from '../../../platform/assets.ts'
+import { readText } from '../../../platform/text-file.ts'
 
 export type Settings = Readonly<Record<string, string>>
 
@@ -17,6 +19,16 @@ export const tortureSettings: Settings = {
   PURCHASES_AT_ONCE: '2',
   GROUP_CHECK_INTERVAL_MS: '60000',
   PARTNER_KEYS: partnerKey,
+}
+
+/**
+ * What is in .env or in the shell belongs to a real marketplace: its databases, its webhooks. An
+ * empty value overrides .env, and selects the default.
+ */
+export function ignoreUsersSettings(): void {
+  const names = readText(assetPath('.env.example')).match(/(?<=^#)[A-Z][A-Z0-9_]*(?==)/gm) ?? []
+  const lists = groupNumbers(SLOTS).map(productDbsVariable)
+  for (const name of [...names, ...lists]) if (name !== 'LOG_LEVEL') process.env[name] = ''
 }
 
 /** The clock of all Node.js processes that are started with `environment`. */

@@ -31,11 +31,16 @@ export type FaultKind = {
   readonly name: string
   /** Faults of one family never overlap. Default: its name. */
   readonly family?: string
+  /** Default: half a second. */
+  readonly lastsMinMs?: number
   /** No other fault overlaps with it. */
   readonly isAlone?: true
   /** Chooses its victims at random. */
   inject(cluster: TortureCluster, random: Random): Promise<InjectedFault> | InjectedFault
 }
+
+/** Replicas submit their clocks every five seconds. */
+const clockNoticedMs = 6_000
 
 const anywhere: readonly FaultKind[] = [
   { name: 'kill', inject: kill },
@@ -50,7 +55,7 @@ const anywhere: readonly FaultKind[] = [
   { name: 'wiped disk', isAlone: true, inject: wipe('customers') },
   { name: 'replaced member', isAlone: true, inject: wipe('products') },
   // A group that restarts with clocks an hour ahead must believe that an hour has passed.
-  { name: 'all clocks', isAlone: true, inject: setAllClocks },
+  { name: 'all clocks', isAlone: true, lastsMinMs: clockNoticedMs, inject: setAllClocks },
 ]
 
 type OnMachines = (
@@ -70,13 +75,22 @@ const onMachines: readonly (Omit<FaultKind, 'inject'> & { readonly inject: OnMac
   { name: 'delay', inject: delay },
   { name: 'loss', inject: lose },
   { name: 'lost answers', inject: loseAnswers },
-  { name: 'clock set', family: 'clock', inject: setOneClock },
+  { name: 'clock set', family: 'clock', lastsMinMs: clockNoticedMs, inject: setOneClock },
   { name: 'clock speed', family: 'clock', inject: changeSpeed },
 ]
 
 const together = [
-  ...['clock set', 'full disk', 'loss', 'delay', 'one-way cut', 'lost answers'],
-  ...['database', 'kill', 'pause', 'neighbour', 'power cut'],
+  'clock set',
+  'full disk',
+  'loss',
+  'delay',
+  'one-way cut',
+  'lost answers',
+  'database',
+  'kill',
+  'pause',
+  'neighbour',
+  'power cut',
 ]
 
 export const kindsAnywhere = anywhere.map(({ name }) => name)

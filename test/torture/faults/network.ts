@@ -117,7 +117,7 @@ export async function delay(
 export function loseAnswers(cluster: TortureCluster, { network }: Machines): InjectedFault {
   const { hostname: address, port } = new URL(cluster.report.payment)
   return {
-    what: 'the answers of the payment service are lost; requests still reach it',
+    what: 'the answers of the payment service are lost, but requests still reach it',
     disturbs: ['payment'],
     end: network.start([{ kind: 'mute', address, port: Number(port) }]),
   }

@@ -8,7 +8,7 @@ import type { FaultKind, InjectedFault } from './kinds.ts'
 /** Far more than it takes, so that a slow machine fails no test. */
 const doneWithinMs = 600_000
 
-/** The command stops by itself if other faults take too much away. */
+/** The command waits while other faults take too much away. */
 export function restartInTurn(cluster: TortureCluster, random: Random): InjectedFault {
   const group = pick(['customers', 'products', 'sellers', 'buyers'], random)
   const names = namesIn(cluster, group)
@@ -16,7 +16,7 @@ export function restartInTurn(cluster: TortureCluster, random: Random): Injected
     namesAt(cluster, address).some((name) => names.includes(name)),
   )
   const restarting = (async () => {
-    for (const host of hosts) await host.agora(`restart --rolling ${group} --timeout 20`)
+    for (const host of hosts) await insist(host, `restart --rolling ${group}`)
     await cluster.untilReady(names)
   })()
   restarting.catch(() => undefined)

@@ -5,6 +5,7 @@ import { sendSignal } from '../../../launcher/processes/running.ts'
 import { readReplication } from '../../../launcher/status/status.ts'
 import { findCluster } from '../../../platform/postgres/embedded/cluster-location.ts'
 import { findPostmaster } from '../../../platform/postgres/embedded/postmaster.ts'
+import { waitFor } from '../../../platform/postgres/processes.ts'
 import { type TortureCluster, namesIn, signal } from '../cluster/cluster.ts'
 import type { InjectedFault } from './kinds.ts'
 
@@ -59,15 +60,20 @@ export async function killDatabases(
   return { what: `kill -9 of PostgreSQL of ${victims.join(', ')}`, disturbs: victims }
 }
 
-/** During an election there is none, and nothing is killed. */
+/** Waits for one, but not if other faults leave the group without a majority for long. */
 export async function killLeader(cluster: TortureCluster): Promise<InjectedFault> {
-  const running = cluster
-    .processes()
-    .filter(({ group, name }) => group === 'products' && cluster.pidOf(name))
-  const states = await Promise.all(running.map(readReplication))
-  const victims = running
-    .filter((_, n) => states[n]?.replication?.protocolDetails.role === 'leader')
-    .map(({ name }) => name)
+  let victims: string[] = []
+  const findLeader = async (): Promise<boolean> => {
+    const running = cluster
+      .processes()
+      .filter(({ group, name }) => group === 'products' && cluster.pidOf(name))
+    const states = await Promise.all(running.map(readReplication))
+    victims = running
+      .filter((_, n) => states[n]?.replication?.protocolDetails.role === 'leader')
+      .map(({ name }) => name)
+    return victims.length > 0 || running.length === 0
+  }
+  await waitFor(findLeader, { timeoutMs: 30_000, pollMs: 500 })
   for (const name of victims) signal(cluster, name, 'SIGKILL')
   return { what: `kill -9 of the leader: ${victims.join(', ') || 'none'}`, disturbs: victims }
 }

@@ -38,6 +38,8 @@ export type FaultOptions = {
   readonly onEnd: (fault: FaultRecord) => void
   /** How long a fault lasts at most. */
   readonly lastsMaxMs: number
+  /** No fault begins after it is aborted. */
+  readonly signal?: AbortSignal
   readonly sleep?: typeof sleepForReal
 }
 
@@ -45,7 +47,7 @@ export type FaultOptions = {
 export async function causeFaults(
   cluster: TortureCluster,
   random: Random,
-  { kinds, timeline, isEnough, onEnd, lastsMaxMs, sleep = sleepForReal }: FaultOptions,
+  { kinds, timeline, isEnough, onEnd, lastsMaxMs, signal, sleep = sleepForReal }: FaultOptions,
 ): Promise<void> {
   /** Those that are not over, by family. One that went wrong stays, so that the next wait rejects. */
   const current = new Map<string, Promise<unknown>>()
@@ -75,7 +77,8 @@ export async function causeFaults(
     // Never two of a family: with the disks of two members, a small group loses its data.
     else await current.get(family)
     while (current.size >= atOnceMax) await Promise.race(current.values())
-    const forMs = random.integer(lastsMinMs, lastsMaxMs)
+    const forMs = Math.max(kind.lastsMinMs ?? 0, random.integer(lastsMinMs, lastsMaxMs))
+    signal?.throwIfAborted()
     const fromMs = performance.now()
     const { end, ...fault } = await kind.inject(cluster, random)
     const record: FaultRecord = { kind: name, ...fault, fromMs }
@@ -99,10 +102,12 @@ export function textOf(fault: FaultRecord, startMs: number): string {
   const seconds = (ms: number): string => `${(ms / 1_000).toFixed(1)} s`
   const lasted = untilMs === fromMs ? '' : `, for ${seconds(untilMs - fromMs)}`
   const lines = what.replaceAll('\n', '\n'.padEnd(29))
+  const start = `${seconds(fromMs - startMs).padStart(9)}  ${kind.padEnd(15)}  ${lines}`
   const counted = packets === undefined ? '' : ` (${packets} packets)`
+  if (fault.recoveredMs === undefined) return `${start}${lasted}; not over yet`
   const recovered =
     fault.disturbs.length === 0 ? '' : `; ready after ${seconds(recoveredMs - untilMs)}`
-  return `${seconds(fromMs - startMs).padStart(9)}  ${kind.padEnd(15)}  ${lines}${lasted}${counted}${recovered}`
+  return `${start}${lasted}${counted}${recovered}`
 }
 
 export function countByKind(timeline: readonly FaultRecord[]): Record<string, number> {

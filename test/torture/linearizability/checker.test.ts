@@ -68,7 +68,7 @@ it('a session must end neither early nor late', () => {
 
 it('says so when it gives up', () => {
   const history = [...Array.from({ length: 12 }, (_, n) => write(n + 1, n)), read(99, 20, 21)]
-  expect(check(model, history, { placesMax: 100 })).toBe('undecided')
+  expect(check(model, history, { visitedMax: 100 })).toBe('undecided')
   expect(check(model, history)).toBe('not linearizable')
 })
 

@@ -39,7 +39,7 @@ type Event = {
 export function check<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: readonly Operation<Input, Output>[],
-  { placesMax = 3_000_000 } = {},
+  { visitedMax = 3_000_000 } = {},
 ): Verdict {
   const head = linkEvents(history)
   /** The operations that have their place in the order, each with the state before it. */
@@ -65,12 +65,12 @@ export function check<State, Input, Output>(
     const text = next === undefined ? '' : model.describe(next)
     // An unknown operation that changes nothing need not have happened.
     const isUseful = next !== undefined && (answer !== undefined || text !== model.describe(state))
-    const place = isUseful ? `${(placedBits | bitOf(event)).toString(32)} ${text}` : ''
-    if (!isUseful || visited.has(place)) {
+    const configuration = isUseful ? `${(placedBits | bitOf(event)).toString(32)} ${text}` : ''
+    if (!isUseful || visited.has(configuration)) {
       event = event.after
       continue
     }
-    if (visited.add(place).size > placesMax) return 'undecided'
+    if (visited.add(configuration).size > visitedMax) return 'undecided'
     placed.push({ call: event, state })
     placedBits |= bitOf(event)
     state = next

@@ -1,6 +1,6 @@
 /**
- * Cuts a history that is not linearizable down to the few operations that show it. Each cut leaves
- * a linearizable history linearizable, so what remains is still a proof.
+ * Cuts a history that is not linearizable down to the few operations that show it. No cut can
+ * create a violation, so what remains is still a proof.
  */
 import { check, type Model, type Operation } from './checker.ts'
 
@@ -19,13 +19,24 @@ export function shrink<State, Input, Output>(
   type History = readonly Operation<Input, Output>[]
   const isWrong = (some: History, initial: State): boolean =>
     check({ ...model, initial }, some) === 'not linearizable'
-  const matters = ({ input, answer }: Operation<Input, Output>): boolean =>
-    answer !== undefined || !model.changesNothing(input, undefined)
+  /** Without its answer. If it has changed nothing, it is then of no interest at all. */
+  const forget = (one: Operation<Input, Output>): History =>
+    model.changesNothing(one.input, one.answer?.output) ? [] : [{ ...one, answer: undefined }]
+  /** What was known at that moment. */
+  const asOf = (atMs: number): History =>
+    history
+      .filter(({ fromMs }) => fromMs <= atMs)
+      .flatMap((one) => ((one.answer?.atMs ?? Infinity) <= atMs ? [one] : forget(one)))
+  /** What may come after `first` in the order. Operations that overlap it lose their answers. */
+  const after = (some: History, first: Operation<Input, Output>): History =>
+    some
+      .filter((one) => one !== first && (one.answer?.atMs ?? Infinity) >= first.fromMs)
+      .flatMap((one) => (one.fromMs > (first.answer?.atMs ?? Infinity) ? [one] : forget(one)))
 
   // 1. The end: the first answer that cannot be explained.
   const ends = history.flatMap(({ answer }) => answer?.atMs ?? []).sort((a, b) => a - b)
-  const endMs = firstWhere(ends, (atMs) => isWrong(asOf(history, atMs), model.initial))
-  let rest: History = asOf(history, endMs).filter(matters)
+  const endMs = firstWhere(ends, (atMs) => isWrong(asOf(atMs), model.initial))
+  let rest = asOf(endMs)
 
   // 2. The beginning: the latest answer that shows the whole state, and is still contradicted.
   let initial = model.initial
@@ -33,9 +44,11 @@ export function shrink<State, Input, Output>(
   for (const one of rest.toSorted((a, b) => b.fromMs - a.fromMs)) {
     const state = one.answer && model.stateAfter(one.input, one.answer.output)
     if (state === undefined) continue
-    const later = after(rest, one).filter(matters)
+    const later = after(rest, one)
     if (!isWrong(later, state)) continue
-    ;[start, initial, rest] = [[one], state, later]
+    start = [one]
+    initial = state
+    rest = later
     break
   }
 
@@ -49,24 +62,6 @@ export function shrink<State, Input, Output>(
   const isKept = (one: Operation<Input, Output>): boolean =>
     [...start, ...rest].some(({ fromMs, client }) => fromMs === one.fromMs && client === one.client)
   return history.filter(isKept).sort((a, b) => a.fromMs - b.fromMs)
-}
-
-/** What was known at that moment. */
-function asOf<Input, Output>(history: readonly Operation<Input, Output>[], atMs: number) {
-  return history
-    .filter(({ fromMs }) => fromMs <= atMs)
-    .map((one) => (one.answer && one.answer.atMs > atMs ? { ...one, answer: undefined } : one))
-}
-
-/** What may come after `first` in the order. Those that may also come before it become unknown. */
-function after<Input, Output>(
-  history: readonly Operation<Input, Output>[],
-  first: Operation<Input, Output>,
-) {
-  const firstEndMs = first.answer?.atMs ?? Infinity
-  return history
-    .filter((one) => one !== first && (one.answer?.atMs ?? Infinity) >= first.fromMs)
-    .map((one) => (one.fromMs > firstEndMs ? one : { ...one, answer: undefined }))
 }
 
 /** Binary search. The last value passes the test, and so do all after the first one that does. */

@@ -101,6 +101,7 @@ export function terminalReport(run: Run, setting: Setting, folder: string): stri
 export async function writeReports(run: Run, setting: Setting, folder: string): Promise<void> {
   mkdirSync(folder, { recursive: true })
   const write = (name: string, text: string): void => writeFileSync(join(folder, name), text)
+  // All fields that end in Ms are moments, not durations.
   const sinceStart = (name: string, value: unknown): unknown =>
     /Ms$/.test(name) && typeof value === 'number' ? Number((value - run.startMs).toFixed(3)) : value
   const { isComplete, figures, checks, faults } = run

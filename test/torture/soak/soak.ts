@@ -26,7 +26,7 @@ export type SoakResult = {
   readonly picture: string
 }
 
-/** Further results are kept for minutes, not for a day (rule K8). So an hour shows them go. */
+/** Beyond 1,000 keys a day, results expire in minutes (rule K8). So the soak sees them deleted. */
 export const soakSettings: Settings = { IDEMPOTENCY_KEYS_PER_DAY: '1000' }
 
 const sampleEveryMs = 30_000
@@ -43,7 +43,8 @@ export class Soak {
   readonly #cluster: TortureCluster
   readonly #history: History
   readonly #samples: Sample[] = []
-  #load = ''
+  /** Calls per second. On a busy machine, they are fewer than was asked for. */
+  #reached = 0
 
   constructor(cluster: TortureCluster, history: History) {
     this.#cluster = cluster
@@ -55,12 +56,15 @@ export class Soak {
     const history = this.#history
     const full = rate === undefined ? await this.#measureFullLoad() : undefined
     history.callsPerSecondMax = rate ?? Math.round((full ?? 0) / 2)
-    this.#load = `${history.callsPerSecondMax} calls/s${full ? `, half of ${Math.round(full)}` : ''}`
-    console.log(`The load is ${this.#load}.`)
+    const load = `${history.callsPerSecondMax} calls/s${full ? `, half of ${Math.round(full)}` : ''}`
+    console.log(`The load is ${load}.`)
+    const [sinceMs, callsBefore] = [performance.now(), history.calls.length]
     for (const untilMs = endAtMs + (full ? fullLoadMs : 0); performance.now() < untilMs; ) {
       await sleep(sampleEveryMs)
       const sample = await takeSample(this.#cluster)
-      if (this.#samples.push(sample) % 4 !== 0) continue
+      this.#samples.push(sample)
+      this.#reached = (1_000 * (history.calls.length - callsBefore)) / (sample.atMs - sinceMs)
+      if (this.#samples.length % 4 !== 0) continue
       const memory = Object.values(sample.used).reduce(
         (sum, one) => sum + (one['memory MiB'] ?? 0),
         0,
@@ -72,7 +76,7 @@ export class Soak {
     }
   }
 
-  /** The first half is for the compilers. */
+  /** The first half warms up the JIT. */
   async #measureFullLoad(): Promise<number> {
     await sleep(fullLoadMs / 2)
     const before = this.#history.calls.length
@@ -90,7 +94,7 @@ export class Soak {
         const values = keptOf(samples, name, what)
         return levelsOff(values, slack) ? [] : `${name}, ${what}: ${formatThirds(values)}`
       })
-    const covered = `${samples.length} samples at ${this.#load}`
+    const covered = `${samples.length} samples at ${Math.round(this.#reached)} calls/s`
     const rows: [claim: string, wrong: string[]][] = [
       [
         'Memory, files, connections and disks level off',
