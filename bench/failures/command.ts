@@ -1,6 +1,7 @@
 /**
  * `./agora bench failures`: throughput and response time while nothing, two servers, a follower or
- * the leader fails. The conditions take turns, because the speed of a machine changes by the minute.
+ * the leader fails. The conditions take turns, because the speed of a machine changes by the
+ * minute.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'

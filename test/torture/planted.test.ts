@@ -1,4 +1,6 @@
-/** Finding a planted bug takes minutes, so only `./agora torture --plant` does. They must still fit. */
+/**
+ * Finding a planted bug takes minutes, so only `./agora torture --plant` does. They must still fit.
+ */
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { assetPath } from '../../platform/assets.ts'

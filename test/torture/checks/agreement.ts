@@ -1,6 +1,6 @@
 /**
- * The rules of purchases that the audit of a torture run checks. Each function returns a sentence for
- * each violation, and nothing when the rule held.
+ * The rules of purchases that the audit of a torture run checks. Each function returns a sentence
+ * for each violation, and nothing when the rule held.
  */
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import type { LedgerEntry } from '../../e2e/people.ts'
@@ -20,7 +20,9 @@ export function settledInTime(
   })
 }
 
-/** P3, P4, P18, R3: one approved payment of the total for each completed purchase, and no others. */
+/**
+ * P3, P4, P18, R3: one approved payment of the total for each completed purchase, and no others.
+ */
 export function paymentsAgree(
   purchases: readonly PurchaseBody[],
   ledger: readonly LedgerEntry[],

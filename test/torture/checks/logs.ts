@@ -1,4 +1,6 @@
-/** Looks for bugs that the processes have noticed themselves. After a restart, clients might not. */
+/**
+ * Looks for bugs that the processes have noticed themselves. After a restart, clients might not.
+ */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { createInterface } from 'node:readline'

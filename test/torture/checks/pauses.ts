@@ -1,7 +1,7 @@
 /**
- * How long clients of a torture run had to wait although enough processes worked. When faults take more
- * of a group than it can spare, clients wait until these processes are ready again. That time is
- * an outage, and does not count.
+ * How long clients of a torture run had to wait although enough processes worked. When faults take
+ * more of a group than it can spare, clients wait until these processes are ready again. That time
+ * is an outage, and does not count.
  */
 import { isDatabaseGroup, type PlannedProcess } from '../../../launcher/cluster/plan.ts'
 import type { FaultRecord } from '../faults/schedule.ts'

@@ -105,7 +105,9 @@ export async function writesAreThere(
   ]
 }
 
-/** The lines of the orders that the portals have, and how these differ from the acknowledged ones. */
+/**
+ * The lines of the orders that the portals have, and how these differ from the acknowledged ones.
+ */
 export async function readOrders(partners: readonly Partner[]) {
   const [wrong, lines]: [string[], Line[]] = [[], []]
   for (const { id, portal, delivered } of partners) {

@@ -30,7 +30,9 @@ export async function signUp(client: AccountClient<unknown>, username: string): 
   return { username, password }
 }
 
-/** Sends each request once, to a server that it picks at random. Normal clients avoid failing ones. */
+/**
+ * Sends each request once, to a server that it picks at random. Normal clients avoid failing ones.
+ */
 export class AnyServer {
   readonly #random: Random
   readonly #sellers

@@ -152,7 +152,10 @@ export class Sessions {
   }
 }
 
-/** For how long there has been any of these faults since then. They are in the order of their starts. */
+/**
+ * For how long there has been any of these faults since then. They are in the order of their
+ * starts.
+ */
 function faultTimeMs(faults: readonly FaultRecord[], sinceMs: number): number {
   let [sumMs, countedUntilMs] = [0, sinceMs]
   for (const { fromMs, recoveredMs = performance.now() } of faults) {

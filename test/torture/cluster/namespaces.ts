@@ -1,4 +1,6 @@
-/** Creates the namespaces of a torture run, and starts this program again in that of the clients. */
+/**
+ * Creates the namespaces of a torture run, and starts this program again in that of the clients.
+ */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'

@@ -1,6 +1,6 @@
 /**
- * Faults of the network between the machines of a torture run. All packets pass a bridge, where rules of
- * nftables drop them silently: neither side gets an error.
+ * Faults of the network between the machines of a torture run. All packets pass a bridge, where
+ * rules of nftables drop them silently: neither side gets an error.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'

@@ -49,7 +49,9 @@ export async function causeFaults(
   random: Random,
   { kinds, timeline, isEnough, onEnd, lastsMaxMs, signal, sleep = sleepForReal }: FaultOptions,
 ): Promise<void> {
-  /** Those that are not over, by family. One that went wrong stays, so that the next wait rejects. */
+  /**
+   * Those that are not over, by family. One that went wrong stays, so that the next wait rejects.
+   */
   const current = new Map<string, Promise<unknown>>()
 
   const recover = async (record: FaultRecord, forMs: number, end: InjectedFault['end']) => {
@@ -64,7 +66,8 @@ export async function causeFaults(
     onEnd(record)
   }
 
-  // All random choices are made here, one fault after the other, so that only the seed decides them.
+  // All random choices are made here, one fault after the other, so that only the seed decides
+  // them.
   let round: FaultKind[] = []
   while (timeline.length < kinds.length || !isEnough()) {
     await sleep(random.integer(gapMs.min, gapMs.max))

@@ -2,8 +2,8 @@
  * npm run check:porcupine -- FOLDER
  *
  * Gives our checker the histories of Porcupine (github.com/anishathalye/porcupine), and compares
- * the verdicts. FOLDER is a clone of it. It has what Jepsen recorded of etcd, and the histories of a
- * key-value store.
+ * the verdicts. FOLDER is a clone of it. It has what Jepsen recorded of etcd, and the histories of
+ * a key-value store.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'

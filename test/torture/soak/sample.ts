@@ -18,7 +18,9 @@ export type Sample = {
   readonly kept: Readonly<Record<string, Kept>>
 }
 
-/** What a replica keeps for a while, in rows; and its lasting records, which grow with the sales. */
+/**
+ * What a replica keeps for a while, in rows; and its lasting records, which grow with the sales.
+ */
 export type Kept = {
   readonly logEntries: number
   readonly results: number
