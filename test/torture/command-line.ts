@@ -26,12 +26,13 @@ function whole(text: string): number {
 const list = (lines: readonly string[]): string => lines.map((line) => `  ${line}\n`).join('')
 
 const help = `
---faults takes, with commas between them:
+--faults takes, with commas between them, as in --faults 'kill,power cut'.
+From power cut on, they need --hosts.
 ${list(kindNames.join(', ').match(/\S.{0,90}(,|$)/g) ?? [])}
 --plant takes:
 ${list(Object.entries(plantedBugs).map(([name, { about }]) => name.padEnd(16) + about))}
 It starts a marketplace of its own, and deletes it afterwards. More: docs/torture.md
-Exit code: 0 nothing was found, 1 something is wrong, 2 it cannot run, 130 it was stopped.`
+Exit code: 0 nothing was found, 1 something is wrong or undecided, 2 it cannot run, 130 stopped.`
 
 export function parseFlags(words: readonly string[]): Flags {
   const flags = new Command('agora torture')

@@ -12,6 +12,7 @@ import { checkLogs } from './checks/logs.ts'
 import { longestPauses, outagesOf, tooLong } from './checks/pauses.ts'
 import { type Everybody, gatherEverybody } from './clients/everybody.ts'
 import { History, type RecordedCall } from './clients/history.ts'
+import type { AnyKey } from './clients/key.ts'
 import { readRows, type TortureCluster } from './cluster/cluster.ts'
 import { kindsFor } from './faults/kinds.ts'
 import { causeFaults, type FaultRecord, textOf } from './faults/schedule.ts'
@@ -40,6 +41,8 @@ export type Run = {
   /** When the clients stopped. */
   readonly endMs: number
   readonly calls: readonly RecordedCall[]
+  /** What the checker of linearizability has seen. */
+  readonly keys: readonly Omit<AnyKey, 'findings'>[]
   readonly faults: readonly FaultRecord[]
   readonly checks: readonly Check[]
   /** False if a finding or the user has ended it before the audit. */
@@ -113,6 +116,9 @@ export class Torture {
       startMs: this.#startMs,
       endMs: this.#endMs,
       calls: history.calls,
+      keys: [everybody.items, everybody.carts, everybody.sessions]
+        .flatMap((some) => [...some.keys])
+        .map(({ kind, id, operations }) => ({ kind, id, operations })),
       faults: this.#faults,
       checks: [...checks, ...(soak?.checks ?? [])],
       isComplete,
@@ -138,6 +144,8 @@ export class Torture {
     await (this.#soak?.watchUntil(endAtMs, rate) ?? this.#causeFaultsUntil(endAtMs))
     const calmSinceUnixMs = await this.#groupTimeMs()
     const bought = () => market.attempts.filter(({ called }) => called.outcome.ok).length
+    if (bought() < purchasesMin)
+      console.log(`Trading goes on until ${purchasesMin} purchases are made.`)
     await until(() => bought() >= purchasesMin, `${purchasesMin} purchases are made`)
     this.#history.callsPerSecondMax = Infinity
     await everybody.stop()

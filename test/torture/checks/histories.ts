@@ -11,11 +11,11 @@ export function checkHistories({ items, carts, sessions }: Everybody): Check[] {
     ofKeys('Carts are linearizable', carts.keys, 'carts'),
     {
       ...ofSessions,
-      covered: `${ofSessions.covered}; left alone, ${live} lived on and ${ended} expired`,
+      covered: `${ofSessions.covered}; of the idle ones, ${live} were live and ${ended} had expired`,
     },
     {
       claim: 'A repeated write gets its first answer',
-      covered: counted(items.repeats.count + carts.repeats.count, 'repeats, up to minutes later'),
+      covered: counted(items.repeats.count + carts.repeats.count, 'repeats'),
       findings: [...items.repeats.findings, ...carts.repeats.findings],
     },
   ]

@@ -92,7 +92,7 @@ export class Key<State, In extends Input, Out> {
 }
 
 /** For whoever only checks keys. */
-export type AnyKey = Pick<Key<unknown, Input, unknown>, 'findings'> & {
+export type AnyKey = Pick<Key<unknown, Input, unknown>, 'findings' | 'kind' | 'id'> & {
   readonly operations: readonly unknown[]
 }
 

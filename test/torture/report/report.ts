@@ -3,9 +3,10 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { table } from '../../../bench/report.ts'
 import { type Check, counted, type Finding } from '../checks/check.ts'
+import { kindNames } from '../faults/kinds.ts'
 import { countByKind, type FaultRecord, textOf } from '../faults/schedule.ts'
 import type { Run } from '../run.ts'
-import { clockOf, drawTimeline } from './timeline.ts'
+import { drawTimeline } from './timeline.ts'
 
 export type Setting = {
   readonly seed: number
@@ -45,18 +46,27 @@ function verdictOf(run: Run): string {
 
 function summaryOf(run: Run, { seed, place }: Setting): string {
   const { known, refused, unknown } = callsOf(run)
-  const lasted = clockOf((run.endMs - run.startMs) / 1_000)
+  const seconds = (run.endMs - run.startMs) / 1_000
+  const lasted = `${Math.floor(seconds / 60)} min ${Math.floor(seconds % 60)} s`
+  const missing = kindNames.filter((name) => !run.faults.some(({ kind }) => kind === name))
   const kinds = Object.keys(countByKind(run.faults)).length
   const faults = kinds === 0 ? 'no faults' : `${run.faults.length} faults of ${kinds} kinds`
   const outcomes = Object.entries({ known, refused, unknown }).map(([name, n]) => counted(n, name))
   return [
-    `Seed ${seed}: ${lasted} minutes on ${place}, with ${faults}.`,
+    `Seed ${seed}: ${lasted} on ${place}, with ${faults}.`,
     `${counted(run.calls.length, 'calls')}: ${outcomes.join(', ')}.`,
+    'Refused calls and failed purchases are expected: the clients fight over a few units.',
+    ...(missing.length === 0 || run.soak
+      ? []
+      : [`Faults that were not tried: ${missing.join(', ')}.`]),
     ...(run.isComplete ? [] : ['The run has ended before its audit, so some checks are missing.']),
   ].join('\n')
 }
 
-const markOf = ({ findings }: Check): string => (findings.length === 0 ? 'ok' : 'WRONG')
+function markOf({ findings, covered }: Check): string {
+  if (findings.length > 0) return 'WRONG'
+  return covered.startsWith('0 ') ? 'none' : 'ok'
+}
 
 /** Each finding with its calls, and with the faults during and just before them. */
 function findingsText(run: Run): string {
@@ -117,6 +127,8 @@ export async function writeReports(run: Run, setting: Setting, folder: string): 
   }
   write('report.json', `${JSON.stringify(report, sinceStart, 2)}\n`)
   write('history.jsonl', run.calls.map((call) => `${JSON.stringify(call, sinceStart)}\n`).join(''))
+  if (run.soak) write('samples.json', `${JSON.stringify(run.soak.samples, sinceStart)}\n`)
+  write('operations.jsonl', run.keys.map((key) => `${JSON.stringify(key, sinceStart)}\n`).join(''))
   const timeline = await drawTimeline(run)
   write('timeline.svg', timeline)
   write('report.html', await pageOf(run, setting, timeline))

@@ -24,6 +24,7 @@ export function drawTimeline({ startMs, endMs, calls, faults }: Run): Promise<st
   const rate = (outcome: RecordedCall['outcome'], color: string): SeriesOption => ({
     ...line(outcome, color, (own) => own.filter((call) => call.outcome === outcome).length / stepS),
     stack: 'calls',
+    lineStyle: { width: 0 },
     areaStyle: { opacity: 0.8 },
   })
   const latency = (name: string, color: string, share: 'p50Ms' | 'p99Ms'): SeriesOption => ({
@@ -49,7 +50,7 @@ export function drawTimeline({ startMs, endMs, calls, faults }: Run): Promise<st
   const time = {
     type: 'value',
     max: lastsS,
-    interval: 60 * Math.ceil(lastsS / 720),
+    interval: lastsS < 120 ? 10 : 60 * Math.ceil(lastsS / 720),
     axisLabel: { formatter: clockOf, showMaxLabel: false },
   } as const
   const named = (name: string) => ({ name, nameLocation: 'middle', nameGap: 60 }) as const
@@ -82,7 +83,7 @@ export function drawTimeline({ startMs, endMs, calls, faults }: Run): Promise<st
 }
 
 /** `12:05` for 725 seconds. */
-export function clockOf(seconds: number): string {
+function clockOf(seconds: number): string {
   return `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, '0')}`
 }
 

@@ -29,9 +29,12 @@ export type Kept = {
   readonly recordsMiB: number
 }
 
+const dayMs = 86_400_000
+
+/** When the clocks are a week ahead, the results of the servers' own new work do not count. */
 const keptSql = (hasSessions: boolean): string => `
   SELECT (SELECT coalesce(sum(last_index - first_index + 1), 0) FROM replica.log)::int AS "logEntries",
-    (SELECT count(*) FROM state.results)::int AS results,
+    (SELECT count(*) FROM state.results WHERE applied_at_ms < ${Date.now() + dayMs})::int AS results,
     ${hasSessions ? '(SELECT count(*) FROM state.sessions)::int' : '0'} AS sessions,
     (SELECT count(*) FROM state.changes)::int AS changes,
     (SELECT sum(pg_total_relation_size(oid)) / 2.0 ^ 20 FROM pg_class

@@ -24,6 +24,7 @@ export type SoakResult = {
   /** In Markdown. */
   readonly tables: string
   readonly picture: string
+  readonly samples: readonly Sample[]
 }
 
 /** Beyond 1,000 keys a day, results expire in minutes (rule K8). So the soak sees them deleted. */
@@ -113,7 +114,7 @@ export class Soak {
       findings: wrong.map((text) => ({ text })),
     }))
     const [tables, picture] = [formatLevels(samples, weekLater), await drawLevels(samples)]
-    return { checks: isComplete ? checks : [], tables, picture }
+    return { checks: isComplete ? checks : [], tables, picture, samples }
   }
 
   #logsTooLong(): string[] {
@@ -142,12 +143,9 @@ export class Soak {
   }
 }
 
-/** The servers' own work goes on, and leaves a few new results. */
-const newResultsMax = 200
-
 function leftIn(kept: Sample['kept']): string[] {
   return Object.entries(kept).flatMap(([name, { results, sessions, changes }]) =>
-    results > newResultsMax || sessions > 0 || changes > 0
+    results > 0 || sessions > 0 || changes > 0
       ? `${name} still has ${results} results, ${sessions} sessions and ${changes} changes`
       : [],
   )
