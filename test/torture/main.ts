@@ -78,11 +78,15 @@ async function torture(flags: Flags, command: string): Promise<number> {
   if (!cluster) return isStopped ? exitCodes.stopped : exitCodes.cannotRun
   try {
     if (isStopped) return exitCodes.stopped
+    const trial = new Torture(cluster, flags)
+    const everybody = await Promise.race([trial.gather(), stopped]).catch((error: Error) => {
+      if (!isStopped) console.error(`The clients cannot begin: ${error.message}`)
+    })
+    if (!everybody) return isStopped ? exitCodes.stopped : exitCodes.cannotRun
     console.log(
       flags.soak ? 'The soak begins.' : 'Trading begins. Each fault is printed when it ends.',
     )
-    const run = await new Torture(cluster, flags).run(stopped)
-    if (run === undefined) return exitCodes.stopped
+    const run = await trial.run(everybody, stopped)
     const isWrong = findingsOf(run).length > 0
     await writeReports(run, { seed, place, command }, out)
     if (isWrong || flags.keepLogs) {

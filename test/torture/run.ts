@@ -74,21 +74,18 @@ export class Torture {
     this.#soak = options.soak && new Soak(cluster, this.#history)
   }
 
-  /**
-   * Ends early at the first finding, and when `stopped` resolves. The caller must then exit.
-   * Undefined: it was stopped before the clients began.
-   */
-  async run(stopped: Promise<void>): Promise<Run | undefined> {
-    const { seed, buyers, tills, rate = Infinity } = this.#options
-    const history = this.#history
+  /** The clients sign up, list their items, and begin to trade. */
+  gather(): Promise<Everybody> {
+    const { seed, buyers, tills } = this.#options
     const { report } = this.#cluster
-    const stage = { report, history, random: seededRandom(seed), buyers, tills }
-    const everybody = await Promise.race([
-      gatherEverybody(this.#cluster, stage, this.#faults),
-      stopped,
-    ])
-    if (!everybody) return undefined
-    history.callsPerSecondMax = rate
+    const stage = { report, history: this.#history, random: seededRandom(seed), buyers, tills }
+    return gatherEverybody(this.#cluster, stage, this.#faults)
+  }
+
+  /** Ends early at the first finding, and when `stopped` resolves. The caller must then exit. */
+  async run(everybody: Everybody, stopped: Promise<void>): Promise<Run> {
+    const history = this.#history
+    history.callsPerSecondMax = this.#options.rate ?? Infinity
     this.#startMs = performance.now()
     const ending: Ending = await Promise.race([
       this.#tradeAndAudit(everybody),
