@@ -46,16 +46,25 @@ export function stillGrowing(samples: readonly Sample[], resource: Resource): st
   })
 }
 
+const keptColumns = {
+  'log entries': 'logEntries',
+  results: 'results',
+  sessions: 'sessions',
+  changes: 'changes',
+  'WAL MiB': 'walMiB',
+  'records MiB': 'recordsMiB',
+  'released reservations KiB': 'releasedKiB',
+} as const
+
 /** `weekLater`: what the replicas have kept in the end. */
 export function formatLevels(samples: readonly Sample[], weekLater: Sample['kept']): string {
   const used = namesIn(samples).map((name) => [
     name,
     ...resources.map((resource) => formatThirds(seriesOf(samples, name, resource))),
   ])
-  const columns = ['logEntries', 'results', 'sessions', 'changes', 'recordsMiB'] as const
   const kept = Object.keys(samples[0]?.kept ?? {}).map((name) => [
     name,
-    ...columns.map((what) => {
+    ...Object.values(keptColumns).map((what) => {
       const later = weekLater[name]?.[what]
       const thirds = formatThirds(keptOf(samples, name, what))
       return later === undefined ? thirds : `${thirds} (${Math.round(later)})`
@@ -65,7 +74,7 @@ export function formatLevels(samples: readonly Sample[], weekLater: Sample['kept
     'The mean of each third of the time. The disk is without the records and the changes.',
     table(['process', ...resources], used),
     'In parentheses: a week later.',
-    table(['replica', 'log entries', 'results', 'sessions', 'changes', 'records MiB'], kept),
+    table(['replica', ...Object.keys(keptColumns)], kept),
   ].join('\n\n')
 }
 

@@ -27,16 +27,25 @@ export type Kept = {
   readonly sessions: number
   readonly changes: number
   readonly recordsMiB: number
+  /** The part of the records that is released reservations. They stay, to refuse a late reserve. */
+  readonly releasedKiB: number
+  /** The part of the disk that is PostgreSQL's write-ahead log. */
+  readonly walMiB: number
 }
 
 const dayMs = 86_400_000
 
+const releasedSql = `(SELECT coalesce(sum(pg_column_size(one.*)), 0) / 1024
+  FROM state.reservations AS one WHERE state = 'released')::int`
+
 /** When the clocks are a week ahead, the results of the servers' own new work do not count. */
-const keptSql = (hasSessions: boolean): string => `
+const keptSql = (isCustomers: boolean): string => `
   SELECT (SELECT coalesce(sum(last_index - first_index + 1), 0) FROM replica.log)::int AS "logEntries",
     (SELECT count(*) FROM state.results WHERE applied_at_ms < ${Date.now() + dayMs})::int AS results,
-    ${hasSessions ? '(SELECT count(*) FROM state.sessions)::int' : '0'} AS sessions,
+    ${isCustomers ? '(SELECT count(*) FROM state.sessions)::int' : '0'} AS sessions,
+    ${isCustomers ? '0' : releasedSql} AS "releasedKiB",
     (SELECT count(*) FROM state.changes)::int AS changes,
+    (SELECT sum(size) / 2.0 ^ 20 FROM pg_ls_waldir())::float AS "walMiB",
     (SELECT sum(pg_total_relation_size(oid)) / 2.0 ^ 20 FROM pg_class
       WHERE relnamespace = 'state'::regnamespace AND relkind = 'r'
         AND relname NOT IN ('results', 'sessions', 'carts'))::float AS "recordsMiB"`
