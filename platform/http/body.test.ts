@@ -1,11 +1,10 @@
 import { request } from 'node:http'
 import { Readable } from 'node:stream'
 import { text as allOf } from 'node:stream/consumers'
-import v8 from 'node:v8'
-import vm from 'node:vm'
 import { gzipSync } from 'node:zlib'
 import type { NextFunction, Request, Response } from 'express'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { memoryInUse } from '../testing/garbage.ts'
 import { readBodies } from './body.ts'
 import type { HttpServer } from './listen.ts'
 import { serveApp } from './testing.ts'
@@ -129,26 +128,18 @@ describe('any body', () => {
   })
 
   it('takes little memory while it arrives, however small its parts are', async () => {
-    const collect = garbageCollector()
     const headers = { 'content-type': 'application/json', 'transfer-encoding': 'chunked' }
     const bodies = Array.from({ length: 10 }, () => new Readable({ read: () => undefined }))
     const next = (() => undefined) as NextFunction
-    collect()
-    const before = process.memoryUsage().heapUsed
+    const before = memoryInUse().heapUsed
     for (const body of bodies) {
       const incoming = Object.assign(body, { headers }) as unknown as Request
       readBodies('json', 65_536)(incoming, {} as Response, next)
       for (let sent = 0; sent < 60_000; sent += 1) body.push(Buffer.from('1'))
       await expect.poll(() => body.readableLength).toBe(0)
     }
-    collect()
     // Ten times what the bodies contain.
-    expect(process.memoryUsage().heapUsed - before).toBeLessThan(6_000_000)
+    expect(memoryInUse().heapUsed - before).toBeLessThan(6_000_000)
     expect(bodies.every(({ destroyed }) => !destroyed)).toBe(true)
   })
 })
-
-function garbageCollector(): () => void {
-  v8.setFlagsFromString('--expose-gc')
-  return vm.runInNewContext('gc')
-}

@@ -2,9 +2,8 @@
  * Sends attacks to a member, with genuine messages in between. Measures the effects and the cost of
  * the attacks, the answers to them, and whether they leak memory.
  */
-import v8 from 'node:v8'
-import vm from 'node:vm'
 import { seededRandom } from '../../common/random.ts'
+import { memoryInUse } from '../../platform/testing/garbage.ts'
 import type { UdpNode } from '../../replication/transport/udp/node.fixture.ts'
 import { type AttackKind, attackKinds, type Scene, stage } from './attacks.ts'
 
@@ -133,11 +132,6 @@ function processorUs(): number {
 }
 
 function heapInUse(): number {
-  v8.setFlagsFromString('--expose-gc')
-  const collect: unknown = vm.runInNewContext('gc')
-  if (typeof collect !== 'function') throw new Error('this Node cannot be told to collect garbage')
-  collect()
-  collect()
-  const { heapUsed, arrayBuffers } = process.memoryUsage()
+  const { heapUsed, arrayBuffers } = memoryInUse()
   return heapUsed + arrayBuffers
 }

@@ -3,6 +3,7 @@
  * receives on the streams that the others open, through a service on the replica's gRPC server.
  */
 import {
+  Metadata,
   type ServerReadableStream,
   type sendUnaryData,
   type ServiceDefinition,
@@ -169,6 +170,8 @@ export class GrpcPeers implements Transport {
       end(status.FAILED_PRECONDITION, refusal ?? '')
       return
     }
+    // Until it has the headers of an answer, gRPC keeps what it has sent, even without retries.
+    call.sendMetadata(new Metadata())
     const { from, address } = ends
     this.#links.heardFrom({ id: from, ...address })
     this.#incoming.get(from)?.end(status.ABORTED, 'the peer has opened a newer stream')

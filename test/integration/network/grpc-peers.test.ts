@@ -1,10 +1,12 @@
 import { createServer, type Socket } from 'node:net'
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Logger, pino } from 'pino'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { Member } from '../../../common/host-port.ts'
 import { memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { type RpcServer, startGrpcServer } from '../../../platform/rpc/server.ts'
+import { memoryInUse } from '../../../platform/testing/garbage.ts'
 import { GrpcPeers, type GrpcPeersOptions } from '../../../replication/transport/grpc/peers.ts'
 import { eventually } from '../../until.ts'
 
@@ -96,6 +98,21 @@ describe('gRPC peer transport', () => {
     const lengths = [0, 1_500_000, 5]
     for (const length of lengths) a.peers.send(memberId(1), bytes('x'.repeat(length)))
     await eventually(() => expect(b.received.map(({ text }) => text.length)).toEqual(lengths))
+  })
+
+  it('lets go of the messages that it has sent', async () => {
+    const members = await membersOf(2)
+    const [a, b] = await Promise.all([open(members, 0), open(members, 1)])
+    await connect(a, { station: b, id: 1 })
+    const before = memoryInUse().arrayBuffers
+    const count = 1_000
+    for (let sent = 0; sent < count; sent += 1) {
+      a.peers.send(memberId(1), bytes('ack'))
+      while (b.received.length <= sent) await nextTurn()
+      // Small buffers are cut from a shared block, and each keeps all of it. Use this one up.
+      for (let part = 0; part < 4; part += 1) Buffer.allocUnsafe(Buffer.poolSize / 4)
+    }
+    expect(memoryInUse().arrayBuffers - before).toBeLessThan((count / 4) * Buffer.poolSize)
   })
 
   it('reaches a peer that starts later, and again after its restart', async () => {
