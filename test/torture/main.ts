@@ -13,7 +13,7 @@ import { runInside, stopSignals, whyNoHosts } from './cluster/namespaces.ts'
 import { startOnOneMachine } from './cluster/one-machine.ts'
 import { whyNoPatroni } from './cluster/patroni.ts'
 import { startOnPatroni } from './cluster/patroni-cluster.ts'
-import { ignoreUsersSettings, tortureSettings } from './cluster/settings.ts'
+import { ignoreUsersSettings, nodeOptionsWith, tortureSettings } from './cluster/settings.ts'
 import { commandOf, type Flags, parseFlags } from './command-line.ts'
 import { kindNames, kindsAnywhere } from './faults/kinds.ts'
 import { runWithBug } from './planted.ts'
@@ -103,6 +103,7 @@ async function torture(flags: Flags, command: string): Promise<number> {
 }
 
 function startCluster({ hosts, inside, patroni, soak }: Flags): Promise<TortureCluster> {
+  if (soak) process.env.NODE_OPTIONS = nodeOptionsWith('test/torture/soak/collect-garbage.mjs')
   const settings = { ...tortureSettings, ...(soak && soakSettings) }
   if (patroni !== undefined) return startOnPatroni(patroni, settings)
   if (hosts === undefined || inside === undefined) return startOnOneMachine(settings)

@@ -31,6 +31,10 @@ export function ignoreUsersSettings(): void {
   for (const name of [...names, ...lists]) if (name !== 'LOG_LEVEL') process.env[name] = ''
 }
 
+/** NODE_OPTIONS as they are, and that each process loads this file first. */
+export const nodeOptionsWith = (preload: string): string =>
+  `${process.env.NODE_OPTIONS ?? ''} --import ${pathToFileURL(assetPath(preload)).href}`
+
 /** The clock of all Node.js processes that are started with `environment`. */
 export class WrongClock {
   readonly environment: Settings
@@ -38,8 +42,7 @@ export class WrongClock {
 
   constructor(file: string) {
     this.#file = file
-    const preload = pathToFileURL(assetPath('test/set-clock.mjs')).href
-    this.environment = { CLOCK_FILE: file, NODE_OPTIONS: `--import ${preload}` }
+    this.environment = { CLOCK_FILE: file, NODE_OPTIONS: nodeOptionsWith('test/set-clock.mjs') }
     this.set({})
   }
 
