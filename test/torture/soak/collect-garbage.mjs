@@ -1,7 +1,9 @@
-// Loaded into the processes of a soak by NODE_OPTIONS. Left alone, V8 lets garbage pile up for as
-// long as 40 minutes, and within one hour that looks like a leak.
+// Loaded into the processes of a soak by NODE_OPTIONS. Left alone, V8 may not compact its heap for
+// 45 minutes, and within one hour that looks like a leak. An ordinary collection does not compact.
 import v8 from 'node:v8'
 import vm from 'node:vm'
 
 v8.setFlagsFromString('--expose-gc')
-setInterval(vm.runInNewContext('gc'), 30_000).unref()
+const collect = vm.runInNewContext('gc')
+const compact = () => collect({ type: 'major', execution: 'sync', flavor: 'last-resort' })
+setInterval(compact, 60_000).unref()

@@ -5,12 +5,12 @@ import { type Kept, type Resource, resources, type Sample } from './sample.ts'
 
 /** The last third of a soak may use this much more than the second third, ... */
 const growthMax = 1.1
-/** ... plus what comes and goes. PostgreSQL's own log grows in steps of 16 MiB. */
+/** ... plus what comes and goes. */
 const noise: Readonly<Record<Resource, number>> = {
   'memory MiB': 4,
   files: 4,
   connections: 4,
-  'disk MiB': 16,
+  'disk MiB': 8,
 }
 
 /** The mean of each third of the time. */
@@ -46,6 +46,24 @@ export function stillGrowing(samples: readonly Sample[], resource: Resource): st
   })
 }
 
+/**
+ * The write-ahead log grows towards its limit with each checkpoint, which takes hours at a small
+ * load. So it need not level off, but must keep to that limit, and its files must be used again.
+ */
+export function walNotTrimmed(samples: readonly Sample[]): string[] {
+  const { 'disk MiB': slack } = noise
+  return Object.keys(samples[0]?.kept ?? {}).flatMap((name) => {
+    const of = (what: keyof Kept): number[] => keptOf(samples, name, what)
+    const added = (what: keyof Kept): number => (of(what).at(-1) ?? 0) - (of(what)[0] ?? 0)
+    const mostMiB = Math.max(...of('walMiB'))
+    if (mostMiB > Math.max(...of('walMaxMiB')) + slack) {
+      return `the WAL of ${name} has taken ${Math.round(mostMiB)} MiB, more than its limit`
+    }
+    const isReused = added('walMiB') + slack < added('walWrittenMiB')
+    return isReused ? [] : `${name} still has all the WAL that it has written`
+  })
+}
+
 const keptColumns = {
   'log entries': 'logEntries',
   results: 'results',
@@ -71,7 +89,7 @@ export function formatLevels(samples: readonly Sample[], weekLater: Sample['kept
     }),
   ])
   return [
-    'The mean of each third of the time. The disk is without the records and the changes.',
+    'The mean of each third of the time. The disk is without records, changes and WAL.',
     table(['process', ...resources], used),
     'In parentheses: a week later.',
     table(['replica', ...Object.keys(keptColumns)], kept),

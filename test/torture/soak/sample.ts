@@ -29,8 +29,10 @@ export type Kept = {
   readonly recordsMiB: number
   /** The part of the records that is released reservations. They stay, to refuse a late reserve. */
   readonly releasedKiB: number
-  /** The part of the disk that is PostgreSQL's write-ahead log. */
+  /** PostgreSQL's write-ahead log: what is on the disk, its limit, and all that was ever written. */
   readonly walMiB: number
+  readonly walMaxMiB: number
+  readonly walWrittenMiB: number
 }
 
 const dayMs = 86_400_000
@@ -46,6 +48,8 @@ const keptSql = (isCustomers: boolean): string => `
     ${isCustomers ? '0' : releasedSql} AS "releasedKiB",
     (SELECT count(*) FROM state.changes)::int AS changes,
     (SELECT sum(size) / 2.0 ^ 20 FROM pg_ls_waldir())::float AS "walMiB",
+    (pg_size_bytes(current_setting('max_wal_size')) / 2.0 ^ 20)::float AS "walMaxMiB",
+    ((pg_current_wal_lsn() - '0/0') / 2.0 ^ 20)::float AS "walWrittenMiB",
     (SELECT sum(pg_total_relation_size(oid)) / 2.0 ^ 20 FROM pg_class
       WHERE relnamespace = 'state'::regnamespace AND relkind = 'r'
         AND relname NOT IN ('results', 'sessions', 'carts'))::float AS "recordsMiB"`
@@ -75,7 +79,8 @@ export async function takeSample(cluster: TortureCluster): Promise<Sample> {
     const folder = join(cluster.report.dataDir, name)
     const server = await postmasterIn(folder)
     if (server === undefined) continue
-    const diskMiB = sizeMiB(join(folder, 'postgres')) - (kept[name]?.recordsMiB ?? 0)
+    const { recordsMiB = 0, walMiB = 0 } = kept[name] ?? {}
+    const diskMiB = sizeMiB(join(folder, 'postgres')) - recordsMiB - walMiB
     used[`PostgreSQL of ${name}`] = {
       ...usedBy([server, ...childrenOf(server)]),
       'disk MiB': diskMiB,

@@ -16,6 +16,7 @@ import {
   keptOf,
   levelsOff,
   stillGrowing,
+  walNotTrimmed,
 } from './levels.ts'
 import { readKept, resources, type Sample, sizeMiB, takeSample } from './sample.ts'
 
@@ -101,7 +102,10 @@ export class Soak {
         'Memory, files, connections and disks level off',
         resources.flatMap((one) => stillGrowing(samples, one)),
       ],
-      ['Logs are trimmed', [...logs, ...growing('logEntries', entriesSlack)]],
+      [
+        'Logs are trimmed',
+        [...logs, ...growing('logEntries', entriesSlack), ...walNotTrimmed(samples)],
+      ],
       [
         'Stored results and ended sessions are trimmed',
         [...growing('results', 0), ...growing('sessions', 50)],
