@@ -80,7 +80,7 @@ export async function runWithBug(name: BugName, words: readonly string[]): Promi
   const copy = mkdtempSync(join(tmpdir(), 'agora-planted-bug-'))
   try {
     const isSource = (path: string): boolean =>
-      !/^(\.(?!nvmrc)|node_modules|dist|torture-)/.test(relative(packageRoot, path))
+      !/^(\.(?!nvmrc|env\.example)|node_modules|dist|torture-)/.test(relative(packageRoot, path))
     cpSync(packageRoot, copy, { recursive: true, preserveTimestamps: true, filter: isSource })
     // PostgreSQL runs as another user.
     chmodSync(copy, 0o755)
