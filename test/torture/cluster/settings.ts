@@ -31,7 +31,7 @@ export function ignoreUsersSettings(): void {
   for (const name of [...names, ...lists]) if (name !== 'LOG_LEVEL') process.env[name] = ''
 }
 
-/** NODE_OPTIONS as they are, and that each process loads this file first. */
+/** The current NODE_OPTIONS, plus a file that each process loads first. */
 export const nodeOptionsWith = (preload: string): string =>
   `${process.env.NODE_OPTIONS ?? ''} --import ${pathToFileURL(assetPath(preload)).href}`
 

@@ -1,5 +1,5 @@
-// Loaded into the processes of a soak by NODE_OPTIONS. Left alone, V8 may not compact its heap for
-// 45 minutes, and within one hour that looks like a leak. An ordinary collection does not compact.
+// Loaded into the processes of a soak by NODE_OPTIONS. Left alone, V8 can go for 45 minutes without
+// compacting its heap, which looks like a leak. An ordinary collection does not compact it.
 import v8 from 'node:v8'
 import vm from 'node:vm'
 
