@@ -75,13 +75,16 @@ export const plantedBugs = {
 
 export type BugName = keyof typeof plantedBugs
 
+/** The copy has the whole project, but not your settings, your data or what was built. */
+export const isCopied = (path: string): boolean =>
+  !/^(\.git$|\.env$|\.agora|\.preparing$|node_modules$|dist$|torture-)/.test(path)
+
 /** Runs ./agora with these words in a copy that has the bug. Resolves with its exit code. */
 export async function runWithBug(name: BugName, words: readonly string[]): Promise<number> {
   const copy = mkdtempSync(join(tmpdir(), 'agora-planted-bug-'))
   try {
-    const isSource = (path: string): boolean =>
-      !/^(\.(?!nvmrc|env\.example)|node_modules|dist|torture-)/.test(relative(packageRoot, path))
-    cpSync(packageRoot, copy, { recursive: true, preserveTimestamps: true, filter: isSource })
+    const filter = (path: string): boolean => isCopied(relative(packageRoot, path))
+    cpSync(packageRoot, copy, { recursive: true, preserveTimestamps: true, filter })
     // PostgreSQL runs as another user.
     chmodSync(copy, 0o755)
     symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'))
