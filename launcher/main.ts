@@ -95,14 +95,17 @@ addClusterCommand('status', 'show the state of all processes')
     const { nothingWorks, readStatus, statusExitCode } = await import('./status/status.ts')
     const { formatStatus } = await import('./status/format-status.ts')
     const { printResult } = await import('./status/print.ts')
-    const { becomesWhole } = await import('./status/problems.ts')
+    const { untilWhole } = await import('./status/problems.ts')
     const { withPurchases } = await import('./status/purchases.ts')
     // Also if there is no cluster.
     process.exitCode = nothingWorks
     const cluster = existingCluster(dataDir)
-    const incomplete = wait === undefined || (await becomesWhole(cluster, wait * 1_000)) ? 0 : 16
+    const read = () => readStatus(cluster)
+    const waited = wait === undefined ? undefined : await untilWhole(read, wait * 1_000)
+    const incomplete = waited?.isWhole === false ? 16 : 0
+    const seen = watch ? undefined : waited?.status
     const look = async (width: number | undefined) => {
-      const status = await withPurchases(await readStatus(cluster), cluster)
+      const status = await withPurchases(seen ?? (await read()), cluster)
       const text = output === 'json' ? JSON.stringify(status) : formatStatus(status, width)
       return { text, exitCode: statusExitCode(status) | incomplete }
     }

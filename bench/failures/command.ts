@@ -8,7 +8,8 @@ import { Command } from 'commander'
 import { seededRandom, shuffled } from '../../common/random.ts'
 import { seed } from '../../launcher/demo/seed.ts'
 import { killProcess } from '../../launcher/processes/control.ts'
-import { becomesWhole } from '../../launcher/status/problems.ts'
+import { untilWhole } from '../../launcher/status/problems.ts'
+import { readStatus } from '../../launcher/status/status.ts'
 import { positive, positives, say, untilInterrupted, writeReport } from '../command-line.ts'
 import { NewCluster, type Target } from '../marketplace/cluster.ts'
 import { Crowd } from '../marketplace/crowd.ts'
@@ -99,6 +100,7 @@ async function measureOnce(condition: Condition, scene: Scene, forMs: number, si
   })
   const { all, errors, errorCount } = toTheEnd
   for (const name of victims) cluster.directory.release(name)
-  if (await becomesWhole(cluster, returnsWithinMs)) return { ...summary, all, errors, errorCount }
+  const { isWhole } = await untilWhole(() => readStatus(cluster), returnsWithinMs)
+  if (isWhole) return { ...summary, all, errors, errorCount }
   throw new Error(`The marketplace has not recovered after "${condition.name}".`)
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { ProcessStatus } from './status.ts'
-import { groupProblems } from './problems.ts'
+import { groupProblems, untilWhole } from './problems.ts'
 
 /** A customers member that works, and is in the view `viewId`. */
 function member(id: number, viewId: string, more: object = {}): ProcessStatus {
@@ -35,4 +35,14 @@ it('a group works once all members are ready, take writes, and are in one view',
   expect(problemWith({ ...member(2, '4.0.1'), probe, replication: undefined })).toBe(
     'connect ECONNREFUSED',
   )
+})
+
+it('a wait reports the look that has ended it, although the next one would fail', async () => {
+  const probe = { ready: false, answered: false, reason: 'no answer within 2 s', tookMs: 2_000 }
+  const whole = [member(0, '4.0.1')]
+  const slow = [{ ...member(0, '4.0.1'), probe, replication: undefined }]
+  const looks = [slow, whole]
+  const look = async () => looks.shift() ?? slow
+  expect(await untilWhole(look, 60_000)).toEqual({ isWhole: true, status: whole })
+  expect(await untilWhole(look, 0)).toEqual({ isWhole: false, status: slow })
 })

@@ -1,23 +1,29 @@
 /** What keeps a cluster from working, and waiting until nothing does. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { say } from '../../shop/cli/output.ts'
-import type { Cluster } from '../cluster/cluster.ts'
 import { type Group, programs } from '../cluster/plan.ts'
 import { describeProcess } from './format-status.ts'
-import { type ProcessStatus, readStatus } from './status.ts'
+import type { ProcessStatus } from './status.ts'
 
 const pollMs = 200
 const slowMs = 10_000
 
-/** Waits until all processes work, on all machines. False if the time was not enough. */
-export async function becomesWhole(cluster: Cluster, timeoutMs: number): Promise<boolean> {
+/**
+ * Waits until all processes work, or the time is over. `status` is the look that has ended the
+ * wait. Report that one: on a busy machine, the next may miss an answer again.
+ */
+export async function untilWhole(
+  look: () => Promise<readonly ProcessStatus[]>,
+  timeoutMs: number,
+): Promise<{ readonly isWhole: boolean; readonly status: readonly ProcessStatus[] }> {
   const groups = Object.keys(programs) as Group[]
+  let status: readonly ProcessStatus[] = []
   const missing = await whatRemains(timeoutMs, async () => {
-    const status = await readStatus(cluster)
+    status = await look()
     const ofGroup = (name: Group) => status.filter(({ group }) => group === name)
     return new Map(groups.flatMap((name) => [...groupProblems(ofGroup(name))]))
   })
-  return missing === undefined
+  return { isWhole: missing === undefined, status }
 }
 
 /** Waits until there are no problems. Resolves with those that remain after the timeout. */
