@@ -89,12 +89,16 @@ export async function takeSample(cluster: TortureCluster): Promise<Sample> {
   return { atMs: performance.now(), used, kept }
 }
 
-function usedBy(pids: readonly number[]): Sample['used'][string] {
-  const open = pids.flatMap(openFilesOf)
+/**
+ * The files are those of the process that has most. A sum would jump with each connection to
+ * PostgreSQL, which is a process that opens the tables anew.
+ */
+export function usedBy(pids: readonly number[]): Sample['used'][string] {
+  const open = pids.map(openFilesOf)
   return {
     'memory MiB': readMemoryMiB(pids.map((pid) => ({ kind: '', pid }))),
-    files: open.length,
-    connections: open.filter((target) => target.startsWith('socket:')).length,
+    files: Math.max(...open.map((own) => own.length)),
+    connections: open.flat().filter((target) => target.startsWith('socket:')).length,
   }
 }
 
