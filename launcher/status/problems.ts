@@ -9,8 +9,8 @@ const pollMs = 200
 const slowMs = 10_000
 
 /**
- * Waits until all processes work, or the time is over. `status` is the look that has ended the
- * wait. Report that one: on a busy machine, the next may miss an answer again.
+ * Waits until all processes work, or the time is up. `status` is what it saw last. Report that
+ * instead of asking again: on a busy machine, a process may answer too late the next time.
  */
 export async function untilWhole(
   look: () => Promise<readonly ProcessStatus[]>,

@@ -90,8 +90,8 @@ export async function takeSample(cluster: TortureCluster): Promise<Sample> {
 }
 
 /**
- * The files are those of the process that has most. A sum would jump with each connection to
- * PostgreSQL, which is a process that opens the tables anew.
+ * For files, only the process with the most counts. PostgreSQL starts a process for each
+ * connection, and each opens the tables again, so a sum would follow the size of the pool.
  */
 export function usedBy(pids: readonly number[]): Sample['used'][string] {
   const open = pids.map(openFilesOf)
