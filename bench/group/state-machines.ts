@@ -13,7 +13,11 @@ import type {
   Command,
 } from '../../replication/state-machine/application.ts'
 import { type ClockBody, isClockCommand } from '../../replication/state-machine/group-commands.ts'
-import { type GroupTime, noGroupTime } from '../../replication/state-machine/group-time.ts'
+import {
+  type GroupTime,
+  noGroupTime,
+  type Readings,
+} from '../../replication/state-machine/group-time.ts'
 import { SqlStateMachine } from '../../replication/state-machine/sql-state-machine.ts'
 import { type GroupVersions, stateVersion } from '../../replication/state-machine/versions.ts'
 import type { WriteBody } from './command.ts'
@@ -60,6 +64,10 @@ class OrderOnly implements MeasuredStateMachine {
     return { ...noGroupTime, unixMs: this.#groupTimeMs }
   }
 
+  readings(): Readings {
+    return new Map()
+  }
+
   versions(): GroupVersions {
     return { group: stateVersion, programs: new Map() }
   }
@@ -99,6 +107,10 @@ class RowPerCommand implements MeasuredStateMachine {
 
   groupTime(): GroupTime {
     return this.#sql.groupTime()
+  }
+
+  readings(): Readings {
+    return this.#sql.readings()
   }
 
   versions(): GroupVersions {

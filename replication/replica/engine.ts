@@ -19,7 +19,7 @@ import type { ReplicaPlan, ReplicaStateMachine } from './plan.ts'
 
 export type Engine<Body extends { readonly type: string }> = {
   readonly log: ReplicatedLog<Command<Body | GroupBody>, AppliedResult>
-  readonly stateMachine: Pick<ReplicaStateMachine<Body>, 'groupTime' | 'versions'>
+  readonly stateMachine: Pick<ReplicaStateMachine<Body>, 'groupTime' | 'readings' | 'versions'>
   readonly reads: ReadSource
   readonly databaseWatch: Pick<DatabaseWatch, 'problem' | 'answer'>
   readonly metrics: Metrics

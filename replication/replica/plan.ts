@@ -21,7 +21,7 @@ import type {
 import type { Gist } from '../recording/events.ts'
 import type { Application, AppliedResult, Command } from '../state-machine/application.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'
-import type { GroupTime } from '../state-machine/group-time.ts'
+import type { GroupTime, Readings } from '../state-machine/group-time.ts'
 import type { GroupVersions } from '../state-machine/versions.ts'
 import type { ReplicaConfig } from './config.ts'
 import type { DatabaseWatch } from './watch/database-watch.ts'
@@ -120,6 +120,7 @@ export type ReplicaStateMachine<Body extends { readonly type: string }> = StateM
   AppliedResult
 > & {
   groupTime(): GroupTime
+  readings(): Readings
   versions(): GroupVersions
   /** The part of the applied state that is in memory. Default: none. */
   readonly committedRows?: CommittedRows

@@ -148,6 +148,7 @@ function watch<Body extends { readonly type: string }, M>(
     intervalMs: clockIntervalMs,
     versions: () => stateMachine.versions(),
     groupTime,
+    readings: () => stateMachine.readings(),
     onFailure: (error) => logger.debug({ err: error }, 'could not submit the clock'),
   })
   time.clock = groupClock

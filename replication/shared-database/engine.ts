@@ -88,7 +88,11 @@ export async function openSharedDatabase<Body extends { readonly type: string },
   stops.add(() => databaseWatch.stop())
   return {
     log: traces?.orderingWith(log) ?? log,
-    stateMachine: { groupTime: () => applied().time, versions: () => applied().versions },
+    stateMachine: {
+      groupTime: () => applied().time,
+      readings: () => applied().readings,
+      versions: () => applied().versions,
+    },
     reads: {
       get pool() {
         return database.latest.reads

@@ -58,6 +58,7 @@ function world() {
       intervalMs: 5_000,
       versions: () => versions,
       groupTime: () => noGroupTime,
+      readings: () => new Map(),
       onFailure: (error) => failures.push(error),
     })
   return { clock, submitted, failures, begin, answerWith: (a: typeof answer) => (answer = a) }
@@ -142,6 +143,7 @@ describe('wrong clocks', () => {
         intervalMs: 5_000,
         versions: () => ({ group: stateVersion, programs: new Map() }),
         groupTime: () => time,
+        readings: () => readings,
       })
     const running = new Map(members.map((member) => [member, start(member)]))
     return {
@@ -244,6 +246,7 @@ describe('callers', () => {
     } as unknown as ReplicatedLog<Command<ClockBody>, AppliedResult>
     const versions = () => ({ group: stateVersion, programs: new Map() })
     const groupTime = () => ({ ...noGroupTime, unixMs })
+    const readings = () => new Map()
     const options = { log, self: memberId(0), clock, intervalMs: 5_000, versions, groupTime }
     const pass = async (ms: number): Promise<void> => {
       for (let left = ms; left > 0; left -= 100) {
@@ -251,7 +254,7 @@ describe('callers', () => {
         clock.pass(100)
       }
     }
-    return { clock, others, pass, start: () => startGroupClock(options) }
+    return { clock, others, pass, start: () => startGroupClock({ ...options, readings }) }
   }
 
   it('do not wait while group time moves', async () => {

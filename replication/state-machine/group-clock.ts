@@ -10,7 +10,7 @@ import { pause } from '../driver/timers.ts'
 import type { Clock } from '../ports.ts'
 import type { ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from './application.ts'
-import type { GroupTime, Reading } from './group-time.ts'
+import { type GroupTime, type Reading, type Readings, withCorrections } from './group-time.ts'
 import { type ClockBody, clockCommand, type UpgradeBody, upgradeCommand } from './group-commands.ts'
 import { type GroupVersions, isUpgradeDue, stateVersion } from './versions.ts'
 
@@ -22,6 +22,7 @@ export type GroupClockOptions = {
   readonly versions: () => GroupVersions
   /** As of the last applied command. */
   readonly groupTime: () => GroupTime
+  readonly readings: () => Readings
   /** For the log, at debug level. */
   readonly onFailure?: (error: unknown) => void
 }
@@ -49,7 +50,7 @@ const lookEveryMs = 20
  * of all members share their messages and writes.
  */
 export function startGroupClock(options: GroupClockOptions): GroupClock {
-  const { log, self, clock, intervalMs, versions, groupTime } = options
+  const { log, self, clock, intervalMs, versions, groupTime, readings } = options
   const steady = new SteadyClock(options)
   const memberIds = () => log.status().members.map(({ id }) => id)
   let dueAtMs = clock.nowMs()
@@ -58,25 +59,43 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
   /** The time in which our own readings have been ordered without a break. */
   let ordered = { fromMs: -Infinity, untilMs: -Infinity }
 
+  /**
+   * A lead that remains when all others have had their turn is given up, even if it is true. Or the
+   * next member to return would make a majority for it, and all that began meanwhile would age at
+   * once. Our clock is then ahead of our reading, so a true lead comes back as a correction.
+   *
+   * Returns whether the reading was far ahead. Then the next one should follow soon.
+   */
+  const afterOrdered = (reading: OwnReading): boolean => {
+    const nowMs = clock.nowMs()
+    const isUnbroken = nowMs - ordered.untilMs <= ageMaxMs
+    ordered = { fromMs: isUnbroken ? ordered.fromMs : nowMs, untilMs: nowMs }
+    const time = groupTime()
+    if (time.unixMs === 0) return false
+    const leadMs = withCorrections(reading, reading.correctedMs, time).unixMs - time.unixMs
+    const isFarAhead = leadMs > ageMaxMs
+    if (nowMs - ordered.fromMs > ageMaxMs) steady.settle(isFarAhead ? leadMs - intervalMs : 0)
+    return isFarAhead
+  }
+
   const submit = async (): Promise<void> => {
     if (isSubmitting || clock.nowMs() < dueAtMs) return
     isSubmitting = true
     const nextAtMs = clock.nowMs() + intervalMs - (clock.nowUnixMs() % intervalMs)
     try {
       const deadline = { atUnixMs: clock.nowUnixMs() + intervalMs }
-      const { unixMs, ...more } = steady.read()
+      const reading = steady.read()
+      const { unixMs, ...more } = reading
       const isOldGroup = versions().group < 2 && groupTime().unixMs > 0
       const command = isOldGroup
         ? clockCommand(self, unixMs + more.aheadMs)
         : clockCommand(self, unixMs, { ...more, members: memberIds() })
       await log.submit(command, deadline)
-      const nowMs = clock.nowMs()
-      const isUnbroken = nowMs - ordered.untilMs <= ageMaxMs
-      ordered = { fromMs: isUnbroken ? ordered.fromMs : nowMs, untilMs: nowMs }
+      const isFarAhead = afterOrdered(reading)
       if (isUpgradeDue(versions(), log.status().members)) {
         await log.submit(upgradeCommand(stateVersion), deadline)
       }
-      dueAtMs = nextAtMs
+      if (!isFarAhead) dueAtMs = nextAtMs
     } catch (error) {
       options.onFailure?.(error)
     } finally {
@@ -86,10 +105,16 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
 
   const isBehind = (): boolean => {
     const nowMs = clock.nowMs()
-    // All others have had their turn, too. If our reading is still ahead, then it is wrong.
+    // All others have had their turn, too. So group time is as current as it can be.
     if (nowMs - ordered.untilMs <= ageMaxMs && nowMs - ordered.fromMs > ageMaxMs) return false
     const { unixMs } = groupTime()
-    return unixMs > 0 && steady.read().unixMs - unixMs > ageMaxMs
+    if (unixMs === 0) return false
+    const reading = steady.read()
+    // A member that has started with a wrong clock cannot tell whether there was an outage.
+    const isUnsure = steady.isNew && Math.abs(reading.aheadMs) > ageMaxMs
+    // If another member is far ahead, it may be the one that is right.
+    const all = [reading, ...readings().values()]
+    return isUnsure || all.some((one) => one.unixMs - unixMs > ageMaxMs)
   }
 
   const catchUp = async (deadline: Deadline): Promise<void> => {
@@ -112,12 +137,16 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
   }
 }
 
+type OwnReading = Reading & { readonly correctedMs: number }
+
 /**
  * This member's reading of group time. It starts with the clock of this machine. Then it goes on at
  * the pace of real time, even if somebody sets the clock, and only tells how far the clock is
  * ahead.
  */
 class SteadyClock {
+  /** Until settle(), the reading rests only on the clock of this machine. */
+  isNew = true
   readonly #clock: Clock
   readonly #groupTime: () => GroupTime
   #last:
@@ -129,14 +158,21 @@ class SteadyClock {
     this.#groupTime = groupTime
   }
 
-  read(): Reading & { readonly correctedMs: number } {
+  /** The reading has been compared with those of the others, and goes back by `leadMs`. */
+  settle(leadMs: number): void {
+    this.isNew = false
+    if (this.#last) this.#last = { ...this.#last, unixMs: this.#last.unixMs - leadMs }
+  }
+
+  read(): OwnReading {
     const nowMs = this.#clock.nowMs()
     const clockMs = this.#clock.nowUnixMs()
     const { unixMs: groupMs, correctedMs } = this.#groupTime()
     const last = this.#last ?? { nowMs, unixMs: clockMs, correctedMs }
     let unixMs = last.unixMs + (nowMs - last.nowMs) + (correctedMs - last.correctedMs)
-    // The clock was wrong when this process started, and somebody has corrected it.
-    if (unixMs - groupMs > outlierMs && clockMs < unixMs) unixMs = clockMs
+    // The clock was wrong when this process started, and somebody has corrected it. Later, such
+    // a lead means that group time has stood still during an outage.
+    if (this.isNew && unixMs - groupMs > outlierMs && clockMs < unixMs) unixMs = clockMs
     this.#last = { nowMs, unixMs: Math.max(unixMs, groupMs), correctedMs }
     const shownMs = Math.round(this.#last.unixMs)
     return { unixMs: shownMs, aheadMs: clockMs - shownMs, correctedMs }

@@ -16,7 +16,7 @@ import type { LogIndex, Ordered, Position, StateMachine } from '../replicated-lo
 import type { AppliedResult, Application, Command } from './application.ts'
 import { type Applied, BatchApplier } from './batch-applier.ts'
 import { type CheckObserver, endsBatch, type GroupBody, isCheckCommand } from './group-commands.ts'
-import { type GroupTime, noGroupTime } from './group-time.ts'
+import { type GroupTime, noGroupTime, type Readings } from './group-time.ts'
 import { updateTables } from './migrations.ts'
 import {
   type ClockRow,
@@ -97,6 +97,10 @@ export class SqlStateMachine<Body extends { readonly type: string }>
   /** As of the last applied batch. */
   groupTime(): GroupTime {
     return this.#applied.time
+  }
+
+  readings(): Readings {
+    return this.#applied.readings
   }
 
   versions(): GroupVersions {
