@@ -19,6 +19,8 @@ const agedMaxMs = 12_500
 
 class Member {
   isThere = true
+  /** False: it votes, but its own readings are not ordered. */
+  isHeard = true
   errorMs = 0
   speed = 1
   nowMs = 0
@@ -42,6 +44,17 @@ class Group {
     return group
   }
 
+  /** All clocks were an hour ahead for a while. From now on, whoever starts is an hour behind. */
+  static async ahead(): Promise<Group> {
+    const group = await Group.running()
+    for (const errorMs of [hour, 0]) {
+      for (const member of group.members) member.errorMs = errorMs
+      await group.pass(minute)
+    }
+    expect(group.behindMs).toBeLessThan(-hour + 7_500)
+    return group
+  }
+
   /** How far group time is behind the true date. */
   get behindMs(): number {
     return startUnixMs + this.#realMs - this.#time.unixMs
@@ -54,7 +67,7 @@ class Group {
   start(member: Member): void {
     const log = {
       submit: async ({ body }: Command<ClockBody>) => {
-        if (!this.#canOrder(member)) throw new Error('no majority')
+        if (!this.#canOrder(member) || !member.isHeard) throw new Error('not ordered')
         this.#apply(body)
       },
       barrier: () => new Promise(() => {}),
@@ -66,8 +79,13 @@ class Group {
       clock: {
         nowMs: () => member.nowMs,
         nowUnixMs: () => startUnixMs + member.nowMs + member.errorMs,
-        every: (_intervalMs, action) => {
-          member.poll = action
+        every: (intervalMs, action) => {
+          let dueAtMs = member.nowMs + intervalMs
+          member.poll = () => {
+            if (member.nowMs < dueAtMs) return
+            dueAtMs += intervalMs
+            action()
+          }
           return { cancel: () => {} }
         },
       },
@@ -166,6 +184,17 @@ describe('nothing ends early [S5]', () => {
     await expectWholeAgain(group)
   })
 
+  it('if the member that has given up its lead restarts as the last one returns', async () => {
+    const group = await Group.running()
+    const [right, slow, late] = group.members
+    slow.speed = 0.2
+    late.isThere = false
+    await group.pass(2 * minute)
+    slow.speed = 1
+    group.start(right)
+    await expectWholeAgain(group)
+  })
+
   it.each([0, 3_000, minute])(
     'if a clock has run slowly during an outage, and the last member comes %i ms later',
     async (laterMs) => {
@@ -199,5 +228,66 @@ describe('nothing ends early [S5]', () => {
       }),
       { numRuns: 200 },
     )
+  })
+})
+
+describe('in a group that is ahead of its clocks', () => {
+  const survivors = [
+    { speed: 1, silentMs: 0 },
+    { speed: 0.5, silentMs: 0 },
+    { speed: 0.2, silentMs: 0 },
+    { speed: 1, silentMs: 4_000 },
+  ]
+
+  it.each(survivors)(
+    'nothing ends early if only one member knows of an outage, whenever the last returns: %o',
+    async ({ speed, silentMs }) => {
+      for (let laterMs = 0; laterMs <= 40_000; laterMs += stepMs) {
+        const group = await Group.ahead()
+        const [survivor, restarted, late] = group.members
+        restarted.isThere = late.isThere = false
+        await group.pass(minute)
+        group.start(restarted)
+        restarted.isThere = true
+        survivor.speed = speed
+        for (let atMs = 0; atMs < laterMs; atMs += stepMs) {
+          survivor.isHeard = atMs >= silentMs
+          await group.pass(stepMs)
+        }
+        survivor.isHeard = late.isThere = true
+        await group.pass(minute)
+        expect(group.agedMs, `after ${laterMs} ms`).toBeLessThanOrEqual(agedMaxMs)
+        expect(group.members.filter((member) => group.isServing(member))).toHaveLength(3)
+      }
+    },
+  )
+
+  it.each([1, 0.2])(
+    'a member whose clock has speed %d serves soon after a start',
+    async (speed) => {
+      const group = await Group.ahead()
+      const [restarted, ...others] = group.members
+      restarted.speed = speed
+      group.start(restarted)
+      await group.pass(stepMs)
+      expect(others.filter((member) => group.isServing(member))).toHaveLength(2)
+      await group.pass(10_000)
+      expect(group.isServing(restarted)).toBe(true)
+    },
+  )
+
+  it('calls go on if a member goes away before it has given up its lead', async () => {
+    const group = await Group.ahead()
+    const [survivor, ...others] = group.members
+    for (const member of others) member.isThere = false
+    await group.pass(minute)
+    for (const member of others) {
+      group.start(member)
+      member.isThere = true
+    }
+    await group.pass(stepMs)
+    survivor.isThere = false
+    await group.pass(21_000)
+    expect(others.filter((member) => group.isServing(member))).toHaveLength(2)
   })
 })

@@ -10,7 +10,13 @@ import { pause } from '../driver/timers.ts'
 import type { Clock } from '../ports.ts'
 import type { ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from './application.ts'
-import { type GroupTime, type Reading, type Readings, withCorrections } from './group-time.ts'
+import {
+  forgetTimeMs,
+  type GroupTime,
+  type Reading,
+  type Readings,
+  withCorrections,
+} from './group-time.ts'
 import { type ClockBody, clockCommand, type UpgradeBody, upgradeCommand } from './group-commands.ts'
 import { type GroupVersions, isUpgradeDue, stateVersion } from './versions.ts'
 
@@ -43,6 +49,8 @@ const pollMs = 500
 const outlierMs = 60_000
 /** Beyond the interval: what a poll and an election may add to the age of group time. */
 const lagMaxMs = 2_500
+/** A member that is far ahead may go away before it has given up its lead. */
+const waitMaxMs = 20_000
 const lookEveryMs = 20
 
 /**
@@ -57,7 +65,15 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
   let isSubmitting = false
   const ageMaxMs = intervalMs + lagMaxMs
   /** The time in which our own readings have been ordered without a break. */
-  let ordered = { fromMs: -Infinity, untilMs: -Infinity }
+  let ordered = { fromMs: -Infinity, fromGroupMs: 0, untilMs: -Infinity }
+  const isUnbroken = (): boolean => clock.nowMs() - ordered.untilMs <= ageMaxMs
+
+  /** Group time counts as well, because our own clock may be slow. */
+  const haveAllHadTheirTurn = (): boolean => {
+    const groupPassedMs = forgetTimeMs(groupTime()) - ordered.fromGroupMs
+    const passedMs = Math.max(clock.nowMs() - ordered.fromMs, groupPassedMs)
+    return isUnbroken() && passedMs > ageMaxMs
+  }
 
   /**
    * A lead that remains when all others have had their turn is given up, even if it is true. Or the
@@ -68,13 +84,13 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
    */
   const afterOrdered = (reading: OwnReading): boolean => {
     const nowMs = clock.nowMs()
-    const isUnbroken = nowMs - ordered.untilMs <= ageMaxMs
-    ordered = { fromMs: isUnbroken ? ordered.fromMs : nowMs, untilMs: nowMs }
     const time = groupTime()
+    const start = isUnbroken() ? ordered : { fromMs: nowMs, fromGroupMs: forgetTimeMs(time) }
+    ordered = { ...start, untilMs: nowMs }
     if (time.unixMs === 0) return false
     const leadMs = withCorrections(reading, reading.correctedMs, time).unixMs - time.unixMs
     const isFarAhead = leadMs > ageMaxMs
-    if (nowMs - ordered.fromMs > ageMaxMs) steady.settle(isFarAhead ? leadMs - intervalMs : 0)
+    if (haveAllHadTheirTurn()) steady.settle(isFarAhead ? leadMs - intervalMs : 0)
     return isFarAhead
   }
 
@@ -104,17 +120,17 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
   }
 
   const isBehind = (): boolean => {
-    const nowMs = clock.nowMs()
-    // All others have had their turn, too. So group time is as current as it can be.
-    if (nowMs - ordered.untilMs <= ageMaxMs && nowMs - ordered.fromMs > ageMaxMs) return false
+    if (isUnbroken() && clock.nowMs() - ordered.fromMs > waitMaxMs) return false
     const { unixMs } = groupTime()
     if (unixMs === 0) return false
+    const isFarAhead = (reading: Reading): boolean => reading.unixMs - unixMs > ageMaxMs
+    // Until that lead is confirmed or given up, the next reading can make group time jump.
+    if ([...readings().values()].some(isFarAhead)) return true
+    if (haveAllHadTheirTurn()) return false
     const reading = steady.read()
     // A member that has started with a wrong clock cannot tell whether there was an outage.
     const isUnsure = steady.isNew && Math.abs(reading.aheadMs) > ageMaxMs
-    // If another member is far ahead, it may be the one that is right.
-    const all = [reading, ...readings().values()]
-    return isUnsure || all.some((one) => one.unixMs - unixMs > ageMaxMs)
+    return isUnsure || isFarAhead(reading)
   }
 
   const catchUp = async (deadline: Deadline): Promise<void> => {
@@ -149,13 +165,18 @@ class SteadyClock {
   isNew = true
   readonly #clock: Clock
   readonly #groupTime: () => GroupTime
+  /** How far the clock was ahead of the last reading before this process started. */
+  readonly #wasAheadMs: number
   #last:
     | { readonly nowMs: number; readonly unixMs: number; readonly correctedMs: number }
     | undefined
 
-  constructor({ clock, groupTime }: Pick<GroupClockOptions, 'clock' | 'groupTime'>) {
+  constructor({ self, clock, groupTime, readings }: GroupClockOptions) {
     this.#clock = clock
     this.#groupTime = groupTime
+    // A lead that was given up stays so. But a clock that was behind may be right by now, and then
+    // to allow for it would put the reading ahead.
+    this.#wasAheadMs = Math.max(0, readings().get(self)?.aheadMs ?? 0)
   }
 
   /** The reading has been compared with those of the others, and goes back by `leadMs`. */
@@ -168,7 +189,7 @@ class SteadyClock {
     const nowMs = this.#clock.nowMs()
     const clockMs = this.#clock.nowUnixMs()
     const { unixMs: groupMs, correctedMs } = this.#groupTime()
-    const last = this.#last ?? { nowMs, unixMs: clockMs, correctedMs }
+    const last = this.#last ?? { nowMs, unixMs: clockMs - this.#wasAheadMs, correctedMs }
     let unixMs = last.unixMs + (nowMs - last.nowMs) + (correctedMs - last.correctedMs)
     // The clock was wrong when this process started, and somebody has corrected it. Later, such
     // a lead means that group time has stood still during an outage.
