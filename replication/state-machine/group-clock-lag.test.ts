@@ -32,6 +32,7 @@ class Group {
   readonly members = [new Member(), new Member(), new Member()] as const
   /** By how much more than real time anything has aged since a caller was served. */
   agedMs = 0
+  version = stateVersion
   #realMs = 0
   #time = noGroupTime
   #readings: Readings = new Map()
@@ -90,7 +91,7 @@ class Group {
         },
       },
       intervalMs: 5_000,
-      versions: () => ({ group: stateVersion, programs: new Map() }),
+      versions: () => ({ group: this.version, programs: new Map() }),
       groupTime: () => this.#time,
       readings: () => this.#readings,
     })
@@ -289,5 +290,48 @@ describe('in a group that is ahead of its clocks', () => {
     survivor.isThere = false
     await group.pass(21_000)
     expect(others.filter((member) => group.isServing(member))).toHaveLength(2)
+  })
+})
+
+describe('a lead that nobody gives up', () => {
+  /** Such as an election: for a few seconds, no reading is ordered. */
+  async function stall(group: Group): Promise<void> {
+    for (const member of group.members) member.isHeard = false
+    await group.pass(8_000)
+    for (const member of group.members) member.isHeard = true
+    await group.pass(1_000)
+  }
+
+  async function withLeadOfAbsent(): Promise<Group> {
+    const group = await Group.running()
+    const [, , wrong] = group.members
+    wrong.errorMs = 24 * hour
+    group.start(wrong)
+    await group.pass(stepMs)
+    wrong.isThere = false
+    return group
+  }
+
+  it('does not make calls wait after each stall, if its member is gone', async () => {
+    const group = await withLeadOfAbsent()
+    await group.pass(minute)
+    await stall(group)
+    expect(group.members.filter((member) => group.isServing(member))).toHaveLength(2)
+  })
+
+  it('does not make calls wait for ever, if one stall follows another', async () => {
+    const group = await withLeadOfAbsent()
+    for (let n = 0; n < 4; n++) await stall(group)
+    expect(group.members.filter((member) => group.isServing(member))).toHaveLength(2)
+  })
+
+  it('does not make calls wait in a group of version 1, whose readings are clocks', async () => {
+    const group = await Group.running()
+    const [right, , wrong] = group.members
+    group.version = 1
+    wrong.errorMs = hour
+    await group.pass(minute)
+    await stall(group)
+    expect(group.isServing(right)).toBe(true)
   })
 })

@@ -67,6 +67,26 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
   /** The time in which our own readings have been ordered without a break. */
   let ordered = { fromMs: -Infinity, fromGroupMs: 0, untilMs: -Infinity }
   const isUnbroken = (): boolean => clock.nowMs() - ordered.untilMs <= ageMaxMs
+  /** The leads that we saw after our last reading, and when we saw them first. */
+  let seen = { leads: '', fromMs: 0 }
+
+  /** The stored readings with a lead, as a text that only a new reading changes. */
+  const storedLeads = (): string => {
+    // In an old group, readings are plain clocks. Nobody gives up a lead there.
+    if (versions().group < 2) return ''
+    const time = groupTime()
+    return [...readings()]
+      .filter(([, { unixMs }]) => unixMs - time.unixMs > ageMaxMs)
+      .map(([member, { unixMs }]) => `${member}:${unixMs - time.correctedMs}`)
+      .join()
+  }
+
+  /** The lead of a member that has gone stays stored. We wait for it once, not after each break. */
+  const isLeadOpen = (): boolean => {
+    const leads = storedLeads()
+    const isAbandoned = leads === seen.leads && ordered.untilMs - seen.fromMs > waitMaxMs
+    return leads !== '' && !isAbandoned
+  }
 
   /** Group time counts as well, because our own clock may be slow. */
   const haveAllHadTheirTurn = (): boolean => {
@@ -87,6 +107,8 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
     const time = groupTime()
     const start = isUnbroken() ? ordered : { fromMs: nowMs, fromGroupMs: forgetTimeMs(time) }
     ordered = { ...start, untilMs: nowMs }
+    const leads = storedLeads()
+    if (leads !== seen.leads) seen = { leads, fromMs: nowMs }
     if (time.unixMs === 0) return false
     const leadMs = withCorrections(reading, reading.correctedMs, time).unixMs - time.unixMs
     const isFarAhead = leadMs > ageMaxMs
@@ -123,14 +145,13 @@ export function startGroupClock(options: GroupClockOptions): GroupClock {
     if (isUnbroken() && clock.nowMs() - ordered.fromMs > waitMaxMs) return false
     const { unixMs } = groupTime()
     if (unixMs === 0) return false
-    const isFarAhead = (reading: Reading): boolean => reading.unixMs - unixMs > ageMaxMs
     // Until that lead is confirmed or given up, the next reading can make group time jump.
-    if ([...readings().values()].some(isFarAhead)) return true
+    if (isLeadOpen()) return true
     if (haveAllHadTheirTurn()) return false
     const reading = steady.read()
     // A member that has started with a wrong clock cannot tell whether there was an outage.
     const isUnsure = steady.isNew && Math.abs(reading.aheadMs) > ageMaxMs
-    return isUnsure || isFarAhead(reading)
+    return isUnsure || reading.unixMs - unixMs > ageMaxMs
   }
 
   const catchUp = async (deadline: Deadline): Promise<void> => {
