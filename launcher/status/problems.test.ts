@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ProcessStatus } from './status.ts'
+import { type ProcessStatus, statusExitCode } from './status.ts'
 import { groupProblems, untilWhole } from './problems.ts'
 
 /** A customers member that works, and is in the view `viewId`. */
@@ -45,4 +45,11 @@ it('a wait reports the look that has ended it, although the next one would fail'
   const look = async () => looks.shift() ?? slow
   expect(await untilWhole(look, 60_000)).toEqual({ isWhole: true, status: whole })
   expect(await untilWhole(look, 0)).toEqual({ isWhole: false, status: slow })
+})
+
+it('a wait goes on if a replica is ready, but has not told its status in time', async () => {
+  const looks = [[{ ...member(0, '4.0.1'), replication: undefined }], [member(0, '4.0.1')]]
+  const { status } = await untilWhole(async () => looks.shift() ?? [], 60_000)
+  expect(looks).toEqual([])
+  expect(statusExitCode(status)).toBe(0)
 })

@@ -1,7 +1,7 @@
 /** What keeps a cluster from working, and waiting until nothing does. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { say } from '../../shop/cli/output.ts'
-import { type Group, programs } from '../cluster/plan.ts'
+import { type Group, isDatabaseGroup, programs } from '../cluster/plan.ts'
 import { describeProcess } from './format-status.ts'
 import type { ProcessStatus } from './status.ts'
 
@@ -55,9 +55,11 @@ export function groupProblems(members: readonly ProcessStatus[]): Map<string, st
   const most = Math.max(...views.map(count))
   return new Map(
     members.flatMap((member): [string, string][] => {
-      const { name, replication } = member
+      const { name, group, replication } = member
       const { state, details } = describeProcess(member)
       if (state !== 'ready') return [[name, details.join(', ')]]
+      if (isDatabaseGroup(group) && replication === undefined)
+        return [[name, 'it has not told whether it takes writes']]
       if (replication?.writable === false)
         return [[name, replication.reason ?? 'it takes no writes']]
       // Only the customers group has views. They change when a member leaves or returns.
