@@ -29,7 +29,8 @@ export function wipe(group: DatabaseGroup): FaultKind['inject'] {
     const name = pick(namesIn(cluster, group), random)
     const host = cluster.hosts.find(({ address }) => namesAt(cluster, address).includes(name))
     if (host === undefined) throw new Error(`${name} is on no machine`)
-    const wiping = insist(host, `wipe ${name}`)
+    // A second wipe would delete what it has copied so far. The schedule waits until it is ready.
+    const wiping = insist(host, `wipe ${name}`, (said) => said.includes('It continues by itself.'))
     wiping.catch(() => undefined)
     const end = async (): Promise<void> => {
       await wiping
@@ -45,12 +46,17 @@ export function replaceMember(host: Host, name: string): Promise<void> {
 
 /**
  * Repeats the command like a person would: the machine needs a moment to boot, and at times the
- * group cannot spare or change a member.
+ * group cannot spare or change a member. `isUnderWay` tells from the output that the command has
+ * done its part, and has only stopped waiting.
  */
-async function insist(host: Host, words: string): Promise<void> {
+async function insist(
+  host: Host,
+  words: string,
+  isUnderWay: (said: string) => boolean = () => false,
+): Promise<void> {
   for (const giveUpAtMs = performance.now() + doneWithinMs; ; await sleep(1_000)) {
     const { code, said } = await host.agora(words)
-    if (code === 0) return
+    if (code === 0 || isUnderWay(said)) return
     if (performance.now() > giveUpAtMs) throw new Error(`./agora ${words} keeps failing: ${said}`)
   }
 }
