@@ -1,4 +1,4 @@
-/** The operator repeats a wipe that was refused, but never one that has happened. */
+/** The operator repeats a wipe that was refused, but not while the member copies the data. */
 import { expect, it } from 'vitest'
 import { seededRandom } from '../../../common/random.ts'
 import type { TortureCluster } from '../cluster/cluster.ts'
