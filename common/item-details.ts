@@ -1,0 +1,100 @@
+/**
+ * The descriptive fields of an item, each declared once. REST, gRPC, rows, the feed, import, export,
+ * the command line and the consortium all carry them as one record, and take their rules from here.
+ *
+ * How to add one: "Add a field to an item" in CONTRIBUTING.md.
+ */
+import { codePointLength, nfc, textProblem, tidyName } from './unicode.ts'
+
+export type DetailRule = {
+  /** The data version that first had it. A group of an older version takes no command with it. */
+  readonly since: number
+  /** For the API's documentation, and for the help of the command line. */
+  readonly about: string
+  readonly example: string
+  /** In code points. */
+  readonly lengthMax: number
+  /** It may have paragraphs. Lists and search results leave it out. */
+  readonly isLong?: true
+  /** All items of a listing have the same value. */
+  readonly isShared?: true
+  /** Buyers and other marketplaces do not see it. */
+  readonly isPrivate?: true
+  /** What imported files call its column, besides its own name. */
+  readonly columns: readonly string[]
+}
+
+const rules = {
+  description: {
+    since: 10,
+    about: 'Plain text. An empty line separates paragraphs',
+    example: 'Light and waterproof.\n\nMade in Portugal.',
+    lengthMax: 10_000,
+    isLong: true,
+    isShared: true,
+    columns: ['long description', 'product description', 'item description', 'details', 'body'],
+  },
+  barcode: {
+    since: 10,
+    about: 'The code on the package, such as an EAN, UPC or ISBN',
+    example: '4006381333931',
+    lengthMax: 64,
+    isPrivate: true,
+    columns: ['ean', 'ean13', 'upc', 'gtin', 'isbn'],
+  },
+} as const satisfies Record<string, DetailRule>
+
+export type DetailName = keyof typeof rules
+/** A detail without a value is left out. In an edit, an empty text removes it. */
+export type Details = { readonly [Name in DetailName]?: string | undefined }
+
+export const detailRules: Readonly<Record<DetailName, DetailRule>> = rules
+export const detailNames = Object.keys(rules) as readonly DetailName[]
+
+/** One entry for each detail, for example the fields of a request. */
+export function forEachDetail<Value>(
+  make: (name: DetailName, rule: DetailRule) => Value,
+): Record<DetailName, Value> {
+  const entries = detailNames.map((name) => [name, make(name, detailRules[name])])
+  return Object.fromEntries(entries)
+}
+
+/** The details that `source` has, without its other fields. Always in the same order. */
+export function detailsIn(
+  source: Details | null | undefined,
+  isWanted: (rule: DetailRule) => boolean = () => true,
+): Partial<Record<DetailName, string>> {
+  const found: Partial<Record<DetailName, string>> = {}
+  for (const name of detailNames) {
+    const value = source?.[name]
+    if (value !== undefined && isWanted(detailRules[name])) found[name] = value
+  }
+  return found
+}
+
+/** `details` after an edit. */
+export function withDetails(details: Details | null, edit: Details | undefined): Details {
+  const entries = Object.entries(detailsIn({ ...details, ...detailsIn(edit) }))
+  return Object.fromEntries(entries.filter(([, value]) => value !== ''))
+}
+
+/** As it is stored: lines end with U+000A, and at most one empty line follows another line. */
+export function tidyDetail(name: DetailName, text: string): string {
+  if (!detailRules[name].isLong) return tidyName(text)
+  // Word processors put soft hyphens and byte order marks into text that people copy from them.
+  const lines = text.replace(/[\u00ad\ufeff]/g, '').split(/\r\n?|[\n\u2028\u2029]/)
+  return nfc(
+    lines
+      .map(tidyName)
+      .join('\n')
+      .replace(/\n{3,}/g, '\n\n')
+      .trim(),
+  )
+}
+
+/** What is wrong with a tidy value, as a message that follows its name. Undefined: nothing. */
+export function detailProblem(name: DetailName, text: string): string | undefined {
+  const { lengthMax, isLong } = detailRules[name]
+  if (codePointLength(text) > lengthMax) return `must be at most ${lengthMax} characters`
+  return textProblem(isLong ? text.replaceAll('\n', ' ') : text, 0, lengthMax)
+}

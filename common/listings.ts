@@ -1,0 +1,41 @@
+/**
+ * The limits of items, and the rules of a *listing*: items of one seller that are variants of the
+ * same thing, and differ in their options.
+ */
+
+/** What the databases take. ITEM_NAME_MAX, KEYWORDS_MAX and KEYWORD_LENGTH_MAX can set less. */
+export const itemLimits = { itemNameMax: 200, keywordsMax: 20, keywordLengthMax: 40 } as const
+export type ItemLimits = { readonly [Limit in keyof typeof itemLimits]: number }
+
+export const PICTURES_MAX = 8
+export const OPTIONS_MAX = 3
+/** Of an option's name, and of its value. */
+export const OPTION_LENGTH_MAX = 40
+/** Items of one listing. An edit of the description rewrites all of them in one command. */
+export const VARIANTS_MAX = 100
+export const HANDLE_LENGTH_MAX = 255
+
+/** Where an imported item goes if its file names no category that the marketplace has. */
+export const DEFAULT_CATEGORY = 0
+
+/** `{name: 'Size', value: 'M'}` */
+export type Option = { readonly name: string; readonly value: string }
+
+/** `M / Blue` */
+export function optionsText(options: readonly Option[]): string {
+  return options.map(({ value }) => value).join(' / ')
+}
+
+/** `Linen Shirt, M / Blue`. Tills and older clients have only the name to tell variants apart. */
+export function variantName(listingName: string, options: readonly Option[]): string {
+  return options.length === 0 ? listingName : `${listingName}, ${optionsText(options)}`
+}
+
+/** Whether both name the same variant of a listing. */
+export function haveSameValues(some: readonly Option[], others: readonly Option[]): boolean {
+  const valueAmongOthers = (name: string) => others.find((other) => other.name === name)?.value
+  return (
+    some.length === others.length &&
+    some.every(({ name, value }) => valueAmongOthers(name) === value)
+  )
+}
