@@ -1,0 +1,151 @@
+/** What `readCatalogue` in read.ts takes and gives. docs/import-formats.md describes the files. */
+import { type Details, detailNames } from '../../../common/item-details.ts'
+import type { ItemLimits, Option } from '../../../common/listings.ts'
+
+export const FILE_BYTES_MAX = 200 * 2 ** 20
+/** Of a file, and of the items that come of it. */
+export const ROWS_MAX = 500_000
+
+/** A browser's `File` is one. In Node: `{name, size, stream: () => createReadStream(path)}`. */
+export type CatalogueFile = {
+  readonly name: string
+  /** In bytes. Undefined for a pipe. */
+  readonly size?: number | undefined
+  /** Called once. */
+  stream(): ReadableStream<Uint8Array> | AsyncIterable<Uint8Array>
+}
+
+/** What a person can map a column to. A column of `option` is named like its option: `Size`. */
+export const mappableFields = [
+  'name',
+  'price',
+  'quantity',
+  'category',
+  'keywords',
+  'condition',
+  'sku',
+  ...detailNames,
+  'pictures',
+  'handle',
+  'option',
+  'currency',
+  'status',
+] as const
+export type MappableField = (typeof mappableFields)[number]
+
+/** What a column can be taken as. Layouts have more fields than a person can choose. */
+export type Field =
+  | MappableField
+  | 'id'
+  | 'exported'
+  | 'regular price'
+  | 'availability'
+  | 'variant pictures'
+  | 'option name'
+  | 'option value'
+  | 'options'
+  | 'row type'
+  | 'row id'
+  | 'parent'
+  | 'variants'
+  | 'store view'
+
+export type DecimalMark = '.' | ','
+
+export type ReadOptions = {
+  readonly currency: string
+  readonly categoryNames: Readonly<Record<number, string>>
+  readonly limits: ItemLimits
+  /** From a column's name, in any case, to its field. Null: the column is ignored. */
+  readonly map?: Readonly<Record<string, MappableField | null>> | undefined
+  /** Decides `1.299` and `1,299` where the rest of the column does not. */
+  readonly decimalMark?: DecimalMark | undefined
+  /** The name of a workbook's sheet. By default the first one that names the needed columns. */
+  readonly sheet?: string | undefined
+}
+
+export type Column = {
+  /** As the file spells it. A column with values but no name is `column 4`. */
+  readonly name: string
+  /** Undefined: it is ignored. */
+  readonly field: Field | undefined
+  /** The start of its first value. Empty if it has none. */
+  readonly sample: string
+}
+
+/** A field that the file does not give is undefined. In Agora's own layout, '' and [] mean none. */
+export type CatalogueItem = {
+  readonly line: number
+  /** Of the listing, without the options. */
+  readonly name: string
+  readonly options: readonly Option[]
+  /** All variants of a listing have the same. It stays the same in the shop's next export. */
+  readonly handle?: string | undefined
+  readonly sku?: string | undefined
+  /** Agora's item id. Only in Agora's own layout, like `exported`. */
+  readonly id?: string | undefined
+  /** Opaque text that an export has written. */
+  readonly exported?: string | undefined
+  readonly category?: number | undefined
+  readonly keywords?: readonly string[] | undefined
+  readonly condition?: 'new' | 'used' | undefined
+  /** In minor units of the marketplace's currency. */
+  readonly price: number
+  readonly quantity?: number | undefined
+  readonly details: Details
+  /** Paths or addresses. */
+  readonly pictures?: readonly string[] | undefined
+}
+
+/** A row that is refused. The message follows `line 3: `. */
+export type Problem = { readonly line: number; readonly message: string }
+
+/** Notes with the same cause have the same `message`, so a summary can group by it. */
+export type Note = {
+  /**
+   * - `file`: how the file was read, such as its encoding or sheet
+   * - `ignored column`: it has values, but no field
+   * - `default`: the file gives no usable value for `field`, so a new item gets the default
+   * - `changed`: a value was shortened, dropped, rounded or chosen among several
+   * - `left out`: the row is no item for sale, such as a draft or a total
+   */
+  readonly kind: 'file' | 'ignored column' | 'default' | 'changed' | 'left out'
+  /** Such as `no quantity`. It has no line, no value of a row, and no full stop. */
+  readonly message: string
+  readonly field?: Field | undefined
+  /** Undefined: it concerns the whole file. */
+  readonly line?: number | undefined
+  /** The start of the text concerned: the column's name, the keyword, the name of a draft. */
+  readonly value?: string | undefined
+}
+
+export type Catalogue = {
+  /** `Shopify`, `Agora`, or `table` for a file of no known platform. */
+  readonly layout: string
+  readonly columns: readonly Column[]
+  /** Of a workbook. Empty for a text file. */
+  readonly sheets: readonly string[]
+  /** The variants of a listing follow each other. */
+  readonly items: readonly CatalogueItem[]
+  readonly problems: readonly Problem[]
+  readonly notes: readonly Note[]
+}
+
+/** Nothing of the file can be read. The message says why, and what to do. */
+export class UnreadableFile extends Error {
+  override readonly name: string = 'UnreadableFile'
+}
+
+/** No row names the needed columns. A `map` may help. */
+export class MissingColumns extends UnreadableFile {
+  override readonly name = 'MissingColumns'
+  readonly missing: readonly MappableField[]
+  /** Of the row that looks most like a header. */
+  readonly columns: readonly Column[]
+
+  constructor(message: string, missing: readonly MappableField[], columns: readonly Column[]) {
+    super(message)
+    this.missing = missing
+    this.columns = columns
+  }
+}
