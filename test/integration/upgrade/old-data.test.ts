@@ -67,14 +67,20 @@ describe.each(cases)('data of version $version of the $group group', (one) => {
     const migrated = await SqlStateMachine.open(old, application())
     const replayed = await SqlStateMachine.open(fresh, application())
     const commands = oldCommands<never>(group, version)
-    for (const command of commands) {
-      await replayed.apply([command], { index: command.index, context: undefined })
+    for (const index of new Set(commands.map((command) => command.index))) {
+      const batch = commands.filter((command) => command.index === index)
+      await replayed.apply(batch, { index, context: undefined })
     }
     expect((await replayed.position()).index).toBe((await migrated.position()).index)
     expect(await stateHash(old)).toEqual(await stateHash(fresh))
     expect(migrated.versions().group).toBe(version)
     expect(replayed.versions().group).toBe(version)
   })
+})
+
+it('there is stored data of every older version', () => {
+  const older = Array.from({ length: stateVersion - 1 }, (_, place) => place + 1)
+  expect(oldVersions).toEqual(expect.arrayContaining(older))
 })
 
 it('sales without numbers, from the first databases, are numbered', async () => {

@@ -1,39 +1,58 @@
-/** Databases that older versions of Agora wrote, and the commands that led to them. */
-import { readFileSync } from 'node:fs'
+/** What older versions of Agora have stored. `npm run store-data` adds a version (store/). */
+import { readdirSync, readFileSync } from 'node:fs'
 import type { Client } from 'pg'
 import { assetPath } from '../../../platform/assets.ts'
 import type { LogIndex, Ordered } from '../../../replication/replicated-log.ts'
 import type { Command } from '../../../replication/state-machine/application.ts'
+import type { ApiRequest } from '../../../shop/http-client.ts'
 
-export type Group = 'customers' | 'products'
+export const groups = ['customers', 'products'] as const
+export type Group = (typeof groups)[number]
 
-/** Of the stored data. */
-export const oldVersions = [1, 2, 3, 4, 5, 6, 7, 8] as const
-export type OldVersion = (typeof oldVersions)[number]
+const home = 'test/integration/upgrade'
+
+/** Of the stored data, oldest first. */
+export const oldVersions: readonly number[] = readdirSync(assetPath(home))
+  .flatMap((name) => /^version-(\d+)$/.exec(name)?.slice(1).map(Number) ?? [])
+  .sort((a, b) => a - b)
 
 /** People in this data, and the password of all. */
 export const oldPeople = { seller: 'ann', buyer: 'bob', password: 'correct horse battery' } as const
+export type Role = 'seller' | 'buyer'
 
-const stored = (version: OldVersion, file: string): string =>
-  readFileSync(assetPath(`test/integration/upgrade/version-${version}/${file}`), 'utf8')
+/** From version 9 on, the CLUSTER_SECRET of this data. Request ids are derived from it. */
+export const oldSecret = 'the secret of the stored test data, known to all'
 
-/** Fills an empty database with what replica 0 of a group with one member had stored. */
-export async function loadOldData(
-  client: Client,
-  group: Group,
-  version: OldVersion,
-): Promise<void> {
-  await client.query(stored(version, `${group}.sql`))
+/** A line of answers.jsonl: a read of the final state, or a write with an idempotency key. */
+export type OldAnswer = {
+  readonly role: Role
+  readonly request: ApiRequest
+  readonly body: unknown
 }
 
-/** All commands that this replica had applied, in their order. */
+export function oldFile(version: number, name: string): string {
+  return assetPath(`${home}/version-${version}/${name}`)
+}
+
+function jsonLines<Line>(version: number, name: string): Line[] {
+  const lines = readFileSync(oldFile(version, name), 'utf8').trim().split('\n')
+  return lines.map((line) => JSON.parse(line))
+}
+
+/** Fills an empty database with what replica 0 of a group with one member had stored. */
+export async function loadOldData(client: Client, group: Group, version: number): Promise<void> {
+  await client.query(readFileSync(oldFile(version, `${group}.sql`), 'utf8'))
+}
+
+/** All commands that this replica had applied, in their order. Some share an index. */
 export function oldCommands<Body extends { readonly type: string }>(
   group: Group,
-  version: OldVersion,
+  version: number,
 ): Ordered<Command<Body>>[] {
-  const lines = stored(version, `${group}-commands.jsonl`).trim().split('\n')
-  return lines.map((line) => {
-    const { index, command } = JSON.parse(line) as { index: number; command: Command<Body> }
-    return { index: index as LogIndex, command }
-  })
+  return jsonLines<{ index: LogIndex; command: Command<Body> }>(version, `${group}-commands.jsonl`)
+}
+
+/** What the servers of this version have answered. */
+export function oldAnswers(version: number): OldAnswer[] {
+  return jsonLines(version, 'answers.jsonl')
 }

@@ -1,0 +1,307 @@
+-- The database of customers-0 in version 9, without its log.
+-- Written by `npm run store-data -- 56a6afd`. Do not change it.
+CREATE SCHEMA replica;
+CREATE TABLE replica."position" (
+  one boolean NOT NULL,
+  applied bigint NOT NULL,
+  context bytea,
+  CONSTRAINT position_one_check CHECK (one),
+  CONSTRAINT position_pkey PRIMARY KEY (one)
+);
+CREATE TABLE replica.version (
+  one boolean NOT NULL,
+  version integer NOT NULL,
+  CONSTRAINT version_one_check CHECK (one),
+  CONSTRAINT version_pkey PRIMARY KEY (one)
+);
+CREATE SCHEMA state;
+CREATE TABLE state.accounts (
+  role text COLLATE "C" NOT NULL,
+  id bigint NOT NULL,
+  username text COLLATE "C" NOT NULL,
+  username_key text COLLATE "C" NOT NULL,
+  name text COLLATE "C" NOT NULL,
+  password_hash text COLLATE "C" NOT NULL,
+  items_purchased bigint NOT NULL,
+  created_at_ms bigint NOT NULL,
+  tier text COLLATE "C" NOT NULL,
+  CONSTRAINT accounts_items_purchased_check CHECK ((items_purchased >= 0)),
+  CONSTRAINT accounts_pkey PRIMARY KEY (role, id),
+  CONSTRAINT accounts_role_check CHECK ((role = ANY (ARRAY['seller'::text, 'buyer'::text])))
+);
+CREATE TABLE state.activity (
+  subject text COLLATE "C" NOT NULL,
+  recent text COLLATE "C" NOT NULL,
+  expires_at_ms bigint NOT NULL,
+  CONSTRAINT activity_pkey PRIMARY KEY (subject)
+);
+CREATE INDEX activity_by_expiry ON state.activity USING btree (expires_at_ms, subject);
+CREATE TABLE state.attempts (
+  kind text COLLATE "C" NOT NULL,
+  address text COLLATE "C" NOT NULL,
+  role text COLLATE "C" NOT NULL,
+  username_key text COLLATE "C" NOT NULL,
+  count bigint NOT NULL,
+  window_ends_at_ms bigint NOT NULL,
+  CONSTRAINT attempts_count_check CHECK ((count > 0)),
+  CONSTRAINT attempts_pkey PRIMARY KEY (kind, address, role, username_key)
+);
+CREATE INDEX attempts_by_end ON state.attempts USING btree (window_ends_at_ms, kind, address, role, username_key);
+CREATE TABLE state.carts (
+  token_hash text COLLATE "C" NOT NULL,
+  lines jsonb NOT NULL,
+  locked_by text COLLATE "C",
+  CONSTRAINT carts_pkey PRIMARY KEY (token_hash)
+);
+CREATE TABLE state.changes (
+  number bigint NOT NULL,
+  kind text COLLATE "C" NOT NULL,
+  op text COLLATE "C" NOT NULL,
+  key text COLLATE "C" NOT NULL,
+  data text COLLATE "C" NOT NULL,
+  owner bigint,
+  at_ms bigint NOT NULL,
+  characters bigint NOT NULL,
+  CONSTRAINT changes_pkey PRIMARY KEY (number)
+);
+CREATE TABLE state.clock (
+  member integer NOT NULL,
+  stamp_ms bigint NOT NULL,
+  ahead_ms bigint NOT NULL,
+  CONSTRAINT clock_pkey PRIMARY KEY (member)
+);
+CREATE TABLE state.counters (
+  name text COLLATE "C" NOT NULL,
+  value bigint NOT NULL,
+  CONSTRAINT counters_pkey PRIMARY KEY (name)
+);
+CREATE TABLE state.feed (
+  one boolean NOT NULL,
+  epoch bigint NOT NULL,
+  first bigint NOT NULL,
+  last bigint NOT NULL,
+  characters bigint NOT NULL,
+  CONSTRAINT feed_one_check CHECK (one),
+  CONSTRAINT feed_pkey PRIMARY KEY (one)
+);
+CREATE TABLE state.group_time (
+  one boolean NOT NULL,
+  unix_ms bigint NOT NULL,
+  gap_from_ms bigint NOT NULL,
+  gap_to_ms bigint NOT NULL,
+  forgotten_ms bigint NOT NULL,
+  corrected_ms bigint NOT NULL,
+  CONSTRAINT group_time_one_check CHECK (one),
+  CONSTRAINT group_time_pkey PRIMARY KEY (one)
+);
+CREATE TABLE state.group_version (
+  one boolean NOT NULL,
+  version integer NOT NULL,
+  CONSTRAINT group_version_one_check CHECK (one),
+  CONSTRAINT group_version_pkey PRIMARY KEY (one)
+);
+CREATE TABLE state.purchases (
+  id text COLLATE "C" NOT NULL,
+  serial bigint NOT NULL,
+  buyer_id bigint NOT NULL,
+  token_hash text COLLATE "C" NOT NULL,
+  state text COLLATE "C" NOT NULL,
+  lines jsonb NOT NULL,
+  total jsonb NOT NULL,
+  card_last4 text COLLATE "C" NOT NULL,
+  authorization_id text COLLATE "C",
+  failure_code text COLLATE "C",
+  failure_message text COLLATE "C",
+  transitions jsonb NOT NULL,
+  stepped_at_ms bigint NOT NULL,
+  claim bigint NOT NULL,
+  claimed_by text COLLATE "C" NOT NULL,
+  claim_expires_at_ms bigint NOT NULL,
+  facts text COLLATE "C",
+  screening jsonb,
+  ticket jsonb,
+  bought_together jsonb,
+  CONSTRAINT purchases_pkey PRIMARY KEY (id)
+);
+CREATE INDEX purchases_by_buyer ON state.purchases USING btree (buyer_id, serial);
+CREATE INDEX purchases_screened ON state.purchases USING btree (serial) WHERE (screening IS NOT NULL);
+CREATE INDEX purchases_standing ON state.purchases USING btree (stepped_at_ms, serial) WHERE (state <> ALL (ARRAY['completed'::text, 'failed'::text]));
+CREATE TABLE state.queues (
+  name text COLLATE "C" NOT NULL,
+  lanes jsonb NOT NULL,
+  CONSTRAINT queues_pkey PRIMARY KEY (name)
+);
+CREATE TABLE state.refunds (
+  id text COLLATE "C" NOT NULL,
+  serial bigint NOT NULL,
+  purchase_id text COLLATE "C" NOT NULL,
+  seller_id bigint,
+  state text COLLATE "C" NOT NULL,
+  lines jsonb NOT NULL,
+  total jsonb NOT NULL,
+  restock boolean NOT NULL,
+  opened_at_ms bigint NOT NULL,
+  reason text COLLATE "C",
+  CONSTRAINT refunds_pkey PRIMARY KEY (id)
+);
+CREATE INDEX refunds_by_purchase ON state.refunds USING btree (purchase_id, serial);
+CREATE INDEX refunds_open ON state.refunds USING btree (serial) WHERE (state = ANY (ARRAY['pending'::text, 'repaid'::text]));
+CREATE TABLE state.results (
+  request_id text COLLATE "C" NOT NULL,
+  fingerprint text COLLATE "C" NOT NULL,
+  outcome jsonb NOT NULL,
+  applied_at_ms bigint NOT NULL,
+  kept_until_ms bigint NOT NULL,
+  CONSTRAINT results_pkey PRIMARY KEY (request_id)
+);
+CREATE INDEX results_by_end ON state.results USING btree (kept_until_ms);
+CREATE TABLE state.saved_carts (
+  buyer_id bigint NOT NULL,
+  lines jsonb NOT NULL,
+  CONSTRAINT saved_carts_pkey PRIMARY KEY (buyer_id)
+);
+CREATE TABLE state.sessions (
+  token_hash text COLLATE "C" NOT NULL,
+  role text COLLATE "C" NOT NULL,
+  account_id bigint NOT NULL,
+  idle_timeout_seconds integer NOT NULL,
+  last_activity_ms bigint NOT NULL,
+  expires_at_ms bigint NOT NULL,
+  started_at_ms bigint NOT NULL,
+  address text COLLATE "C" NOT NULL,
+  program text COLLATE "C" NOT NULL,
+  id text COLLATE "C" NOT NULL GENERATED ALWAYS AS ("left"(encode(sha256(decode(token_hash, 'hex'::text)), 'hex'::text), 16)) STORED,
+  CONSTRAINT sessions_pkey PRIMARY KEY (token_hash)
+);
+CREATE INDEX sessions_by_account ON state.sessions USING btree (role, account_id, started_at_ms, id);
+CREATE INDEX sessions_by_expiry ON state.sessions USING btree (expires_at_ms, token_hash);
+CREATE TABLE state.tickets (
+  tier text COLLATE "C" NOT NULL,
+  number bigint NOT NULL,
+  purchase_id text COLLATE "C" NOT NULL,
+  CONSTRAINT tickets_pkey PRIMARY KEY (tier, number)
+);
+CREATE TABLE state.usernames (
+  role text COLLATE "C" NOT NULL,
+  username_key text COLLATE "C" NOT NULL,
+  account_id bigint NOT NULL,
+  CONSTRAINT usernames_pkey PRIMARY KEY (role, username_key)
+);
+INSERT INTO replica."position" (one, applied, context) SELECT one, applied, context FROM jsonb_populate_recordset(NULL::replica."position", $rows$[
+{"one": true, "applied": 40, "context": null}
+]$rows$);
+INSERT INTO replica.version (one, version) SELECT one, version FROM jsonb_populate_recordset(NULL::replica.version, $rows$[
+{"one": true, "version": 9}
+]$rows$);
+INSERT INTO state.accounts (role, id, username, username_key, name, password_hash, items_purchased, created_at_ms, tier) SELECT role, id, username, username_key, name, password_hash, items_purchased, created_at_ms, tier FROM jsonb_populate_recordset(NULL::state.accounts, $rows$[
+{"id": 1, "name": "bob", "role": "buyer", "tier": "standard", "username": "bob", "username_key": "bob", "created_at_ms": 1798480750013, "password_hash": "$argon2id$v=19$m=19456,t=2,p=1$yJ2qaCMJjunjlsF1L0r6Eg$BvpN6HLTxl0jvbHNQ5TVW+/PtXrKQOyYNXZs9G6vBJI", "items_purchased": 6},
+{"id": 1, "name": "ann", "role": "seller", "tier": "standard", "username": "ann", "username_key": "ann", "created_at_ms": 1798480750013, "password_hash": "$argon2id$v=19$m=19456,t=2,p=1$4fdywnntDGtcW4A8JcMEVw$FhxeqFa/GvgcIY4uBr0JIfHEFHpqz2PuVR/dzo4jW5A", "items_purchased": 0}
+]$rows$);
+INSERT INTO state.activity (subject, recent, expires_at_ms) SELECT subject, recent, expires_at_ms FROM jsonb_populate_recordset(NULL::state.activity, $rows$[
+{"recent": "{\"periods\":[{\"startMs\":1798480500000,\"purchases\":4,\"declines\":1}],\"cards\":[{\"tag\":\"00024Q\",\"serial\":3,\"total\":1200,\"atMs\":1798480760005,\"declined\":true},{\"tag\":\"4242bG\",\"serial\":4,\"total\":3690,\"atMs\":1798480760005,\"declined\":false}]}", "subject": "account 1", "expires_at_ms": 1798484400000},
+{"recent": "{\"periods\":[{\"startMs\":1798480500000,\"purchases\":4,\"declines\":1}],\"cards\":[{\"tag\":\"00024Q\",\"serial\":3,\"total\":1200,\"atMs\":1798480760005,\"declined\":true},{\"tag\":\"4242bG\",\"serial\":4,\"total\":3690,\"atMs\":1798480760005,\"declined\":false}]}", "subject": "address 127.0.0.1", "expires_at_ms": 1798484400000}
+]$rows$);
+INSERT INTO state.attempts (kind, address, role, username_key, count, window_ends_at_ms) SELECT kind, address, role, username_key, count, window_ends_at_ms FROM jsonb_populate_recordset(NULL::state.attempts, $rows$[
+{"kind": "account_created", "role": "", "count": 2, "address": "127.0.0.1", "username_key": "", "window_ends_at_ms": 1798481050013}
+]$rows$);
+INSERT INTO state.carts (token_hash, lines, locked_by) SELECT token_hash, lines, locked_by FROM jsonb_populate_recordset(NULL::state.carts, $rows$[
+{"lines": [{"price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "quantity": 1}, {"price": {"amount": 800, "currency": "USD"}, "itemId": "5-3", "quantity": 2}], "locked_by": null, "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c"}
+]$rows$);
+INSERT INTO state.changes (number, kind, op, key, data, owner, at_ms, characters) SELECT number, kind, op, key, data, owner, at_ms, characters FROM jsonb_populate_recordset(NULL::state.changes, $rows$[
+{"op": "ADD", "key": "seller-1", "data": "{\"role\":\"seller\",\"id\":1,\"username\":\"ann\",\"name\":\"ann\",\"createdAt\":\"2026-12-28T17:59:10.013Z\"}", "kind": "account", "at_ms": 1798480750013, "owner": null, "number": 1, "characters": 0},
+{"op": "ADD", "key": "buyer-1", "data": "{\"role\":\"buyer\",\"id\":1,\"username\":\"bob\",\"name\":\"bob\",\"createdAt\":\"2026-12-28T17:59:10.013Z\"}", "kind": "account", "at_ms": 1798480750013, "owner": null, "number": 2, "characters": 93},
+{"op": "ADD", "key": "pNszpEb6IVC_pDVkTh_8-Mo", "data": "{\"id\":\"pNszpEb6IVC_pDVkTh_8-Mo\",\"buyerId\":1,\"state\":\"pending\",\"lines\":[{\"itemId\":\"6-12\",\"sellerId\":null,\"name\":null,\"quantity\":1,\"price\":{\"amount\":1190,\"currency\":\"USD\"}},{\"itemId\":\"2-1\",\"sellerId\":null,\"name\":null,\"quantity\":1,\"price\":{\"amount\":2500,\"currency\":\"USD\"}}],\"total\":{\"amount\":3690,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "purchase", "at_ms": 1798480755005, "owner": null, "number": 3, "characters": 185},
+{"op": "UPDATE", "key": "pNszpEb6IVC_pDVkTh_8-Mo", "data": "{\"id\":\"pNszpEb6IVC_pDVkTh_8-Mo\",\"buyerId\":1,\"state\":\"reserved\",\"lines\":[{\"itemId\":\"6-12\",\"sellerId\":0,\"name\":\"Novel\",\"quantity\":1,\"price\":{\"amount\":1190,\"currency\":\"USD\"}},{\"itemId\":\"2-1\",\"sellerId\":1,\"name\":\"Red shoe\",\"quantity\":1,\"price\":{\"amount\":2500,\"currency\":\"USD\"}}],\"total\":{\"amount\":3690,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "purchase", "at_ms": 1798480755005, "owner": null, "number": 4, "characters": 555},
+{"op": "UPDATE", "key": "pNszpEb6IVC_pDVkTh_8-Mo", "data": "{\"id\":\"pNszpEb6IVC_pDVkTh_8-Mo\",\"buyerId\":1,\"state\":\"paid\",\"lines\":[{\"itemId\":\"6-12\",\"sellerId\":0,\"name\":\"Novel\",\"quantity\":1,\"price\":{\"amount\":1190,\"currency\":\"USD\"}},{\"itemId\":\"2-1\",\"sellerId\":1,\"name\":\"Red shoe\",\"quantity\":1,\"price\":{\"amount\":2500,\"currency\":\"USD\"}}],\"total\":{\"amount\":3690,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "purchase", "at_ms": 1798480755005, "owner": null, "number": 5, "characters": 929},
+{"op": "UPDATE", "key": "pNszpEb6IVC_pDVkTh_8-Mo", "data": "{\"id\":\"pNszpEb6IVC_pDVkTh_8-Mo\",\"buyerId\":1,\"state\":\"completed\",\"lines\":[{\"itemId\":\"6-12\",\"sellerId\":0,\"name\":\"Novel\",\"quantity\":1,\"price\":{\"amount\":1190,\"currency\":\"USD\"}},{\"itemId\":\"2-1\",\"sellerId\":1,\"name\":\"Red shoe\",\"quantity\":1,\"price\":{\"amount\":2500,\"currency\":\"USD\"}}],\"total\":{\"amount\":3690,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "purchase", "at_ms": 1798480755005, "owner": null, "number": 6, "characters": 1299},
+{"op": "ADD", "key": "prP2afLVlvSfEappKS5XhIV", "data": "{\"id\":\"prP2afLVlvSfEappKS5XhIV\",\"buyerId\":1,\"state\":\"pending\",\"lines\":[{\"itemId\":\"2-1\",\"sellerId\":null,\"name\":null,\"quantity\":2,\"price\":{\"amount\":2500,\"currency\":\"USD\"}},{\"itemId\":\"7-2\",\"sellerId\":null,\"name\":null,\"quantity\":1,\"price\":{\"amount\":950,\"currency\":\"USD\"}}],\"total\":{\"amount\":5950,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "purchase", "at_ms": 1798480755005, "owner": null, "number": 7, "characters": 1674},
+{"op": "UPDATE", "key": "prP2afLVlvSfEappKS5XhIV", "data": "{\"id\":\"prP2afLVlvSfEappKS5XhIV\",\"buyerId\":1,\"state\":\"reserved\",\"lines\":[{\"itemId\":\"2-1\",\"sellerId\":1,\"name\":\"Red shoe\",\"quantity\":2,\"price\":{\"amount\":2500,\"currency\":\"USD\"}},{\"itemId\":\"7-2\",\"sellerId\":1,\"name\":\"Résumé folder\",\"quantity\":1,\"price\":{\"amount\":950,\"currency\":\"USD\"}}],\"total\":{\"amount\":5950,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "purchase", "at_ms": 1798480755005, "owner": null, "number": 8, "characters": 2042},
+{"op": "UPDATE", "key": "prP2afLVlvSfEappKS5XhIV", "data": "{\"id\":\"prP2afLVlvSfEappKS5XhIV\",\"buyerId\":1,\"state\":\"paid\",\"lines\":[{\"itemId\":\"2-1\",\"sellerId\":1,\"name\":\"Red shoe\",\"quantity\":2,\"price\":{\"amount\":2500,\"currency\":\"USD\"}},{\"itemId\":\"7-2\",\"sellerId\":1,\"name\":\"Résumé folder\",\"quantity\":1,\"price\":{\"amount\":950,\"currency\":\"USD\"}}],\"total\":{\"amount\":5950,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "purchase", "at_ms": 1798480755005, "owner": null, "number": 9, "characters": 2422},
+{"op": "UPDATE", "key": "prP2afLVlvSfEappKS5XhIV", "data": "{\"id\":\"prP2afLVlvSfEappKS5XhIV\",\"buyerId\":1,\"state\":\"completed\",\"lines\":[{\"itemId\":\"2-1\",\"sellerId\":1,\"name\":\"Red shoe\",\"quantity\":2,\"price\":{\"amount\":2500,\"currency\":\"USD\"}},{\"itemId\":\"7-2\",\"sellerId\":1,\"name\":\"Résumé folder\",\"quantity\":1,\"price\":{\"amount\":950,\"currency\":\"USD\"}}],\"total\":{\"amount\":5950,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "purchase", "at_ms": 1798480755005, "owner": null, "number": 10, "characters": 2798},
+{"op": "ADD", "key": "r2dIJuHJt3TOBiXSrttqUu9", "data": "{\"id\":\"r2dIJuHJt3TOBiXSrttqUu9\",\"purchaseId\":\"prP2afLVlvSfEappKS5XhIV\",\"sellerId\":1,\"state\":\"pending\",\"lines\":[{\"itemId\":\"2-1\",\"quantity\":1}],\"total\":{\"amount\":2500,\"currency\":\"USD\"},\"restock\":true,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "refund", "at_ms": 1798480755005, "owner": null, "number": 11, "characters": 3179},
+{"op": "UPDATE", "key": "r2dIJuHJt3TOBiXSrttqUu9", "data": "{\"id\":\"r2dIJuHJt3TOBiXSrttqUu9\",\"purchaseId\":\"prP2afLVlvSfEappKS5XhIV\",\"sellerId\":1,\"state\":\"repaid\",\"lines\":[{\"itemId\":\"2-1\",\"quantity\":1}],\"total\":{\"amount\":2500,\"currency\":\"USD\"},\"restock\":true,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "refund", "at_ms": 1798480760005, "owner": null, "number": 12, "characters": 3416},
+{"op": "UPDATE", "key": "r2dIJuHJt3TOBiXSrttqUu9", "data": "{\"id\":\"r2dIJuHJt3TOBiXSrttqUu9\",\"purchaseId\":\"prP2afLVlvSfEappKS5XhIV\",\"sellerId\":1,\"state\":\"completed\",\"lines\":[{\"itemId\":\"2-1\",\"quantity\":1}],\"total\":{\"amount\":2500,\"currency\":\"USD\"},\"restock\":true,\"createdAt\":\"2026-12-28T17:59:15.005Z\"}", "kind": "refund", "at_ms": 1798480760005, "owner": null, "number": 13, "characters": 3652},
+{"op": "ADD", "key": "p2F_COqflGTCMxRQq9gzni4", "data": "{\"id\":\"p2F_COqflGTCMxRQq9gzni4\",\"buyerId\":1,\"state\":\"pending\",\"lines\":[{\"itemId\":\"9-4\",\"sellerId\":null,\"name\":null,\"quantity\":1,\"price\":{\"amount\":1200,\"currency\":\"USD\"}}],\"total\":{\"amount\":1200,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:20.005Z\"}", "kind": "purchase", "at_ms": 1798480760005, "owner": null, "number": 14, "characters": 3891},
+{"op": "UPDATE", "key": "p2F_COqflGTCMxRQq9gzni4", "data": "{\"id\":\"p2F_COqflGTCMxRQq9gzni4\",\"buyerId\":1,\"state\":\"reserved\",\"lines\":[{\"itemId\":\"9-4\",\"sellerId\":1,\"name\":\"华为手机壳\",\"quantity\":1,\"price\":{\"amount\":1200,\"currency\":\"USD\"}}],\"total\":{\"amount\":1200,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:20.005Z\"}", "kind": "purchase", "at_ms": 1798480760005, "owner": null, "number": 15, "characters": 4161},
+{"op": "UPDATE", "key": "p2F_COqflGTCMxRQq9gzni4", "data": "{\"id\":\"p2F_COqflGTCMxRQq9gzni4\",\"buyerId\":1,\"state\":\"releasing\",\"lines\":[{\"itemId\":\"9-4\",\"sellerId\":1,\"name\":\"华为手机壳\",\"quantity\":1,\"price\":{\"amount\":1200,\"currency\":\"USD\"}}],\"total\":{\"amount\":1200,\"currency\":\"USD\"},\"failureCode\":\"PAYMENT_DECLINED\",\"createdAt\":\"2026-12-28T17:59:20.005Z\"}", "kind": "purchase", "at_ms": 1798480760005, "owner": null, "number": 16, "characters": 4432},
+{"op": "UPDATE", "key": "p2F_COqflGTCMxRQq9gzni4", "data": "{\"id\":\"p2F_COqflGTCMxRQq9gzni4\",\"buyerId\":1,\"state\":\"failed\",\"lines\":[{\"itemId\":\"9-4\",\"sellerId\":1,\"name\":\"华为手机壳\",\"quantity\":1,\"price\":{\"amount\":1200,\"currency\":\"USD\"}}],\"total\":{\"amount\":1200,\"currency\":\"USD\"},\"failureCode\":\"PAYMENT_DECLINED\",\"createdAt\":\"2026-12-28T17:59:20.005Z\"}", "kind": "purchase", "at_ms": 1798480760005, "owner": null, "number": 17, "characters": 4718},
+{"op": "ADD", "key": "pHjzl0AyO3r8kWTdJw3IA7B", "data": "{\"id\":\"pHjzl0AyO3r8kWTdJw3IA7B\",\"buyerId\":1,\"state\":\"pending\",\"lines\":[{\"itemId\":\"4-7\",\"sellerId\":null,\"name\":null,\"quantity\":2,\"price\":{\"amount\":5200,\"currency\":\"USD\"}}],\"total\":{\"amount\":10400,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:20.005Z\"}", "kind": "purchase", "at_ms": 1798480760005, "owner": null, "number": 18, "characters": 5001},
+{"op": "UPDATE", "key": "pHjzl0AyO3r8kWTdJw3IA7B", "data": "{\"id\":\"pHjzl0AyO3r8kWTdJw3IA7B\",\"buyerId\":1,\"state\":\"reserved\",\"lines\":[{\"itemId\":\"4-7\",\"sellerId\":1,\"name\":\"New lamp\",\"quantity\":2,\"price\":{\"amount\":5200,\"currency\":\"USD\"}}],\"total\":{\"amount\":10400,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:20.005Z\"}", "kind": "purchase", "at_ms": 1798480760005, "owner": null, "number": 19, "characters": 5272},
+{"op": "UPDATE", "key": "pHjzl0AyO3r8kWTdJw3IA7B", "data": "{\"id\":\"pHjzl0AyO3r8kWTdJw3IA7B\",\"buyerId\":1,\"state\":\"paid\",\"lines\":[{\"itemId\":\"4-7\",\"sellerId\":1,\"name\":\"New lamp\",\"quantity\":2,\"price\":{\"amount\":5200,\"currency\":\"USD\"}}],\"total\":{\"amount\":10400,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:20.005Z\"}", "kind": "purchase", "at_ms": 1798480760005, "owner": null, "number": 20, "characters": 5547},
+{"op": "UPDATE", "key": "pHjzl0AyO3r8kWTdJw3IA7B", "data": "{\"id\":\"pHjzl0AyO3r8kWTdJw3IA7B\",\"buyerId\":1,\"state\":\"completed\",\"lines\":[{\"itemId\":\"4-7\",\"sellerId\":1,\"name\":\"New lamp\",\"quantity\":2,\"price\":{\"amount\":5200,\"currency\":\"USD\"}}],\"total\":{\"amount\":10400,\"currency\":\"USD\"},\"failureCode\":null,\"createdAt\":\"2026-12-28T17:59:20.005Z\"}", "kind": "purchase", "at_ms": 1798480760005, "owner": null, "number": 21, "characters": 5818}
+]$rows$);
+INSERT INTO state.clock (member, stamp_ms, ahead_ms) SELECT member, stamp_ms, ahead_ms FROM jsonb_populate_recordset(NULL::state.clock, $rows$[
+{"member": 0, "ahead_ms": 0, "stamp_ms": 1798480765004}
+]$rows$);
+INSERT INTO state.counters (name, value) SELECT name, value FROM jsonb_populate_recordset(NULL::state.counters, $rows$[
+{"name": "buyer", "value": 1},
+{"name": "purchase", "value": 4},
+{"name": "refund", "value": 1},
+{"name": "seller", "value": 1}
+]$rows$);
+INSERT INTO state.feed (one, epoch, first, last, characters) SELECT one, epoch, first, last, characters FROM jsonb_populate_recordset(NULL::state.feed, $rows$[
+{"one": true, "last": 21, "epoch": 1798480749509, "first": 1, "characters": 6094}
+]$rows$);
+INSERT INTO state.group_time (one, unix_ms, gap_from_ms, gap_to_ms, forgotten_ms, corrected_ms) SELECT one, unix_ms, gap_from_ms, gap_to_ms, forgotten_ms, corrected_ms FROM jsonb_populate_recordset(NULL::state.group_time, $rows$[
+{"one": true, "unix_ms": 1798480765004, "gap_to_ms": 1798480749509, "gap_from_ms": 0, "corrected_ms": 0, "forgotten_ms": 0}
+]$rows$);
+INSERT INTO state.group_version (one, version) SELECT one, version FROM jsonb_populate_recordset(NULL::state.group_version, $rows$[
+{"one": true, "version": 9}
+]$rows$);
+INSERT INTO state.purchases (id, serial, buyer_id, token_hash, state, lines, total, card_last4, authorization_id, failure_code, failure_message, transitions, stepped_at_ms, claim, claimed_by, claim_expires_at_ms, facts, screening, ticket, bought_together) SELECT id, serial, buyer_id, token_hash, state, lines, total, card_last4, authorization_id, failure_code, failure_message, transitions, stepped_at_ms, claim, claimed_by, claim_expires_at_ms, facts, screening, ticket, bought_together FROM jsonb_populate_recordset(NULL::state.purchases, $rows$[
+{"id": "p2F_COqflGTCMxRQq9gzni4", "claim": 1, "facts": "{\"tier\":\"standard\",\"accountAgeSeconds\":9,\"ofAccount\":{\"purchases\":3,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690,1200]},\"address\":\"127.0.0.1\",\"ofAddress\":{\"purchases\":3,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690,1200]}}", "lines": [{"name": "华为手机壳", "price": {"amount": 1200, "currency": "USD"}, "itemId": "9-4", "ceiling": {"amount": 1200, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "failed", "total": {"amount": 1200, "currency": "USD"}, "serial": 3, "ticket": null, "buyer_id": 1, "screening": null, "card_last4": "0002", "claimed_by": "buyer-0/47eb5b1a-19b0-4c8e-afef-04eb86d8e323", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}, {"atMs": 1798480760005, "state": "reserved"}, {"atMs": 1798480760005, "state": "releasing"}, {"atMs": 1798480760005, "state": "failed"}], "failure_code": "PAYMENT_DECLINED", "stepped_at_ms": 1798480760005, "bought_together": null, "failure_message": "The card was declined.", "authorization_id": null, "claim_expires_at_ms": 1798480768005},
+{"id": "pHjzl0AyO3r8kWTdJw3IA7B", "claim": 1, "facts": "{\"tier\":\"standard\",\"accountAgeSeconds\":9,\"ofAccount\":{\"purchases\":4,\"declines\":1,\"declinedCards\":1,\"cardTotals\":[1200,3690]},\"address\":\"127.0.0.1\",\"ofAddress\":{\"purchases\":4,\"declines\":1,\"declinedCards\":1,\"cardTotals\":[1200,3690]}}", "lines": [{"name": "New lamp", "price": {"amount": 5200, "currency": "USD"}, "itemId": "4-7", "ceiling": {"amount": 5200, "currency": "USD"}, "quantity": 2, "sellerId": 1}], "state": "completed", "total": {"amount": 10400, "currency": "USD"}, "serial": 4, "ticket": null, "buyer_id": 1, "screening": null, "card_last4": "4242", "claimed_by": "buyer-0/1b0f502e-71f1-4a21-9e08-cfc2fca38b2a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}, {"atMs": 1798480760005, "state": "reserved"}, {"atMs": 1798480760005, "state": "paid"}, {"atMs": 1798480760005, "state": "completed"}], "failure_code": null, "stepped_at_ms": 1798480760005, "bought_together": null, "failure_message": null, "authorization_id": "a35a0a0b170af2ed", "claim_expires_at_ms": 1798480768005},
+{"id": "pNszpEb6IVC_pDVkTh_8-Mo", "claim": 1, "facts": "{\"tier\":\"standard\",\"accountAgeSeconds\":4,\"ofAccount\":{\"purchases\":1,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690]},\"address\":\"127.0.0.1\",\"ofAddress\":{\"purchases\":1,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690]}}", "lines": [{"name": "Novel", "price": {"amount": 1190, "currency": "USD"}, "itemId": "6-12", "soldBy": "nord", "ceiling": {"amount": 1190, "currency": "USD"}, "quantity": 1, "sellerId": 0}, {"name": "Red shoe", "price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "completed", "total": {"amount": 3690, "currency": "USD"}, "serial": 1, "ticket": null, "buyer_id": 1, "screening": null, "card_last4": "4242", "claimed_by": "buyer-0/6a0e9eff-220d-4527-9435-0e26c9fda84a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}, {"atMs": 1798480755005, "state": "reserved"}, {"atMs": 1798480755005, "state": "paid"}, {"atMs": 1798480755005, "state": "completed"}], "failure_code": null, "stepped_at_ms": 1798480755005, "bought_together": null, "failure_message": null, "authorization_id": "5a654f3093f60ce8", "claim_expires_at_ms": 1798480763005},
+{"id": "prP2afLVlvSfEappKS5XhIV", "claim": 1, "facts": "{\"tier\":\"standard\",\"accountAgeSeconds\":4,\"ofAccount\":{\"purchases\":2,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690]},\"address\":\"127.0.0.1\",\"ofAddress\":{\"purchases\":2,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690]}}", "lines": [{"name": "Red shoe", "price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 2, "refunded": 1, "sellerId": 1}, {"name": "Résumé folder", "price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "ceiling": {"amount": 950, "currency": "USD"}, "quantity": 1, "refunded": 0, "sellerId": 1}], "state": "completed", "total": {"amount": 5950, "currency": "USD"}, "serial": 2, "ticket": null, "buyer_id": 1, "screening": null, "card_last4": "4242", "claimed_by": "buyer-0/c340df4f-8628-4a8f-8503-682cd672474b", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}, {"atMs": 1798480755005, "state": "reserved"}, {"atMs": 1798480755005, "state": "paid"}, {"atMs": 1798480755005, "state": "completed"}], "failure_code": null, "stepped_at_ms": 1798480755005, "bought_together": null, "failure_message": null, "authorization_id": "65134950c040ab8b", "claim_expires_at_ms": 1798480763005}
+]$rows$);
+INSERT INTO state.refunds (id, serial, purchase_id, seller_id, state, lines, total, restock, opened_at_ms, reason) SELECT id, serial, purchase_id, seller_id, state, lines, total, restock, opened_at_ms, reason FROM jsonb_populate_recordset(NULL::state.refunds, $rows$[
+{"id": "r2dIJuHJt3TOBiXSrttqUu9", "lines": [{"itemId": "2-1", "quantity": 1}], "state": "completed", "total": {"amount": 2500, "currency": "USD"}, "reason": null, "serial": 1, "restock": true, "seller_id": 1, "purchase_id": "prP2afLVlvSfEappKS5XhIV", "opened_at_ms": 1798480755005}
+]$rows$);
+INSERT INTO state.results (request_id, fingerprint, outcome, applied_at_ms, kept_until_ms) SELECT request_id, fingerprint, outcome, applied_at_ms, kept_until_ms FROM jsonb_populate_recordset(NULL::state.results, $rows$[
+{"outcome": {"ok": true, "value": {"id": "r2dIJuHJt3TOBiXSrttqUu9", "lines": [{"itemId": "2-1", "quantity": 1}], "state": "pending", "total": {"amount": 2500, "currency": "USD"}, "serial": 1, "restock": true, "seller_id": 1, "purchase_id": "prP2afLVlvSfEappKS5XhIV", "opened_at_ms": 1798480755005}}, "request_id": "00MHmvZagocWn7s0yby4dUuBL-pg6hifllOJFuFm1kk", "fingerprint": "zP9mCUhFCWoKSYieYmNSv0XtOPESOhGeUxiTBmSGfes", "applied_at_ms": 1798480755005, "kept_until_ms": 1798567515005},
+{"outcome": {"ok": true, "value": {"account": {"id": 1, "name": "ann", "role": "seller", "username": "ann", "username_key": "ann", "created_at_ms": 1798480750013, "items_purchased": 0}, "session": {"role": "seller", "account_id": 1, "token_hash": "4d5b16d04937c87c6a100e4a1f2ca5e35780a5a8aa297c6f5a5e71eb71102a58", "expires_at_ms": 1798481075013, "last_activity_ms": 1798480750013, "idle_timeout_seconds": 300}}}, "request_id": "0e94d99c-8442-4718-819e-c8084018de14", "fingerprint": "", "applied_at_ms": 1798480750013, "kept_until_ms": 1798481710013},
+{"outcome": {"ok": true, "value": {"account": {"id": 1, "name": "bob", "role": "buyer", "username": "bob", "username_key": "bob", "created_at_ms": 1798480750013, "items_purchased": 0}, "session": {"role": "buyer", "account_id": 1, "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "expires_at_ms": 1798481075013, "last_activity_ms": 1798480750013, "idle_timeout_seconds": 300}}}, "request_id": "327f228b-b02f-4e8e-b2ee-2aa0a858958c", "fingerprint": "", "applied_at_ms": 1798480750013, "kept_until_ms": 1798481710013},
+{"outcome": {"ok": true, "value": {"account": {"id": 1, "name": "ann", "role": "seller", "username": "ann", "username_key": "ann", "created_at_ms": 1798480750013, "items_purchased": 0}, "session": {"role": "seller", "account_id": 1, "token_hash": "e4ed4618d0d4d0f9e60cd0901109bf68982ade7e3eaa0a5bb76a493501f309df", "expires_at_ms": 1798481075013, "last_activity_ms": 1798480750013, "idle_timeout_seconds": 300}}}, "request_id": "3707b2e9-9d81-4457-9f0f-e48e7d0566b4", "fingerprint": "", "applied_at_ms": 1798480750013, "kept_until_ms": 1798481710013},
+{"outcome": {"ok": true, "value": {"id": 1, "name": "bob", "role": "buyer", "username": "bob", "username_key": "bob", "created_at_ms": 1798480750013, "items_purchased": 0}}, "request_id": "5L_JON-Pz1soPWFPC9c_F9X0EfDjuw95Hia-7Q8lA3E", "fingerprint": "VQlb9KYIP2kh-jn1Is4FaCjadNVGQHud1nI5-1jh0EY", "applied_at_ms": 1798480750013, "kept_until_ms": 1798567510013},
+{"outcome": {"ok": true, "value": {"lines": [], "saved": true, "lockedBy": null}}, "request_id": "FLg54jbWALP7-xpAIu9Ch0Nn7NxYhhUYDurjVMWEsFw", "fingerprint": "krcGk9XHYEWv0zqYeKUei2AtfcNblTkpdjig9OGxRYo", "applied_at_ms": 1798480760005, "kept_until_ms": 1798567520005},
+{"outcome": {"ok": true, "value": {"id": "pHjzl0AyO3r8kWTdJw3IA7B", "claim": 1, "lines": [{"name": "New lamp", "price": {"amount": 5200, "currency": "USD"}, "itemId": "4-7", "ceiling": {"amount": 5200, "currency": "USD"}, "quantity": 2, "sellerId": 1}], "state": "reserved", "total": {"amount": 10400, "currency": "USD"}, "serial": 4, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/1b0f502e-71f1-4a21-9e08-cfc2fca38b2a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}, {"atMs": 1798480760005, "state": "reserved"}], "failure_code": null, "stepped_at_ms": 1798480760005, "failure_message": null, "authorization_id": null, "claim_expires_at_ms": 1798480768005}}, "request_id": "FOkdzDzWkqFqdySsAYONEQOdgChfkCVP-5l2Yp46LmY", "fingerprint": "", "applied_at_ms": 1798480760005, "kept_until_ms": 1798481720005},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "quantity": 1}], "saved": false, "lockedBy": null}}, "request_id": "Nuh3ZAh4wwp2hjD1tGRiytxsqnOUNGtYGtybBULopxE", "fingerprint": "g5NAcCb-7LzGy9Pbap9N9LP_OanBf7oLxOhn9I7Qx5w", "applied_at_ms": 1798480760005, "kept_until_ms": 1798567520005},
+{"outcome": {"ok": true, "value": {"id": "pHjzl0AyO3r8kWTdJw3IA7B", "claim": 1, "facts": "{\"tier\":\"standard\",\"accountAgeSeconds\":9,\"ofAccount\":{\"purchases\":4,\"declines\":1,\"declinedCards\":1,\"cardTotals\":[1200,3690]},\"address\":\"127.0.0.1\",\"ofAddress\":{\"purchases\":4,\"declines\":1,\"declinedCards\":1,\"cardTotals\":[1200,3690]}}", "lines": [{"name": null, "price": null, "itemId": "4-7", "ceiling": {"amount": 5200, "currency": "USD"}, "quantity": 2, "sellerId": null}], "state": "pending", "total": {"amount": 10400, "currency": "USD"}, "serial": 4, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/1b0f502e-71f1-4a21-9e08-cfc2fca38b2a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}], "failure_code": null, "stepped_at_ms": 1798480760005, "failure_message": null, "authorization_id": null, "claim_expires_at_ms": 1798480768005}}, "request_id": "NvaG3Rj7qcpNM29xSxJ1kkzJBncEO8VDkt-HGePPfCI", "fingerprint": "q4fg0ZVQDfY0FsCo2apuLuCRkEuxXchIAj1o3hBfH48", "applied_at_ms": 1798480760005, "kept_until_ms": 1798567520005},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 1200, "currency": "USD"}, "itemId": "9-4", "quantity": 1}], "saved": false, "lockedBy": null}}, "request_id": "PX48RXegikXbzoR5IFWAr7cvP3eV_jJckFzOjgIl4uc", "fingerprint": "9Z9ar7H7UL82DlUsYyvBbjDBnh-SwYDd2EEPGbCPODo", "applied_at_ms": 1798480760005, "kept_until_ms": 1798567520005},
+{"outcome": {"ok": true, "value": {"id": "prP2afLVlvSfEappKS5XhIV", "claim": 1, "facts": "{\"tier\":\"standard\",\"accountAgeSeconds\":4,\"ofAccount\":{\"purchases\":2,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690]},\"address\":\"127.0.0.1\",\"ofAddress\":{\"purchases\":2,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690]}}", "lines": [{"name": null, "price": null, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 2, "sellerId": null}, {"name": null, "price": null, "itemId": "7-2", "ceiling": {"amount": 950, "currency": "USD"}, "quantity": 1, "sellerId": null}], "state": "pending", "total": {"amount": 5950, "currency": "USD"}, "serial": 2, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/c340df4f-8628-4a8f-8503-682cd672474b", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}], "failure_code": null, "stepped_at_ms": 1798480755005, "failure_message": null, "authorization_id": null, "claim_expires_at_ms": 1798480763005}}, "request_id": "QeSgRGzVqgjax1eSVKF7U4vsP3mJILtCzw0ZwC92whE", "fingerprint": "rkOo7D1_THQlvUsWNtCS_N_EXhN1o9v7nUjmiGWuY5o", "applied_at_ms": 1798480755005, "kept_until_ms": 1798567515005},
+{"outcome": {"ok": true, "value": {"id": "p2F_COqflGTCMxRQq9gzni4", "claim": 1, "facts": "{\"tier\":\"standard\",\"accountAgeSeconds\":9,\"ofAccount\":{\"purchases\":3,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690,1200]},\"address\":\"127.0.0.1\",\"ofAddress\":{\"purchases\":3,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690,1200]}}", "lines": [{"name": null, "price": null, "itemId": "9-4", "ceiling": {"amount": 1200, "currency": "USD"}, "quantity": 1, "sellerId": null}], "state": "pending", "total": {"amount": 1200, "currency": "USD"}, "serial": 3, "buyer_id": 1, "card_last4": "0002", "claimed_by": "buyer-0/47eb5b1a-19b0-4c8e-afef-04eb86d8e323", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}], "failure_code": null, "stepped_at_ms": 1798480760005, "failure_message": null, "authorization_id": null, "claim_expires_at_ms": 1798480768005}}, "request_id": "S5W9yOwdf-WDa9-jExkFPBnhAUCR523Jo9R83ZhTZvY", "fingerprint": "BesVm7secZWzKxLEVg0YuqPT2SA5JOzwZXySzIRP5Uo", "applied_at_ms": 1798480760005, "kept_until_ms": 1798567520005},
+{"outcome": {"ok": true, "value": {"id": "pNszpEb6IVC_pDVkTh_8-Mo", "claim": 1, "lines": [{"name": "Novel", "price": {"amount": 1190, "currency": "USD"}, "itemId": "6-12", "soldBy": "nord", "ceiling": {"amount": 1190, "currency": "USD"}, "quantity": 1, "sellerId": 0}, {"name": "Red shoe", "price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "completed", "total": {"amount": 3690, "currency": "USD"}, "serial": 1, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/6a0e9eff-220d-4527-9435-0e26c9fda84a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}, {"atMs": 1798480755005, "state": "reserved"}, {"atMs": 1798480755005, "state": "paid"}, {"atMs": 1798480755005, "state": "completed"}], "failure_code": null, "stepped_at_ms": 1798480755005, "failure_message": null, "authorization_id": "5a654f3093f60ce8", "claim_expires_at_ms": 1798480763005}}, "request_id": "SCQwgc4Kt4w-syfTsupC33UxhgY81_ebEMopvHicSuM", "fingerprint": "", "applied_at_ms": 1798480755005, "kept_until_ms": 1798481715005},
+{"outcome": {"ok": true, "value": {"id": "pHjzl0AyO3r8kWTdJw3IA7B", "claim": 1, "lines": [{"name": "New lamp", "price": {"amount": 5200, "currency": "USD"}, "itemId": "4-7", "ceiling": {"amount": 5200, "currency": "USD"}, "quantity": 2, "sellerId": 1}], "state": "paid", "total": {"amount": 10400, "currency": "USD"}, "serial": 4, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/1b0f502e-71f1-4a21-9e08-cfc2fca38b2a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}, {"atMs": 1798480760005, "state": "reserved"}, {"atMs": 1798480760005, "state": "paid"}], "failure_code": null, "stepped_at_ms": 1798480760005, "failure_message": null, "authorization_id": "a35a0a0b170af2ed", "claim_expires_at_ms": 1798480768005}}, "request_id": "Uquv-hmAwoJ4YvzB9H-5bVlv-G5Yl_W1nGPDYAMTZzA", "fingerprint": "", "applied_at_ms": 1798480760005, "kept_until_ms": 1798481720005},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 1190, "currency": "USD"}, "itemId": "6-12", "quantity": 1}], "saved": false, "lockedBy": null}}, "request_id": "WAD4qJpsr_hHGvWQaQBJHszVniw21LxKlupMYe_fu6A", "fingerprint": "g6XZkc-huHqEpuho_RW_GH66Slcfy0fEmv7InY6JYY8", "applied_at_ms": 1798480755005, "kept_until_ms": 1798567515005},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "quantity": 1}, {"price": {"amount": 800, "currency": "USD"}, "itemId": "5-3", "quantity": 2}], "saved": false, "lockedBy": null}}, "request_id": "WAzGVp89JwCJQAXh9n802piaKRQV1xUy22my9KzIDZc", "fingerprint": "3sF61eaGARYswbCGQQgOj62AXKVtEJtecetOqOZSxVs", "applied_at_ms": 1798480760005, "kept_until_ms": 1798567520005},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 1190, "currency": "USD"}, "itemId": "6-12", "quantity": 1}, {"price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "quantity": 1}], "saved": false, "lockedBy": null}}, "request_id": "WOWViwi3HhVgHHRhC7SV3KU67V0RN_kUabkJV5vCTa0", "fingerprint": "7udaeAN-yVrUOY2sxOam0T2PGIx7SCpsYwFBlCL3V3I", "applied_at_ms": 1798480755005, "kept_until_ms": 1798567515005},
+{"outcome": {"ok": true, "value": {"id": "p2F_COqflGTCMxRQq9gzni4", "claim": 1, "lines": [{"name": "华为手机壳", "price": {"amount": 1200, "currency": "USD"}, "itemId": "9-4", "ceiling": {"amount": 1200, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "failed", "total": {"amount": 1200, "currency": "USD"}, "serial": 3, "buyer_id": 1, "card_last4": "0002", "claimed_by": "buyer-0/47eb5b1a-19b0-4c8e-afef-04eb86d8e323", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}, {"atMs": 1798480760005, "state": "reserved"}, {"atMs": 1798480760005, "state": "releasing"}, {"atMs": 1798480760005, "state": "failed"}], "failure_code": "PAYMENT_DECLINED", "stepped_at_ms": 1798480760005, "failure_message": "The card was declined.", "authorization_id": null, "claim_expires_at_ms": 1798480768005}}, "request_id": "WvZa_QH9ODUDmD6XjvZDlQxw4PhBqBhUaeyNRwlb2c8", "fingerprint": "", "applied_at_ms": 1798480760005, "kept_until_ms": 1798481720005},
+{"outcome": {"ok": true, "value": {"id": 1, "name": "ann", "role": "seller", "username": "ann", "username_key": "ann", "created_at_ms": 1798480750013, "items_purchased": 0}}, "request_id": "ZXmggzeY4ZrfyRmqBKsTB1xqIgSWp0cnI1H8IbKlZFk", "fingerprint": "E-u_4xjXWZwox9aQkTEFvxDe1dPSmgteJqEIsomsDmI", "applied_at_ms": 1798480750013, "kept_until_ms": 1798567510013},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "quantity": 2}], "saved": false, "lockedBy": null}}, "request_id": "akP8al6iLlYk7oQ2fXaV2elriLGSqHpQK88BmeLIEgk", "fingerprint": "KIIIOBTAJp_zDuHAjFn4otaThwOWwXJAu4SmwKg6IBM", "applied_at_ms": 1798480755005, "kept_until_ms": 1798567515005},
+{"outcome": {"ok": true, "value": {"id": "p2F_COqflGTCMxRQq9gzni4", "claim": 1, "lines": [{"name": "华为手机壳", "price": {"amount": 1200, "currency": "USD"}, "itemId": "9-4", "ceiling": {"amount": 1200, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "releasing", "total": {"amount": 1200, "currency": "USD"}, "serial": 3, "buyer_id": 1, "card_last4": "0002", "claimed_by": "buyer-0/47eb5b1a-19b0-4c8e-afef-04eb86d8e323", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}, {"atMs": 1798480760005, "state": "reserved"}, {"atMs": 1798480760005, "state": "releasing"}], "failure_code": "PAYMENT_DECLINED", "stepped_at_ms": 1798480760005, "failure_message": "The card was declined.", "authorization_id": null, "claim_expires_at_ms": 1798480768005}}, "request_id": "cXax2uB0oQqh-o8iWOuskUrSHRGWx3J3mbkF92XMmyE", "fingerprint": "", "applied_at_ms": 1798480760005, "kept_until_ms": 1798481720005},
+{"outcome": {"ok": true, "value": {"id": "pNszpEb6IVC_pDVkTh_8-Mo", "claim": 1, "lines": [{"name": "Novel", "price": {"amount": 1190, "currency": "USD"}, "itemId": "6-12", "soldBy": "nord", "ceiling": {"amount": 1190, "currency": "USD"}, "quantity": 1, "sellerId": 0}, {"name": "Red shoe", "price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "reserved", "total": {"amount": 3690, "currency": "USD"}, "serial": 1, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/6a0e9eff-220d-4527-9435-0e26c9fda84a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}, {"atMs": 1798480755005, "state": "reserved"}], "failure_code": null, "stepped_at_ms": 1798480755005, "failure_message": null, "authorization_id": null, "claim_expires_at_ms": 1798480763005}}, "request_id": "e3H-OOkcWpt0JOSGTONGIuBh7Oe9OH6gMM2h13yVb2w", "fingerprint": "", "applied_at_ms": 1798480755005, "kept_until_ms": 1798481715005},
+{"outcome": {"ok": true, "value": {"id": "pHjzl0AyO3r8kWTdJw3IA7B", "claim": 1, "lines": [{"name": "New lamp", "price": {"amount": 5200, "currency": "USD"}, "itemId": "4-7", "ceiling": {"amount": 5200, "currency": "USD"}, "quantity": 2, "sellerId": 1}], "state": "completed", "total": {"amount": 10400, "currency": "USD"}, "serial": 4, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/1b0f502e-71f1-4a21-9e08-cfc2fca38b2a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}, {"atMs": 1798480760005, "state": "reserved"}, {"atMs": 1798480760005, "state": "paid"}, {"atMs": 1798480760005, "state": "completed"}], "failure_code": null, "stepped_at_ms": 1798480760005, "failure_message": null, "authorization_id": "a35a0a0b170af2ed", "claim_expires_at_ms": 1798480768005}}, "request_id": "ei7ldA-u3VlI4KjhapnhMAw4it-1oDGy9O_tJ_KQIo8", "fingerprint": "", "applied_at_ms": 1798480760005, "kept_until_ms": 1798481720005},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "quantity": 2}, {"price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "quantity": 1}], "saved": false, "lockedBy": null}}, "request_id": "gHFIBnoJ4NBuAVlh1w_1DaPx5OzitmuPjWuAV1Gv_bo", "fingerprint": "g5NAcCb-7LzGy9Pbap9N9LP_OanBf7oLxOhn9I7Qx5w", "applied_at_ms": 1798480755005, "kept_until_ms": 1798567515005},
+{"outcome": {"ok": true, "value": {"id": "prP2afLVlvSfEappKS5XhIV", "claim": 1, "lines": [{"name": "Red shoe", "price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 2, "sellerId": 1}, {"name": "Résumé folder", "price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "ceiling": {"amount": 950, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "completed", "total": {"amount": 5950, "currency": "USD"}, "serial": 2, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/c340df4f-8628-4a8f-8503-682cd672474b", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}, {"atMs": 1798480755005, "state": "reserved"}, {"atMs": 1798480755005, "state": "paid"}, {"atMs": 1798480755005, "state": "completed"}], "failure_code": null, "stepped_at_ms": 1798480755005, "failure_message": null, "authorization_id": "65134950c040ab8b", "claim_expires_at_ms": 1798480763005}}, "request_id": "iK1yfCi7KMc5G698kGA_ECR4_EzpqrQxSyZXb8aRbOE", "fingerprint": "", "applied_at_ms": 1798480755005, "kept_until_ms": 1798481715005},
+{"outcome": {"ok": true, "value": {"id": "pNszpEb6IVC_pDVkTh_8-Mo", "claim": 1, "facts": "{\"tier\":\"standard\",\"accountAgeSeconds\":4,\"ofAccount\":{\"purchases\":1,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690]},\"address\":\"127.0.0.1\",\"ofAddress\":{\"purchases\":1,\"declines\":0,\"declinedCards\":0,\"cardTotals\":[3690]}}", "lines": [{"name": null, "price": null, "itemId": "6-12", "ceiling": {"amount": 1190, "currency": "USD"}, "quantity": 1, "sellerId": null}, {"name": null, "price": null, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 1, "sellerId": null}], "state": "pending", "total": {"amount": 3690, "currency": "USD"}, "serial": 1, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/6a0e9eff-220d-4527-9435-0e26c9fda84a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}], "failure_code": null, "stepped_at_ms": 1798480755005, "failure_message": null, "authorization_id": null, "claim_expires_at_ms": 1798480763005}}, "request_id": "iObYi-KDExseT_4cTSTUrwARe3XEaPYrDjBp7tJbbqw", "fingerprint": "miysez5JA1OVSOfLpMVX4JuoM01B8oSNFVPS9MOK6hY", "applied_at_ms": 1798480755005, "kept_until_ms": 1798567515005},
+{"outcome": {"ok": true, "value": {"id": "prP2afLVlvSfEappKS5XhIV", "claim": 1, "lines": [{"name": "Red shoe", "price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 2, "sellerId": 1}, {"name": "Résumé folder", "price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "ceiling": {"amount": 950, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "reserved", "total": {"amount": 5950, "currency": "USD"}, "serial": 2, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/c340df4f-8628-4a8f-8503-682cd672474b", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}, {"atMs": 1798480755005, "state": "reserved"}], "failure_code": null, "stepped_at_ms": 1798480755005, "failure_message": null, "authorization_id": null, "claim_expires_at_ms": 1798480763005}}, "request_id": "ibPw0BBZ2ZPpZ6vj1t2DudgTbCem-Od7yzfX14yPDso", "fingerprint": "", "applied_at_ms": 1798480755005, "kept_until_ms": 1798481715005},
+{"outcome": {"ok": true, "value": {"id": "p2F_COqflGTCMxRQq9gzni4", "claim": 1, "lines": [{"name": "华为手机壳", "price": {"amount": 1200, "currency": "USD"}, "itemId": "9-4", "ceiling": {"amount": 1200, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "reserved", "total": {"amount": 1200, "currency": "USD"}, "serial": 3, "buyer_id": 1, "card_last4": "0002", "claimed_by": "buyer-0/47eb5b1a-19b0-4c8e-afef-04eb86d8e323", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480760005, "state": "pending"}, {"atMs": 1798480760005, "state": "reserved"}], "failure_code": null, "stepped_at_ms": 1798480760005, "failure_message": null, "authorization_id": null, "claim_expires_at_ms": 1798480768005}}, "request_id": "kfw28PJbDMR9VkwO2OWrOWOGhh1pmkhXPq_k97-3NKs", "fingerprint": "", "applied_at_ms": 1798480760005, "kept_until_ms": 1798481720005},
+{"outcome": {"ok": true, "value": {"id": "pNszpEb6IVC_pDVkTh_8-Mo", "claim": 1, "lines": [{"name": "Novel", "price": {"amount": 1190, "currency": "USD"}, "itemId": "6-12", "soldBy": "nord", "ceiling": {"amount": 1190, "currency": "USD"}, "quantity": 1, "sellerId": 0}, {"name": "Red shoe", "price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "paid", "total": {"amount": 3690, "currency": "USD"}, "serial": 1, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/6a0e9eff-220d-4527-9435-0e26c9fda84a", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}, {"atMs": 1798480755005, "state": "reserved"}, {"atMs": 1798480755005, "state": "paid"}], "failure_code": null, "stepped_at_ms": 1798480755005, "failure_message": null, "authorization_id": "5a654f3093f60ce8", "claim_expires_at_ms": 1798480763005}}, "request_id": "mVJxTtNHxq6PufCo_ATpbJ7OAv0ENiJa2u6e4_mEcWw", "fingerprint": "", "applied_at_ms": 1798480755005, "kept_until_ms": 1798481715005},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "quantity": 1}, {"price": {"amount": 800, "currency": "USD"}, "itemId": "5-3", "quantity": 2}], "saved": true, "lockedBy": null}}, "request_id": "n6RCFsbMCK5LFV0Az6dCUloy5X0Y9cAvJII1iU3jC1E", "fingerprint": "krcGk9XHYEWv0zqYeKUei2AtfcNblTkpdjig9OGxRYo", "applied_at_ms": 1798480760005, "kept_until_ms": 1798567520005},
+{"outcome": {"ok": true, "value": {"lines": [{"price": {"amount": 5200, "currency": "USD"}, "itemId": "4-7", "quantity": 2}], "saved": false, "lockedBy": null}}, "request_id": "pBJoiZuMMWYCqFxCtgwID1--i1KjtFPkzmtypt6GwVw", "fingerprint": "h4oKS51PV3ZWBck-pRCCGfWRWYD3vKdJqgyqBXr3I8o", "applied_at_ms": 1798480760005, "kept_until_ms": 1798567520005},
+{"outcome": {"ok": true, "value": {"id": "prP2afLVlvSfEappKS5XhIV", "claim": 1, "lines": [{"name": "Red shoe", "price": {"amount": 2500, "currency": "USD"}, "itemId": "2-1", "ceiling": {"amount": 2500, "currency": "USD"}, "quantity": 2, "sellerId": 1}, {"name": "Résumé folder", "price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "ceiling": {"amount": 950, "currency": "USD"}, "quantity": 1, "sellerId": 1}], "state": "paid", "total": {"amount": 5950, "currency": "USD"}, "serial": 2, "buyer_id": 1, "card_last4": "4242", "claimed_by": "buyer-0/c340df4f-8628-4a8f-8503-682cd672474b", "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "transitions": [{"atMs": 1798480755005, "state": "pending"}, {"atMs": 1798480755005, "state": "reserved"}, {"atMs": 1798480755005, "state": "paid"}], "failure_code": null, "stepped_at_ms": 1798480755005, "failure_message": null, "authorization_id": "65134950c040ab8b", "claim_expires_at_ms": 1798480763005}}, "request_id": "sxexb9z5gi4uKgeSdTISHAmHRMghFfB0cwor89e3miM", "fingerprint": "", "applied_at_ms": 1798480755005, "kept_until_ms": 1798481715005},
+{"outcome": {"ok": true, "value": {"id": "r2dIJuHJt3TOBiXSrttqUu9", "lines": [{"itemId": "2-1", "quantity": 1}], "state": "repaid", "total": {"amount": 2500, "currency": "USD"}, "serial": 1, "restock": true, "seller_id": 1, "purchase_id": "prP2afLVlvSfEappKS5XhIV", "opened_at_ms": 1798480755005}}, "request_id": "w3HbMhJ5_mml1Ro3mXw0tmlcCsYqvGwP9VZ3OFUgP0A", "fingerprint": "", "applied_at_ms": 1798480760005, "kept_until_ms": 1798481720005},
+{"outcome": {"ok": true, "value": {"id": "r2dIJuHJt3TOBiXSrttqUu9", "lines": [{"itemId": "2-1", "quantity": 1}], "state": "completed", "total": {"amount": 2500, "currency": "USD"}, "serial": 1, "restock": true, "seller_id": 1, "purchase_id": "prP2afLVlvSfEappKS5XhIV", "opened_at_ms": 1798480755005}}, "request_id": "yVcvl_ysmJeylZLnK9qhTI3JGEibl3fop0iVVNuS47Y", "fingerprint": "", "applied_at_ms": 1798480760005, "kept_until_ms": 1798481720005}
+]$rows$);
+INSERT INTO state.saved_carts (buyer_id, lines) SELECT buyer_id, lines FROM jsonb_populate_recordset(NULL::state.saved_carts, $rows$[
+{"lines": [{"price": {"amount": 950, "currency": "USD"}, "itemId": "7-2", "quantity": 1}, {"price": {"amount": 800, "currency": "USD"}, "itemId": "5-3", "quantity": 2}], "buyer_id": 1}
+]$rows$);
+INSERT INTO state.sessions (token_hash, role, account_id, idle_timeout_seconds, last_activity_ms, expires_at_ms, started_at_ms, address, program) SELECT token_hash, role, account_id, idle_timeout_seconds, last_activity_ms, expires_at_ms, started_at_ms, address, program FROM jsonb_populate_recordset(NULL::state.sessions, $rows$[
+{"role": "buyer", "address": "127.0.0.1", "program": "Agora client (linux)", "account_id": 1, "token_hash": "496a20a962f5232b3140a3d357511cd5821c0e4562520ddf88449b5262dd392c", "expires_at_ms": 1798481075013, "started_at_ms": 1798480750013, "last_activity_ms": 1798480750013, "idle_timeout_seconds": 300},
+{"role": "seller", "address": "127.0.0.1", "program": "Agora client (linux)", "account_id": 1, "token_hash": "4d5b16d04937c87c6a100e4a1f2ca5e35780a5a8aa297c6f5a5e71eb71102a58", "expires_at_ms": 1798481075013, "started_at_ms": 1798480750013, "last_activity_ms": 1798480750013, "idle_timeout_seconds": 300},
+{"role": "seller", "address": "127.0.0.1", "program": "Agora client (linux)", "account_id": 1, "token_hash": "e4ed4618d0d4d0f9e60cd0901109bf68982ade7e3eaa0a5bb76a493501f309df", "expires_at_ms": 1798481075013, "started_at_ms": 1798480750013, "last_activity_ms": 1798480750013, "idle_timeout_seconds": 300}
+]$rows$);
+INSERT INTO state.usernames (role, username_key, account_id) SELECT role, username_key, account_id FROM jsonb_populate_recordset(NULL::state.usernames, $rows$[
+{"role": "buyer", "account_id": 1, "username_key": "bob"},
+{"role": "seller", "account_id": 1, "username_key": "ann"}
+]$rows$);
