@@ -157,5 +157,5 @@ export const rowApplication: Application<WriteBody> = {
   groupTimeMoved: async () => {},
   groupTimeCorrected: async () => {},
   migrations: [],
-  inVersionBefore: (body) => body,
+  translations: [],
 }

@@ -44,16 +44,22 @@ export type AppliedResult = {
   readonly replayed: boolean
 }
 
+/** Takes a command one version back. */
+export type Translation<Body> = {
+  readonly from: number
+  /**
+   * The command as version `from` − 1 knows it. Undefined: that version cannot do what it asks for.
+   */
+  back(body: Body): Body | undefined
+}
+
 export interface Application<Body extends { readonly type: string }> {
   /** Creates the missing tables of schema `state`. Runs at every start. */
   readonly schemaSql: string
   /** Change the tables of older versions, before `schemaSql` runs. */
   readonly migrations: readonly Migration[]
-  /**
-   * The same command as the version before knows it: without new fields. Undefined: that version
-   * has no such command. Used during a rolling upgrade (versions.ts).
-   */
-  inVersionBefore(body: Body): Body | undefined
+  /** Used during a rolling upgrade, one after the other down to the group's version (versions.ts). */
+  readonly translations: readonly Translation<Body>[]
   /** Optional: loads rows that the batch will need, in few statements. */
   prefetch(bodies: readonly Body[], tables: TableSession): Promise<void>
   /**

@@ -1,6 +1,6 @@
 /**
  * Upgrades a group while it runs. Its replicas are restarted with the new program one by one. Until
- * all of them run it, commands are written as the version before knows them, so that old and new
+ * all of them run it, commands are written as the group's version knows them, so that old and new
  * replicas change their rows in the same way. Then a command in the log, `upgrade`, says that the
  * group is of the new version.
  */
@@ -10,9 +10,9 @@ import type { Application, Command } from './application.ts'
 
 /**
  * The version of everything that the replicas of a group have in common: tables, rows and commands.
- * Increase it once per release that changes any of them.
+ * Increase it with every change of any of them.
  */
-export const stateVersion = 9
+export const stateVersion = 10
 
 export type GroupVersions = {
   /** The version in which the group writes commands. */
@@ -34,10 +34,13 @@ export function isUpgradeDue(
 export function inGroupVersion<Body extends { readonly type: string }>(
   command: Command<Body>,
   group: number,
-  { inVersionBefore }: Pick<Application<Body>, 'inVersionBefore'>,
+  { translations }: Pick<Application<Body>, 'translations'>,
 ): Command<Body> {
   if (group >= stateVersion) return command
-  const body = inVersionBefore(command.body)
+  const body = translations
+    .filter(({ from }) => from > group)
+    .toSorted((a, b) => b.from - a.from)
+    .reduce<Body | undefined>((newer, step) => newer && step.back(newer), command.body)
   if (body !== undefined) return { ...command, body }
   throw new AppError('UNAVAILABLE', {
     message: 'This works as soon as all replicas run the new version. Try again later',

@@ -41,7 +41,7 @@ export const application: Application<Body> = {
     owner text COLLATE "C", kind integer, balance bigint NOT NULL, notes jsonb NOT NULL,
     PRIMARY KEY (owner, kind))`,
   migrations: [],
-  inVersionBefore: (body) => body,
+  translations: [],
   prefetch: (bodies, tables) =>
     tables.prefetch(
       accounts,
