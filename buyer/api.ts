@@ -12,7 +12,7 @@ import {
 } from '../shop/account-client.ts'
 import { ApiProblem } from '../shop/api-problem.ts'
 import { sleep } from '../shop/client-runtime.ts'
-import type { ItemBody, PageBody, PageQuery } from '../shop/bodies.ts'
+import type { CategoryBody, ItemBody, PageBody, PageQuery } from '../shop/bodies.ts'
 import {
   type ApiClient,
   type ClientOptions,
@@ -49,6 +49,8 @@ export type BuyerClient = AccountClient<BuyerBody> & {
     query?: SearchQuery,
   ): Promise<PageBody<ItemBody> & { readonly partial?: true; readonly incomplete?: true }>
   /** What has sold most lately. */
+  /** Those that have a name. */
+  categories(): Promise<readonly CategoryBody[]>
   bestsellers(query?: PageQuery): Promise<readonly ItemBody[]>
   /** Up to three other items that most buyers have bought with these. */
   boughtTogether(itemIds: readonly string[]): Promise<readonly ItemBody[]>
@@ -93,6 +95,7 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
   return Object.assign(createAccountClient<BuyerBody>(api), cartOperations(api), {
     search: ({ keywords, ...query }: SearchQuery = {}) =>
       get<PageBody<ItemBody>>(pathWithQuery('/v1/items', { ...query, keyword: keywords })),
+    categories: async () => (await get<PageBody<CategoryBody>>('/v1/categories')).items,
     bestsellers: async (query: PageQuery = {}) =>
       (await get<{ items: ItemBody[] }>(pathWithQuery('/v1/bestsellers', query))).items,
     boughtTogether: async (item: readonly string[]) =>

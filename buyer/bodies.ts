@@ -54,6 +54,14 @@ const cartProblem = z
   .object({
     itemId,
     code: z.enum(['SOLD_OUT', 'TOO_FEW', 'PRICE_ROSE', 'PRICE_FELL', 'UNREACHABLE']),
+    renamed: z
+      .literal(true)
+      .optional()
+      .meta({
+        description:
+          'With PRICE_ROSE: it is not the price that has changed, but the name or the condition. ' +
+          'The buyer must accept that in the same way.',
+      }),
     message: z.string().meta({ examples: ['Red shoe: only 1 left.'] }),
   })
   .meta({ id: 'CartProblem' })

@@ -5,7 +5,13 @@ import type { Item__Output } from '../db-products/api.ts'
 import { moneyOf } from '../shop/wire.ts'
 import type { CartBody, CartLineBody, CartProblemCode } from './bodies.ts'
 
+type CartLine = CartReply__Output['lines'][number]
 type CartProblem = CartBody['problems'][number]
+
+/** What a buyer agrees to, by adding the item to the cart or by accepting it there. */
+export function termsOf({ id, price, renames }: Item__Output) {
+  return { itemId: id, price: moneyOf(price), renames }
+}
 
 export function cartBody(
   cart: CartReply__Output,
@@ -14,17 +20,21 @@ export function cartBody(
 ): CartBody {
   const lines = cart.lines.map((line) => lineBody(line, items))
   const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
+  const accepted = (line: CartLine): CartLine => {
+    const item = items.get(line.itemId)
+    return item ? { ...line, ...termsOf(item) } : line
+  }
   const locked = cart.lockedByPurchase
   return {
     version: versionOf(cart),
-    // The version that the cart will have with the current prices.
-    pricesVersion: cartVersion(lines.map((line) => ({ ...line, price: line.currentPrice }))),
+    pricesVersion: versionOf({ lines: cart.lines.map(accepted) }),
     lines,
     total: { amount, currency },
     saved: cart.saved,
-    problems: lines.flatMap((line) =>
-      problemsOf(line, items.get(line.itemId)?.isUnreachable ?? true),
-    ),
+    problems: cart.lines.flatMap((line) => [
+      ...problemsOf(lineBody(line, items), items.get(line.itemId)?.isUnreachable ?? true),
+      ...renamingOf(line, items.get(line.itemId)),
+    ]),
     purchaseId: locked === '' ? null : locked,
   }
 }
@@ -35,7 +45,7 @@ export function versionOf({ lines }: Pick<CartReply__Output, 'lines'>): string {
 }
 
 function lineBody(
-  { itemId, quantity, price }: CartReply__Output['lines'][number],
+  { itemId, quantity, price }: CartLine,
   items: ReadonlyMap<string, Item__Output>,
 ): CartLineBody {
   const item = items.get(itemId)
@@ -80,6 +90,23 @@ function problemsOf(line: CartLineBody, isUnreachable: boolean): CartProblem[] {
       ? problem('PRICE_FELL', priceMessage(name, 'less', price, currentPrice))
       : []),
   ]
+}
+
+/**
+ * It has the code of a price that rose, because the buyer must accept it in the same way. Older
+ * clients would accept a problem that they do not know without asking.
+ */
+function renamingOf({ itemId, renames }: CartLine, item: Item__Output | undefined): CartProblem[] {
+  if (item === undefined || item.isUnreachable || item.renames <= renames) return []
+  const { name, formerName } = item
+  const condition = item.condition.toLowerCase()
+  const message =
+    item.renames > renames + 1
+      ? `The seller has changed this item. It is now ${name}, ${condition}.`
+      : formerName === name
+        ? `${name} is now sold as ${condition}.`
+        : `${formerName} is now called ${name}.`
+  return [{ itemId, code: 'PRICE_ROSE', renamed: true, message }]
 }
 
 export function unreachableMessage({

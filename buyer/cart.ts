@@ -13,9 +13,8 @@ import { idempotencyOf } from '../platform/http/idempotency.ts'
 import type { RouteReply } from '../platform/http/route.ts'
 import * as field from '../shop/fields.ts'
 import { type WriteContext, writeOnce } from '../shop/groups.ts'
-import { moneyOf } from '../shop/wire.ts'
 import { cart, cartVersion } from './bodies.ts'
-import { cartBody, unreachableMessage } from './cart-view.ts'
+import { cartBody, termsOf, unreachableMessage } from './cart-view.ts'
 import { itemNotFound } from './catalog.ts'
 import type { BuyerOptions } from './operations.ts'
 import { usedBefore } from './same-cart.ts'
@@ -83,7 +82,7 @@ function addAddToCart(api: Api, options: BuyerOptions): void {
         if (item === undefined) throw itemNotFound(itemId)
         // The customers group refuses it, so that a repeat still gets its first answer.
         const available = item.isUnreachable ? 0 : item.quantity
-        const added = { ...write, itemId, quantity, price: moneyOf(item.price), available }
+        const added = { ...write, ...termsOf(item), quantity, available }
         const cart = await customers.addToCart(added, { deadline }).catch((error: unknown) => {
           const isShort = error instanceof AppError && error.code === 'OUT_OF_STOCK'
           if (!isShort || !item.isUnreachable) throw error
@@ -164,7 +163,7 @@ function addWholeCartOperations(api: Api, options: BuyerOptions): void {
       path: '/v1/cart/prices',
       id: 'acceptPrices',
       tag: 'Cart',
-      summary: 'Accept the current prices of the items in the cart',
+      summary: 'Accept the current prices and names of the items in the cart',
       body: z.strictObject({ pricesVersion }),
     },
     ({ request, body, deadline }) =>
@@ -172,16 +171,16 @@ function addWholeCartOperations(api: Api, options: BuyerOptions): void {
         const { tokenHash } = write
         const seen = await customers.getCart({ context: {}, tokenHash }, { deadline })
         const items = await itemsIn(seen, options, deadline)
-        const prices = [...items.values()].map(({ id, price }) => ({
-          itemId: id,
-          price: moneyOf(price),
-        }))
+        const prices = [...items.values()].map(termsOf)
         const { pricesVersion: cartVersion = '' } = body
         const accepted = { prices, cartVersion }
         const cart = await customers.acceptCartPrices({ ...write, ...accepted }, { deadline })
         if (cartVersion !== '') return { cart, items }
         const isDoneIn = ({ lines }: CartReply__Output): boolean =>
-          lines.every(({ itemId, price }) => items.get(itemId)?.price?.amount === price?.amount)
+          lines.every(({ itemId, price, renames }) => {
+            const item = items.get(itemId)
+            return item?.price?.amount === price?.amount && item?.renames === renames
+          })
         return { cart, items, isDoneIn }
       }),
   )

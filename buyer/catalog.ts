@@ -174,7 +174,7 @@ function addShowItem(api: Api, { groups, sessions }: BuyerOptions): void {
     },
     async ({ request, params, deadline }) => {
       const { items } = await browse(sessions, { request, deadline }, () =>
-        groups.products.getItems({ context: {}, ids: [params.id] }, { deadline }),
+        groups.products.getItems({ context: {}, ids: [params.id], inFull: true }, { deadline }),
       )
       const item = items[0]
       if (item === undefined) throw itemNotFound(params.id)

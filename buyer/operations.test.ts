@@ -23,6 +23,7 @@ import type { Checkout } from './purchase/checkout.ts'
 const config = {
   clusterSecret: 'a secret of the tests',
   currency: 'USD',
+  categoryNames: {},
   rateLimits: {
     accountsPerWindow: 0,
     failedLoginsPerWindow: 0,
@@ -181,6 +182,7 @@ describe('the cart', () => {
   const line = (itemId: string, quantity: number, amount: number) => ({
     itemId,
     quantity,
+    renames: 0,
     price: { amount, currency: 'USD' },
   })
   const cart = (lines: CartReply__Output['lines']): CartReply__Output => ({

@@ -1,6 +1,7 @@
 /** All REST operations of the buyer server, except those for accounts and sessions. */
 import type { Account__Output } from '../db-customers/api.ts'
 import type { Api } from '../platform/http/api.ts'
+import { addCategories } from '../shop/categories.ts'
 import type { ShopConfig } from '../shop/config.ts'
 import type { Groups } from '../shop/groups.ts'
 import type { Sessions } from '../shop/sessions.ts'
@@ -15,11 +16,12 @@ import { addVoteOperations } from './votes.ts'
 export type BuyerOptions = {
   readonly groups: Groups
   readonly sessions: Sessions
-  readonly config: Pick<ShopConfig, 'clusterSecret' | 'currency'>
+  readonly config: Pick<ShopConfig, 'clusterSecret' | 'currency' | 'categoryNames'>
 }
 
 export function addBuyerOperations(api: Api, options: PurchaseOptions): void {
   addCatalogOperations(api, options)
+  addCategories(api, options.config)
   addVoteOperations(api, options)
   addCartOperations(api, options)
   addPurchaseOperations(api, options)

@@ -8,4 +8,6 @@ export type PictureType = (typeof pictureTypes)[number]
 /** A picture is named by the SHA-256 of its bytes, so what is at this path never changes. */
 export const picturePath = (hash: string): string => `/pictures/${hash}`
 
+export const pictureHashIn = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+
 export const isPictureHash = (text: string): boolean => /^[0-9a-f]{64}$/.test(text)

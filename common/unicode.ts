@@ -5,11 +5,6 @@
 
 /** The longest name of an account. Lengths are in code points, as codePointLength() counts them. */
 export const NAME_LENGTH_MAX = 32
-/**
- * The longest name of an item that the databases accept. ITEM_NAME_MAX can set a lower limit for
- * new items.
- */
-export const ITEM_NAME_LENGTH_MAX = 200
 
 /** Normalisation form C, in which text is stored and shown. */
 export function nfc(text: string): string {

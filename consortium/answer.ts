@@ -8,6 +8,7 @@ import { deliveredOf, type ShownItem, tradeShapes } from '../db-products/api.ts'
 import type { Partner } from './config.ts'
 import { firstBooks, type Home, jsonIn } from './link.ts'
 import * as messages from './messages.ts'
+import { offeredItem, olderOffer } from './offers.ts'
 import { type Answer, claimedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
 import { readStatementPage } from './statement.ts'
 
@@ -117,13 +118,9 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
   // The latest change of an item says it all.
   const latest = new Map(page.changes.map((change) => [change.key, change]))
   const changes = [...latest.values()].map(({ key: itemId, op, data }) => {
-    const { name, keywords, condition, price, quantity, picture }: ShownItem = JSON.parse(data)
-    if (op === 'DELETE' || quantity === 0) return { itemId }
-    const hash = picture?.split('/').at(-1)
-    return {
-      itemId,
-      offer: { name, keywords, condition, price: price.amount, quantity, picture: hash },
-    }
+    const shown: ShownItem = JSON.parse(data)
+    if (op === 'DELETE' || shown.quantity === 0) return { itemId }
+    return { itemId, item: offeredItem(shown), offer: olderOffer(shown) }
   })
   const { startsOver, phase } = page
   return { currency: home.currency, startsOver, changes, cursor: page.cursor, phase }

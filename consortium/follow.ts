@@ -6,7 +6,12 @@
  * names the one before, so two servers cannot both take it.
  */
 import { AppError } from '../common/errors.ts'
-import { type CatalogueRow, type CommandOf, type Offer, tradeShapes } from '../db-products/api.ts'
+import {
+  type CatalogueRow,
+  type CommandOf,
+  type OfferChange,
+  tradeShapes,
+} from '../db-products/api.ts'
 import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
 import { CATALOGUE_WAIT_MS, cataloguePage, PAGE_MAX_BYTES } from './messages.ts'
 
@@ -21,7 +26,8 @@ const PAUSE_MS = 250
 /** A command must be smaller than 256 KiB, and a character can take three bytes. */
 const STEP_LENGTH_MAX = 80_000
 
-type Change = { readonly itemId: string; readonly offer: Offer | undefined }
+type Progress = Pick<CatalogueRow, 'step' | 'cursor' | 'problem'> &
+  Partial<Pick<CatalogueRow, 'details'>>
 
 type Step = Pick<CommandOf<'takeOffers'>, 'changes' | 'startsOver' | 'reached' | 'problem'>
 
@@ -62,7 +68,7 @@ export class Follower {
     }
   }
 
-  async #follow(start: CatalogueRow, signal: AbortSignal): Promise<void> {
+  async #follow(start: Progress, signal: AbortSignal): Promise<void> {
     const home = this.#home
     const { name: partner, urls } = this.#link.partner
     let catalogue = start
@@ -72,6 +78,7 @@ export class Follower {
         follower: this.#server,
         step: catalogue.step,
         copiesMax: home.partnerItemsMax,
+        editsCopies: true as const,
         ...fields,
       }
       catalogue = await firstBooks(home).write('takeOffers', step, deadlineOf(home))
@@ -79,7 +86,7 @@ export class Follower {
     await takeStep({ changes: [] })
     this.isFollowing = true
     for (let failures = 0, answeredAtMs = home.clock.steadyMs(); !signal.aborted; ) {
-      const page = await this.#readPage(catalogue.cursor)
+      const page = await this.#readPage(catalogue.details === 'due' ? '' : catalogue.cursor)
       if (signal.aborted) return
       const readAtMs = home.clock.steadyMs()
       if (typeof page === 'string') {
@@ -119,9 +126,11 @@ export class Follower {
       })
       if (reply.currency !== currency) return `its prices are in ${reply.currency}, not ${currency}`
       // An item that breaks our rules is not for sale here.
-      const changes = reply.changes.map(({ itemId, offer }) => {
-        return { itemId, offer: tradeShapes.offer.safeParse(offer).data }
-      })
+      const changes = reply.changes.map(({ itemId, item, offer }) => ({
+        itemId,
+        item: tradeShapes.item.safeParse(item).data,
+        offer: tradeShapes.offer.safeParse(offer).data,
+      }))
       return { ...reply, changes }
     } catch (error) {
       if (error instanceof AppError) return error.message
@@ -131,8 +140,8 @@ export class Follower {
 }
 
 /** At least one, even without changes. */
-function inSteps(changes: readonly Change[]): Change[][] {
-  const parts: Change[][] = [[]]
+function inSteps(changes: readonly OfferChange[]): OfferChange[][] {
+  const parts: OfferChange[][] = [[]]
   let length = 0
   for (const change of changes) {
     const own = JSON.stringify(change).length

@@ -24,7 +24,15 @@ export const cataloguePage = z.object({
   /** It begins with all items, because there was no cursor, or it is too old. */
   startsOver: z.boolean(),
   /** Each offer is checked by itself, so that one bad item does not stop the others. */
-  changes: z.array(z.object({ itemId: shape.itemId, offer: z.unknown().optional() })).max(1_000),
+  changes: z
+    .array(
+      z.object({
+        itemId: shape.itemId,
+        item: z.unknown().optional(),
+        offer: z.unknown().optional(),
+      }),
+    )
+    .max(1_000),
   cursor: shape.cursor,
   phase: z.enum(['STATE', 'BEHIND', 'CAUGHT_UP']),
 })

@@ -24,7 +24,7 @@ import { customersFeed } from './feed.ts'
 import { admitPurchases } from './purchases/queue.ts'
 import { advancePurchase, claimPurchase, decideReview, openPurchase } from './purchases/records.ts'
 import { advanceRefund, openRefund } from './purchases/refunds.ts'
-import { inVersionBefore, migrations } from './upgrade.ts'
+import { migrations, translations } from './upgrade.ts'
 
 const handlers = {
   createAccount,
@@ -62,7 +62,7 @@ export function customersApplication(): Application<CustomersCommand> {
   return {
     schemaSql: readFileSync(assetPath('db-customers/schema.sql'), 'utf8'),
     migrations,
-    inVersionBefore,
+    translations,
     prefetch,
     apply,
     groupTimeMoved: sweep,

@@ -106,6 +106,8 @@ export type CartLine = {
   readonly itemId: string
   readonly quantity: number
   readonly price: Money
+  /** How often the item had been renamed when the buyer saw that price. Undefined: never. */
+  readonly renames?: number | undefined
 }
 
 export type CartRow = {
@@ -135,6 +137,8 @@ export type PurchaseLine = {
   readonly itemId: string
   readonly quantity: number
   readonly ceiling: Money
+  /** As in the cart. */
+  readonly renames?: number | undefined
   readonly sellerId: number | null
   readonly price: Money | null
   readonly name: string | null

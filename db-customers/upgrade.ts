@@ -1,7 +1,8 @@
 /**
- * What an upgrade to this version of the customers group changes. How to add to it:
+ * What each data version has changed in the customers group. How to add to it:
  * "Change what is stored" in CONTRIBUTING.md.
  */
+import type { Translation } from '../replication/state-machine/application.ts'
 import type { Migration } from '../replication/state-machine/migrations.ts'
 import type { CustomersCommand } from './commands/command.ts'
 
@@ -40,8 +41,22 @@ export const migrations: readonly Migration[] = [
   },
 ]
 
-/** In version 8, the lines of a purchase do not say which partner sells them. */
-export function inVersionBefore(command: CustomersCommand): CustomersCommand | undefined {
-  if (command.type !== 'advancePurchase') return command
-  return { ...command, lines: command.lines.map(({ soldBy: _, ...line }) => line) }
-}
+export const translations: readonly Translation<CustomersCommand>[] = [
+  {
+    from: 9,
+    // The lines of a purchase say which partner sells them.
+    back(command) {
+      if (command.type !== 'advancePurchase') return command
+      return { ...command, lines: command.lines.map(({ soldBy: _, ...line }) => line) }
+    },
+  },
+  {
+    from: 10,
+    // Carts know how often an item had been renamed.
+    back(command) {
+      if (command.type === 'addToCart' && command.renames) return undefined
+      if (command.type !== 'acceptCartPrices') return command
+      return command.prices.some(({ renames }) => renames) ? undefined : command
+    },
+  },
+]

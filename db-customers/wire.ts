@@ -106,7 +106,12 @@ export function writeReply(_: unknown, replayed: boolean): WriteReply__Output {
 }
 
 export function cartReply(cart: CartOutcome, replayed = false): CartReply__Output {
-  const lines = cart.lines.map(({ itemId, quantity, price }) => ({ itemId, quantity, price }))
+  const lines = cart.lines.map(({ itemId, quantity, price, renames = 0 }) => ({
+    itemId,
+    quantity,
+    price,
+    renames,
+  }))
   const lockedByPurchase = cart.lockedBy ?? ''
   // A change of the cart has recorded the activity itself.
   return { lines, saved: cart.saved, lockedByPurchase, replayed, needsTouch: false }
@@ -153,7 +158,17 @@ function purchaseMessage(purchase: ShownPurchase): Purchase__Output {
     buyerId: purchase.buyer_id,
     state: stateMessage(purchase.state),
     lines: purchase.lines.map(
-      ({ itemId, quantity, ceiling, sellerId, price, name, refunded, soldBy = '' }) => ({
+      ({
+        itemId,
+        quantity,
+        ceiling,
+        sellerId,
+        price,
+        name,
+        refunded,
+        soldBy = '',
+        renames = 0,
+      }) => ({
         itemId,
         sellerId: sellerId ?? 0,
         quantity,
@@ -162,6 +177,7 @@ function purchaseMessage(purchase: ShownPurchase): Purchase__Output {
         name: name ?? '',
         refunded: refunded ?? 0,
         soldBy,
+        renames,
       }),
     ),
     total: purchase.total,

@@ -24,8 +24,10 @@ export {
   notACursor,
   type Page,
 } from '../replication/feed/client.ts'
+export { fitsVersion9 } from './commands/items.ts'
 export type { Books } from './consortium/books.ts'
-export { type CommandOf, type Offer, tradeShapes } from './consortium/commands.ts'
+export { type CommandOf, type OfferChange, tradeShapes } from './consortium/commands.ts'
+export { nameHashOf, olderOfferOf } from './consortium/older-offer.ts'
 export type { CatalogueRow, DueRefund, TradeKey } from './consortium/tables.ts'
 export { deliveredOf, type Trade } from './consortium/trades.ts'
 export type { ShownClient, ShownItem, ShownOrder } from './feed.ts'

@@ -10,14 +10,16 @@ import {
 } from '../replication/state-machine/application.ts'
 import { lastNumber, nextNumber } from '../replication/state-machine/counters.ts'
 import {
+  addPicture,
   changePrice,
   changeUnits,
-  createItem,
-  createItems,
-  removeItems,
+  editItem,
+  editItems,
   removePicture,
   setPicture,
-} from './apply/items.ts'
+} from './apply/edits.ts'
+import { removeItems } from './apply/items.ts'
+import { createItem, createItems } from './apply/new-items.ts'
 import { prefetch } from './apply/prefetch.ts'
 import { countRefund } from './apply/refunds.ts'
 import { confirm, release, reserve } from './apply/reservations.ts'
@@ -36,14 +38,17 @@ import { closeStoreOrder, endOrder } from './stores/endings.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { takeReports } from './stores/reports.ts'
 import { changeStore, openStore, setStock } from './stores/stores.ts'
-import { inVersionBefore, migrations } from './upgrade.ts'
+import { migrations, translations } from './upgrade.ts'
 
 const handlers = {
   createItem,
   createItems,
+  editItem,
+  editItems,
   changePrice,
   changeUnits,
   setPicture,
+  addPicture,
   removePicture,
   removeItems,
   vote,
@@ -97,7 +102,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
   return {
     schemaSql: readFileSync(assetPath('db-products/schema.sql'), 'utf8'),
     migrations,
-    inVersionBefore,
+    translations,
     prefetch,
     apply: applyInGroup(group),
     // Only offers to stores expire. Reservations wait for a confirm or a release.

@@ -1,5 +1,9 @@
-/** What readers of the feed see of the products group. docs/feed.md describes it for them. */
+/**
+ * What readers of the feed see of the products group. docs/feed.md describes it for them. It is
+ * replicated state, so each kind lists its fields, and a row of an older version shows no new one.
+ */
 import { itemId } from '../common/ids.ts'
+import { detailsIn } from '../common/item-details.ts'
 import { picturePath } from '../common/pictures.ts'
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
 import { type OfferRow, offers } from './consortium/tables.ts'
@@ -42,13 +46,14 @@ export type ShownOrder = ReturnType<typeof showOrder>
 
 /** As in the REST API, and more. Undefined: an item that was removed, or a partner's. */
 export function showItem(item: ItemRow, currency: string) {
-  const { product, picture } = item
+  const { product } = item
+  const [picture] = item.pictures
   if (item.is_removed || item.origin !== null) return undefined
   return {
     id: itemId(item.category, item.serial),
     sellerId: item.seller_id,
     name: item.name,
-    category: item.category,
+    category: item.current_category,
     keywords: item.keywords,
     condition: item.condition,
     price: { amount: item.price, currency },
@@ -56,8 +61,25 @@ export function showItem(item: ItemRow, currency: string) {
     held: item.held,
     feedback: { up: item.up, down: item.down },
     createdAt: new Date(item.created_at_ms).toISOString(),
-    picture: picture === null ? undefined : picturePath(picture),
+    picture: picture === undefined ? undefined : picturePath(picture),
     product: product ? { id: product.id, fields: fieldsIn(product.fields) } : undefined,
+    ...(item.details && showSinceVersion10(item)),
+  }
+}
+
+/** PostgreSQL reorders the keys of JSON, and all replicas must write the same text. */
+function showSinceVersion10({ details, pictures, sku, listing, older_offer: older }: ItemRow) {
+  const isVariant = listing !== null && listing.options.length > 0
+  return {
+    ...detailsIn(details),
+    pictures: pictures.length > 0 ? pictures.map(picturePath) : undefined,
+    sku: sku ?? undefined,
+    handle: listing?.handle,
+    listing: isVariant ? { id: String(listing.id), name: listing.name } : undefined,
+    options: isVariant ? listing.options.map(({ name, value }) => ({ name, value })) : undefined,
+    olderOffer: older
+      ? { name: older.name, keywords: older.keywords, condition: older.condition }
+      : undefined,
   }
 }
 

@@ -14,7 +14,6 @@ import {
 } from '../platform/postgres/tables/committed-rows.ts'
 import { counters } from '../replication/state-machine/counters.ts'
 import { belongsTo } from './apply/items.ts'
-import type { ItemView } from './apply/outcomes.ts'
 import { newSeller } from './apply/sellers.ts'
 import { encodeCursor } from './cursor.ts'
 import type {
@@ -22,6 +21,7 @@ import type {
   GetItems,
   GetSale,
   GetVote,
+  ListCatalogue,
   ListSales,
   ListSellerItems,
 } from './read-requests.ts'
@@ -30,6 +30,7 @@ import {
   bought,
   type ItemRow,
   items as itemsTable,
+  listings,
   type PictureRow,
   pictures,
   type SaleRow,
@@ -49,13 +50,13 @@ export const readSettings = {
 } as const
 
 export type ItemPage = {
-  readonly items: readonly ItemView[]
+  readonly items: readonly ItemRow[]
   /** Empty on the last page. */
   readonly nextCursor: string
 }
 
 /** In the order of the ids, each item once. Unknown ids and other sellers' items are left out. */
-export async function findItems(source: ReadSource, request: GetItems): Promise<ItemView[]> {
+export async function findItems(source: ReadSource, request: GetItems): Promise<ItemRow[]> {
   const wanted = new Map(
     request.items.map(({ id, serial, category }) => [id, { serial, category }]),
   )
@@ -86,6 +87,39 @@ function selectItems({ pool }: ReadSource, serials: readonly number[]): Promise<
   return selectRows<ItemRow>(pool, 'items', text, [serials])
 }
 
+/** The items of its listing, with itself. None if it is no variant. */
+export async function findVariants(source: ReadSource, item: ItemRow): Promise<ItemRow[]> {
+  if (item.listing === null) return []
+  const key = { seller_id: item.seller_id, handle: item.listing.handle }
+  const [listing] = await findRows(source, listings, [key])
+  const keys = listing?.serials.map((serial) => ({ serial })) ?? []
+  if (keys.length < 2 && item.listing.options.length === 0) return []
+  return (await findRows(source, itemsTable, keys)).filter((variant) => variant !== undefined)
+}
+
+const cataloguePageRows = 250
+/** In UTF-16 units, which take up to three bytes each. A gRPC message has at most 4 MiB. */
+const cataloguePageLengthMax = 1_000_000
+
+/** Oldest first. A page with long texts has fewer items. */
+export async function listCatalogue(
+  pool: Pool,
+  { filters, after }: ListCatalogue,
+): Promise<ItemPage> {
+  const text = `
+    SELECT * FROM state.items WHERE seller_id = $1 AND serial > $2 AND NOT is_removed
+    ORDER BY serial LIMIT $3`
+  const values = [filters.catalogueOf, after, cataloguePageRows + 1]
+  const found = await selectRows<ItemRow>(pool, 'catalogue', text, values).catch(refuseTooBroad)
+  let length = 0
+  const fitting = found.filter((item) => {
+    length += JSON.stringify(item).length
+    return length <= cataloguePageLengthMax
+  })
+  const { page: items, last } = cutPage(found, Math.min(cataloguePageRows, fitting.length))
+  return { items, nextCursor: last ? encodeCursor(filters, [last.serial]) : '' }
+}
+
 /** Newest first, sold out or not. */
 export async function listSellerItems(
   pool: Pool,
@@ -101,7 +135,7 @@ export async function listSellerItems(
     WHERE seller_id = $1 AND serial < $2 AND NOT is_removed AND ${available}
     ORDER BY serial DESC LIMIT $3`
   const values = [filters.sellerId, before, limit + 1]
-  const found = await selectRows<ItemView>(
+  const found = await selectRows<ItemRow>(
     pool,
     `seller's items ${filters.availability}`,
     text,
@@ -157,7 +191,7 @@ export async function knowsSeller(source: ReadSource, sellerId: number): Promise
 }
 
 /** An item, and the count by which it is ranked. */
-export type Counted = ItemView & { readonly count: number }
+export type Counted = ItemRow & { readonly count: number }
 
 /** So the list follows what sells now, and costs the same however much was ever sold. */
 const salesCounted = 1_000

@@ -24,10 +24,15 @@ export const getItems = z
   .object({
     ids: z.array(z.string()).max(IDS_MAX, { error: `must have at most ${IDS_MAX} entries` }),
     sellerId: integer(0, Number.MAX_SAFE_INTEGER),
+    inFull: z.boolean().optional(),
   })
-  .transform(({ ids, sellerId }) => ({
+  .refine(({ ids, inFull }) => !inFull || ids.length === 1, {
+    path: ['inFull'],
+    error: 'is for a single item',
+  })
+  .transform(({ ids, ...rest }) => ({
     items: ids.map(parseItemId).filter((id) => id !== undefined),
-    sellerId,
+    ...rest,
   }))
 export type GetItems = z.output<typeof getItems>
 
@@ -44,6 +49,15 @@ export const listSellerItems = z
     return { filters, before: serialBefore(cursor, filters), limit }
   })
 export type ListSellerItems = z.output<typeof listSellerItems>
+
+export const listCatalogue = z
+  .object({ sellerId: field.accountId, cursor: z.string() })
+  .transform(({ sellerId, cursor }) => {
+    const filters = { catalogueOf: sellerId }
+    const [after = 0] = decodeCursor(cursor, filters, serialPosition) ?? []
+    return { filters, after }
+  })
+export type ListCatalogue = z.output<typeof listCatalogue>
 
 export const listSales = z
   .object({ sellerId: field.accountId, cursor: z.string(), limit: pageLimit })
@@ -84,10 +98,7 @@ export const search = z
   .object({
     category: field.category.optional(),
     keywords: z.array(z.string()),
-    condition: z.union([
-      field.condition,
-      z.literal('CONDITION_UNSPECIFIED').transform(() => undefined),
-    ]),
+    condition: field.conditionIfSet,
     minPrice: priceLimit,
     maxPrice: priceLimit,
     withRanks: z.boolean().default(false),

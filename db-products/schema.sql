@@ -13,29 +13,34 @@ CREATE TABLE IF NOT EXISTS state.counters (
   value bigint NOT NULL
 );
 
--- quantity: units for sale. held: reserved units, which are not part of `quantity` and may come
--- back. version: incremented by the seller's edits, not by sales. product: {id, fields} if a portal
--- has put it up. picture: its hash. is_removed: sold out for good, and in no list. The row stays,
--- because carts, orders and sales refer to it. stores, origin: see tables.ts.
+-- tables.ts explains the columns. A removed item keeps its row, because carts, orders and sales
+-- refer to it.
 CREATE TABLE IF NOT EXISTS state.items (
-  serial        bigint PRIMARY KEY,
-  category      integer NOT NULL,
-  seller_id     bigint NOT NULL,
-  name          text COLLATE "C" NOT NULL,
-  keywords      jsonb NOT NULL,
-  condition     text COLLATE "C" NOT NULL,
-  price         bigint NOT NULL,
-  quantity      bigint NOT NULL CHECK (quantity >= 0),
-  held          bigint NOT NULL CHECK (held >= 0),
-  up            bigint NOT NULL,
-  down          bigint NOT NULL,
-  version       bigint NOT NULL,
-  created_at_ms bigint NOT NULL,
-  product       jsonb,
-  picture       text COLLATE "C",
-  is_removed    boolean NOT NULL,
-  stores        jsonb,
-  origin        jsonb
+  serial           bigint PRIMARY KEY,
+  category         integer NOT NULL,
+  current_category integer NOT NULL,
+  seller_id        bigint NOT NULL,
+  name             text COLLATE "C" NOT NULL,
+  keywords         jsonb NOT NULL,
+  condition        text COLLATE "C" NOT NULL,
+  details          jsonb,
+  pictures         jsonb NOT NULL,
+  sku              text COLLATE "C",
+  listing          jsonb,
+  renamed          jsonb,
+  older_offer      jsonb,
+  price            bigint NOT NULL,
+  quantity         bigint NOT NULL CHECK (quantity >= 0),
+  held             bigint NOT NULL CHECK (held >= 0),
+  count_id         text COLLATE "C",
+  up               bigint NOT NULL,
+  down             bigint NOT NULL,
+  version          bigint NOT NULL,
+  created_at_ms    bigint NOT NULL,
+  product          jsonb,
+  is_removed       boolean NOT NULL,
+  stores           jsonb,
+  origin           jsonb
 ) WITH (fillfactor = 80);
 -- No index contains quantity, held, price, up or down, not even in a predicate. So sales and votes
 -- are heap-only updates.
@@ -49,6 +54,16 @@ CREATE TABLE IF NOT EXISTS state.skus (
   PRIMARY KEY (seller_id, sku)
 );
 
+-- The items that a seller has put under one handle. What they share is in each of their rows, so
+-- that search, the feed and partners need no join.
+CREATE TABLE IF NOT EXISTS state.listings (
+  seller_id bigint NOT NULL,
+  handle    text COLLATE "C" NOT NULL,
+  id        bigint NOT NULL,
+  serials   jsonb NOT NULL,
+  PRIMARY KEY (seller_id, handle)
+);
+
 -- hash: the SHA-256 of the bytes. A picture is stored once, and as long as an item has it.
 CREATE TABLE IF NOT EXISTS state.pictures (
   hash  text COLLATE "C" PRIMARY KEY,
@@ -56,7 +71,8 @@ CREATE TABLE IF NOT EXISTS state.pictures (
   bytes bytea NOT NULL
 );
 
--- How many items have a picture. Apart from its bytes, so that counting does not write them again.
+-- How many items have a picture; a listing counts as one. Apart from its bytes, so that counting
+-- does not write them again.
 CREATE TABLE IF NOT EXISTS state.picture_uses (
   hash       text COLLATE "C" PRIMARY KEY,
   size_bytes integer NOT NULL,
@@ -225,7 +241,8 @@ CREATE TABLE IF NOT EXISTS state.catalogues (
   for_sale      bigint NOT NULL,
   problem       text COLLATE "C",
   heard_at_ms   bigint NOT NULL,
-  current_at_ms bigint NOT NULL
+  current_at_ms bigint NOT NULL,
+  details       text COLLATE "C"
 ) WITH (fillfactor = 30);
 
 CREATE TABLE IF NOT EXISTS state.offers (

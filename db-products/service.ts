@@ -50,22 +50,32 @@ export function productsService(
   const reservationReply = (reservation: ReservationView, replayed: boolean) =>
     wire.reservationReply(reservation, currency, replayed)
 
-  const offered = async (source: ReadSource, page: queries.ItemPage) =>
-    wire.itemList(page, currency, await findUnreachable(source, page.items, context.groupTimeMs()))
+  const offered = async (source: ReadSource, page: queries.ItemPage, isWhole = false) => {
+    const unreachable = await findUnreachable(source, page.items, context.groupTimeMs())
+    return wire.itemList(page, currency, { isWhole, unreachable })
+  }
   const counted = (items: readonly queries.Counted[]) => ({
     ...wire.itemList({ items, nextCursor: '' }, currency),
     counts: items.map(({ count }) => count),
   })
 
+  const createItem: ProductsHandlers['CreateItem'] = write(items.createItem(currency), itemReply)
+  const createItems: ProductsHandlers['CreateItems'] = write(
+    items.createItems(currency),
+    ({ ids, existing, refused = [] }, replayed) => ({ ids, existing, refused, replayed }),
+  )
+
   const implementation: ProductsHandlers = {
-    CreateItem: write(items.createItem(currency), itemReply),
-    CreateItems: write(items.createItems(currency), (created, replayed) => ({
-      ...created,
-      replayed,
-    })),
+    CreateItem: createItem,
+    CreateItems: createItems,
+    CreateDetailedItem: createItem,
+    CreateDetailedItems: createItems,
+    EditItem: write(items.editItem(currency), itemReply),
+    EditItems: write(items.editItems(currency), ({ refused }, replayed) => ({ refused, replayed })),
     ChangePrice: write(items.changePrice(currency), itemReply),
     ChangeUnits: write(items.changeUnits, itemReply),
     SetPicture: write(items.setPicture, itemReply),
+    AddPicture: write(items.addPicture, itemReply),
     RemovePicture: write(items.removePicture, itemReply),
     RemoveItems: write(items.removeItems, ({ removed }, replayed) => ({ removed, replayed })),
     Vote: write(items.vote, itemReply),
@@ -75,9 +85,14 @@ export function productsService(
     Release: write(purchases.release, reservationReply),
     CountRefund: write(purchases.countRefund, () => ({})),
 
-    GetItems: read(reads.getItems, async (source, asked) =>
-      offered(source, { items: await queries.findItems(source, asked), nextCursor: '' }),
-    ),
+    GetItems: read(reads.getItems, async (source, asked) => {
+      const found = await queries.findItems(source, asked)
+      const list = await offered(source, { items: found, nextCursor: '' }, asked.inFull)
+      if (!asked.inFull || found[0] === undefined) return list
+      const rows = await queries.findVariants(source, found[0])
+      const variants = rows.map((row) => wire.variantMessage(row, currency))
+      return { ...list, items: list.items.map((item) => ({ ...item, variants })) }
+    }),
     Search: read(
       reads.search,
       async (source, asked) => {
@@ -96,6 +111,12 @@ export function productsService(
       reads.listSellerItems,
       async ({ pool }, asked) =>
         wire.itemList(await queries.listSellerItems(pool, asked), currency),
+      costlyReads,
+    ),
+    ListCatalogue: read(
+      reads.listCatalogue,
+      async ({ pool }, asked) =>
+        wire.catalogueList(await queries.listCatalogue(pool, asked), currency),
       costlyReads,
     ),
     ListSales: read(reads.listSales, async ({ pool }, asked) =>
@@ -142,6 +163,8 @@ export function productsService(
       CountRefund: ['buyers'],
       ListOrdersToRefund: ['buyers'],
       CloseStoreOrder: ['buyers'],
+      EditItem: ['sellers'],
+      EditItems: ['sellers'],
       OpenStore: ['sellers'],
       ChangeStore: ['sellers'],
       SetStock: ['sellers'],

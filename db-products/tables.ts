@@ -1,4 +1,6 @@
 /** The tables of schema.sql, for code that reads and writes rows by primary key. */
+import type { Details } from '../common/item-details.ts'
+import type { Option } from '../common/listings.ts'
 import type { PictureType } from '../common/pictures.ts'
 import { defineTable } from '../platform/postgres/tables/tables.ts'
 
@@ -6,17 +8,36 @@ export type ItemCondition = 'new' | 'used'
 
 export type ItemRow = {
   serial: number
+  /** The one in its id, which never changes. */
   category: number
+  /** The one in which buyers find it. */
+  current_category: number
   seller_id: number
+  /** With its options, if it has any. */
   name: string
   keywords: readonly string[]
   condition: ItemCondition
+  /**
+   * Null until a command of version 10 or later has written the item. Until then, stored results
+   * and the feed show it exactly as version 9 does.
+   */
+  details: Details | null
+  /** Their hashes. */
+  pictures: readonly string[]
+  sku: string | null
+  listing: InListing | null
+  /** Null until its name or its condition changes. Carts remember the count. */
+  renamed: { readonly count: number; readonly from: string } | null
+  /** Null until its name, keywords or condition change. */
+  older_offer: OlderOffer | null
   /** Minor units of the deployment's currency. */
   price: number
   /** Units for sale. */
   quantity: number
   /** Units that are reserved. They are not part of `quantity`. */
   held: number
+  /** Of the latest count of its warehouse. The same count a second time has no effect. */
+  count_id: string | null
   up: number
   down: number
   /** Starts at 1 and is incremented by every edit of the seller. */
@@ -24,14 +45,26 @@ export type ItemRow = {
   created_at_ms: number
   /** Null unless it is a product of the portals. */
   product: Product | null
-  /** The hash of its picture. */
-  picture: string | null
   /** Sold out for good, and in no list. */
   is_removed: boolean
   /** Null unless it was handed out to stores. */
   stores: InStores | null
   /** Null unless it is a copy of a partner's item (consortium/catalogue.ts). */
   origin: Origin | null
+}
+
+export type InListing = {
+  readonly id: number
+  readonly handle: string
+  /** Without the options. */
+  readonly name: string
+  /** Empty: the item has a handle, but is no variant. */
+  readonly options: readonly Option[]
+}
+
+/** What partners that cannot edit their copies are told of an item (consortium/older-offer.ts). */
+export type OlderOffer = Pick<ItemRow, 'name' | 'keywords' | 'condition'> & {
+  readonly isFinal: boolean
 }
 
 export type Origin = { readonly partner: string; readonly itemId: string }
@@ -57,19 +90,26 @@ export const items = defineTable<ItemRow>()({
   columns: {
     serial: 'bigint',
     category: 'integer',
+    current_category: 'integer',
     seller_id: 'bigint',
     name: 'text',
     keywords: 'jsonb',
     condition: 'text',
+    details: 'jsonb',
+    pictures: 'jsonb',
+    sku: 'text',
+    listing: 'jsonb',
+    renamed: 'jsonb',
+    older_offer: 'jsonb',
     price: 'bigint',
     quantity: 'bigint',
     held: 'bigint',
+    count_id: 'text',
     up: 'bigint',
     down: 'bigint',
     version: 'bigint',
     created_at_ms: 'bigint',
     product: 'jsonb',
-    picture: 'text',
     is_removed: 'boolean',
     stores: 'jsonb',
     origin: 'jsonb',
@@ -81,6 +121,20 @@ export const skus = defineTable<{ seller_id: number; sku: string; item_id: strin
   key: ['seller_id', 'sku'],
   columns: { seller_id: 'bigint', sku: 'text', item_id: 'text' },
   isReadOnce: true,
+})
+
+/** `serials`: in the order in which the items have joined it. */
+export type ListingRow = {
+  seller_id: number
+  handle: string
+  id: number
+  serials: readonly number[]
+}
+
+export const listings = defineTable<ListingRow>()({
+  name: 'state.listings',
+  key: ['seller_id', 'handle'],
+  columns: { seller_id: 'bigint', handle: 'text', id: 'bigint', serials: 'jsonb' },
 })
 
 export type PictureRow = { hash: string; type: PictureType; bytes: Uint8Array }
@@ -106,7 +160,7 @@ export type SellerRow = {
   items_sold: number
   /** Put up so far, with those that were removed. */
   items: number
-  /** The sum over its items, even if they share a picture. */
+  /** The sum over its items, even if they share a picture. A listing counts as one item. */
   picture_bytes: number
 }
 

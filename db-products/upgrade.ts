@@ -1,9 +1,12 @@
 /**
- * What an upgrade to this version of the products group changes. How to add to it:
+ * What each data version has changed in the products group. How to add to it:
  * "Change what is stored" in CONTRIBUTING.md.
  */
+import { type DetailName, type Details, detailNames, detailRules } from '../common/item-details.ts'
+import type { Translation } from '../replication/state-machine/application.ts'
 import type { Migration } from '../replication/state-machine/migrations.ts'
 import type { ProductsCommand } from './commands/command.ts'
+import { fitsVersion9 } from './commands/items.ts'
 import { consortiumCommands } from './consortium/commands.ts'
 
 export const migrations: readonly Migration[] = [
@@ -92,9 +95,98 @@ export const migrations: readonly Migration[] = [
     // Items can be those of partners.
     sql: 'ALTER TABLE state.items ADD COLUMN origin jsonb',
   },
+  {
+    to: 10,
+    // Items have details and several pictures, know their SKU, form listings, and can be edited.
+    sql: `
+      ALTER TABLE state.items
+        ADD COLUMN current_category integer,
+        ADD COLUMN details jsonb,
+        ADD COLUMN pictures jsonb,
+        ADD COLUMN sku text COLLATE "C",
+        ADD COLUMN listing jsonb,
+        ADD COLUMN renamed jsonb,
+        ADD COLUMN older_offer jsonb,
+        ADD COLUMN count_id text COLLATE "C";
+      UPDATE state.items SET
+        current_category = category,
+        pictures = CASE WHEN picture IS NULL THEN '[]' ELSE jsonb_build_array(picture) END;
+      ALTER TABLE state.items
+        ALTER COLUMN current_category SET NOT NULL,
+        ALTER COLUMN pictures SET NOT NULL,
+        DROP COLUMN picture;
+      DO $$ BEGIN
+        IF to_regclass('state.skus') IS NULL THEN RETURN; END IF;
+        UPDATE state.items SET sku = skus.sku FROM state.skus
+        WHERE serial = split_part(skus.item_id, '-', 2)::bigint AND NOT is_removed;
+      END $$;
+      ALTER TABLE IF EXISTS state.catalogues ADD COLUMN details text COLLATE "C"`,
+  },
 ]
 
-/** Version 8 has no consortium. */
-export function inVersionBefore(command: ProductsCommand): ProductsCommand | undefined {
-  return Object.hasOwn(consortiumCommands, command.type) ? undefined : command
+export const translations: readonly Translation<ProductsCommand>[] = [
+  {
+    from: 9,
+    back: (command) => (Object.hasOwn(consortiumCommands, command.type) ? undefined : command),
+  },
+  { from: 10, back: inVersion9 },
+  // A detail needs no entry of its own: its rule says since when it exists.
+  ...detailNames.map((name) => ({
+    from: detailRules[name].since,
+    back: (command: ProductsCommand) => withoutDetail(command, name),
+  })),
+]
+
+function inVersion9(command: ProductsCommand): ProductsCommand | undefined {
+  switch (command.type) {
+    case 'createItem': {
+      const { details: _, nameMax: __, ...older } = command
+      return fitsVersion9(command) && !command.sku ? older : undefined
+    }
+    case 'createItems': {
+      const { nameMax: _, ...older } = command
+      const items = command.items.map(({ details: __, ...item }) => item)
+      return command.items.every(fitsVersion9) ? { ...older, items } : undefined
+    }
+    case 'editItem':
+    case 'editItems':
+    case 'addPicture':
+      return undefined
+    case 'putProduct':
+      return { ...command, countsRename: undefined }
+    case 'takeOffers': {
+      const changes = command.changes.map(({ itemId, offer }) => ({ itemId, offer }))
+      return { ...command, changes, editsCopies: undefined }
+    }
+    // The new fields of a reservation or a hold only matter for renamed items, and there are none.
+    case 'holdUnits':
+      return { ...command, lines: command.lines.map(({ nameHash: _, ...line }) => line) }
+    default:
+      return command
+  }
+}
+
+/** What a seller has written must not be dropped. A partner's offer comes again when it changes. */
+function withoutDetail(command: ProductsCommand, name: DetailName): ProductsCommand | undefined {
+  const unless = (given: readonly { readonly details?: Details | undefined }[]) =>
+    given.some(({ details }) => details?.[name] !== undefined) ? undefined : command
+  switch (command.type) {
+    case 'createItem':
+      return unless([command])
+    case 'createItems':
+      return unless(command.items)
+    case 'editItem':
+      return unless([command.edit])
+    case 'editItems':
+      return unless(command.edits)
+    case 'takeOffers': {
+      const changes = command.changes.map(({ item, ...change }) => ({
+        ...change,
+        item: item && { ...item, details: { ...item.details, [name]: undefined } },
+      }))
+      return { ...command, changes }
+    }
+    default:
+      return command
+  }
 }

@@ -4,6 +4,7 @@
  * compile.
  */
 import { itemId } from '../common/ids.ts'
+import { detailsIn } from '../common/item-details.ts'
 import type { ItemView, ReservationView } from './apply/outcomes.ts'
 import type {
   Item__Output,
@@ -13,21 +14,32 @@ import type {
   Sale__Output,
   SaleList__Output,
   SellerRating__Output,
+  Variant__Output,
 } from './gen/index.ts'
 import type { ItemPage, SalePage } from './queries.ts'
-import type { ReservationRow, SaleRow, SellerRow } from './tables.ts'
+import { warehouseOf } from './stores/units.ts'
+import type { ItemRow, ReservationRow, SaleRow, SellerRow } from './tables.ts'
 
+type Shown = {
+  /** With long details. Lists leave them out. */
+  readonly isWhole?: boolean | undefined
+  /** The names of partners. */
+  readonly unreachable?: readonly string[]
+}
+
+/** A result that was stored for an item of version 9 lacks the fields of later ones. */
 function itemMessage(
-  item: ItemView,
+  item: ItemRow | ItemView,
   currency: string,
-  unreachable: readonly string[] = [],
+  { isWhole = false, unreachable = [] }: Shown,
 ): Item__Output {
   const soldBy = item.origin?.partner ?? ''
+  const pictures = item.pictures ?? ('picture' in item && item.picture ? [item.picture] : [])
   return {
     id: itemId(item.category, item.serial),
     sellerId: item.seller_id,
     name: item.name,
-    category: item.category,
+    category: item.current_category ?? item.category,
     keywords: [...item.keywords],
     condition: item.condition === 'new' ? 'NEW' : 'USED',
     price: { amount: item.price, currency },
@@ -36,26 +48,46 @@ function itemMessage(
     down: item.down,
     version: item.version,
     createdAtMs: item.created_at_ms,
-    picture: item.picture ?? '',
+    picture: pictures[0] ?? '',
     soldBy,
     isUnreachable: unreachable.includes(soldBy),
+    details: detailsIn(item.details, ({ isLong }) => isWhole || !isLong),
+    pictures: [...pictures],
+    sku: item.sku ?? '',
+    listing: item.listing ? { ...item.listing, options: [...item.listing.options] } : null,
+    renames: item.renamed?.count ?? 0,
+    formerName: item.renamed?.from ?? '',
+    variants: [],
+    stock: null,
   }
 }
 
 export function itemReply(item: ItemView, currency: string, replayed: boolean): ItemReply__Output {
-  return { item: itemMessage(item, currency), replayed }
+  return { item: itemMessage(item, currency, { isWhole: true }), replayed }
 }
 
-/** `unreachable`: the names of partners. */
 export function itemList(
   { items, nextCursor }: ItemPage,
   currency: string,
-  unreachable: readonly string[] = [],
+  shown: Shown = {},
 ): ItemList__Output {
+  return { items: items.map((item) => itemMessage(item, currency, shown)), nextCursor, counts: [] }
+}
+
+export function catalogueList({ items, nextCursor }: ItemPage, currency: string): ItemList__Output {
+  const withStock = (item: ItemRow): Item__Output => ({
+    ...itemMessage(item, currency, { isWhole: true }),
+    stock: { warehouse: warehouseOf(item), countId: item.count_id ?? '' },
+  })
+  return { items: items.map(withStock), nextCursor, counts: [] }
+}
+
+export function variantMessage(item: ItemRow, currency: string): Variant__Output {
   return {
-    items: items.map((item) => itemMessage(item, currency, unreachable)),
-    nextCursor,
-    counts: [],
+    id: itemId(item.category, item.serial),
+    options: [...(item.listing?.options ?? [])],
+    price: { amount: item.price, currency },
+    quantity: item.quantity,
   }
 }
 

@@ -2,6 +2,7 @@
  * The HTTP client for sellers, with one method for each operation. When a server fails, it uses
  * another one. Methods throw ApiProblem, whose `code` is one of common/errors.ts.
  */
+import type { ItemLimits } from '../common/listings.ts'
 import type { Money } from '../common/money.ts'
 import {
   type AccountClient,
@@ -9,18 +10,27 @@ import {
   type WriteOptions,
 } from '../shop/account-client.ts'
 import { batchLimits } from '../shop/batch-limits.ts'
-import type { ItemBody, PageBody, PageQuery, RatingBody, RefundBody } from '../shop/bodies.ts'
+import type {
+  CategoryBody,
+  ItemBody,
+  PageBody,
+  PageQuery,
+  RatingBody,
+  RefundBody,
+} from '../shop/bodies.ts'
 import {
   type ApiAnswer,
   type ClientOptions,
   createApiClient,
   pathWithQuery,
 } from '../shop/http-client.ts'
-import type { BatchItem, BatchResult, ItemRequest, SaleBody, SellerBody } from './bodies.ts'
+import type { BatchResult, CatalogueItem, EditResult, SaleBody, SellerBody } from './bodies.ts'
 import type { ChangePageBody } from './changes/bodies.ts'
+import type { BatchEdit, ItemEdit, ItemRequest } from './items/requests.ts'
 import { createStoresClient, type StoresClient } from './stores/api.ts'
 
-export type { ItemRequest, SaleBody, SellerBody } from './bodies.ts'
+export type { CatalogueItem, SaleBody, SellerBody } from './bodies.ts'
+export type { BatchEdit, ItemEdit, ItemRequest } from './items/requests.ts'
 
 /**
  * `ifMatch`: the ETag of the version to change. VERSION_MISMATCH if the item has changed since.
@@ -44,24 +54,35 @@ export type SellerClient = AccountClient<SellerBody> & StoresClient & ItemsClien
 
 type ItemsClient = {
   rating(): Promise<RatingBody>
+  /** Those that have a name. */
+  categories(): Promise<readonly CategoryBody[]>
+  itemLimits(): Promise<ItemLimits>
   createItem(item: ItemRequest, options?: WriteOptions): Promise<ItemVersion>
   /** One result for each item. See batchLimits for how many. */
-  createItems(items: readonly BatchItem[], options?: WriteOptions): Promise<BatchResult[]>
+  createItems(items: readonly ItemRequest[], options?: WriteOptions): Promise<BatchResult[]>
   /** Newest first. */
   listItems(
     query?: PageQuery & { readonly availability?: 'all' | 'onSale' | 'soldOut' },
   ): Promise<PageBody<ItemBody>>
+  /** The first page of all items in full, oldest first. */
+  listCatalogue(): Promise<PageBody<CatalogueItem>>
   /** ITEM_NOT_FOUND also for an item of another seller. */
   getItem(itemId: string): Promise<ItemVersion>
+  /** ID_TAKEN for the SKU of another item. */
+  editItem(itemId: string, edit: ItemEdit, options?: EditOptions): Promise<ItemVersion>
+  /** One result for each edit. See batchLimits for how many. */
+  editItems(edits: readonly BatchEdit[], options?: WriteOptions): Promise<EditResult[]>
   changePrice(itemId: string, price: Money, options?: EditOptions): Promise<ItemVersion>
   /** TOO_FEW_UNITS or QUANTITY_LIMIT when there would be less than 0 or more than 10^6 units. */
   changeUnits(itemId: string, change: number, options?: EditOptions): Promise<ItemVersion>
-  /** `base64`: the file. Undefined: the item has no picture from now on. */
+  /** Replaces the first picture. `base64`: the file. Undefined: the item has none from now on. */
   setPicture(
     itemId: string,
     base64: string | undefined,
     options?: EditOptions,
   ): Promise<ItemVersion>
+  /** QUANTITY_LIMIT if it has eight already, or the seller has no room. */
+  addPicture(itemId: string, base64: string, options?: EditOptions): Promise<ItemVersion>
   /** Resolves with how many of them the seller had. See batchLimits for how many. */
   removeItems(itemIds: readonly string[], options?: WriteOptions): Promise<number>
   /** Newest first. */
@@ -77,15 +98,29 @@ type ItemsClient = {
 export function createSellerClient(options: ClientOptions): SellerClient {
   const api = createApiClient(options)
   const pathOf = (itemId: string): string => `/v1/items/${encodeURIComponent(itemId)}`
+  const get = async <Body>(path: string): Promise<Body> =>
+    (await api.request<Body>({ method: 'get', path })).body
+  const editItem = async (itemId: string, body: ItemEdit, edit?: EditOptions) =>
+    itemVersion(
+      await api.request<ItemBody>({
+        method: 'patch',
+        path: pathOf(itemId),
+        body,
+        ...conditions(edit),
+      }),
+    )
   return Object.assign(createAccountClient<SellerBody>(api), createStoresClient(api), {
     async rating() {
       return (await api.request<RatingBody>({ method: 'get', path: '/v1/me/rating' })).body
     },
+    categories: async () => (await get<PageBody<CategoryBody>>('/v1/categories')).items,
+    itemLimits: () => get<ItemLimits>('/v1/item-limits'),
+    listCatalogue: () => get<PageBody<CatalogueItem>>('/v1/catalogue'),
     async createItem(body: ItemRequest, write?: WriteOptions) {
       const path = '/v1/items'
       return itemVersion(await api.request<ItemBody>({ method: 'post', path, body, ...write }))
     },
-    async createItems(items: readonly BatchItem[], write?: WriteOptions) {
+    async createItems(items: readonly ItemRequest[], write?: WriteOptions) {
       const request = { method: 'post', path: batchLimits.path, body: { items }, ...write } as const
       return (await api.request<{ results: BatchResult[] }>(request)).body.results
     },
@@ -96,13 +131,13 @@ export function createSellerClient(options: ClientOptions): SellerClient {
     async getItem(itemId: string) {
       return itemVersion(await api.request<ItemBody>({ method: 'get', path: pathOf(itemId) }))
     },
-    async changePrice(itemId: string, price: Money, edit?: EditOptions) {
-      const path = pathOf(itemId)
-      const body = { price }
-      return itemVersion(
-        await api.request<ItemBody>({ method: 'patch', path, body, ...conditions(edit) }),
-      )
+    editItem,
+    async editItems(edits: readonly BatchEdit[], write?: WriteOptions) {
+      const request = { method: 'post', path: batchLimits.editsPath, body: { edits } } as const
+      return (await api.request<{ results: EditResult[] }>({ ...request, ...write })).body.results
     },
+    changePrice: (itemId: string, price: Money, edit?: EditOptions) =>
+      editItem(itemId, { price }, edit),
     async changeUnits(itemId: string, change: number, edit?: EditOptions) {
       const path = `${pathOf(itemId)}/units`
       const body = { change }
@@ -117,6 +152,14 @@ export function createSellerClient(options: ClientOptions): SellerClient {
           ? ({ method: 'delete' } as const)
           : ({ method: 'put', body: { base64 } } as const)
       return itemVersion(await api.request<ItemBody>({ ...what, path, ...conditions(edit) }))
+    },
+    async addPicture(itemId: string, base64: string, edit?: EditOptions) {
+      const request = {
+        method: 'post',
+        path: `${pathOf(itemId)}/pictures`,
+        body: { base64 },
+      } as const
+      return itemVersion(await api.request<ItemBody>({ ...request, ...conditions(edit) }))
     },
     async removeItems(ids: readonly string[], write?: WriteOptions) {
       const request = { method: 'post', path: batchLimits.removalPath, body: { ids } } as const

@@ -1,62 +1,55 @@
-/** Request and response bodies that only sellers have. The others are in shop/bodies.ts. */
+/** Response bodies that only sellers get. The others are in shop/bodies.ts. */
 import { z } from 'zod'
-import { skuPattern } from '../common/ids.ts'
-import type { Money } from '../common/money.ts'
-import { type AccountBody, money } from '../shop/bodies.ts'
-import * as field from '../shop/fields.ts'
+import { type AccountBody, item, money } from '../shop/bodies.ts'
 
 export type SellerBody = AccountBody
 
-export type ItemRequest = {
-  readonly name: string
-  readonly category: number
-  readonly keywords: readonly string[]
-  readonly condition: 'new' | 'used'
-  readonly price: Money
-  readonly quantity: number
-}
+const fieldProblems = z.array(
+  z.object({
+    path: z.string().meta({ examples: ['category'] }),
+    message: z.string().meta({ examples: ['must be an integer from 0 to 99'] }),
+  }),
+)
 
-/** The seller's desk checks with this, too, before it sends anything. */
-export function itemRequest(config: ItemRules) {
-  return z.strictObject({
-    name: field.itemName(config.itemNameMax),
-    category: field.category,
-    keywords: field.keywords,
-    condition: field.condition,
-    price: field.price(config.currency),
-    quantity: field.unitsForSale,
-  } satisfies Record<keyof ItemRequest, z.ZodType>)
-}
-
-export function batchItem(config: ItemRules) {
-  const sku = z
-    .string({ error: 'must be a string' })
-    .regex(skuPattern, { error: 'must be 1 to 64 ASCII characters' })
-  return itemRequest(config).extend({ sku: sku.optional() })
-}
-
-type ItemRules = { readonly currency: string; readonly itemNameMax: number }
-
-/** `sku`: the seller's own name for the item. An item with a name that is in use is left out. */
-export type BatchItem = ItemRequest & { readonly sku?: string }
+const invalidEntry = z.object({ status: z.literal('invalid'), errors: fieldProblems })
 
 export const batchResult = z.union([
   z.object({
     status: z.enum(['created', 'existing']),
     id: z.string().meta({ examples: ['3-1042'] }),
   }),
-  z.object({
-    status: z.literal('invalid'),
-    errors: z.array(
-      z.object({
-        path: z.string().meta({ examples: ['category'] }),
-        message: z.string().meta({ examples: ['must be an integer from 0 to 99'] }),
-      }),
-    ),
-  }),
+  invalidEntry,
 ])
 
+export const editResult = z.union([z.object({ status: z.literal('edited') }), invalidEntry])
+
+export const catalogueItem = z
+  .object({
+    ...item.shape,
+    version: z
+      .int()
+      .min(1)
+      .meta({ description: 'The number in its ETag.', examples: [1] }),
+    warehouse: z
+      .int()
+      .min(0)
+      .meta({
+        description: 'Units that lie in no store, with those that open purchases hold.',
+        examples: [5],
+      }),
+    countId: z
+      .string()
+      .optional()
+      .meta({
+        description: 'Of the latest count of the warehouse.',
+        examples: ['2026-03-01'],
+      }),
+  })
+  .meta({ id: 'CatalogueItem' })
+
 export type BatchResult = z.infer<typeof batchResult>
+export type EditResult = z.infer<typeof editResult>
+export type CatalogueItem = z.infer<typeof catalogueItem>
 
 export const sale = z
   .object({

@@ -11,7 +11,6 @@ import { UsageError } from '../shop/cli/failures.ts'
 import { printPage, printResult, type ShownColumn, shownTime } from '../shop/cli/output.ts'
 import { commandsOf, examples } from '../shop/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../shop/cli/run.ts'
-import { problemOf } from '../platform/terminal/secrets.ts'
 import { createSellerClient, type SaleBody, type SellerClient } from './api.ts'
 import { addWatchCommand } from './changes/command.ts'
 import { addImportCommand } from './import/command.ts'
@@ -80,7 +79,7 @@ function addStockCommands(program: Command, context: () => Context): void {
         .choices(['new', 'used'])
         .default('new'),
     )
-    .option('--keyword <word...>', 'up to five search words of at most eight characters', [])
+    .option('--keyword <word...>', 'words or phrases by which buyers find it', [])
     .addHelpText(
       'after',
       examples(
@@ -90,11 +89,6 @@ function addStockCommands(program: Command, context: () => Context): void {
     )
     .action(async (name: string, { category, price, quantity, condition, keyword }) => {
       const { client } = context()
-      const rules = await import('../shop/fields.ts')
-      for (const word of keyword) {
-        const problem = problemOf(rules.keyword, word)
-        if (problem !== undefined) throw new UsageError(`The keyword "${word}" ${problem}.`)
-      }
       const { item } = await client.createItem({
         name,
         category,

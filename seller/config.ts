@@ -1,16 +1,21 @@
 import type { ConfigReader } from '../platform/config-reader.ts'
-import { ITEM_NAME_LENGTH_MAX } from '../common/unicode.ts'
+import { itemLimits } from '../common/listings.ts'
 import { shopConfig } from '../shop/config.ts'
 
 export type SellerConfig = ReturnType<typeof sellerConfig>
 
 export function sellerConfig(read: ConfigReader) {
   const fallback = '127.0.0.1:5000,127.0.0.1:5005,127.0.0.1:5010,127.0.0.1:5015'
+  const { itemNameMax, keywordsMax, keywordLengthMax } = itemLimits
   return {
     sellerServers: read.servers('SELLER_SERVERS', fallback),
     ...shopConfig(read),
-    /** The longest name of a new item, in code points. */
-    itemNameMax: read.integer('ITEM_NAME_MAX', 32, [32, ITEM_NAME_LENGTH_MAX]),
+    /** For names and keywords that sellers give from now on. Lengths are in code points. */
+    itemLimits: {
+      itemNameMax: read.integer('ITEM_NAME_MAX', itemNameMax, [32, itemNameMax]),
+      keywordsMax: read.integer('KEYWORDS_MAX', keywordsMax, [5, keywordsMax]),
+      keywordLengthMax: read.integer('KEYWORD_LENGTH_MAX', keywordLengthMax, [8, keywordLengthMax]),
+    },
     /** Items of a seller. 0: any number. */
     itemsMax: read.integer('ITEMS_MAX', 100_000, [0, 1_000_000_000]),
     /** For all pictures of a seller. 0: no limit. */

@@ -19,7 +19,8 @@ import { addSellerOperations } from './operations.ts'
 const config = {
   clusterSecret: 'a secret of the tests',
   currency: 'USD',
-  itemNameMax: 32,
+  categoryNames: {},
+  itemLimits: { itemNameMax: 32, keywordsMax: 5, keywordLengthMax: 8 },
   itemsMax: 100_000,
   picturesMaxBytes: 0,
   sessionIdleSeconds: 300,
@@ -114,7 +115,10 @@ describe('creating an item', () => {
 
   it('accepts names of up to ITEM_NAME_MAX characters, and documents the limit', async () => {
     const groups = fakeGroups(goodSession(), created)
-    const { http } = await sellerServer(groups, { ...config, itemNameMax: 200 })
+    const { http } = await sellerServer(groups, {
+      ...config,
+      itemLimits: { ...config.itemLimits, itemNameMax: 200 },
+    })
     const longest = '👟'.repeat(200)
     expect((await http.post('/v1/items', { ...good, name: longest })).status).toBe(201)
     expect(groups.requestsOf('createItem')[0]).toMatchObject({ name: longest })

@@ -4,36 +4,41 @@
  */
 import { z } from 'zod'
 import { AppError } from '../common/errors.ts'
-import type { ItemReply__Output, Sale__Output } from '../db-products/api.ts'
+import { fitsVersion9, type Sale__Output } from '../db-products/api.ts'
 import type { Api } from '../platform/http/api.ts'
 import { clientAddressOf } from '../platform/http/rate-limit.ts'
 import * as bodies from '../shop/bodies.ts'
+import { addCategories } from '../shop/categories.ts'
 import * as field from '../shop/fields.ts'
 import { writeContext } from '../shop/groups.ts'
 import {
   etagHeader,
   etagOf,
-  itemBody,
   moneyOf,
+  ownItemBody,
   pageBody,
   ratingBody,
   timeOf,
 } from '../shop/wire.ts'
-import { addBatch, addRemoval } from './batch.ts'
-import { itemRequest, type SaleBody, sale } from './bodies.ts'
-import { addEdits, itemOf, itemParams, itemReply } from './edits.ts'
+import { type SaleBody, sale } from './bodies.ts'
+import { addBatches } from './items/batch.ts'
+import { addCatalogue } from './items/catalogue.ts'
+import { addEdits, itemParams } from './items/edits.ts'
+import { itemReply, newItemMessage, refuseField } from './items/messages.ts'
+import { itemRequest } from './items/requests.ts'
 import { addRefunds } from './refunds/operations.ts'
-import { conditions, keyOf, type SellerOptions } from './requests.ts'
+import { keyOf, type SellerOptions } from './requests.ts'
 import { addStores } from './stores/operations.ts'
 
 const availabilities = { all: 'ALL', onSale: 'ON_SALE', soldOut: 'SOLD_OUT' } as const
 
 export function addSellerOperations(api: Api, options: SellerOptions): void {
   addOwnItems(api, options)
-  addBatch(api, options)
-  addRemoval(api, options)
+  addBatches(api, options)
   addEdits(api, options)
   addLists(api, options)
+  addCatalogue(api, options)
+  addCategories(api, options.config)
   addRefunds(api, options)
   addStores(api, options)
 }
@@ -57,19 +62,16 @@ function addOwnItems(api: Api, { groups, sessions, config }: SellerOptions): voi
           headers: { ...etagHeader, Location: 'The path of the item' },
         },
       },
-      problems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+      problems: ['ID_TAKEN', 'QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, body, deadline }) => {
       const session = await sessions.check(request, deadline)
       const context = writeContext(keyOf(request, session, config), 'create')
-      const condition = conditions[body.condition]
-      const sellerId = session.account.id
-      const reply = await products.createItem(
-        { ...body, condition, context, sellerId, itemsMax: config.itemsMax },
-        { deadline },
-      )
-      const answer = itemReply(reply, 201)
-      return { ...answer, headers: { ...answer.headers, Location: locationOf(reply) } }
+      const item = newItemMessage(body)
+      const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
+      const create = fitsVersion9(item) && item.sku === '' ? 'createItem' : 'createDetailedItem'
+      const asked = { ...item, ...limits, context, sellerId: session.account.id }
+      return itemReply(await products[create](asked, { deadline }).catch(refuseField), 201)
     },
   )
   api.operation(
@@ -88,13 +90,13 @@ function addOwnItems(api: Api, { groups, sessions, config }: SellerOptions): voi
     },
     async ({ request, params, deadline }) => {
       const { items } = await sessions.checkAndRead(request, deadline, (sellerId) =>
-        products.getItems({ context: {}, ids: [params.id], sellerId }, { deadline }),
+        products.getItems({ context: {}, ids: [params.id], sellerId, inFull: true }, { deadline }),
       )
       const item = items[0]
       if (item === undefined) {
         throw new AppError('ITEM_NOT_FOUND', { message: `You have no item ${params.id}.` })
       }
-      return { body: itemBody(item), headers: { ETag: etagOf(item) } }
+      return { body: ownItemBody(item), headers: { ETag: etagOf(item) } }
     },
   )
 }
@@ -126,7 +128,7 @@ function addLists(api: Api, { groups, sessions }: SellerOptions): void {
         const context = { address, accountId: sellerId }
         return products.listSellerItems({ ...asked, context, sellerId }, { deadline })
       })
-      return { body: pageBody(request, items.map(itemBody), nextCursor) }
+      return { body: pageBody(request, items.map(ownItemBody), nextCursor) }
     },
   )
   api.operation(
@@ -165,10 +167,6 @@ function addLists(api: Api, { groups, sessions }: SellerOptions): void {
       return { body: ratingBody(rating) }
     },
   )
-}
-
-function locationOf(reply: ItemReply__Output): string {
-  return `/v1/items/${itemOf(reply).id}`
 }
 
 function saleBody(sale: Sale__Output): SaleBody {

@@ -10,12 +10,9 @@ export type SellerOptions = {
   readonly sessions: Sessions
   readonly config: Pick<
     SellerConfig,
-    'clusterSecret' | 'currency' | 'itemNameMax' | 'itemsMax' | 'picturesMaxBytes'
+    'clusterSecret' | 'currency' | 'categoryNames' | 'itemLimits' | 'itemsMax' | 'picturesMaxBytes'
   >
 }
-
-/** As the products group names them. */
-export const conditions = { new: 'NEW', used: 'USED' } as const
 
 export function keyOf(
   request: Request,

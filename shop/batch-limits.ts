@@ -5,6 +5,7 @@
 export const batchLimits = {
   path: '/v1/items/batch',
   removalPath: '/v1/items/removals',
+  editsPath: '/v1/items/edits',
   items: 500,
   bytes: 128 * 1024,
 } as const

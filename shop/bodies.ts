@@ -3,6 +3,7 @@
  * and as types for servers and clients.
  */
 import { z } from 'zod'
+import { forEachDetail } from '../common/item-details.ts'
 import { picturePath } from '../common/pictures.ts'
 import { refundStates } from '../common/purchase-states.ts'
 
@@ -101,15 +102,32 @@ export const soldBy = z
     examples: ['nord'],
   })
 
+const itemId = z.string().meta({ examples: ['3-1042'] })
+const picture = z.string().meta({ examples: [picturePath('5f2b9c0de1a47386'.repeat(4))] })
+const options = z
+  .array(z.object({ name: z.string(), value: z.string() }))
+  .meta({ examples: [[{ name: 'Size', value: 'M' }]] })
+
+const forSeller = 'Only its seller sees it.'
+const details = forEachDetail((_, { about, example, isLong, isPrivate }) => {
+  const notes = [`${about}.`, isLong ? 'Lists leave it out.' : [], isPrivate ? forSeller : []]
+  return z
+    .string()
+    .optional()
+    .meta({ description: notes.flat().join(' '), examples: [example] })
+})
+
 export const item = z
   .object({
-    id: z.string().meta({ examples: ['3-1042'] }),
+    id: itemId,
     sellerId,
     soldBy,
     unreachable: z.literal(true).optional().meta({
       description: 'The partner cannot be reached. Until it is back, nobody can buy the item here.',
     }),
-    name: z.string().meta({ examples: ['Red shoe'] }),
+    name: z
+      .string()
+      .meta({ description: 'That of a variant ends with its options.', examples: ['Red shoe'] }),
     category: z
       .int()
       .min(0)
@@ -121,15 +139,38 @@ export const item = z
     quantity: count.meta({ description: 'Units that are for sale now.' }),
     feedback: z.object({ up: count, down: count }),
     createdAt: time,
-    picture: z
+    picture: picture.optional().meta({
+      description:
+        'The first picture: a path at any server. It needs no session, and never changes.',
+    }),
+    pictures: z.array(picture).optional().meta({ description: 'All of them, if it has any.' }),
+    ...details,
+    sku: z
       .string()
       .optional()
-      .meta({
-        description: 'A path at any server. It needs no session, and can be cached for ever.',
-        examples: [picturePath('5f2b9c0de1a47386'.repeat(4))],
-      }),
+      .meta({ description: forSeller, examples: ['SHOE-42'] }),
+    handle: z
+      .string()
+      .optional()
+      .meta({ description: forSeller, examples: ['red-shoe'] }),
+    listing: z
+      .object({
+        id: z.string().meta({ examples: ['17'] }),
+        name: z.string().meta({ description: 'Without options.', examples: ['Red shoe'] }),
+      })
+      .optional()
+      .meta({ description: 'Only for a variant, and so are `options` and `variants`.' }),
+    options: options.optional(),
+    variants: z
+      .array(z.object({ id: itemId, options, price: money, quantity: count }))
+      .optional()
+      .meta({ description: 'All items of its listing. Only from GET /v1/items/{id}.' }),
   })
   .meta({ id: 'Item' })
+
+export const category = z
+  .object({ id: item.shape.category, name: z.string().meta({ examples: ['Kitchen'] }) })
+  .meta({ id: 'Category' })
 
 export const rating = z
   .object({
@@ -196,6 +237,7 @@ export type SessionBody = z.infer<ReturnType<typeof session<typeof account>>>
 export type ListedSessionBody = z.infer<typeof listedSession>
 export type SessionsEndedBody = z.infer<typeof sessionsEnded>
 export type ItemBody = z.infer<typeof item>
+export type CategoryBody = z.infer<typeof category>
 export type RatingBody = z.infer<typeof rating>
 export type RefundBody = z.infer<typeof refund>
 export type PageBody<Entry> = { readonly items: readonly Entry[]; readonly next: string | null }

@@ -1,5 +1,6 @@
 /** The variables of the REST servers, for sellers and for buyers. */
 import { isIP } from 'node:net'
+import { DEFAULT_CATEGORY } from '../common/listings.ts'
 import { customersGroupConfig } from '../db-customers/config.ts'
 import { productsGroupConfig } from '../db-products/config.ts'
 import { currencyConfig, type ProcessConfig, secretConfig } from '../platform/config.ts'
@@ -72,7 +73,7 @@ function readSiteUrls(read: ConfigReader, variable: string): string[] {
 const usualCategories = '1=Books,2=Clothing,3=Kitchen,4=Electronics,5=Garden,6=Vintage,7=Everyday'
 
 function readCategoryNames(read: ConfigReader): Record<number, string> {
-  const names: Record<number, string> = {}
+  const names: Record<number, string> = { [DEFAULT_CATEGORY]: 'Other' }
   for (const entry of (read.optional('CATEGORY_NAMES') ?? usualCategories).split(',')) {
     const [, number, name] = /^\s*(\d\d?)\s*=\s*(\S.*)$/.exec(entry) ?? []
     if (name === undefined)

@@ -15,8 +15,6 @@ import {
   withPlainSpaces,
 } from '../common/unicode.ts'
 
-export const KEYWORD_LENGTH_MAX = 8
-export const KEYWORDS_MAX = 5
 export const PASSWORD_LENGTH_MAX = 128
 export const PAGE_LIMIT_MAX = 100
 const PAGE_LIMIT = 20
@@ -31,7 +29,7 @@ export function text(min: number, max: number) {
 }
 
 /** The arguments of refine() for a rule that returns what is wrong. */
-function without(problemOf: (value: string) => string | undefined) {
+export function without(problemOf: (value: string) => string | undefined) {
   const error = ({ input }: { readonly input: unknown }) => problemOf(String(input))
   return [(value: string) => problemOf(value) === undefined, { error }] as const
 }
@@ -62,17 +60,11 @@ function isBetween(value: number, min: number, max: number): boolean {
 
 /** Of an account. */
 export const name = text(1, NAME_LENGTH_MAX).meta({ examples: ['Ada Lovelace'] })
-export const itemName = (max: number) => text(1, max).meta({ examples: ['Red shoe'] })
 export const username = z
   .string({ error: 'must be a string' })
   .overwrite(withPlainSpaces)
   .refine(...without(usernameProblem))
   .meta({ minLength: 1, maxLength: NAME_LENGTH_MAX, examples: ['ada'] })
-export const keyword = text(1, KEYWORD_LENGTH_MAX)
-export const keywords = z
-  .array(keyword, { error: 'must be a list' })
-  .max(KEYWORDS_MAX, { error: `must have at most ${KEYWORDS_MAX} keywords` })
-  .meta({ examples: [['red', 'shoe']] })
 
 /**
  * Not trimmed. Normalised, because keyboards produce different code points for the same letter.

@@ -37,17 +37,17 @@ const BODY_MAX_BYTES = 8_192
 /** Enough for as many reports as a till may send at once. */
 const REPORTS_MAX_BYTES = 262_144
 
-const isPicturePath = (path: string): boolean => /^\/v1\/items\/[^/]+\/picture$/.test(path)
+const isPicturePath = (path: string): boolean => /^\/v1\/items\/[^/]+\/pictures?$/.test(path)
 const isReportsPath = (path: string): boolean => /^\/v1\/stores\/\d+\/reports$/.test(path)
-const isBatchPath = (path: string): boolean =>
-  path === batchLimits.path || path === batchLimits.removalPath
+/** One item, or a batch. A client that escapes all characters needs 12 bytes for some. */
+const isItemsPath = (path: string): boolean => /^\/v1\/items(\/[^/]+)?$/.test(path)
 
 /** Sellers send larger ones. Base64 makes a picture a third longer. */
 const sellersBodies = {
   bodiesAt: (path: string) => (isPicturePath(path) ? 'picture' : 'json'),
   bodyLimitBytesAt(path: string) {
     if (isPicturePath(path)) return 1.5 * PICTURE_MAX_BYTES
-    if (isBatchPath(path)) return batchLimits.bytes
+    if (isItemsPath(path)) return batchLimits.bytes
     return isReportsPath(path) ? REPORTS_MAX_BYTES : undefined
   },
 } as const

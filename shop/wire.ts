@@ -3,6 +3,7 @@ import type { Request } from 'express'
 import { z } from 'zod'
 import { assert } from '../common/assert.ts'
 import { AppError } from '../common/errors.ts'
+import { detailsIn } from '../common/item-details.ts'
 import type { Money } from '../common/money.ts'
 import { picturePath } from '../common/pictures.ts'
 import type { RefundState } from '../common/purchase-states.ts'
@@ -43,8 +44,13 @@ export function listedSessionBody(session: ListedSession__Output): ListedSession
   }
 }
 
+/** As anybody may see it. */
 export function itemBody(item: Item__Output): ItemBody {
-  const { soldBy, picture } = item
+  const { soldBy, listing, variants } = item
+  // Replicas of version 9 send only the first one.
+  const hashes = item.pictures.length === 0 && item.picture ? [item.picture] : item.pictures
+  const pictures = hashes.map((hash) => picturePath(soldBy ? `${soldBy}/${hash}` : hash))
+  const isVariant = listing !== null && (listing.options.length > 0 || variants.length > 0)
   return {
     id: item.id,
     sellerId: item.sellerId,
@@ -58,7 +64,26 @@ export function itemBody(item: Item__Output): ItemBody {
     quantity: item.quantity,
     feedback: { up: item.up, down: item.down },
     createdAt: timeOf(item.createdAtMs),
-    ...(picture && { picture: picturePath(soldBy ? `${soldBy}/${picture}` : picture) }),
+    ...(pictures.length > 0 && { picture: pictures[0], pictures }),
+    ...detailsIn(item.details, ({ isPrivate }) => !isPrivate),
+    ...(isVariant && {
+      listing: { id: String(listing.id), name: listing.name },
+      options: listing.options,
+    }),
+    ...(variants.length > 0 && {
+      variants: variants.map((variant) => ({ ...variant, price: moneyOf(variant.price) })),
+    }),
+  }
+}
+
+/** As its seller sees it. */
+export function ownItemBody(item: Item__Output): ItemBody {
+  const { sku, listing } = item
+  return {
+    ...itemBody(item),
+    ...detailsIn(item.details),
+    ...(sku && { sku }),
+    ...(listing && { handle: listing.handle }),
   }
 }
 

@@ -20,6 +20,7 @@ import { type Groups, writeContext, writeOnce } from '../../shop/groups.ts'
 import type { Passwords } from '../../shop/passwords.ts'
 import { tokenHash } from '../../shop/sessions.ts'
 import { moneyOf } from '../../shop/wire.ts'
+import { termsOf } from '../cart-view.ts'
 import {
   type Buy,
   findOpened,
@@ -205,7 +206,7 @@ async function findLine({ name, quantity }: BookOrder['items'][number], call: Ca
       quantity > 1 ? `Nobody has ${quantity} of "${name}" for sale.` : `"${name}" is not for sale.`
     throw new Rejection(message)
   }
-  return { itemId: item.id, quantity, price: moneyOf(item.price), available: item.quantity }
+  return { ...termsOf(item), quantity, available: item.quantity }
 }
 
 /**

@@ -122,10 +122,11 @@ const reservationRefusals: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 async function reserve(purchase: Purchase, context: Context): Promise<Step | 'lost'> {
   const { ports } = context
   const { id: purchaseId, buyerId } = purchase
-  const lines = purchase.lines.map(({ itemId, quantity, ceiling }) => ({
+  const lines = purchase.lines.map(({ itemId, quantity, ceiling, renames }) => ({
     itemId,
     quantity,
     ceiling,
+    ...(renames && { renames }),
   }))
   const request = { purchaseId, buyerId, lines }
   try {

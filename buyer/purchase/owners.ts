@@ -141,7 +141,14 @@ async function heldByPartners(
   const wantedFrom = (partner: string) =>
     asked.flatMap(({ itemId: copyId, quantity, ceiling }) => {
       const line = lines.find((one) => one.itemId === copyId && one.soldBy === partner)
-      return line ? { itemId: line.idAtPartner, copyId, quantity, ceiling: ceiling.amount } : []
+      if (line === undefined) return []
+      return {
+        itemId: line.idAtPartner,
+        copyId,
+        name: line.name,
+        quantity,
+        ceiling: ceiling.amount,
+      }
     })
   const held = await Promise.all(
     partnersIn(lines).map((name) =>
@@ -165,6 +172,7 @@ const refusedLines = z.array(
     itemId: z.string(),
     available: z.number(),
     price: z.object({ amount: z.number(), currency: z.string() }),
+    renamed: z.boolean().optional(),
   }),
 )
 
@@ -173,11 +181,12 @@ function explained(error: unknown, more: { readonly othersMayHold: boolean }): u
   if (!(error instanceof AppError) || isRetryable(error)) return error
   const sentences = refusedLines
     .safeParse(error.details.lines)
-    .data?.map(({ itemId, available, price }) =>
-      error.code === 'PRICE_CHANGED'
-        ? `Item ${itemId} now costs ${formatMoney(price)}.`
-        : `Item ${itemId}: only ${available} left.`,
-    )
+    .data?.map(({ itemId, available, price, renamed }) => {
+      if (error.code !== 'PRICE_CHANGED') return `Item ${itemId}: only ${available} left.`
+      return renamed
+        ? `Item ${itemId} has another name or condition than when it went into the cart.`
+        : `Item ${itemId} now costs ${formatMoney(price)}.`
+    })
   const message = sentences?.join(' ') ?? error.message
   return new AppError(error.code, { message, details: { ...error.details, ...more }, cause: error })
 }

@@ -20,6 +20,8 @@ export type PurchaseLine = {
   readonly quantity: number
   /** The price that the buyer saw in the cart, and the most that is paid. */
   readonly ceiling: Money
+  /** How often the item had been renamed then. Undefined: never. */
+  readonly renames?: number
   /** Known once the units are reserved. */
   readonly reserved?: ReservedTerms
   /** Units in refunds that have not failed. */
@@ -150,11 +152,7 @@ export type PurchaseRecords = {
 export type ReserveRequest = {
   readonly purchaseId: string
   readonly buyerId: number
-  readonly lines: readonly {
-    readonly itemId: string
-    readonly quantity: number
-    readonly ceiling: Money
-  }[]
+  readonly lines: readonly Pick<PurchaseLine, 'itemId' | 'quantity' | 'ceiling' | 'renames'>[]
 }
 
 export type ReservedLine = ReservedTerms & { readonly itemId: string; readonly quantity: number }

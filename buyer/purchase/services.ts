@@ -124,11 +124,12 @@ export function purchaseOf(purchase: Purchase__Output): Purchase {
     buyerId: purchase.buyerId,
     state: stateOf(purchase.state),
     lines: purchase.lines.map(
-      ({ itemId, quantity, ceiling, sellerId, price, name, refunded, soldBy }) => ({
+      ({ itemId, quantity, ceiling, sellerId, price, name, refunded, soldBy, renames }) => ({
         itemId,
         quantity,
         refunded,
         ceiling: moneyOf(ceiling),
+        ...(renames > 0 && { renames }),
         ...(price === null ? {} : { reserved: { sellerId, name, soldBy, price: moneyOf(price) } }),
       }),
     ),

@@ -22,7 +22,7 @@ export function putSavedLines(buyerId: number, lines: Lines, tables: TableSessio
 /**
  * OUT_OF_STOCK when the line would have more than `available` units; QUANTITY_LIMIT when a line,
  * the number of lines or the total would be too large; CURRENCY_MISMATCH. An existing line keeps
- * its price: it is the most that the buyer has agreed to pay, until acceptPrices.
+ * its price and its count of renames: they are what the buyer has agreed to, until acceptPrices.
  */
 export function addUnits(lines: Lines, added: CartLine, available: number): Outcome<Lines> {
   const present = lines.find((line) => line.itemId === added.itemId)
@@ -74,18 +74,18 @@ export function withoutUnits(
 }
 
 /**
- * Sets the given prices; other lines stay as they are. CART_CHANGED when this is not the cart that
- * the buyer saw, QUANTITY_LIMIT, CURRENCY_MISMATCH.
+ * Takes the given prices and names; other lines stay as they are. CART_CHANGED when this is not the
+ * cart that the buyer saw, QUANTITY_LIMIT, CURRENCY_MISMATCH.
  */
 export function acceptPrices(
   lines: Lines,
   { prices, cartVersion: seen }: Pick<AcceptCartPrices, 'prices' | 'cartVersion'>,
 ): Outcome<Lines> {
-  const priceOf = new Map<string, Money>(prices.map(({ itemId, price }) => [itemId, price]))
-  const accepted = lines.map((line) => ({
-    ...line,
-    price: priceOf.get(line.itemId) ?? line.price,
-  }))
+  const termsOf = new Map<string, (typeof prices)[number]>(prices.map((one) => [one.itemId, one]))
+  const accepted = lines.map((line) => {
+    const { price = line.price, renames } = termsOf.get(line.itemId) ?? {}
+    return { ...line, price, ...(renames && { renames }) }
+  })
   if (seen !== undefined && seen !== cartVersion(accepted)) {
     return refuse('CART_CHANGED', {
       message:
@@ -114,7 +114,8 @@ export function sameLines(some: Lines, others: Lines): boolean {
         line.itemId === other?.itemId &&
         line.quantity === other.quantity &&
         line.price.amount === other.price.amount &&
-        line.price.currency === other.price.currency
+        line.price.currency === other.price.currency &&
+        line.renames === other.renames
       )
     })
   )

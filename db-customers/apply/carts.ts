@@ -47,8 +47,8 @@ export async function changeCart(
 function changedLines(body: CartCommand, lines: readonly CartLine[]): Outcome<readonly CartLine[]> {
   switch (body.type) {
     case 'addToCart': {
-      const { itemId, quantity, price } = body
-      return addUnits(lines, { itemId, quantity, price }, body.available)
+      const { itemId, quantity, price, renames, available } = body
+      return addUnits(lines, { itemId, quantity, price, ...(renames && { renames }) }, available)
     }
     case 'removeFromCart':
       return removeUnits(lines, body)

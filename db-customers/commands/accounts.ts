@@ -1,7 +1,7 @@
 /** Commands about accounts, and about failed logins, which are counted. */
 import { z } from 'zod'
 import { tiers } from '../../common/fair-queue.ts'
-import { command } from '../../replication/replica/requests.ts'
+import { command, unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from './fields.ts'
 
 export const createAccount = command(
@@ -16,7 +16,7 @@ export const createAccount = command(
       address: field.clientAddress,
       limit: field.attemptLimit,
       windowSeconds: z.number(),
-      tier: field.unlessEmpty(z.enum(tiers)),
+      tier: unlessEmpty(z.enum(tiers)),
     })
     .refine(({ limit, windowSeconds }) => limit === 0 || isWindow(windowSeconds), {
       path: ['windowSeconds'],

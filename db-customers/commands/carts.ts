@@ -11,6 +11,7 @@ export const addToCart = command(
     quantity: field.quantity,
     /** The current price, and the units that are for sale. */
     price: field.money,
+    renames: field.renames,
     available: integer(0, Number.MAX_SAFE_INTEGER),
   }),
 )
@@ -35,7 +36,7 @@ export const acceptCartPrices = command(
   z.object({
     tokenHash: field.tokenHash,
     prices: z
-      .array(z.object({ itemId: field.itemId, price: field.money }))
+      .array(z.object({ itemId: field.itemId, price: field.money, renames: field.renames }))
       .max(field.CART_LINES_MAX, { error: `must have at most ${field.CART_LINES_MAX} entries` }),
     cartVersion: field.cartVersion,
   }),

@@ -4,17 +4,17 @@
  */
 import { z } from 'zod'
 import { type ItemId, type PurchaseId, parseItemId, parsePurchaseId } from '../../common/ids.ts'
+import { itemLimits } from '../../common/listings.ts'
 import { isAmount, isCurrency, isQuantity, QUANTITY_MAX } from '../../common/money.ts'
 import {
   codePointLength,
   isPlainText,
-  ITEM_NAME_LENGTH_MAX,
   NAME_LENGTH_MAX,
   nfc,
   textProblem,
   usernameProblem,
 } from '../../common/unicode.ts'
-import { integer } from '../../replication/replica/requests.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import type { Role } from '../tables.ts'
 
 /** Different items in a cart, and so in a purchase. */
@@ -60,7 +60,7 @@ export const displayName = givenText((value) => textProblem(value, 0, NAME_LENGT
  * Whatever the products group has sold, also under an old name that would be refused today.
  * Otherwise its purchase could never end.
  */
-export const itemName = text(1, ITEM_NAME_LENGTH_MAX)
+export const itemName = text(1, itemLimits.itemNameMax)
 export const message = text(0, 500)
 /** A client's User-Agent; empty when it sends none. */
 export const program = text(0, 200)
@@ -122,14 +122,8 @@ export const cartVersion = z
   .transform((version) => (version === '' ? undefined : version))
   .optional()
 
-/**
- * For a field that older versions did not have. If the message has no value for it, the command
- * lacks it, as theirs do.
- */
-export function unlessEmpty<Value>(shape: z.ZodType<Value>) {
-  const isEmpty = (value: unknown) => !value || (Array.isArray(value) && value.length === 0)
-  return z.preprocess((value) => (isEmpty(value) ? undefined : value), shape.optional()).optional()
-}
+/** How often an item had been renamed when the buyer saw it. */
+export const renames = unlessEmpty(integer(1, Number.MAX_SAFE_INTEGER))
 
 /** Up to a week, which is the longest review. */
 export const claimSeconds = integer(1, 7 * 86_400)

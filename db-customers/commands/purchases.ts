@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { type ErrorCode, isErrorCode } from '../../common/errors.ts'
-import { command, integer } from '../../replication/replica/requests.ts'
+import { command, integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from './fields.ts'
 
 export const openPurchase = command(
@@ -14,8 +14,8 @@ export const openPurchase = command(
     claimedBy: field.processName,
     claimSeconds: field.claimSeconds,
     cartVersion: field.cartVersion,
-    cardTag: field.unlessEmpty(field.ascii(1, 16)),
-    address: field.unlessEmpty(field.clientAddress),
+    cardTag: unlessEmpty(field.ascii(1, 16)),
+    address: unlessEmpty(field.clientAddress),
   }),
 )
 
@@ -25,7 +25,7 @@ const reservedLine = z.object({
   sellerId: z.union([field.accountId, z.literal(HOUSE_SELLER)]),
   price: field.money,
   name: field.itemName,
-  soldBy: field.unlessEmpty(field.ascii(1, 32)),
+  soldBy: unlessEmpty(field.ascii(1, 32)),
 })
 
 /** Other commands lead to `pending` and `admitted`. */
@@ -71,9 +71,9 @@ export const advancePurchase = command(
       failureCode,
       failureMessage: field.message,
       claimSeconds: field.claimSeconds,
-      queueMax: field.unlessEmpty(integer(1, 1_000_000)),
-      screening: field.unlessEmpty(screening),
-      boughtTogether: field.unlessEmpty(z.array(suggestion).max(3)),
+      queueMax: unlessEmpty(integer(1, 1_000_000)),
+      screening: unlessEmpty(screening),
+      boughtTogether: unlessEmpty(z.array(suggestion).max(3)),
     })
     .superRefine(({ to, lines, authorizationId, queueMax, screening }, context) => {
       const problem = (path: string, message: string) =>
@@ -124,7 +124,7 @@ export const openRefund = command(
         .array(z.object({ itemId: field.itemId, quantity: field.quantity }))
         .max(field.CART_LINES_MAX),
       restock: z.boolean(),
-      reason: field.unlessEmpty(field.message),
+      reason: unlessEmpty(field.message),
     })
     .refine(({ lines, reason }) => lines.length <= 1 || reason !== undefined, {
       path: ['lines'],

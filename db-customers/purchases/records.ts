@@ -61,10 +61,11 @@ export async function openPurchase(
     buyer_id: found.value.account_id,
     token_hash: tokenHash,
     state: 'pending',
-    lines: lines.map(({ itemId, quantity, price }) => ({
+    lines: lines.map(({ itemId, quantity, price, renames }) => ({
       itemId,
       quantity,
       ceiling: price,
+      ...(renames && { renames }),
       sellerId: null,
       price: null,
       name: null,

@@ -1,23 +1,45 @@
 /**
- * The values that commands return when they succeed. They are stored with the request id and sent
- * to callers, so they are JSON and contain no internal fields.
+ * The values that commands return. They are stored with the request id, so they are replicated
+ * state: replicas of two versions must store the same. That is why each view lists its fields.
  */
+import { type Outcome, refuse } from '../../common/errors.ts'
 import type { ItemRow, ReservationRow } from '../tables.ts'
 
-export type ItemView = Omit<
-  ItemRow,
-  'held' | 'product' | 'picture' | 'is_removed' | 'stores' | 'origin'
-> &
-  Partial<Pick<ItemRow, 'picture' | 'origin'>>
+export type ItemView = ReturnType<typeof itemView>
 
-export function itemView(item: ItemRow): ItemView {
-  const { held: _, product: __, is_removed: ___, stores: ____, picture, origin, ...view } = item
-  // Replicas of versions without these two must store the same result.
-  return { ...view, ...(picture !== null && { picture }), ...(origin !== null && { origin }) }
+export function itemView(item: ItemRow) {
+  const { serial, category, seller_id, name, keywords, condition, price, quantity } = item
+  const { up, down, version, created_at_ms, origin } = item
+  const { details, current_category, pictures, sku, listing, renamed } = item
+  return {
+    ...{ serial, category, seller_id, name, keywords, condition, price, quantity },
+    ...{ up, down, version, created_at_ms },
+    ...(pictures[0] !== undefined && { picture: pictures[0] }),
+    ...(origin !== null && { origin }),
+    ...(details !== null && { details, current_category, pictures, sku, listing, renamed }),
+  }
 }
 
 /** `month`: only with the items of partners. While it is held, that of its trades. */
 export type ReservationView = Pick<ReservationRow, 'state' | 'lines'> & { readonly month?: string }
 
-/** An id for each item of a batch. `existing`: the places of those that were there before. */
-export type CreatedItems = { ids: string[]; existing: number[] }
+/**
+ * An id for each item of a batch. `existing`: the places of those that were there before.
+ * `refused`: only if there are any. Their ids are empty.
+ */
+export type CreatedItems = { ids: string[]; existing: number[]; refused?: Refused[] }
+
+/** An entry of a batch that has changed nothing. `path` names its field, if one is at fault. */
+export type Refused = { readonly place: number; readonly path: string; readonly message: string }
+
+/** `problem` follows the name of the field. */
+export function refuseField(path: string, problem: string): Outcome<never> {
+  return refuse('INVALID_ARGUMENT', { message: `${path} ${problem}`, details: { path, problem } })
+}
+
+export function refusedAt(
+  place: number,
+  { code, message = code, details = {} }: Extract<Outcome<never>, { ok: false }>,
+): Refused {
+  return { place, path: String(details.path ?? ''), message: String(details.problem ?? message) }
+}

@@ -1,44 +1,93 @@
-/** Pictures are stored under their hash: once, however many items have them. */
+/**
+ * Pictures are stored under their hash: once, however many items have them. The items of a listing
+ * count as one user of their pictures.
+ */
 import { assert } from '../../common/assert.ts'
-import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { type Outcome, refuse } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { SetPicture } from '../commands/command.ts'
-import { type ItemRow, pictures, pictureUses } from '../tables.ts'
+import { pictures, pictureUses } from '../tables.ts'
+import { refuseField } from './outcomes.ts'
 import { countForSeller, findSeller } from './sellers.ts'
 
-/** The item with this picture. QUANTITY_LIMIT when the seller has no room for it. */
-export async function withPicture(
-  item: ItemRow,
-  { picture, picturesMaxBytes }: SetPicture,
+/** Without a user yet. The same command must give it one, or be refused. */
+export async function storePicture(
+  { hash, type, base64 }: SetPicture['picture'],
   tables: TableSession,
-): Promise<Outcome<ItemRow>> {
-  if (item.picture === picture.hash) return succeed(item)
-  const bare = await withoutPicture(item, tables)
-  const { hash, type } = picture
-  const bytes = Buffer.from(picture.base64, 'base64')
-  const seller = await findSeller(item.seller_id, tables)
-  if (picturesMaxBytes > 0 && seller.picture_bytes + bytes.length > picturesMaxBytes) {
-    const message = `The pictures of a seller can have at most ${picturesMaxBytes / 2 ** 20} MiB`
-    return refuse('QUANTITY_LIMIT', { message })
-  }
-  const uses = await tables.get(pictureUses, { hash })
-  if (uses === undefined) tables.put(pictures, { hash, type, bytes })
-  tables.put(pictureUses, { hash, size_bytes: bytes.length, items: (uses?.items ?? 0) + 1 })
-  await countForSeller(item.seller_id, { picture_bytes: bytes.length }, tables)
-  return succeed({ ...bare, picture: hash })
+): Promise<void> {
+  if ((await tables.get(pictureUses, { hash })) !== undefined) return
+  const bytes = Buffer.from(base64, 'base64')
+  tables.put(pictures, { hash, type, bytes })
+  tables.put(pictureUses, { hash, size_bytes: bytes.length, items: 0 })
 }
 
-/** Deletes the picture if no other item has it. */
-export async function withoutPicture(item: ItemRow, tables: TableSession): Promise<ItemRow> {
-  const { picture: hash } = item
-  if (hash === null) return item
+type Exchange = { readonly released: readonly string[]; readonly taken: readonly string[] }
+
+/**
+ * Counts that a seller gives up some pictures and takes others. A refusal has changed nothing:
+ * QUANTITY_LIMIT when the seller has no room for them, INVALID_ARGUMENT for an unknown one.
+ */
+export async function exchangePictures(
+  { released, taken }: Exchange,
+  { sellerId, picturesMaxBytes }: Pick<SetPicture, 'sellerId' | 'picturesMaxBytes'>,
+  tables: TableSession,
+): Promise<Outcome<never> | undefined> {
+  const added = taken.filter((hash) => !released.includes(hash))
+  // Two listings that become one may have the same picture. One use of it remains.
+  const dropped = released.filter(
+    (hash, at) => !taken.includes(hash) || released.indexOf(hash) < at,
+  )
+  if (added.length > 0) {
+    const addedBytes = await sizeOf(added, tables)
+    if (addedBytes === undefined)
+      return refuseField('pictures', 'must be pictures that an item has')
+    const { picture_bytes } = await findSeller(sellerId, tables)
+    const bytes = picture_bytes + addedBytes - ((await sizeOf(dropped, tables)) ?? 0)
+    if (picturesMaxBytes > 0 && bytes > picturesMaxBytes) {
+      const message = `The pictures of a seller can have at most ${picturesMaxBytes / 2 ** 20} MiB`
+      return refuse('QUANTITY_LIMIT', { message })
+    }
+  }
+  for (const hash of added) await countUse(sellerId, hash, 1, tables)
+  await releasePictures(sellerId, dropped, tables)
+  return undefined
+}
+
+/** Deletes those that nobody else has. */
+export async function releasePictures(
+  sellerId: number,
+  hashes: readonly string[],
+  tables: TableSession,
+): Promise<void> {
+  for (const hash of hashes) await countUse(sellerId, hash, -1, tables)
+}
+
+/** Undefined if one of them is not stored. */
+async function sizeOf(
+  hashes: readonly string[],
+  tables: TableSession,
+): Promise<number | undefined> {
+  let sizeBytes = 0
+  for (const hash of hashes) {
+    const uses = await tables.get(pictureUses, { hash })
+    if (uses === undefined) return undefined
+    sizeBytes += uses.size_bytes
+  }
+  return sizeBytes
+}
+
+async function countUse(
+  sellerId: number,
+  hash: string,
+  more: 1 | -1,
+  tables: TableSession,
+): Promise<void> {
   const uses = await tables.get(pictureUses, { hash })
   assert(uses !== undefined, 'the picture of an item is counted')
-  if (uses.items > 1) tables.put(pictureUses, { ...uses, items: uses.items - 1 })
+  if (uses.items + more > 0) tables.put(pictureUses, { ...uses, items: uses.items + more })
   else {
     tables.remove(pictureUses, { hash })
     tables.remove(pictures, { hash })
   }
-  await countForSeller(item.seller_id, { picture_bytes: -uses.size_bytes }, tables)
-  return { ...item, picture: null }
+  await countForSeller(sellerId, { picture_bytes: more * uses.size_bytes }, tables)
 }

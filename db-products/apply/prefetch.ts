@@ -4,14 +4,14 @@ import { reservationIdOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { prefetchWith, type RowKeys } from '../../replication/state-machine/prefetch.ts'
-import type { ProductsCommand } from '../commands/command.ts'
-import { copyKeyOf } from '../consortium/catalogue.ts'
+import type { CreateItems, ProductsCommand } from '../commands/command.ts'
 import type { ConsortiumCommand } from '../consortium/commands.ts'
+import { copyKeyOf } from '../consortium/copies.ts'
 import { offers, trades } from '../consortium/tables.ts'
 import { skuOf } from '../partners/products.ts'
 import { clients, orders } from '../partners/tables.ts'
 import { shelves, stores } from '../stores/tables.ts'
-import { bought, items, reservations, sellers, skus } from '../tables.ts'
+import { bought, items, listings, reservations, sellers, skus } from '../tables.ts'
 
 export const prefetch = prefetchWith<ProductsCommand>({ addNamed, addFound })
 
@@ -28,6 +28,10 @@ function addNamed(command: ProductsCommand, keys: RowKeys): void {
       keys.add(counters, { name: 'item_serial' })
       keys.add(sellers, { seller_id: command.sellerId })
       keys.add(skus, ...command.items.map(({ sku }) => ({ seller_id: command.sellerId, sku })))
+      keys.add(listings, ...listingKeysOf(command))
+      break
+    case 'editItems':
+      keys.add(items, ...command.edits.map(({ item: { serial } }) => ({ serial })))
       break
     case 'removeItems':
       keys.add(items, ...command.items.map(({ serial }) => ({ serial })))
@@ -57,6 +61,11 @@ function addNamed(command: ProductsCommand, keys: RowKeys): void {
   }
 }
 
+function listingKeysOf({ sellerId: seller_id, items: given }: CreateItems) {
+  const handles = new Set(given.flatMap(({ handle }) => handle ?? []))
+  return [...handles].map((handle) => ({ seller_id, handle }))
+}
+
 function addOfPartner(command: ConsortiumCommand, keys: RowKeys): void {
   const { partner } = command
   if (command.type === 'takeOffers') {
@@ -81,6 +90,19 @@ async function addFound(
       const known = await tables.get(skus, { seller_id: command.sellerId, sku })
       const reference = parseItemId(known?.item_id ?? '')
       if (reference !== undefined) keys.add(items, { serial: reference.serial })
+    }
+    for (const key of listingKeysOf(command)) {
+      const serials = (await tables.get(listings, key))?.serials ?? []
+      keys.add(items, ...serials.map((serial) => ({ serial })))
+    }
+  }
+  if (command.type === 'editItems') {
+    for (const { item: reference, handle, sku } of command.edits) {
+      const { sellerId: seller_id } = command
+      const { listing } = (await tables.get(items, { serial: reference.serial })) ?? {}
+      if (listing) keys.add(listings, { seller_id, handle: listing.handle })
+      if (handle) keys.add(listings, { seller_id, handle })
+      if (sku) keys.add(skus, { seller_id, sku })
     }
   }
   if (command.type === 'takeOffers') {

@@ -37,6 +37,8 @@ const REFUSED_LINES_MAX = 50
 export type Wanted = {
   readonly line: Pick<ReserveLine, 'quantity' | 'ceiling'>
   readonly item: ItemRow
+  /** Since the buyer has agreed to it. That counts like a price that has risen. */
+  readonly isRenamed?: boolean
 }
 
 const ownOf = (lines: readonly ReservationLine[]) => lines.filter(({ origin }) => !origin)
@@ -59,7 +61,7 @@ export async function reserve(
   for (const line of command.lines) {
     const item = await findItem(line.item, tables)
     if (item === undefined) return itemNotFound(line.item)
-    wanted.push({ line, item })
+    wanted.push({ line, item, isRenamed: (item.renamed?.count ?? 0) > (line.renames ?? 0) })
   }
   const refusal = refusalOf(wanted, command.currency)
   if (refusal !== undefined) return refusal
@@ -99,27 +101,33 @@ export async function hold(
 export function shortfallOf(wanted: readonly Wanted[]) {
   const because = (code: 'OUT_OF_STOCK' | 'PRICE_CHANGED', some: readonly Wanted[]) => ({
     code,
-    items: some.slice(0, REFUSED_LINES_MAX).map(({ item }) => item),
+    lines: some.slice(0, REFUSED_LINES_MAX),
   })
   const short = wanted.filter(({ line, item }) => item.quantity < line.quantity)
   if (short.length > 0) return because('OUT_OF_STOCK', short)
-  const risen = wanted.filter(({ line, item }) => item.price > line.ceiling)
+  const risen = wanted.filter(({ line, item, isRenamed }) => isRenamed || item.price > line.ceiling)
   return risen.length > 0 ? because('PRICE_CHANGED', risen) : undefined
 }
 
 function refusalOf(wanted: readonly Wanted[], currency: string): Outcome<never> | undefined {
   const shortfall = shortfallOf(wanted)
-  const lines = shortfall?.items.map((item) => currentOffer(item, currency))
+  const lines = shortfall?.lines.map((one) => currentOffer(one, currency))
   return shortfall && refuse(shortfall.code, { details: { lines } })
 }
 
-type CurrentOffer = { readonly itemId: ItemId; readonly available: number; readonly price: Money }
+type CurrentOffer = {
+  readonly itemId: ItemId
+  readonly available: number
+  readonly price: Money
+  readonly renamed?: true
+}
 
-function currentOffer(item: ItemRow, currency: string): CurrentOffer {
+function currentOffer({ item, isRenamed }: Wanted, currency: string): CurrentOffer {
   return {
     itemId: itemId(item.category, item.serial),
     available: item.quantity,
     price: { amount: item.price, currency },
+    ...(isRenamed && { renamed: true }),
   }
 }
 

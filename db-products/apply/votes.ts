@@ -3,9 +3,10 @@
  * because it confirms the sales.
  */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { detailsIn } from '../../common/item-details.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Vote } from '../commands/command.ts'
-import { copyChanged } from '../consortium/catalogue.ts'
+import { copyChanged } from '../consortium/copies.ts'
 import { bought, items } from '../tables.ts'
 import { findItem, itemNotFound } from './items.ts'
 import { type ItemView, itemView } from './outcomes.ts'
@@ -27,5 +28,7 @@ export async function vote(command: Vote, tables: TableSession): Promise<Outcome
   tables.put(items, voted)
   if (item.origin === null) await countForSeller(item.seller_id, { up, down }, tables)
   else await copyChanged(item, tables)
-  return succeed(itemView(voted))
+  // A vote is cheap, and its result is kept for a day. So it has no long text.
+  const details = voted.details && detailsIn(voted.details, ({ isLong }) => !isLong)
+  return succeed(itemView({ ...voted, details }))
 }

@@ -8,9 +8,14 @@ import type * as purchases from './purchases.ts'
 
 export type CreateItem = z.output<ReturnType<typeof items.createItem>>
 export type CreateItems = z.output<ReturnType<typeof items.createItems>>
+export type NewItem = Omit<CreateItem, 'type' | 'sellerId' | 'itemsMax' | 'nameMax'>
+export type EditItem = z.output<ReturnType<typeof items.editItem>>
+export type EditItems = z.output<ReturnType<typeof items.editItems>>
+export type Edit = EditItem['edit']
 export type ChangePrice = z.output<ReturnType<typeof items.changePrice>>
 export type ChangeUnits = z.output<typeof items.changeUnits>
 export type SetPicture = z.output<typeof items.setPicture>
+export type AddPicture = z.output<typeof items.addPicture>
 export type RemovePicture = z.output<typeof items.removePicture>
 export type RemoveItems = z.output<typeof items.removeItems>
 export type Vote = z.output<typeof items.vote>
@@ -23,9 +28,12 @@ export type CountRefund = z.output<typeof purchases.countRefund>
 export type ProductsCommand =
   | CreateItem
   | CreateItems
+  | EditItem
+  | EditItems
   | ChangePrice
   | ChangeUnits
   | SetPicture
+  | AddPicture
   | RemovePicture
   | RemoveItems
   | Vote

@@ -3,7 +3,16 @@
  * before the command is ordered. What depends on the state is decided in apply/.
  */
 import { z } from 'zod'
-import { CATEGORY_MAX, parseItemId, parsePurchaseId } from '../../common/ids.ts'
+import { CATEGORY_MAX, parseItemId, parsePurchaseId, skuPattern } from '../../common/ids.ts'
+import { detailProblem, forEachDetail, tidyDetail } from '../../common/item-details.ts'
+import {
+  HANDLE_LENGTH_MAX,
+  itemLimits,
+  OPTION_LENGTH_MAX,
+  OPTIONS_MAX,
+  PICTURES_MAX,
+} from '../../common/listings.ts'
+import { isPictureHash } from '../../common/pictures.ts'
 import { AMOUNT_MAX, isAmount, isQuantity, QUANTITY_MAX } from '../../common/money.ts'
 import { foldCase, nfc, textProblem } from '../../common/unicode.ts'
 import { integer, problem } from '../../replication/replica/requests.ts'
@@ -32,12 +41,54 @@ export function foldWord(word: string): string {
 /** Assigned by the customers group. */
 export const accountId = integer(1, Number.MAX_SAFE_INTEGER)
 export const category = integer(0, CATEGORY_MAX)
-export const keywords = (lengthMax: number) =>
-  z.array(text(lengthMax)).max(5, { error: 'must have at most 5 entries' })
+export const itemName = text(itemLimits.itemNameMax)
+
+const atMost = (count: number) => [count, { error: `must have at most ${count} entries` }] as const
+
+export const keywords = z
+  .array(text(itemLimits.keywordLengthMax))
+  .max(...atMost(itemLimits.keywordsMax))
+
+export const detailFields = forEachDetail((name) =>
+  z
+    .string()
+    .overwrite((value) => tidyDetail(name, value))
+    .refine((value) => detailProblem(name, value) === undefined, {
+      error: ({ input }) => detailProblem(name, String(input)),
+    })
+    .optional(),
+)
+
+/** A detail of a later version is refused, not dropped. */
+export const details = z.strictObject(detailFields)
+
+/** Empty: none. */
+export const sku = z
+  .string()
+  .refine((value) => value === '' || skuPattern.test(value), 'must be an SKU')
+export const handle = z.union([z.literal(''), text(HANDLE_LENGTH_MAX)])
+export const countId = z.string().regex(skuPattern)
+
+export const options = z
+  .array(z.object({ name: text(OPTION_LENGTH_MAX), value: text(OPTION_LENGTH_MAX) }))
+  .max(...atMost(OPTIONS_MAX))
+  .refine((given) => new Set(given.map(({ name }) => name)).size === given.length, {
+    error: 'must name each option once',
+  })
+
+export const pictureHashes = z
+  .array(z.string().refine(isPictureHash, 'must be a hash'))
+  .max(...atMost(PICTURES_MAX))
+  .transform((hashes) => [...new Set(hashes)])
 
 export const condition = z
   .enum(['NEW', 'USED'], { error: 'must be NEW or USED' })
   .transform((wire): ItemCondition => (wire === 'NEW' ? 'new' : 'used'))
+
+export const conditionIfSet = z.union([
+  condition,
+  z.literal('CONDITION_UNSPECIFIED').transform(() => undefined),
+])
 
 /** Units in one line of a purchase. */
 export const lineQuantity = z

@@ -1,7 +1,7 @@
 /** Commands about the units of a purchase: reserve them, then confirm the sale or release them. */
 import { z } from 'zod'
 import { totalOf } from '../../common/money.ts'
-import { command } from '../../replication/replica/requests.ts'
+import { command, integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import * as field from './fields.ts'
 
 /** More than a cart holds. It bounds what one command can change. */
@@ -40,6 +40,8 @@ function line(currency: string) {
       quantity: field.lineQuantity,
       /** The highest price per unit that the buyer has agreed to. */
       ceiling: field.price(currency),
+      /** How often the item had been renamed when the buyer agreed. Undefined: never. */
+      renames: unlessEmpty(integer(1, Number.MAX_SAFE_INTEGER)),
     })
     .transform(({ itemId, ...fields }) => ({ item: itemId, ...fields }))
 }

@@ -1,13 +1,13 @@
 /** The commands about partners. Each can be repeated for ever, under any request id. */
 import { z } from 'zod'
 import { parseItemId } from '../../common/ids.ts'
+import { itemLimits, variantName } from '../../common/listings.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import { isPictureHash } from '../../common/pictures.ts'
 import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
-import { ITEM_NAME_LENGTH_MAX } from '../../common/unicode.ts'
 import { command, integer } from '../../replication/replica/requests.ts'
 import * as field from '../commands/fields.ts'
-import { KEYWORD_LENGTH_MAX } from '../commands/items.ts'
+import { olderLimits } from './older-offer.ts'
 
 export const partner = z.string().regex(marketplaceNamePattern)
 export const month = z.string().regex(monthPattern)
@@ -34,13 +34,42 @@ const linesOf = <Line extends { itemId: string }>(line: z.ZodType<Line>) =>
       },
     )
 
+const terms = {
+  name: field.itemName,
+  condition: z.enum(['new', 'used']),
+  price,
+  quantity: integer(1, QUANTITY_MAX),
+}
+
+/** The name is that of the listing, if there is one. A detail that we do not know is left out. */
+const offeredItem = z
+  .object({
+    ...terms,
+    category: field.category,
+    keywords: field.keywords,
+    details: z.object(field.detailFields),
+    pictures: field.pictureHashes,
+    listing: z.object({ id: z.string().regex(/^\d{1,16}$/), options: field.options }).optional(),
+  })
+  .refine(
+    ({ name, listing }) =>
+      [...variantName(name, listing?.options ?? [])].length <= itemLimits.itemNameMax,
+  )
+
 /** What marketplaces send each other has these shapes, too. */
 export const tradeShapes = {
   itemId,
   price,
   month,
   cursor: ascii(1_000),
-  wanted: linesOf(z.object({ itemId, quantity: field.lineQuantity, ceiling: price }))
+  wanted: linesOf(
+    z.object({
+      itemId,
+      quantity: field.lineQuantity,
+      ceiling: price,
+      nameHash: ascii(16).optional(),
+    }),
+  )
     .refine((lines) => lines.length > 0, 'must not be empty')
     .refine(
       (lines) =>
@@ -49,16 +78,24 @@ export const tradeShapes = {
     ),
   held: linesOf(z.object({ itemId, quantity: field.lineQuantity, price })),
   delivered: linesOf(z.object({ itemId, quantity: integer(0, QUANTITY_MAX) })),
+  item: offeredItem,
+  /** All that partners of data version 9 send and read (older-offer.ts). */
   offer: z.object({
-    name: field.text(ITEM_NAME_LENGTH_MAX),
-    keywords: field.keywords(KEYWORD_LENGTH_MAX),
-    condition: z.enum(['new', 'used']),
-    price,
-    quantity: integer(1, QUANTITY_MAX),
+    ...terms,
+    keywords: z.array(field.text(olderLimits.keywordLengthMax)).max(olderLimits.keywordsMax),
     picture: z.string().refine(isPictureHash).optional(),
   }),
 }
 
+/** With neither an item nor an offer, it is not for sale. */
+const offerChange = z.object({
+  itemId,
+  item: tradeShapes.item.optional(),
+  offer: tradeShapes.offer.optional(),
+})
+
+export type OfferChange = z.output<typeof offerChange>
+export type OfferedItem = z.output<typeof tradeShapes.item>
 export type Offer = z.output<typeof tradeShapes.offer>
 
 const ofTrade = { partner, purchaseId: field.purchaseId }
@@ -74,8 +111,9 @@ export const consortiumCommands = {
       copiesMax: count,
       /** The whole catalogue begins with these. */
       startsOver: z.boolean().optional(),
-      /** Without an offer, an item is not for sale. */
-      changes: z.array(z.object({ itemId, offer: tradeShapes.offer.optional() })).max(1_000),
+      changes: z.array(offerChange).max(1_000),
+      /** Missing before version 10. Then only offers count, and other words make another copy. */
+      editsCopies: z.literal(true).optional(),
       /** With the last changes of a page. */
       reached: z
         .object({ cursor: tradeShapes.cursor, phase: z.enum(['STATE', 'BEHIND', 'CAUGHT_UP']) })

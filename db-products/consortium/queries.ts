@@ -6,7 +6,7 @@ import {
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
-import type { ItemView } from '../apply/outcomes.ts'
+import type { ItemRow } from '../tables.ts'
 import * as field from '../commands/fields.ts'
 import { isReachable, newCatalogue } from './catalogue.ts'
 import { month, partner } from './commands.ts'
@@ -82,7 +82,7 @@ function valuesOf(asked: { readonly partner: string; readonly after?: z.output<t
 /** The partners of these items that cannot be reached. */
 export async function findUnreachable(
   source: ReadSource,
-  items: readonly ItemView[],
+  items: readonly ItemRow[],
   groupTimeMs: number,
 ): Promise<string[]> {
   const names = [...new Set(items.flatMap(({ origin }) => origin?.partner ?? []))]

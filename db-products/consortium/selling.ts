@@ -25,6 +25,7 @@ import {
 } from '../apply/reservations.ts'
 import { withdrawOffers } from './catalogue.ts'
 import type { CommandOf } from './commands.ts'
+import { nameHashOf } from './older-offer.ts'
 import { type TradeKey, type TradeRow, trades } from './tables.ts'
 import { newTrade, putTrade, type Trade, tradeView, unitsIn } from './trades.ts'
 
@@ -78,11 +79,12 @@ async function findWanted(
     const item = reference && (await findItem(reference, tables))
     // We do not pass on the items of other partners.
     if (item?.origin !== null) return { code: 'ITEM_NOT_FOUND', lines: [] }
-    wanted.push({ line, item })
+    const isRenamed = line.nameHash !== undefined && line.nameHash !== nameHashOf(item.name)
+    wanted.push({ line, item, isRenamed })
   }
-  const { code, items = [] } = shortfallOf(wanted) ?? {}
+  const { code, lines: refused = [] } = shortfallOf(wanted) ?? {}
   if (code !== undefined) {
-    const now = items.map(({ category, serial, quantity, price }) => {
+    const now = refused.map(({ item: { category, serial, quantity, price } }) => {
       return { itemId: idOf(category, serial), available: quantity, price }
     })
     return { code, lines: now }

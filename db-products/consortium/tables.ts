@@ -23,6 +23,11 @@ export type CatalogueRow = {
   /** When it has last answered, and when we last had all its changes. 0: never. */
   heard_at_ms: number
   current_at_ms: number
+  /**
+   * Whether the latest load takes whole items, or the catalogue must be loaded again to get them.
+   * Null: the latest step was one of version 9.
+   */
+  details: 'taken' | 'due' | null
 }
 
 export const catalogues = defineTable<CatalogueRow>()({
@@ -40,6 +45,7 @@ export const catalogues = defineTable<CatalogueRow>()({
     problem: 'text',
     heard_at_ms: 'bigint',
     current_at_ms: 'bigint',
+    details: 'text',
   },
 })
 

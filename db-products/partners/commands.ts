@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { CATEGORY_MAX, ITEM_PREFIX, partnerIdProblem } from '../../common/ids.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
-import { ITEM_NAME_LENGTH_MAX, isPlainText } from '../../common/unicode.ts'
+import { isPlainText } from '../../common/unicode.ts'
 import { command, integer } from '../../replication/replica/requests.ts'
 import * as field from '../commands/fields.ts'
 
@@ -44,14 +44,20 @@ export const deleteClient = command('deleteClient', byId)
 
 export const putProduct = command(
   'putProduct',
-  z.object({
-    ...put,
-    id: ownProductId,
-    name: field.text(ITEM_NAME_LENGTH_MAX),
-    price: integer(1, AMOUNT_MAX),
-    quantity: integer(0, QUANTITY_MAX).optional(),
-    category: integer(0, CATEGORY_MAX),
-  }),
+  z
+    .object({
+      ...put,
+      id: ownProductId,
+      name: field.itemName,
+      price: integer(1, AMOUNT_MAX),
+      quantity: integer(0, QUANTITY_MAX).optional(),
+      category: integer(0, CATEGORY_MAX),
+    })
+    .transform((fields): typeof fields & { countsRename?: true | undefined } => ({
+      ...fields,
+      // Carts notice a new name. Commands of versions before 10 lack this.
+      countsRename: true,
+    })),
 )
 export const deleteProduct = command('deleteProduct', z.object({ id: ownProductId }))
 

@@ -3,9 +3,12 @@
  * that a partner has chosen for it is its SKU.
  */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { HOUSE_SELLER, ITEM_PREFIX, itemId, parseItemId } from '../../common/ids.ts'
+import { HOUSE_SELLER, ITEM_PREFIX, parseItemId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { addItem, findBySku, findItem, removeItem, withUnits } from '../apply/items.ts'
+import { findBySku, findItem, removeItem } from '../apply/items.ts'
+import { withWords } from '../apply/listings.ts'
+import { addItem } from '../apply/new-items.ts'
+import { withUnits } from '../stores/units.ts'
 import { type ItemRow, items, skus } from '../tables.ts'
 import type { DeleteProduct, PutProduct } from './commands.ts'
 
@@ -37,14 +40,22 @@ export async function putProduct(
   const quantity = command.quantity ?? item?.quantity ?? 0
   if (item === undefined) {
     const offer = { name, category, keywords: [], condition: 'new' as const, price, quantity }
-    const added = await addItem({ ...offer, sellerId: HOUSE_SELLER }, product, tables, groupTimeMs)
+    const added = await addItem(
+      { ...offer, sku: id },
+      { sellerId: HOUSE_SELLER },
+      tables,
+      groupTimeMs,
+    )
     if (!added.ok) return added
-    tables.put(skus, { ...skuOf(id), item_id: itemId(category, added.value.serial) })
+    tables.put(items, { ...added.value, product })
     return succeed({})
   }
   const changed = withUnits(item, quantity)
   if (!changed.ok) return changed
-  tables.put(items, { ...changed.value, name, price, product, version: item.version + 1 })
+  const named = command.countsRename
+    ? withWords(changed.value, { ...item, name })
+    : { ...changed.value, name }
+  tables.put(items, { ...named, price, product, version: item.version + 1 })
   return succeed({})
 }
 

@@ -7,6 +7,8 @@
  * warehouse is not stored: it is whatever makes both sides equal, and never less than zero.
  */
 import { assert } from '../../common/assert.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type ItemRow, items } from '../tables.ts'
 import { type ShelfKey, type ShelfRow, type StoreRow, shelves, stores } from './tables.ts'
@@ -26,6 +28,26 @@ export function withMoreForSale(item: ItemRow, units: number): ItemRow {
   // Units that come back to a removed item leave the marketplace with it.
   const quantity = item.is_removed ? 0 : left + (spread?.short ?? 0)
   return { ...item, quantity, stores: spread }
+}
+
+/** The item with so many units for sale. TOO_FEW_UNITS, QUANTITY_LIMIT. */
+export function withUnits(item: ItemRow, quantity: number): Outcome<ItemRow> {
+  if (quantity < 0) {
+    const message = `Only ${item.quantity} units can be taken away`
+    return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
+  }
+  const more = quantity - item.quantity
+  const available = warehouseOf(item)
+  if (available + more < 0) {
+    const message = `Only ${available} units can be taken away. The others lie in stores`
+    return refuse('TOO_FEW_UNITS', { message, details: { available } })
+  }
+  // Reserved units may come back, and the item must stay within the limit then, too.
+  if (more > 0 && quantity + item.held > QUANTITY_MAX) {
+    const message = `An item can have at most ${QUANTITY_MAX} units, including reserved ones`
+    return refuse('QUANTITY_LIMIT', { message, details: { available: item.quantity } })
+  }
+  return succeed(withMoreForSale(item, more))
 }
 
 /** Adds to the counts of an item that lies in stores. */

@@ -3,7 +3,7 @@
  * items and most words in few: `black` is in every fifth, and there are 50,000 brands.
  */
 import { pick, type Random, seededRandom } from '../../common/random.ts'
-import type { BatchItem } from '../../seller/bodies.ts'
+import type { ItemRequest } from '../../seller/api.ts'
 
 const words = (text: string): readonly string[] => text.split(/\s+/)
 
@@ -42,7 +42,7 @@ export const drawWord = {
   },
 }
 
-export function generatedItem(number: number, currency: string): BatchItem {
+export function generatedItem(number: number, currency: string): ItemRequest {
   const random = seededRandom(number)
   const { brand, look, thing, trait } = drawWord
   const model = random.next() < 0.3 ? [String(random.integer(10, 9_999))] : []

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { readPicture } from '../../seller/picture.ts'
+import { readPicture } from '../../seller/items/picture.ts'
 import { drawingOf } from './drawings/drawing.ts'
 import { demoSellers } from './items.ts'
 

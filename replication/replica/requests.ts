@@ -44,6 +44,15 @@ export function integer(min: number, max: number) {
   })
 }
 
+/**
+ * For a field that older versions did not have. If the message has no value for it, the command
+ * lacks it, as theirs do.
+ */
+export function unlessEmpty<Value>(shape: z.ZodType<Value>) {
+  const isEmpty = (value: unknown) => !value || (Array.isArray(value) && value.length === 0)
+  return z.preprocess((value) => (isEmpty(value) ? undefined : value), shape.optional()).optional()
+}
+
 const pageRowsDefault = 20
 const pageRowsMax = 100
 

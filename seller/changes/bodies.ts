@@ -43,6 +43,8 @@ export type ChangePageBody = z.infer<typeof changePage>
 
 export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): ChangeBody {
   // The products group writes `data` in this form (db-products/feed.ts), but leaves these out.
-  const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : {}
-  return { kind, op, key, data: { ...known, ...JSON.parse(data) } } as ChangeBody
+  const { olderOffer: _, ...shown } = JSON.parse(data)
+  const pictures = shown.picture ? { pictures: [shown.picture] } : {}
+  const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : pictures
+  return { kind, op, key, data: { ...known, ...shown } } as ChangeBody
 }

@@ -5,7 +5,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { CsvError, type Info, parse } from 'csv-parse/sync'
 import { parseAmount } from '../../common/money.ts'
-import type { BatchItem } from '../bodies.ts'
+import type { ItemRequest as BatchItem } from '../api.ts'
 
 const required = ['name', 'category', 'price'] as const
 const columns = [...required, 'quantity', 'condition', 'keywords', 'sku'] as const

@@ -1,7 +1,7 @@
 /** Puts up any number of items, in batches. */
 import { batchLimits } from '../../shop/batch-limits.ts'
-import type { SellerClient } from '../api.ts'
-import type { BatchItem, BatchResult } from '../bodies.ts'
+import type { ItemRequest as BatchItem, SellerClient } from '../api.ts'
+import type { BatchResult } from '../bodies.ts'
 
 type Entry = { readonly item: BatchItem }
 

@@ -1,18 +1,18 @@
-/** The REST operations that change an item: its price, its units and its picture. */
+/** The REST operations that change an item: its fields, its units and its pictures. */
 import type { Request } from 'express'
 import { z } from 'zod'
-import { assert } from '../common/assert.ts'
-import type { RequestDeadline } from '../common/deadline.ts'
-import { PICTURE_MAX_BYTES } from '../common/pictures.ts'
-import type { Item__Output, ItemReply__Output } from '../db-products/api.ts'
-import type { Api } from '../platform/http/api.ts'
-import type { RouteReply } from '../platform/http/route.ts'
-import * as bodies from '../shop/bodies.ts'
-import * as field from '../shop/fields.ts'
-import { writeContext } from '../shop/groups.ts'
-import { etagHeader, etagOf, ifMatchHeader, ifMatchVersions, itemBody } from '../shop/wire.ts'
+import type { RequestDeadline } from '../../common/deadline.ts'
+import { PICTURES_MAX } from '../../common/listings.ts'
+import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
+import type { Api } from '../../platform/http/api.ts'
+import * as bodies from '../../shop/bodies.ts'
+import * as field from '../../shop/fields.ts'
+import { writeContext } from '../../shop/groups.ts'
+import { etagHeader, ifMatchHeader, ifMatchVersions } from '../../shop/wire.ts'
+import { keyOf, type SellerOptions } from '../requests.ts'
+import { editMessage, itemReply, refuseField } from './messages.ts'
 import { readPicture } from './picture.ts'
-import { keyOf, type SellerOptions } from './requests.ts'
+import { itemEdit } from './requests.ts'
 
 export const itemParams = z.strictObject({ id: field.itemId })
 
@@ -29,11 +29,17 @@ const anyEdit = {
 } as const
 
 export function addEdits(api: Api, options: SellerOptions): void {
-  addPriceAndUnits(api, options)
-  addPicture(api, options)
+  addFieldsAndUnits(api, options)
+  addPictures(api, options)
 }
 
-function addPriceAndUnits(api: Api, options: SellerOptions): void {
+const aboutEdits = `Fields that are left out stay as they are. An empty text removes a description, \
+a barcode, an SKU or a handle. The id stays, also in another category.
+
+For a variant, a new name, category, description, keywords or pictures are those of its whole listing. \
+Buyers who have the item in their cart must accept a new name or condition before they can buy it.`
+
+function addFieldsAndUnits(api: Api, options: SellerOptions): void {
   const {
     groups: { products },
     config,
@@ -44,12 +50,25 @@ function addPriceAndUnits(api: Api, options: SellerOptions): void {
       method: 'patch',
       path: '/v1/items/{id}',
       id: 'changePrice',
-      summary: 'Change the price of an item',
-      body: z.strictObject({ price: field.price(config.currency) }),
+      summary: 'Edit an item: its price, or any other of its fields',
+      description: aboutEdits,
+      body: itemEdit(config).refine((edit) => Object.keys(edit).length > 0, {
+        error: 'must have a field to change, such as price',
+        when: ({ issues }) => issues.length === 0,
+      }),
+      problems: [...anyEdit.problems, 'ID_TAKEN', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
     },
     async ({ request, params, body, deadline }) => {
-      const edit = await editOf({ request, params, deadline }, options)
-      return itemReply(await products.changePrice({ ...edit, price: body.price }, { deadline }))
+      const { itemId, ...editor } = await editOf({ request, params, deadline }, options)
+      const { price, ...others } = body
+      // This one also works while the group is of data version 9.
+      if (price !== undefined && Object.keys(others).length === 0) {
+        return itemReply(await products.changePrice({ ...editor, itemId, price }, { deadline }))
+      }
+      const { itemLimits, picturesMaxBytes } = config
+      const limits = { nameMax: itemLimits.itemNameMax, picturesMaxBytes }
+      const asked = { ...editor, ...limits, edit: editMessage(itemId, body) }
+      return itemReply(await products.editItem(asked, { deadline }).catch(refuseField))
     },
   )
   api.operation(
@@ -76,37 +95,50 @@ such as \`image/jpeg\`.`
 const onePixel =
   'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg=='
 
-function addPicture(api: Api, options: SellerOptions): void {
+const uploads = [
+  {
+    id: 'setPicture',
+    method: 'put',
+    path: '/v1/items/{id}/picture',
+    summary: 'Give an item a picture, or replace its first one',
+  },
+  {
+    id: 'addPicture',
+    method: 'post',
+    path: '/v1/items/{id}/pictures',
+    summary: `Add a picture after the others. An item has at most ${PICTURES_MAX}`,
+  },
+] as const
+
+function addPictures(api: Api, options: SellerOptions): void {
   const { products } = options.groups
   const { picturesMaxBytes } = options.config
-  const path = '/v1/items/{id}/picture'
   const base64 = z.base64({ error: 'must be a file in base64' }).meta({ examples: [onePixel] })
-  api.operation(
-    {
-      ...anyEdit,
-      method: 'put',
-      path,
-      id: 'setPicture',
-      summary: 'Give an item a picture, or another one',
-      description: aboutPictures,
-      body: z.strictObject({ base64 }),
-      problems: [...anyEdit.problems, 'QUANTITY_LIMIT'],
-    },
-    async ({ request, params, body, deadline }) => {
-      const edit = await editOf({ request, params, deadline }, options)
-      const picture = readPicture(body.base64)
-      return itemReply(
-        await products.setPicture({ ...edit, picture, picturesMaxBytes }, { deadline }),
-      )
-    },
-  )
+  for (const upload of uploads) {
+    api.operation(
+      {
+        ...anyEdit,
+        ...upload,
+        description: aboutPictures,
+        body: z.strictObject({ base64 }),
+        problems: [...anyEdit.problems, 'QUANTITY_LIMIT'],
+      },
+      async ({ request, params, body, deadline }) => {
+        const edit = await editOf({ request, params, deadline }, options)
+        const picture = readPicture(body.base64)
+        return itemReply(
+          await products[upload.id]({ ...edit, picture, picturesMaxBytes }, { deadline }),
+        )
+      },
+    )
+  }
   api.operation(
     {
       ...anyEdit,
       method: 'delete',
-      path,
+      path: '/v1/items/{id}/picture',
       id: 'removePicture',
-      summary: 'Remove the picture of an item',
+      summary: 'Remove all pictures of an item',
     },
     async (input) =>
       itemReply(
@@ -136,19 +168,4 @@ async function editOf(
   const { items } = await products.getItems({ context: {}, ids: [itemId], sellerId }, { deadline })
   const current = versions.find((version) => version === items[0]?.version)
   return { context, sellerId, itemId, ifVersion: current ?? first }
-}
-
-export function itemReply(reply: ItemReply__Output, status = 200): RouteReply {
-  const item = itemOf(reply)
-  return {
-    status,
-    body: itemBody(item),
-    headers: { ETag: etagOf(item) },
-    replayed: reply.replayed,
-  }
-}
-
-export function itemOf({ item }: ItemReply__Output): Item__Output {
-  assert(item !== null, 'the group returns the changed item')
-  return item
 }

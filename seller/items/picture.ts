@@ -1,9 +1,9 @@
 /** Finds out what an uploaded picture is. Its bytes decide, not what its sender says. */
 import { imageDimensionsFromData } from 'image-dimensions'
 import sax from 'sax'
-import { AppError } from '../common/errors.ts'
-import { PICTURE_MAX_BYTES, type PictureType, pictureTypes } from '../common/pictures.ts'
-import { invalid } from '../platform/http/route.ts'
+import { AppError } from '../../common/errors.ts'
+import { PICTURE_MAX_BYTES, type PictureType, pictureTypes } from '../../common/pictures.ts'
+import { invalid } from '../../platform/http/route.ts'
 
 /** A small file can describe a picture that fills the memory of every buyer's phone. */
 const SIDE_MAX_PIXELS = 4_096

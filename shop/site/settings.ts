@@ -1,4 +1,5 @@
 /** What a server tells its pages. It is part of their HTML. */
+import type { ItemLimits } from '../../common/listings.ts'
 
 export type SiteSettings = {
   /** The origins of the other servers of this role, as far as this browser can reach them. */
@@ -9,5 +10,5 @@ export type SiteSettings = {
   /** Only for buyers: the name by which partners know this marketplace, if it has one. */
   readonly marketplaceName?: string | undefined
   /** Only for sellers. */
-  readonly itemNameMax?: number | undefined
+  readonly itemLimits?: ItemLimits | undefined
 }

@@ -7,7 +7,7 @@ import type { Products } from '../groups.ts'
 import { servePictures } from './pictures.ts'
 import type { SiteSettings } from './settings.ts'
 
-export type SiteConfig = Pick<SiteSettings, 'itemNameMax' | 'marketplaceName'>
+export type SiteConfig = Pick<SiteSettings, 'itemLimits' | 'marketplaceName'>
 
 export type Site = {
   /** A page of one of these may call any server of the role. */
@@ -20,7 +20,7 @@ export function createSite(
   servers: readonly HostPort[],
   { config, products }: { readonly config: ShopConfig & SiteConfig; readonly products: Products },
 ): Site {
-  const { currency, categoryNames, itemNameMax, marketplaceName, tls } = config
+  const { currency, categoryNames, itemLimits, marketplaceName, tls } = config
   const scheme = tls === undefined ? 'http' : 'https'
   const own = servers.map((address) => new URL(`${scheme}://${formatHostPort(address)}`).origin)
   const byName = own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))
@@ -31,7 +31,7 @@ export function createSite(
       otherServers,
       currency,
       categoryNames,
-      itemNameMax,
+      itemLimits,
       marketplaceName,
     }
     return { settings, otherOrigins: otherServers }

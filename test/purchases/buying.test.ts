@@ -16,6 +16,7 @@ import { card, openMarket, turnsOf } from './market.ts'
 const config = {
   clusterSecret: 'a secret of the tests',
   currency: 'USD',
+  categoryNames: {},
   rateLimits: {
     accountsPerWindow: 0,
     failedLoginsPerWindow: 0,

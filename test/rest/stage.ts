@@ -43,7 +43,8 @@ export type Stage = Awaited<ReturnType<typeof openStage>>
 const config = {
   clusterSecret: 'a secret of the tests',
   currency: 'USD',
-  itemNameMax: 32,
+  categoryNames: { 3: 'Kitchen' },
+  itemLimits: { itemNameMax: 200, keywordsMax: 20, keywordLengthMax: 40 },
   itemsMax: 100_000,
   picturesMaxBytes: 0,
   sessionIdleSeconds: 300,

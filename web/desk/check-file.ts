@@ -1,6 +1,7 @@
 /** Checks a CSV file line by line, by the same rules as the command line and the servers. */
 import './without-eval.ts'
-import { batchItem } from '../../seller/bodies.ts'
+import { itemLimits as widestLimits } from '../../common/listings.ts'
+import { itemRequest } from '../../seller/items/requests.ts'
 import { columnOf, type Line, type Problem, readItems } from '../../seller/import/csv.ts'
 import { settings } from '../kit/market.ts'
 
@@ -16,8 +17,8 @@ const fileMaxBytes = 20 * 2 ** 20
 
 /** Rejects if nothing of the file can be read. */
 export async function checkFile(file: File, skipOtherColumns: boolean): Promise<CheckedFile> {
-  const { currency, itemNameMax = 0 } = settings
-  const rules = batchItem({ currency, itemNameMax })
+  const { currency, itemLimits = widestLimits } = settings
+  const rules = itemRequest({ currency, itemLimits })
   const { lines, problems } = readItems(await textOf(file), { currency, skipOtherColumns })
   const valid = lines.filter(({ line, item }) => {
     const { issues = [] } = rules.safeParse(item).error ?? {}

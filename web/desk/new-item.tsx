@@ -61,7 +61,7 @@ export function NewItem({ onClose }: { onClose(): void }) {
           name="name"
           dir="auto"
           required
-          hint={`At most ${settings.itemNameMax} characters.`}
+          hint={`At most ${settings.itemLimits?.itemNameMax} characters.`}
           problem={fieldProblem(error, 'name')}
         />
         <div class="pair">

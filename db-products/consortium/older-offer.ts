@@ -1,0 +1,45 @@
+/**
+ * What we offer to partners of data version 9. Such a partner takes five keywords of eight
+ * characters. It cannot edit a copy: other words make a new one, which counts towards its limit for
+ * good. So it gets the first words of an item, and at most once other ones.
+ */
+import { createHash } from 'node:crypto'
+import type { ItemRow, OlderOffer } from '../tables.ts'
+
+export type Words = Pick<ItemRow, 'name' | 'keywords' | 'condition'>
+
+export const olderLimits = { keywordsMax: 5, keywordLengthMax: 8 } as const
+
+export function olderKeywords(keywords: readonly string[]): string[] {
+  const { keywordsMax, keywordLengthMax } = olderLimits
+  return keywords.filter((keyword) => [...keyword].length <= keywordLengthMax).slice(0, keywordsMax)
+}
+
+/** For an item whose words change. The first change of its name or condition is passed on. */
+export function nextOlderOffer(item: ItemRow, words: Words): OlderOffer {
+  const before = item.older_offer ?? { ...fitted(item), isFinal: false }
+  const isRenamed = words.name !== before.name || words.condition !== before.condition
+  return isRenamed && !before.isFinal ? { ...fitted(words), isFinal: true } : before
+}
+
+/**
+ * Undefined: it is not for sale there, because buyers would take it for something else. That is so
+ * if it has another condition than they are told, or has lost more than half of the name's words.
+ */
+export function olderOfferOf(now: Words, told: Words = fitted(now)): Words | undefined {
+  const present = new Set(wordsIn(now.name))
+  const known = wordsIn(told.name)
+  const kept = known.filter((word) => present.has(word))
+  return now.condition === told.condition && 2 * kept.length >= known.length ? told : undefined
+}
+
+function fitted({ name, keywords, condition }: Words): Words {
+  return { name, keywords: olderKeywords(keywords), condition }
+}
+
+const wordsIn = (name: string): string[] => name.toLowerCase().split(/[ ,]+/)
+
+/** With it, a hold says which name the buyer has seen. A hundred names would not fit into one. */
+export function nameHashOf(name: string): string {
+  return createHash('sha256').update(name).digest('base64url').slice(0, 12)
+}
