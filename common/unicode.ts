@@ -89,6 +89,11 @@ export function escapeHidden(text: string): string {
   })
 }
 
+/** Takes out what textProblem() refuses. What is left may need it again. */
+export function removeHidden(text: string): string {
+  return text.replace(hiddenCharacter, '')
+}
+
 /** Their letters look like each other. Other scripts are mixed with Latin every day. */
 const lookAlikeScripts = ['Latin', 'Greek', 'Cyrillic', 'Armenian', 'Cherokee', 'Coptic', 'Lisu']
 

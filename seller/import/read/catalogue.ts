@@ -44,7 +44,6 @@ export type Field =
   | 'option name'
   | 'option value'
   | 'options'
-  | 'row type'
   | 'row id'
   | 'parent'
   | 'variants'

@@ -1,0 +1,103 @@
+/** Reads CSV and TSV as it arrives, and finds the delimiter. */
+import { Parser } from 'csv-parse'
+import { UnreadableFile } from '../catalogue.ts'
+import type { Sheet, SheetRow } from './sheet.ts'
+
+/** How many of these cells are names of columns. */
+export type CountKnownColumns = (cells: readonly string[]) => number
+
+const delimiters = [',', ';', '\t', '|']
+const SAMPLE_LENGTH = 2 ** 15
+const SAMPLE_LINES = 30
+/** Descriptions may have pictures inside. */
+const ROW_BYTES_MAX = 4 * 2 ** 20
+
+export async function delimitedSheet(
+  text: AsyncGenerator<string>,
+  countKnown: CountKnownColumns,
+): Promise<Sheet> {
+  let start = ''
+  while (start.length < SAMPLE_LENGTH) {
+    const next = await text.next()
+    if (next.done) break
+    start += next.value
+  }
+  start = start.replace(/^\ufeff+/, '')
+  // Excel's way to name the delimiter. An empty line takes its place, so lines keep their numbers.
+  const [hint = '', named] = /^"?sep=(.)"?[,;\t]*(?=\n)/i.exec(start) ?? []
+  const delimiter = named ?? likeliestDelimiter(start.slice(0, SAMPLE_LENGTH), countKnown)
+  return { delimiter, rows: rowsOf(start.slice(hint.length), text, delimiter) }
+}
+
+/** The one that gives a header, or else the one that most lines have. */
+function likeliestDelimiter(sample: string, countKnown: CountKnownColumns): string {
+  const lines = sample.split('\n').filter(Boolean).slice(0, SAMPLE_LINES)
+  const scores = delimiters.map((delimiter) => {
+    const rows = lines.map((line) => line.split(delimiter)).filter((cells) => cells.length > 1)
+    const known = Math.max(1, ...rows.map(countKnown))
+    return known * (SAMPLE_LINES + 1) + rows.length
+  })
+  return delimiters[scores.indexOf(Math.max(...scores))] ?? ','
+}
+
+async function* rowsOf(
+  start: string,
+  rest: AsyncIterable<string>,
+  delimiter: string,
+): AsyncGenerator<SheetRow[]> {
+  const rows: SheetRow[] = []
+  let line = 1
+  const parser = new Parser({
+    delimiter,
+    record_delimiter: '\n',
+    ltrim: true,
+    // As in: Monitor 27"
+    relax_quotes: true,
+    relax_column_count: true,
+    max_record_size: ROW_BYTES_MAX,
+    on_record: (cells: string[]) => {
+      if (cells.some((cell) => cell.trim() !== '')) rows.push({ line, cells: cells.map(unpadded) })
+      line += cells.reduce((sum, cell) => sum + lineBreaksIn(cell), 1)
+      return null
+    },
+  })
+  const failed = new Promise<never>((_, reject) => {
+    parser.on('error', (error) => reject(unreadable(error, line)))
+  })
+  const write = (text: string) =>
+    new Promise<void>((resolve) =>
+      parser.write(text, (error) => resolve(error ? failed : undefined)),
+    )
+  const ended = new Promise((resolve) => parser.on('end', resolve).resume())
+  // It is awaited only after a failure.
+  failed.catch(() => undefined)
+  await write(start)
+  yield rows.splice(0)
+  for await (const text of rest) {
+    await write(text)
+    yield rows.splice(0)
+  }
+  parser.end()
+  await Promise.race([failed, ended])
+  yield rows
+}
+
+/** Files with aligned columns have blanks after the closing quote, which then stays in the cell. */
+function unpadded(cell: string): string {
+  return cell.startsWith('"') ? (/^"(.*)" +$/s.exec(cell)?.[1] ?? cell) : cell
+}
+
+function lineBreaksIn(cell: string): number {
+  let count = 0
+  for (let at = cell.indexOf('\n'); at !== -1; at = cell.indexOf('\n', at + 1)) count += 1
+  return count
+}
+
+function unreadable(error: Error, line: number): UnreadableFile {
+  const causes: Record<string, string> = {
+    CSV_QUOTE_NOT_CLOSED: 'has a quote that never ends. Add the closing quote.',
+    CSV_MAX_RECORD_SIZE: `has more than ${ROW_BYTES_MAX / 2 ** 20} MiB. Is a closing quote missing?`,
+  }
+  const cause = causes[String(Reflect.get(error, 'code'))] ?? `is not CSV: ${error.message}`
+  return new UnreadableFile(`Line ${line} ${cause}`)
+}

@@ -1,0 +1,28 @@
+/** What all formats have in common: rows of text. */
+
+export type SheetRow = {
+  /** Where it begins in a text file, or its number in a workbook. */
+  readonly line: number
+  readonly cells: readonly string[]
+  /** In a workbook: the cells that hold numbers, spelt so that they have only one reading. */
+  readonly numbers?: ReadonlyMap<number, string> | undefined
+}
+
+export type Sheet = {
+  /** Undefined for a text file. */
+  readonly name?: string
+  /** Undefined for a workbook. */
+  readonly delimiter?: string
+  /** Some at a time, without the empty ones. */
+  readonly rows: AsyncIterable<readonly SheetRow[]> | Iterable<readonly SheetRow[]>
+}
+
+export function joined(pieces: readonly Uint8Array[]): Uint8Array {
+  const all = new Uint8Array(pieces.reduce((sum, piece) => sum + piece.length, 0))
+  let at = 0
+  for (const piece of pieces) {
+    all.set(piece, at)
+    at += piece.length
+  }
+  return all
+}

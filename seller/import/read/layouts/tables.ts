@@ -1,0 +1,70 @@
+/** The layouts that belong to no other platform: Agora's export, and tables that people make. */
+import { type Layout, yes } from './layout.ts'
+
+/** What export-file.ts writes. Its text is taken as it is, and an empty cell means "none". */
+export const ownLayout: Layout = {
+  name: 'Agora',
+  signs: [
+    ['id', 'name', 'exported', 'handle'],
+    ['id', 'handle', 'name', 'option# name', 'keywords', 'pictures'],
+  ],
+  columns: {
+    id: ['id'],
+    exported: ['exported'],
+    handle: ['handle'],
+    name: ['name'],
+    'option name': ['option# name'],
+    'option value': ['option# value'],
+    sku: ['sku'],
+    category: ['category'],
+    price: ['price'],
+    currency: ['currency'],
+    quantity: ['quantity'],
+    condition: ['condition'],
+    keywords: ['keywords'],
+    pictures: ['pictures'],
+  },
+  variants: 'same handle or name',
+}
+
+const names = (list: string): string[] => list.trim().split(/,\s+/)
+
+/** Any other table. Only the best column for a value is taken, and the others are ignored. */
+export const tableLayout: Layout = {
+  name: 'table',
+  signs: [],
+  columns: {
+    name: names(`name, product name, item name, title, product title, item title, article name,
+      product, item, article`),
+    price: names(`price, regular price, unit price, retail price, selling price, list price,
+      item price, product price, price each, price per unit, sales price, gross price, retail`),
+    quantity: names(`quantity, qty, stock, stock quantity, stock qty, stock level, stock on hand,
+      quantity in stock, units in stock, quantity available, available quantity, qty available,
+      quantity on hand, qty on hand, on hand, inventory, inventory quantity, inventory qty,
+      inventory count, stock count, units, pieces, pcs, count`),
+    availability: names('in stock, available, availability, stock status'),
+    category: names(`category, categories, category name, product category, item category,
+      product type, department, collection, type`),
+    keywords: names('keywords, keyword, tags, tag, product tags, search terms, labels'),
+    condition: names('condition, item condition, product condition'),
+    sku: names(`sku, product sku, item sku, variant sku, seller sku, sku code, stock code,
+      product code, item code, article number, article no, item number, item no, part number,
+      reference, ref, code`),
+    description: names('description, desc, short description, summary'),
+    pictures: names(`pictures, picture, picture #, picture url, images, image, image #, image url,
+      image urls, image url #, image # url, image link, image src, main image, photos, photo,
+      photo #, photo url`),
+    handle: names('handle, slug, item group id, parent sku'),
+    'option name': ['option # name'],
+    'option value': ['option # value'],
+    option: names('size, color, colour, material, style, variant, variation'),
+    currency: names('currency, currency code, price currency, curr, ccy'),
+    status: names(`status, state, product status, item status, listing status, published, active,
+      is active, is published, enabled, visible, visibility, live, online, for sale`),
+  },
+  leftOutIf: Object.fromEntries(
+    names(`draft, is draft, archived, is archived, disabled, inactive, hidden, discontinued,
+      deleted, gift card`).map((name) => [name, yes]),
+  ),
+  variants: 'same handle or name',
+}

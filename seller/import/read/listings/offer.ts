@@ -1,0 +1,171 @@
+/** Reads what each variant has for itself: its price, stock, condition, SKU and own details. */
+import { skuPattern } from '../../../../common/ids.ts'
+import {
+  type DetailName,
+  type Details,
+  detailNames,
+  detailRules,
+} from '../../../../common/item-details.ts'
+import type { CatalogueItem, DecimalMark, Field, ReadOptions } from '../catalogue.ts'
+import { excerpt, RefusedRow, type Tell } from '../report.ts'
+import { cellAt, type Row, type Table } from '../table.ts'
+import { plainTextOf } from '../values/html.ts'
+import { amountOf, decimalMarkOf, isNumber, requireCurrency, unitsOf } from '../values/numbers.ts'
+import { cleanLine, fitDetail } from '../values/text.ts'
+import { conditionOf, isInStock, isPlaceholder, statusOf } from '../values/words.ts'
+import type { Product, Variant } from './group.ts'
+
+export type Offer = Pick<CatalogueItem, 'price' | 'quantity' | 'condition' | 'sku' | 'details'>
+
+/** Reads the offers of one table. Its methods throw RefusedRow. */
+export class Offers {
+  readonly #table: Table
+  readonly #currency: string
+  readonly #priceMark: DecimalMark | undefined
+  readonly #quantityMark: DecimalMark | undefined
+  /** eBay names the currency of a whole template in the name of its first column. */
+  readonly #fileCurrency: string | undefined
+
+  constructor(table: Table, { currency, decimalMark }: ReadOptions) {
+    const markOf = (...fields: Field[]) =>
+      decimalMarkOf(table.rows.flatMap((row) => fields.map((field) => table.cell(row, field))))
+    this.#table = table
+    this.#currency = currency
+    this.#priceMark = decimalMark ?? markOf('price', 'regular price')
+    this.#quantityMark = decimalMark ?? markOf('quantity') ?? this.#priceMark
+    this.#fileCurrency = /\|Currency=([A-Z]{3})\b/.exec(table.header.names.join())?.[1]
+  }
+
+  read(variant: Variant, product: Product, tell: Tell): Offer {
+    const { row } = variant
+    return {
+      price: this.#price(row, product, tell),
+      quantity: this.#quantity(variant, product, tell),
+      condition: this.#condition(row, product.head, tell),
+      sku: this.#sku(variant, product, tell),
+      details: detailsOf(this.#table, ownDetails, (name) => this.#table.cells(row, name), tell),
+    }
+  }
+
+  #price(row: Row, { head, variants }: Product, tell: Tell): number {
+    const table = this.#table
+    const hasParent = variants[0]?.row !== head
+    const priced = hasParent && table.cell(row, 'price') === '' ? head : row
+    const slot = table.filled(priced, 'price')
+    if (slot === undefined) throw new RefusedRow('has no price')
+    if (priced !== row) tell('changed', 'price', 'no price, so that of its product is taken')
+    const stated = table.cell(row, 'currency') || table.cell(head, 'currency') || this.#fileCurrency
+    for (const mark of [stated, slot.currency]) if (mark) requireCurrency(mark, this.#currency)
+    const rules = { currency: this.#currency, mark: this.#priceMark }
+    const cell = cellAt(priced, slot)
+    const price = amountOf(cell, rules, tell)
+    if (price <= 0) throw new RefusedRow(`price must be above 0, not ${excerpt(cell)}`)
+    const regularCell = table.cell(priced, 'regular price')
+    const regular = isNumber(regularCell) ? amountOf(regularCell, rules, tell) : 0
+    if (regular <= price) return price
+    const column = excerpt(table.filled(priced, 'regular price')?.name ?? '')
+    tell('changed', 'price', `on sale, so the regular price in "${column}" is taken`, regularCell)
+    return regular
+  }
+
+  #quantity(variant: Variant, product: Product, tell: Tell): number | undefined {
+    const table = this.#table
+    const { row } = variant
+    const availability = table.cell(row, 'availability')
+    const units = this.#units(variant, product, tell)
+    const isSoldOut =
+      isInStock(availability) === false ||
+      table.cells(row, 'status').some((cell) => statusOf(cell) === 'sold out')
+    if (isSoldOut && units) tell('changed', 'quantity', 'marked as out of stock, so it has 0 units')
+    if (isSoldOut) return 0
+    if (units === undefined && table.has('quantity')) tell('default', 'quantity', 'no quantity')
+    return units
+  }
+
+  /** Where variants have one stock together, each gets its share, so that none is sold twice. */
+  #units(variant: Variant, { head, variants }: Product, tell: Tell): number | undefined {
+    const table = this.#table
+    const cellOf = ({ row }: Variant) => table.cell(row, 'quantity')
+    const isOfParent = /^parent$/i.test(cellOf(variant))
+    const cell = isOfParent ? table.cell(head, 'quantity') : cellOf(variant)
+    if (cell === '' || isPlaceholder(cell)) return undefined
+    const word = isNumber(cell) ? undefined : isInStock(cell)
+    if (word !== undefined) return word ? undefined : 0
+    const units = unitsOf(cell, this.#quantityMark, tell)
+    if (!isOfParent && !isOneRow(variants)) return units
+    const sharers = isOfParent
+      ? variants.filter((one) => cellOf(one) === cellOf(variant))
+      : variants
+    const place = sharers.indexOf(variant)
+    if (place === 0) {
+      const what = isOfParent ? 'quantity' : 'price and quantity'
+      tell('changed', 'quantity', `one ${what} for all variants, so the units are divided`, cell)
+    }
+    return Math.floor(units / sharers.length) + Number(place < units % sharers.length)
+  }
+
+  #condition(row: Row, head: Row, tell: Tell): Offer['condition'] {
+    const table = this.#table
+    const cell = table.cell(row, 'condition') || table.cell(head, 'condition')
+    if (cell === '' || isPlaceholder(cell)) {
+      if (table.has('condition')) tell('default', 'condition', 'no condition')
+      return undefined
+    }
+    const condition = conditionOf(cell, table.layout)
+    // A default would sell as new what may be broken.
+    if (!condition)
+      throw new RefusedRow(`condition must be "new" or "used", not "${excerpt(cell)}"`)
+    if (condition === 'used' && cell.toLowerCase() !== condition) {
+      tell('changed', 'condition', 'condition taken as "used"', cell)
+    }
+    return condition
+  }
+
+  #sku(variant: Variant, { variants }: Product, tell: Tell): string | undefined {
+    const table = this.#table
+    const cell = table.cell(variant.row, 'sku')
+    if (cell === '') return table.isOwn && table.has('sku') ? '' : undefined
+    if (isOneRow(variants)) {
+      // The file does not say which of them belongs to which variant.
+      if (variant === variants[0])
+        tell('changed', 'sku', 'one SKU cell for all variants, dropped', cell)
+      return undefined
+    }
+    if (skuPattern.test(cell) && !isRounded(cell)) return cell
+    const sku = cleanLine(cell, 'sku', tell)
+    if (isRounded(sku)) tell('changed', 'sku', roundedNote('SKU'), cell)
+    else if (skuPattern.test(sku)) return sku
+    else tell('changed', 'sku', 'SKU dropped: it must be 1 to 64 ASCII characters', cell)
+    return undefined
+  }
+}
+
+const isOneRow = (variants: readonly Variant[]): boolean =>
+  variants.length > 1 && variants[0]?.row === variants[1]?.row
+
+/** `4.00638E+12` is what Excel leaves of a long number. */
+const isRounded = (code: string): boolean => /^\d[.,]\d+E\+\d\d$/.test(code)
+const roundedNote = (what: string): string => `${what} dropped: a spreadsheet has rounded it`
+
+const ownDetails = detailNames.filter((name) => !detailRules[name].isShared)
+
+/** `cellsOf` gives the cells that may hold a detail, the best first. */
+export function detailsOf(
+  table: Table,
+  names: readonly DetailName[],
+  cellsOf: (name: DetailName) => readonly string[],
+  tell: Tell,
+): Details {
+  const details: Partial<Record<DetailName, string>> = {}
+  for (const name of names) {
+    if (!table.has(name)) continue
+    const cell = cellsOf(name).find((one) => table.isOwn || !isPlaceholder(one)) ?? ''
+    if (table.isOwn) details[name] = fitDetail(name, cell, tell)
+    else if (isRounded(cell)) tell('changed', name, roundedNote(name), cell)
+    else {
+      const text = fitDetail(name, detailRules[name].isLong ? plainTextOf(cell) : cell, tell)
+      if (text !== '') details[name] = text
+    }
+  }
+  return details
+}

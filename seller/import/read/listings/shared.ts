@@ -1,0 +1,94 @@
+/** Reads what the variants of a listing share: name, category, keywords, pictures and details. */
+import { detailNames, detailRules } from '../../../../common/item-details.ts'
+import type { CatalogueItem, Field, ReadOptions } from '../catalogue.ts'
+import { tableLayout } from '../layouts/tables.ts'
+import type { Report, Tell } from '../report.ts'
+import type { Row, Table } from '../table.ts'
+import {
+  categoryFinder,
+  type FindCategory,
+  fitKeywords,
+  fitPictures,
+  splitAtCommas,
+  splitKeywords,
+  splitPictures,
+} from '../values/lists.ts'
+import type { Product } from './group.ts'
+import { detailsOf } from './offer.ts'
+
+export type Shared = Pick<CatalogueItem, 'category' | 'keywords' | 'pictures' | 'details'>
+
+const sharedDetails = detailNames.filter((name) => detailRules[name].isShared)
+
+export class SharedFields {
+  readonly #table: Table
+  readonly #options: ReadOptions
+  readonly #report: Report
+  readonly #findCategory: FindCategory
+
+  constructor(table: Table, options: ReadOptions, report: Report) {
+    this.#table = table
+    this.#options = options
+    this.#report = report
+    this.#findCategory = categoryFinder(options.categoryNames, !table.layout.hasOwnCategoryIds)
+  }
+
+  read({ head, rows }: Product): Shared {
+    const tell = this.#report.tellAbout(head.line)
+    const cellsOf = (field: Field) => this.#firstCells(rows, field)
+    return {
+      category: this.#category(cellsOf('category'), tell),
+      keywords: this.#keywords(cellsOf('keywords'), tell),
+      pictures: this.#pictures(rows, tell),
+      details: detailsOf(this.#table, sharedDetails, cellsOf, tell),
+    }
+  }
+
+  /** Those of the first row that has any. Rows that say something else are noted. */
+  #firstCells(rows: readonly Row[], field: Field): string[] {
+    const table = this.#table
+    const [first, ...others] = rows.filter((row) => table.filled(row, field) !== undefined)
+    if (first === undefined) return []
+    for (const row of others) {
+      const cell = table.cell(row, field)
+      if (cell === table.cell(first, field)) continue
+      const message = `${field} of a variant dropped: a listing has that of its first row`
+      this.#report.tellAbout(row.line)('changed', field, message, cell)
+    }
+    return table.cells(first, field)
+  }
+
+  #category(cells: readonly string[], tell: Tell): number | undefined {
+    if (!this.#table.has('category')) return undefined
+    const category = cells.map(this.#findCategory).find((one) => one !== undefined)
+    if (category !== undefined) return category
+    tell('default', 'category', cells.length === 0 ? 'no category' : 'unknown category', cells[0])
+    return undefined
+  }
+
+  #keywords(cells: readonly string[], tell: Tell): string[] | undefined {
+    const table = this.#table
+    if (!table.has('keywords') || (cells.length === 0 && !table.isOwn)) return undefined
+    const words = cells.flatMap((cell) => this.#splitKeywords(cell))
+    return fitKeywords(words, this.#options.limits, tell)
+  }
+
+  #splitKeywords(cell: string): string[] {
+    const { layout, isOwn } = this.#table
+    if (isOwn) return splitAtCommas(cell)
+    const column = this.#table.slots('keywords')[0]?.name.toLowerCase() ?? ''
+    const words = splitKeywords(cell, layout === tableLayout && column === 'keywords')
+    if (layout.escapes?.includes('underscores')) return words.map((one) => one.replaceAll('_', ' '))
+    if (!layout.escapes?.includes('facets')) return words
+    return [...new Set(words.map((facet) => facet.slice(facet.indexOf(':') + 1).trim()))]
+  }
+
+  #pictures(rows: readonly Row[], tell: Tell): string[] | undefined {
+    const table = this.#table
+    const all = (['pictures', 'variant pictures'] as const)
+      .flatMap((field) => rows.flatMap((row) => table.cells(row, field)))
+      .flatMap(table.isOwn ? splitAtCommas : splitPictures)
+    const isGiven = all.length > 0 || (table.isOwn && table.has('pictures'))
+    return isGiven ? fitPictures(all, tell) : undefined
+  }
+}

@@ -1,0 +1,130 @@
+/** Finds the header of a sheet, and reads the rows below it that can be items. */
+import {
+  type Column,
+  MissingColumns,
+  type ReadOptions,
+  ROWS_MAX,
+  UnreadableFile,
+} from './catalogue.ts'
+import type { Sheet, SheetRow } from './formats/sheet.ts'
+import { type Header, headerOf, isSameName, labelOf } from './layouts/header.ts'
+import { excerpt, type Report } from './report.ts'
+import { whyMisread, whyNoItem } from './stray-rows.ts'
+import { Table } from './table.ts'
+
+/** Rows that may stand above the header, not counting empty ones. */
+const TITLE_ROWS_MAX = 30
+const COLUMNS_MAX = 2_000
+
+type Found = { readonly table: Table; readonly columns: Column[] }
+
+/** Throws MissingColumns before more than the first rows are read. */
+export async function readTable(
+  sheet: Sheet,
+  options: ReadOptions,
+  report: Report,
+): Promise<Found> {
+  const above: SheetRow[] = []
+  const samples: string[] = []
+  let table: Table | undefined
+  for await (const rows of sheet.rows) {
+    for (const row of rows) {
+      if (table !== undefined) {
+        takeSamples(row, samples)
+        addRow(table, row, sheet.delimiter, report)
+        continue
+      }
+      const header = headerOf(row.cells.slice(0, COLUMNS_MAX), options)
+      if (header.missing.length === 0) table = begin(header, above, options, report)
+      else if (above.push(row) > TITLE_ROWS_MAX) throw missingColumns(above, options)
+    }
+  }
+  if (table === undefined) throw missingColumns(above, options)
+  return { table, columns: columnsOf(table.header, samples) }
+}
+
+function begin(
+  header: Header,
+  above: readonly SheetRow[],
+  { map = {} }: ReadOptions,
+  report: Report,
+): Table {
+  const [repeated] = header.repeated
+  if (repeated !== undefined) {
+    throw new UnreadableFile(
+      `The column "${excerpt(repeated)}" is there twice. Rename one of them.`,
+    )
+  }
+  for (const name of Object.keys(map)) {
+    if (header.names.some((one, place) => isSameName(labelOf(one, place), name))) continue
+    report.note({
+      kind: 'file',
+      message: 'a column that was mapped is not in the file',
+      value: name,
+    })
+  }
+  for (const { line, cells } of above) {
+    report.leaveOut(line, 'above the names of the columns', cells.join(' '))
+  }
+  return new Table(header)
+}
+
+function addRow(table: Table, row: SheetRow, delimiter: string | undefined, report: Report): void {
+  const { line, cells, numbers } = row
+  const reason = whyNoItem(cells, table)
+  const fault = delimiter === undefined ? undefined : whyMisread(row, table.header, delimiter)
+  if (reason !== undefined) report.leaveOut(line, reason, cells.join(' '))
+  else if (fault !== undefined) report.refuse(line, fault)
+  else {
+    const used = table.header.sources.map(({ place, field }) => {
+      const isNumeric = field === 'price' || field === 'regular price' || field === 'quantity'
+      return (isNumeric && numbers?.get(place)) || table.unescaped(cells[place] ?? '', field)
+    })
+    table.rows.push({ line, cells: used })
+  }
+  if (table.rows.length + report.problems.length + report.notes.length > ROWS_MAX) {
+    throw new UnreadableFile(`A file may have at most ${ROWS_MAX} rows. Split it.`)
+  }
+}
+
+function takeSamples({ cells }: SheetRow, samples: string[]): void {
+  for (let place = 0; place < Math.min(cells.length, COLUMNS_MAX); place += 1) {
+    const cell = cells[place]
+    if (!samples[place] && cell) samples[place] = excerpt(cell)
+  }
+}
+
+function columnsOf({ names, sources }: Header, samples: readonly string[]): Column[] {
+  const places = Array.from({ length: Math.max(names.length, samples.length) }, (_, at) => at)
+  return places
+    .filter((place) => names[place] || samples[place])
+    .map((place) => ({
+      name: labelOf(names[place], place),
+      field: sources.find((source) => source.place === place)?.field,
+      sample: samples[place] ?? '',
+    }))
+}
+
+const NAMES_SHOWN_MAX = 12
+
+/** The likeliest header is the row with most known columns, or else the first of the widest. */
+function missingColumns(rows: readonly SheetRow[], options: ReadOptions): MissingColumns {
+  const candidates = rows.map((row) => {
+    const header = headerOf(row.cells.slice(0, COLUMNS_MAX), options)
+    const width = header.names.filter(Boolean).length
+    return { line: row.line, header, width, known: width > 1 ? header.sources.length : 0 }
+  })
+  const widest = Math.max(...candidates.map(({ width }) => width))
+  const best =
+    candidates.find(({ known, width }) => known > 1 || (known > 0 && 2 * width > widest)) ??
+    candidates.find(({ width }) => 2 * width > widest)
+  if (best === undefined) return new MissingColumns('This file is empty.', ['name', 'price'], [])
+  const samples: string[] = []
+  for (const row of rows) if (row.line > best.line) takeSamples(row, samples)
+  const { missing, names } = best.header
+  const shown = names.filter(Boolean).map((name) => `"${excerpt(name)}"`)
+  if (shown.length > NAMES_SHOWN_MAX) shown.splice(NAMES_SHOWN_MAX, Infinity, '…')
+  const lacks = `The file has no column for ${missing.map((field) => `"${field}"`).join(' or ')}.`
+  const message = `${lacks} Line ${best.line} has ${shown.join(', ')}.`
+  return new MissingColumns(message, missing, columnsOf(best.header, samples))
+}

@@ -1,0 +1,76 @@
+/** The rows of a file below its header, and their cells by field. */
+import type { Field } from './catalogue.ts'
+import type { Header, Source } from './layouts/header.ts'
+import type { Layout } from './layouts/layout.ts'
+import { ownLayout } from './layouts/tables.ts'
+import { withoutEntities } from './values/html.ts'
+
+/** It has one cell for each source of the header, so ignored columns take no memory. */
+export type Row = { readonly line: number; readonly cells: readonly string[] }
+
+export type Slot = Source & { readonly at: number }
+
+export class Table {
+  readonly layout: Layout
+  readonly isOwn: boolean
+  readonly header: Header
+  readonly rows: Row[] = []
+  readonly #slots = new Map<Field, Slot[]>()
+
+  constructor(header: Header) {
+    this.header = header
+    this.layout = header.layout
+    this.isOwn = header.layout === ownLayout
+    for (const [at, source] of header.sources.entries()) {
+      this.#slots.set(source.field, [...this.slots(source.field), { ...source, at }])
+    }
+  }
+
+  slots(field: Field): readonly Slot[] {
+    return this.#slots.get(field) ?? []
+  }
+
+  has(field: Field): boolean {
+    return this.#slots.has(field)
+  }
+
+  /** The first column of the field that is filled in this row. */
+  filled(row: Row, field: Field): Slot | undefined {
+    return this.#slots.get(field)?.find(({ at }) => row.cells[at] !== '')
+  }
+
+  /** Empty if the row has no value for the field. */
+  cell(row: Row, field: Field): string {
+    return cellAt(row, this.filled(row, field))
+  }
+
+  /** All values that the row has for the field. */
+  cells(row: Row, field: Field): string[] {
+    return this.slots(field)
+      .map((slot) => cellAt(row, slot))
+      .filter(Boolean)
+  }
+
+  /** A cell's text, without what the platform or a spreadsheet has added to protect it. */
+  unescaped(cell: string, field: Field): string {
+    const text = cell.trim()
+    if (text === '') return text
+    if (this.isOwn) return text.startsWith("'") ? cell.trimStart().slice(1) : text
+    const escapes = this.layout.escapes ?? []
+    const isCode = field === 'sku' || field === 'barcode'
+    const isGuarded = isCode && /^'\d/.test(text)
+    const isFormula = escapes.includes('apostrophe') && /^'[=+\-@]/.test(text)
+    const bare = isGuarded || isFormula ? text.slice(1) : text.replace(/^="([^"]*)"$/, '$1')
+    if (field !== 'description') return escapes.includes('entities') ? withoutEntities(bare) : bare
+    return escapes.includes('backslash n') ? withLineBreaks(bare) : bare
+  }
+}
+
+export function cellAt(row: Row, slot: Slot | undefined): string {
+  return slot === undefined ? '' : (row.cells[slot.at] ?? '')
+}
+
+/** `\n` is a line break, and `\\n` is a backslash and an n. */
+function withLineBreaks(text: string): string {
+  return text.replace(/\n?\\(\\?)n/g, (all, escaped) => (escaped ? all.replace('\\', '') : '\n'))
+}

@@ -1,0 +1,138 @@
+/** Reads prices and quantities as people and programs write them. */
+import { AMOUNT_MAX, formatMoney, QUANTITY_MAX } from '../../../../common/money.ts'
+import { plainDigit } from '../../../../common/unicode.ts'
+import type { DecimalMark } from '../catalogue.ts'
+import { excerpt, RefusedRow, type Tell } from '../report.ts'
+import { currencyName, isCurrencyMark, isOurs } from './currency.ts'
+
+type Written = { readonly isNegative: boolean; readonly digits: string; readonly marks: string[] }
+type Decimal = { readonly whole: string; readonly fraction: string }
+
+export type PriceRules = { readonly currency: string; readonly mark: DecimalMark | undefined }
+
+const CELL_LENGTH_MAX = 60
+/** `1.299` and `1,299`: three decimals, or more than a thousand. */
+export const hasTwoReadings = (digits: string): boolean => /^[1-9]\d{0,2}[.,]\d{3}$/.test(digits)
+
+/** Splits `-$1,299.50` into its sign, its digits and the words around them. */
+function split(cell: string): Written | undefined {
+  if (/^\d{1,15}(\.\d{1,20})?$/.test(cell)) return { isNegative: false, digits: cell, marks: [] }
+  if (cell.length > CELL_LENGTH_MAX) return undefined
+  const text = cell
+    .normalize('NFKC')
+    .replace(/\p{Cf}|^'/gu, '')
+    .replace(/\p{Nd}/gu, plainDigit)
+    .replace(/(?<=\d)[.,][-–—]{1,2}(?!\d)/, '')
+  const match = /^(\D*?)((?:(?<!\p{L})[.,])?\d(?:[\d.,'’ ]*\d)?(?:e[+-]?\d\d?)?)\.?(\D*)$/iu.exec(
+    text,
+  )
+  if (match === null) return undefined
+  const [, before = '', digits = '', after = ''] = match
+  const isNegative = /[-−–(]/.test(before) || /^\s*[-−]/.test(after)
+  const marks = [before, after].map((side) => side.replace(/[-−–+()]/g, '').trim()).filter(Boolean)
+  return { isNegative, marks, digits: /e/i.test(digits) ? withoutExponent(digits) : digits }
+}
+
+function withoutExponent(digits: string): string {
+  return Number(digits.replace(',', '.')).toFixed(6)
+}
+
+const readings = {
+  '.': /^(\d*|[1-9]\d{0,2}([,'’ ])(?:\d{3}\2|\d\d,)*\d{3})(?:\.(\d+))?$/,
+  ',': /^(\d*|[1-9]\d{0,2}([.'’ ])(?:\d{3}\2)*\d{3})(?:,(\d+))?$/,
+}
+
+function readWith(mark: DecimalMark, digits: string): Decimal | undefined {
+  const match = readings[mark].exec(digits)
+  if (match === null) return undefined
+  return { whole: (match[1] ?? '').replace(/\D/g, ''), fraction: match[3] ?? '' }
+}
+
+/** The decimal mark of a column, if some cells have only one reading and all of those agree. */
+export function decimalMarkOf(cells: Iterable<string>): DecimalMark | undefined {
+  const seen = new Set<DecimalMark>()
+  for (const cell of cells) {
+    const digits = split(cell)?.digits ?? ''
+    const [dot, comma] = [readings['.'].test(digits), readings[','].test(digits)]
+    if (dot !== comma) seen.add(dot ? '.' : ',')
+  }
+  return seen.size === 1 ? [...seen][0] : undefined
+}
+
+function decimalOf(what: string, digits: string, mark: DecimalMark | undefined) {
+  if (!hasTwoReadings(digits)) return readWith('.', digits) ?? readWith(',', digits)
+  if (mark !== undefined) return readWith(mark, digits)
+  const [thousands, decimals] = [digits.replace(/\D/, ''), Number(digits.replace(',', '.'))]
+  throw new RefusedRow(
+    `${what} ${digits} may mean ${thousands} or ${decimals}. Write it without a separator for thousands, or choose the decimal mark`,
+  )
+}
+
+export function requireCurrency(mark: string, currency: string): void {
+  if (isOurs(mark, currency)) return
+  const theirs = excerpt(currencyName(mark))
+  throw new RefusedRow(`price is in ${theirs}, but this marketplace sells in ${currency}`)
+}
+
+/** In minor units. It may be 0 or less. Throws RefusedRow. */
+export function amountOf(cell: string, { currency, mark }: PriceRules, tell: Tell): number {
+  const written = split(cell)
+  const notANumber = () =>
+    new RefusedRow(`price must be an amount such as 1299.50, not "${excerpt(cell)}"`)
+  if (written === undefined || !written.marks.every(isCurrencyMark)) throw notANumber()
+  for (const one of written.marks) requireCurrency(one, currency)
+  const places = decimalPlacesOf(currency)
+  const { digits } = written
+  const decimal = decimalOf('price', digits, mark ?? markByCurrency(digits, places))
+  if (decimal === undefined) throw notANumber()
+  const fraction = decimal.fraction.padEnd(places, '0')
+  const excess = fraction.slice(places)
+  const roundsUp = excess >= '5'
+  const amount = Number(decimal.whole + fraction.slice(0, places)) + Number(roundsUp)
+  if (/[1-9]/.test(excess)) {
+    // To round a thousand down to one would cost the seller dearly.
+    if (hasTwoReadings(digits) || places === 0) {
+      throw new RefusedRow(`price ${digits} has more decimals than ${currency} has`)
+    }
+    tell('changed', 'price', `price rounded to ${places} decimals`, cell)
+  }
+  if (amount > AMOUNT_MAX) {
+    throw new RefusedRow(`price must be at most ${formatMoney({ amount: AMOUNT_MAX, currency })}`)
+  }
+  return written.isNegative ? -amount : amount
+}
+
+/** Yen have no decimals, so `1,800` has one reading. Dinars have three, so `1.250` is usual. */
+function markByCurrency(digits: string, places: number): DecimalMark | undefined {
+  if (places === 0 && digits.includes(',')) return '.'
+  if (places === 0 && !digits.endsWith('.000')) return ','
+  return places === 3 && digits.includes('.') ? '.' : undefined
+}
+
+function decimalPlacesOf(currency: string): number {
+  return /\.(\d+)/.exec(formatMoney({ amount: 0, currency }))?.[1]?.length ?? 0
+}
+
+const unitWords = /^(x|pcs?|pieces?|units?|items?|ea|each|in stock|left|stk|st|stück)\.?$/i
+
+/** Throws RefusedRow. */
+export function unitsOf(cell: string, mark: DecimalMark | undefined, tell: Tell): number {
+  const written = split(cell)
+  const isCount = written?.marks.every((word) => unitWords.test(word))
+  const decimal = written && isCount ? decimalOf('quantity', written.digits, mark) : undefined
+  if (decimal === undefined || /[1-9]/.test(decimal.fraction)) {
+    throw new RefusedRow(`quantity must be a whole number, not "${excerpt(cell)}"`)
+  }
+  const units = Number(decimal.whole)
+  if (written?.isNegative && units > 0) {
+    tell('changed', 'quantity', 'negative quantity taken as 0', cell)
+    return 0
+  }
+  if (units > QUANTITY_MAX) tell('changed', 'quantity', `quantity cut to ${QUANTITY_MAX}`, cell)
+  return Math.min(units, QUANTITY_MAX)
+}
+
+/** Whether a cell is a number, with or without a currency or a unit. */
+export function isNumber(cell: string): boolean {
+  return split(cell)?.marks.every((word) => isCurrencyMark(word) || unitWords.test(word)) ?? false
+}
