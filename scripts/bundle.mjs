@@ -66,7 +66,7 @@ const programs = build({
   format: 'esm',
   target: 'node20',
   // Native code, and what few processes ever load.
-  external: ['@node-rs/argon2', 'pg-native', '@inquirer/prompts', '@grpc/reflection'],
+  external: ['@node-rs/argon2', 'sharp', 'pg-native', '@inquirer/prompts', '@grpc/reflection'],
   // For CommonJS packages.
   banner: {
     js: `const require = process.getBuiltinModule('module').createRequire(import.meta.url);
