@@ -1,5 +1,4 @@
 /** What sellers do at their desk. */
-import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { createSellerClient } from '../../../seller/api.ts'
@@ -16,14 +15,6 @@ const photo = `(() => {
   }
   return canvas.toDataURL('image/jpeg', 0.95).split(',')[1]
 })()`
-
-function drop(page: Page, text: string): Promise<unknown> {
-  return page.evaluate(`(() => {
-    const dataTransfer = new DataTransfer()
-    dataTransfer.items.add(new File([${JSON.stringify(text)}], 'spring.csv'))
-    document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
-  })()`)
-}
 
 export function deskTests(visit: () => Visit): void {
   async function openDesk(name = '') {
@@ -90,9 +81,9 @@ export function deskTests(visit: () => Visit): void {
 
   it('changes price and units in place, without undoing what happens meanwhile', async () => {
     const { page, client } = await openDesk()
-    await drop(page, 'name,category,price,quantity\nOak Stool,3,40,10')
-    await press(page, 'Put up 1 item')
-    await follow(page, 'See your items')
+    const stool = { name: 'Oak Stool', category: 3, keywords: [], condition: 'new' } as const
+    await client.createItem({ ...stool, price: { amount: 4_000, currency: 'USD' }, quantity: 10 })
+    await page.reload()
     const stock = async () => (await client.listItems()).items
     const [price, units] = [page.getByLabel(/Price .* of/), page.getByLabel('Units of')]
     await price.fill('cheap')
@@ -114,50 +105,6 @@ export function deskTests(visit: () => Visit): void {
     await press(page, /^Remove .Oak Stool/)
     await press(page, 'Remove it')
     await see(page, 'You have no items yet')
-  })
-
-  it('checks a dropped file line by line, and undoes the import, but no earlier one', async () => {
-    const { page, client } = await openDesk()
-    const names = async () => (await client.listItems()).items.map(({ name }) => name)
-    await follow(page, 'Sales')
-    await see(page, 'Nothing is sold yet')
-    await look(page, 'desk-sales-empty')
-    await follow(page, 'Import')
-    await see(page, 'Drop a CSV file here')
-    await look(page, 'desk-import-empty')
-    await drop(page, 'name,category,price,colour\nRake,5,12,green')
-    await press(page, 'Ignore the other columns')
-    await press(page, 'Put up 1 item')
-    await see(page, 'has put up 1 item.')
-    const many = Array.from({ length: 600 }, (_, number) => `Seed packet ${number};5;1,50;`)
-    const lines = [
-      'name;category;price;keywords',
-      'Rake;5;12;',
-      'Hoe;500;9;',
-      'Spade;5;free;',
-      'Fork;5;9;gardenfork',
-      ...many,
-    ]
-    await drop(page, lines.join('\r\n'))
-    await see(page, '601 lines can be put up. 3 lines will be left out.')
-    const wrong = await page.getByRole('row').filter({ hasText: 'Wrong' }).allTextContents()
-    expect(wrong).toEqual([
-      '3WrongCategory must be an integer from 0 to 99.',
-      expect.stringMatching(/^4WrongPrice must be/),
-      expect.stringMatching(/^5WrongKeyword "gardenfork" must be/),
-    ])
-    expect(await names()).toEqual(['Rake'])
-    await press(page, 'Put up 601 items')
-    await see(page, 'has put up 600 items. 1 line had been imported before.')
-    await page.reload()
-    await press(page, 'Undo')
-    await see(page, 'The import is undone')
-    expect(await names()).toEqual(['Rake'])
-    await drop(page, lines.slice(0, 8).join('\n'))
-    await see(page, '4 lines can be put up.')
-    await look(page, 'desk-import')
-    await press(page, 'Put up 4 items')
-    await see(page, 'has put up 3 items.')
   })
 
   it('shows a demo seller its items', async () => {
