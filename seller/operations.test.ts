@@ -148,7 +148,7 @@ describe('creating an item', () => {
     const headers = { 'content-type': 'application/json' }
     const malformed = await http.post('/v1/items', '{"name":', { headers })
     expect([malformed.status, malformed.data.code]).toEqual([400, 'MALFORMED_BODY'])
-    const large = await http.post('/v1/items', { ...good, name: 'x'.repeat(8_192) })
+    const large = await http.post('/v1/items', { ...good, name: 'x'.repeat(128 * 1_024) })
     expect([large.status, large.data.code]).toEqual([413, 'BODY_TOO_LARGE'])
   })
 
@@ -431,11 +431,16 @@ describe('the documentation', () => {
     const { data } = await http.get('/openapi.json')
     expect(Object.keys(data.paths).sort()).toEqual([
       '/v1/accounts',
+      '/v1/catalogue',
+      '/v1/categories',
+      '/v1/item-limits',
       '/v1/items',
       '/v1/items/batch',
+      '/v1/items/edits',
       '/v1/items/removals',
       '/v1/items/{id}',
       '/v1/items/{id}/picture',
+      '/v1/items/{id}/pictures',
       '/v1/items/{id}/units',
       '/v1/me',
       '/v1/me/password',
@@ -461,6 +466,7 @@ describe('the documentation', () => {
 
   it('has valid examples of all bodies', async () => {
     expect(await sendExamples(await sellerServer(goneGroups()))).toEqual([
+      'addPicture 503',
       'changePassword 503',
       'changePrice 503',
       'changeStore 503',
@@ -468,6 +474,7 @@ describe('the documentation', () => {
       'createAccount 503',
       'createItem 503',
       'createItems 503',
+      'editItems 503',
       'endOrder 503',
       'logIn 503',
       'openStore 503',

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../application.ts'
 import { items } from '../tables.ts'
-import type { CommandOf, Offer } from './commands.ts'
+import type { CommandOf, Offer, OfferedItem } from './commands.ts'
 import { catalogues, offers } from './tables.ts'
 
 const camera: Offer = { name: 'Camera', keywords: [], condition: 'new', price: 900, quantity: 3 }
@@ -24,10 +24,14 @@ function follow() {
     step({ changes: [{ itemId, offer: { ...camera, ...more } }] })
   const copies = () =>
     tables.all(items).map(({ name, price, quantity }) => `${quantity} ${name} ${price}`)
-  return { step, offer, copies }
+  const whole = (itemId: string, more: Partial<OfferedItem> = {}) => {
+    const item = { ...camera, category: 3, details: {}, pictures: [], ...more }
+    return step({ changes: [{ itemId, item }], editsCopies: true })
+  }
+  return { tables, step, offer, whole, copies }
 }
 
-it('prices and units follow, but other goods under the same id get a copy of their own', async () => {
+it('in steps of version 9, prices and units follow, but other goods under the same id get a copy of their own', async () => {
   const { offer, copies } = follow()
   await offer('3-1')
   await offer('3-1', { price: 800, quantity: 2 })
@@ -44,6 +48,31 @@ it('neither many names nor long ones take more room than a partner is given', as
     await wordy.offer(`3-${n}`, { name: 'x'.repeat(200) })
   }
   expect([renaming.copies().length, wordy.copies().length]).toEqual([5, 2])
+})
+
+it('edits change a copy, count as renames, and take no more room', async () => {
+  const { tables, whole, copies } = follow()
+  for (let n = 1; n <= 30; n += 1) await whole('3-1', { name: `Camera ${n}` })
+  await whole('3-1', { name: 'Camera 30', details: { description: 'Sharp' }, price: 800 })
+  await whole('3-2')
+  expect(copies()).toEqual(['3 Camera 30 800', '3 Camera 900'])
+  expect(tables.all(items)[0]?.renamed).toEqual({ count: 29, from: 'Camera 29' })
+  expect(tables.all(catalogues)).toMatchObject([{ copies: 2, for_sale: 2 }])
+})
+
+it('copies cannot grow beyond the room that a partner is given', async () => {
+  const { whole, copies } = follow()
+  for (const id of ['3-1', '3-2']) await whole(id)
+  for (const id of ['3-1', '3-2']) await whole(id, { details: { description: 'x'.repeat(9_000) } })
+  expect(copies()).toEqual(['3 Camera 900', '0 Camera 900'])
+})
+
+it('a catalogue that was loaded without details is due to be loaded again', async () => {
+  const { step, offer } = follow()
+  await offer('3-1')
+  expect(await step({ editsCopies: true })).toMatchObject({ value: { details: 'due' } })
+  await step({ editsCopies: true, startsOver: true })
+  expect(await step({ editsCopies: true })).toMatchObject({ value: { details: 'taken' } })
 })
 
 it('a load that begins anew withdraws what it has not named, once it is complete', async () => {

@@ -92,7 +92,7 @@ function itemFields({ currency, itemLimits }: ItemRules) {
     }),
     category: field.category,
     keywords: listOf(field.text(1, keywordLengthMax), keywordsMax, 'keywords').meta({
-      examples: [['red', 'running shoe']],
+      examples: [['red', 'shoe']],
     }),
     condition: field.condition,
     price: field.price(currency),

@@ -44,7 +44,9 @@ beforeAll(async () => {
     RATE_LIMIT_WINDOW_SECONDS: '600',
     RATE_LIMIT_PER_SECOND: String(callsPerSecond),
     ARGON2_MEMORY_KIB: '1024',
-    ITEM_NAME_MAX: '200',
+    ITEM_NAME_MAX: '32',
+    KEYWORDS_MAX: '5',
+    KEYWORD_LENGTH_MAX: '8',
     SESSIONS_MAX: String(sessionsMax),
     ITEMS_MAX: String(itemsMax),
     TRUSTED_PROXIES: '127.0.1.0/24',
@@ -119,16 +121,21 @@ it('an unused session expires with its cart, a used one does not [S5, C5]', asyn
   expect((await (await buyerAgain(cluster.report, username)).cart()).lines).toEqual([])
 })
 
-it('ITEM_NAME_MAX allows longer names, which can be bought and sold [I9]', async () => {
+it('settings lower the limits of names and keywords [I9]', async () => {
   const seller = await newSeller(cluster.report)
-  const name = `Size 42 ${'👟'.repeat(192)}`
-  expect(await codeOf(putUp(seller, { name: `${name}x` }))).toBe('INVALID_ARGUMENT')
-  const item = await putUp(seller, { name })
-  const buyer = await newBuyer(cluster.report)
-  await buyer.addToCart(item.id, 1)
-  const purchase = await buyCart(buyer)
-  expect(purchase).toMatchObject({ state: 'completed', lines: [{ name }] })
-  expect((await seller.listSales()).items).toMatchObject([{ name }])
+  const longest = { name: 'x'.repeat(32), keywords: Array(5).fill('x'.repeat(8)) }
+  const { id } = await putUp(seller, longest)
+  const variant = { name: longest.name, handle: 'x', options: [{ name: 'Size', value: 'S' }] }
+  const beyond = [
+    { name: 'x'.repeat(33) },
+    { keywords: Array(6).fill('x') },
+    { keywords: ['x'.repeat(9)] },
+    variant,
+  ]
+  for (const change of beyond) {
+    expect(await codeOf(putUp(seller, change))).toBe('INVALID_ARGUMENT')
+    expect(await codeOf(seller.editItem(id, change))).toBe('INVALID_ARGUMENT')
+  }
 })
 
 it('a login beyond SESSIONS_MAX ends the session that has been idle longest [S11]', async () => {

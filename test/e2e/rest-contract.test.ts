@@ -8,7 +8,7 @@ import { accountContract } from './contract/accounts.ts'
 import { everyOperationContract } from './contract/every.ts'
 import { itemContract } from './contract/items.ts'
 import { idleSeconds, limits, type Market, openMarket } from './contract/market.ts'
-import { outageContract } from './contract/outages.ts'
+import { needNoGroup, outageContract } from './contract/outages.ts'
 import { purchaseContract } from './contract/purchases.ts'
 import { repeatContract } from './contract/repeats.ts'
 import { storeContract } from './contract/stores.ts'
@@ -65,6 +65,15 @@ const notHere = [
   'createItems 409 QUANTITY_LIMIT',
   // Only for a seller with many pictures: see the rules of pictures (I15).
   'setPicture 409 QUANTITY_LIMIT',
+  'changePrice 409 QUANTITY_LIMIT',
+  // Only for large listings, and for items in stores: see db-products/apply/listings.test.ts.
+  'editItems 409 QUANTITY_LIMIT',
+  'changePrice 409 TOO_FEW_UNITS',
+  // Not for these, which ask no database. Both roles have the first.
+  ...['listCategories', ...needNoGroup].flatMap((id) => [
+    `${id} 503 UNAVAILABLE`,
+    `${id} 504 DEADLINE_EXCEEDED`,
+  ]),
   // Only for a store with 5,000 different items.
   'setStock 409 QUANTITY_LIMIT',
 ]

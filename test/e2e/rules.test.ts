@@ -8,6 +8,7 @@ import { differences } from './databases.ts'
 import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
 import { itemRules, searchRules } from './rules/items.ts'
+import { editRules, listingRules } from './rules/listings.ts'
 import { pictureRules, shelfRules } from './rules/pictures.ts'
 import { purchaseRules } from './rules/purchases.ts'
 import { repeatRules } from './rules/repeats.ts'
@@ -31,6 +32,8 @@ const here = (): TestCluster => cluster
 describe('accounts and sessions', () => accountRules(here))
 describe('the holder of an account', () => sessionRules(here))
 describe('items', () => itemRules(here))
+describe('an edit', () => editRules(here))
+describe('a listing', () => listingRules(here))
 describe('pictures', () => pictureRules(here))
 describe('what is on the shelves', () => shelfRules(here))
 describe('search', () => searchRules(here))

@@ -44,6 +44,18 @@ export const productsRefusals: Refusals = {
   createItem: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
   changePrice: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'IDEMPOTENCY_MISMATCH'],
   createItems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+  createDetailedItem: ['ID_TAKEN', 'QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+  editItem: [
+    'ITEM_NOT_FOUND',
+    'VERSION_MISMATCH',
+    'IDEMPOTENCY_MISMATCH',
+    'ID_TAKEN',
+    'TOO_FEW_UNITS',
+    'QUANTITY_LIMIT',
+  ],
+  editItems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
+  addPicture: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'IDEMPOTENCY_MISMATCH', 'QUANTITY_LIMIT'],
+  listCatalogue: ['TOO_BROAD'],
   changeUnits: [
     'ITEM_NOT_FOUND',
     'VERSION_MISMATCH',
@@ -102,7 +114,7 @@ export const amongDrivers: readonly ErrorCode[] = [
 ]
 
 /** Codes that only the portals get. */
-export const forPortals: readonly ErrorCode[] = ['CLIENT_NOT_FOUND', 'ID_TAKEN']
+export const forPortals: readonly ErrorCode[] = ['CLIENT_NOT_FOUND']
 
 /** Codes that no REST operation returns, and why. */
 export const neverToClients: Readonly<Partial<Record<ErrorCode, string>>> = {

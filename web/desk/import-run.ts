@@ -1,7 +1,8 @@
 /** Puts up the lines of a checked file, and takes them back. */
 import { sha256 } from '@noble/hashes/sha2.js'
 import { signal } from '@preact/signals'
-import type { BatchItem, BatchResult } from '../../seller/bodies.ts'
+import type { ItemRequest as BatchItem } from '../../seller/api.ts'
+import type { BatchResult } from '../../seller/bodies.ts'
 import type { Line } from '../../seller/import/csv.ts'
 import { sendItems } from '../../seller/import/send.ts'
 import { batchLimits } from '../../shop/batch-limits.ts'

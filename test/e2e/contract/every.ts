@@ -18,14 +18,21 @@ export function everyOperationContract(market: () => Market): void {
     const padded = (sizeBytes: number) => withBody(`{"a":"${'x'.repeat(sizeBytes - 8)}"}`)
     expect(await outcomesOf(padded(8_192))).toEqual(invalid)
     const limitsKib: Record<string, number> = {
+      createItem: 128,
       createItems: 128,
+      editItems: 128,
+      changePrice: 128,
+      addPicture: 384,
       removeItems: 128,
       setPicture: 384,
       removePicture: 384,
       sendReports: 256,
     }
-    const tooLarge = (options: CallOptions, { id }: Sided) =>
-      padded((limitsKib[id] ?? 8) * 1_024 + 1)(options)
+    // The limit belongs to the path, whatever the method is.
+    const ofSellers: Record<string, number> = { listItems: 128, showItem: 128 }
+    const limitKib = ({ id, call }: Sided) =>
+      limitsKib[id] ?? (call === market().sell ? ofSellers[id] : undefined) ?? 8
+    const tooLarge = (options: CallOptions, of: Sided) => padded(limitKib(of) * 1_024 + 1)(options)
     expect(await outcomesOf(tooLarge)).toEqual(new Set(['413 BODY_TOO_LARGE']))
     const headers = { 'Content-Type': 'text/plain' }
     const inText = (options: CallOptions) => ({ ...options, body: '{}', headers })

@@ -26,11 +26,41 @@ export function itemContract(market: () => Market): void {
     expect(await statusOf(sell('changeUnits', { ...ifMatch, body: { change: 1 } }))).toBe(412)
     const picture = { body: { base64: png('red') } }
     expect(await statusOf(sell('setPicture', { ...ifMatch, ...picture }))).toBe(412)
+    expect(await statusOf(sell('addPicture', { ...ifMatch, ...picture }))).toBe(412)
     expect(await statusOf(sell('removePicture', ifMatch))).toBe(412)
     expect((await sell('setPicture', { params, ...picture })).body.picture).toMatch(/^\/pictures/)
     expect((await sell('removePicture', { params })).body.picture).toBeUndefined()
     expect(await statusOf(sell('changeUnits', { params, body: { change: 2 } }))).toBe(200)
     expect(await statusOf(sell('changeUnits', { params, body: { change: -1_000 } }))).toBe(409)
+  })
+
+  it('have details, variants and several pictures, which can be edited', async () => {
+    const { sell, buy, seller } = market()
+    const { token } = await newSession(seller)
+    const variant = { ...lamp, description: 'Bright.', barcode: '42', handle: 'lamp' }
+    const put = (value: string) => {
+      const body = { ...variant, sku: value, options: [{ name: 'Size', value }] }
+      return sell('createItem', { token, body })
+    }
+    const params = { id: (await put('S')).body.id }
+    await put('L')
+    expect(await statusOf(put('L'))).toBe(409)
+    expect(await statusOf(sell('changePrice', { token, params, body: { sku: 'L' } }))).toBe(409)
+    const add = (n: number) => sell('addPicture', { token, params, body: { base64: png(`${n}`) } })
+    for (let n = 1; n <= 8; n += 1) await add(n)
+    expect(await statusOf(add(9))).toBe(409)
+    const edits = [{ ...params, name: 'Lantern' }, { id: '1-999999' }]
+    expect((await sell('editItems', { token, body: { edits } })).body.results).toMatchObject([
+      { status: 'edited' },
+      { status: 'invalid' },
+    ])
+    expect((await buy('showItem', { params })).body.variants).toHaveLength(2)
+    expect((await sell('listCatalogue', { token })).body.items).toHaveLength(2)
+    expect((await sell('listChanges', { token })).body.items).toHaveLength(2)
+    expect((await sell('showItemLimits')).body.keywordsMax).toBe(20)
+    for (const call of [sell, buy]) {
+      expect((await call('listCategories')).body.items).toContainEqual({ id: 3, name: 'Kitchen' })
+    }
   })
 
   it('that do not exist, or belong to another seller, are not found', async () => {
@@ -43,6 +73,7 @@ export function itemContract(market: () => Market): void {
       sell('changePrice', { ...mine, body }),
       sell('changeUnits', { ...mine, body: { change: 1 } }),
       sell('setPicture', { ...mine, body: { base64: png('red') } }),
+      sell('addPicture', { ...mine, body: { base64: png('red') } }),
       sell('removePicture', mine),
       buy('showItem', { params: { id: '1-999999' } }),
       buy('addToCart', { body: { itemId: '1-999999', quantity: 1 } }),

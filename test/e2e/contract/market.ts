@@ -63,6 +63,8 @@ export async function openMarket(cluster: TestCluster) {
     endSession: () => ({ params: { id: '5f2b9c0de1a47386' } }),
     createItem: () => ({ body: lamp }),
     createItems: () => ({ body: { items: [lamp] } }),
+    editItems: () => ({ body: { edits: [{ id: itemId, price: usd(4_490) }] } }),
+    addPicture: () => ({ params: { id: itemId }, body: { base64: png('red') } }),
     showItem: () => ({ params: { id: itemId } }),
     changePrice: () => ({ params: { id: itemId }, body: { price: usd(4_490) } }),
     changeUnits: () => ({ params: { id: itemId }, body: { change: 1 } }),

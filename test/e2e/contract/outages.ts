@@ -12,6 +12,8 @@ const expiredSql = `SELECT count(*) AS count FROM state.sessions, state.group_ti
 
 const noAnswer = ['503 UNAVAILABLE', '504 DEADLINE_EXCEEDED']
 
+export const needNoGroup = ['listCategories', 'showItemLimits']
+
 export function outageContract(market: () => Market): void {
   const customers = [0, 1, 2].map((id) => `customers-${id}`)
   const products = [0, 1, 2].map((id) => `products-${id}`)
@@ -43,6 +45,7 @@ export function outageContract(market: () => Market): void {
   const operationsOf = (who: 'tills' | 'people'): Sided[] =>
     market()
       .operations()
+      .filter(({ id }) => !needNoGroup.includes(id))
       .filter(({ id }) => (id === 'sendReports') === (who === 'tills'))
   /** A purchase that begins in the first test and is answered in the third. */
   let accepted: Promise<Answer> | undefined
@@ -130,6 +133,7 @@ export function outageContract(market: () => Market): void {
       // A search needs no SQL for the newest item.
       expect(await statusOf(buy('searchItems', { query: 'limit=1' }))).toBe(200)
       expect(outcomeOf(await sell('listItems'))).toBe('422 TOO_BROAD')
+      expect(outcomeOf(await sell('listCatalogue'))).toBe('422 TOO_BROAD')
       // All replicas still count as well.
       expect(await statusOf(sell('showRating'))).toBe(200)
     })

@@ -42,6 +42,18 @@ export function repeatContract(market: () => Market): void {
         { params, body: { base64: png('red') } },
         { params, body: { base64: png('blue') } },
       ],
+      [
+        sell,
+        'addPicture',
+        { params, body: { base64: png('red') } },
+        { params, body: { base64: png('blue') } },
+      ],
+      [
+        sell,
+        'editItems',
+        { body: { edits: [{ id: itemId, barcode: '1' }] } },
+        { body: { edits: [{ id: itemId, barcode: '2' }] } },
+      ],
       [sell, 'removePicture', { params }, { params, headers: { 'If-Match': '"1"' } }],
       [sell, 'removeItems', { body: { ids: ['1-999998'] } }, { body: { ids: ['1-999999'] } }],
       [buy, 'addToCart', { body: { itemId, quantity: 2 } }, { body: { itemId, quantity: 1 } }],

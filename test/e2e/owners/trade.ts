@@ -56,6 +56,28 @@ export function tradeTests(three: () => Three): void {
     await until(async () => (await found(sud)).length === 0, 'it has disappeared')
   })
 
+  it('listings travel whole, and an edit changes the copy that carts have [U1, C14]', async () => {
+    const { sud, nord } = three()
+    const variant = (value: string) => ({ handle: 'shirt', options: [{ name: 'Size', value }] })
+    const keywords = ['waterproof', 'gift for her']
+    const details = { description: 'Linen\n\nCool', barcode: '42', keywords }
+    const item = await nord.offer({ ...variant('S'), ...details })
+    await nord.offer(variant('L'))
+    const buyer = await buyerWith(sud, [item])
+    const [{ itemId: copyId = '' } = {}] = (await buyer.cart()).lines
+    const copy = () => sud.visitor.getItem(copyId)
+    await until(async () => (await copy()).variants?.length === 2)
+    expect(await copy()).toMatchObject({ description: details.description, keywords })
+    expect(await copy()).not.toHaveProperty('barcode')
+    await nord.sellers[0].editItem(item.id, { name: 'Tunic', category: 6 })
+    // Whether or not the copy has followed by now.
+    await expect(buyCart(buyer)).rejects.toMatchObject({ code: 'PRICE_CHANGED' })
+    await until(async () => (await copy()).name === 'Tunic, S')
+    expect(await copy()).toMatchObject({ category: 6, listing: { name: 'Tunic' } })
+    await buyer.acceptPrices(await buyer.cart())
+    expect((await buyCart(buyer)).lines).toMatchObject([{ name: 'Tunic, S', soldBy: 'nord' }])
+  })
+
   it('one cart buys at three marketplaces and in four groups, with one charge [U4]', async () => {
     const { sud, nord, est } = three()
     const offers = [

@@ -72,11 +72,12 @@ export function itemRules(cluster: () => TestCluster): void {
 
   it('an item’s fields have bounds; a refusal names the field [I2, M1, M2, M3]', async () => {
     const seller = await newSeller(report())
-    const same = { ...lamp, name: 'x'.repeat(32) }
+    const same = { ...lamp, name: 'x'.repeat(200) }
     const bounds: Partial<ItemRequest>[] = [
       { keywords: [], category: 0, quantity: 0, price: usd(1), condition: 'used' },
       {
-        keywords: Array(5).fill('👍'.repeat(8)),
+        keywords: Array(20).fill('👍'.repeat(40)),
+        description: '👍'.repeat(10_000),
         category: 99,
         quantity: 1_000_000,
         price: usd(10 ** 12),
@@ -88,12 +89,15 @@ export function itemRules(cluster: () => TestCluster): void {
     }
     const beyond: object[] = [
       { name: '' },
-      { name: 'x'.repeat(33) },
+      { name: 'x'.repeat(201) },
       { category: -1 },
       { category: 100 },
       { category: 1.5 },
-      { keywords: Array(6).fill('a') },
-      { keywords: ['x'.repeat(9)] },
+      { keywords: Array(21).fill('a') },
+      { keywords: ['x'.repeat(41)] },
+      { description: 'x'.repeat(10_001) },
+      { description: 'a\u202eb' },
+      { options: [{ name: 'Size', value: 'S' }] },
       { keywords: [''] },
       { condition: 'broken' },
       { quantity: -1 },

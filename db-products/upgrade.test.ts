@@ -1,0 +1,45 @@
+/** What a group of data version 9 gets of the commands of this version. */
+import { expect, it } from 'vitest'
+import { inGroupVersion } from '../replication/state-machine/versions.ts'
+import type { ProductsCommand } from './commands/command.ts'
+import { createItem, createItems, editItem } from './commands/items.ts'
+import { translations } from './upgrade.ts'
+
+function inVersion9(body: ProductsCommand): unknown {
+  const request = { requestId: 'a', fingerprint: '', retention: 'day', submittedAtMs: 1 } as const
+  return JSON.parse(JSON.stringify(inGroupVersion({ request, body }, 9, { translations }).body))
+}
+
+const fields = { name: 'Lamp', category: 4, keywords: ['desk'], quantity: 5 }
+const stored = { ...fields, condition: 'new', price: 900 }
+const message = {
+  ...{ ...fields, condition: 'NEW', price: { amount: 900, currency: 'USD' } },
+  ...{ details: {}, sku: '', handle: '', options: [], countId: '' },
+}
+const seller = { sellerId: 1, itemsMax: 0, nameMax: 200 }
+
+it('an item without new fields is put up exactly as version 9 does it', () => {
+  const one = createItem('USD').parse({ ...seller, ...message })
+  expect(inVersion9(one)).toEqual({ type: 'createItem', sellerId: 1, itemsMax: 0, ...stored })
+  const batch = createItems('USD').parse({ ...seller, items: [{ ...message, sku: 'A' }] })
+  expect(inVersion9(batch)).toEqual({
+    ...{ type: 'createItems', sellerId: 1, itemsMax: 0 },
+    items: [{ ...stored, sku: 'A' }],
+  })
+})
+
+it.each([
+  { details: { description: 'Bright' } },
+  { sku: 'A' },
+  { handle: 'lamp' },
+  { keywords: ['waterproof'] },
+])('an item with %o waits for the upgrade, so that nothing is dropped', (more) => {
+  const command = createItem('USD').parse({ ...seller, ...message, ...more })
+  expect(() => inVersion9(command)).toThrow('as soon as all replicas run the new version')
+})
+
+it('so does an edit', () => {
+  const edit = { itemId: '4-1', name: 'Lantern' }
+  const command = editItem('USD').parse({ ...seller, picturesMaxBytes: 0, ifVersion: 0, edit })
+  expect(() => inVersion9(command)).toThrow('as soon as all replicas run the new version')
+})
