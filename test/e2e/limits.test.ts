@@ -10,7 +10,6 @@ import { until } from '../until.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { withDatabase } from './databases.ts'
 import {
-  buyCart,
   decliningCard,
   goodCard,
   newBuyer,
