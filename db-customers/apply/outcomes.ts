@@ -1,20 +1,50 @@
 /**
  * The values that commands return when they succeed. They are stored with the request id and sent
- * to callers, so they are JSON and contain no password hash.
+ * to callers, so they are JSON, list their columns, and contain no password hash.
  */
+import { columnsOf } from '../../replication/state-machine/results.ts'
 import type { AccountRow, CartLine, PurchaseExtras, PurchaseRow, SessionRow } from '../tables.ts'
 
+const accountColumns = [
+  'role',
+  'id',
+  'username',
+  'username_key',
+  'name',
+  'items_purchased',
+  'created_at_ms',
+] as const
+
 /** Without the tier if it is `standard`. During an upgrade, all replicas must store the same. */
-export type AccountView = Omit<AccountRow, 'password_hash' | 'tier'> &
+export type AccountView = Pick<AccountRow, (typeof accountColumns)[number]> &
   Partial<Pick<AccountRow, 'tier'>>
 
 export function accountView(account: AccountRow): AccountView {
-  const { password_hash: _, tier, ...view } = account
-  return tier === 'standard' ? view : { ...view, tier }
+  const { tier } = account
+  return { ...columnsOf(account, accountColumns), ...(tier !== 'standard' && { tier }) }
 }
 
+const purchaseColumns = [
+  'id',
+  'serial',
+  'buyer_id',
+  'token_hash',
+  'state',
+  'lines',
+  'total',
+  'card_last4',
+  'authorization_id',
+  'failure_code',
+  'failure_message',
+  'transitions',
+  'stepped_at_ms',
+  'claim',
+  'claimed_by',
+  'claim_expires_at_ms',
+] as const
+
 /** Without the extras that are null, for the same reason. `place`: in the queue. */
-export type PurchaseView = Omit<PurchaseRow, keyof PurchaseExtras> & {
+export type PurchaseView = Pick<PurchaseRow, (typeof purchaseColumns)[number]> & {
   [Extra in keyof PurchaseExtras]?: PurchaseExtras[Extra] | undefined
 } & { readonly place?: number }
 
@@ -22,21 +52,25 @@ export function purchaseView(purchase: PurchaseRow): PurchaseView {
   const { facts, screening, bought_together } = purchase
   // Stored results leave out what is undefined.
   return {
-    ...purchase,
+    ...columnsOf(purchase, purchaseColumns),
     facts: facts ?? undefined,
     screening: screening ?? undefined,
-    ticket: undefined,
     bought_together: bought_together ?? undefined,
   }
 }
 
-/** As in version 1. During an upgrade, all replicas must store the same results. */
-export type SessionView = Omit<SessionRow, 'started_at_ms' | 'address' | 'program'>
+const sessionColumns = [
+  'token_hash',
+  'role',
+  'account_id',
+  'idle_timeout_seconds',
+  'last_activity_ms',
+  'expires_at_ms',
+] as const
 
-export function sessionView(session: SessionRow): SessionView {
-  const { started_at_ms: _, address: __, program: ___, ...view } = session
-  return view
-}
+export type SessionView = Pick<SessionRow, (typeof sessionColumns)[number]>
+
+export const sessionView = (session: SessionRow): SessionView => columnsOf(session, sessionColumns)
 
 export type SessionOutcome = { readonly session: SessionView; readonly account: AccountView }
 

@@ -7,6 +7,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { refundTransitions } from '../../common/purchase-states.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { columnsOf } from '../../replication/state-machine/results.ts'
 import type { AdvanceRefund, OpenRefund } from '../commands/command.ts'
 import {
   accounts,
@@ -17,11 +18,26 @@ import {
   refunds,
 } from '../tables.ts'
 
-export type RefundView = Omit<RefundRow, 'reason'> & Partial<Pick<RefundRow, 'reason'>>
+const shownColumns = [
+  'id',
+  'serial',
+  'purchase_id',
+  'seller_id',
+  'state',
+  'lines',
+  'total',
+  'restock',
+  'opened_at_ms',
+] as const
+
+export type RefundView = Pick<RefundRow, (typeof shownColumns)[number]> &
+  Partial<Pick<RefundRow, 'reason'>>
 
 /** Replicas of a version without reasons must store the same result. */
-const viewOf = ({ reason, ...refund }: RefundRow): RefundView =>
-  reason === null ? refund : { ...refund, reason }
+const viewOf = (refund: RefundRow): RefundView => ({
+  ...columnsOf(refund, shownColumns),
+  ...(refund.reason !== null && { reason: refund.reason }),
+})
 
 const leftOf = ({ quantity, refunded = 0 }: PurchaseLine): number => quantity - refunded
 

@@ -1,22 +1,40 @@
-/**
- * The values that commands return. They are stored with the request id, so they are replicated
- * state: replicas of two versions must store the same. That is why each view lists its fields.
- */
+/** The values that commands return. They are stored, so each view lists its columns. */
 import { type Outcome, refuse } from '../../common/errors.ts'
+import { columnsOf } from '../../replication/state-machine/results.ts'
 import type { ItemRow, ReservationRow } from '../tables.ts'
+
+const itemColumns = [
+  'serial',
+  'category',
+  'seller_id',
+  'name',
+  'keywords',
+  'condition',
+  'price',
+  'quantity',
+  'up',
+  'down',
+  'version',
+  'created_at_ms',
+] as const
+const sinceVersion10 = [
+  'details',
+  'current_category',
+  'pictures',
+  'sku',
+  'listing',
+  'renamed',
+] as const
 
 export type ItemView = ReturnType<typeof itemView>
 
 export function itemView(item: ItemRow) {
-  const { serial, category, seller_id, name, keywords, condition, price, quantity } = item
-  const { up, down, version, created_at_ms, origin } = item
-  const { details, current_category, pictures, sku, listing, renamed } = item
+  const { pictures, origin, details } = item
   return {
-    ...{ serial, category, seller_id, name, keywords, condition, price, quantity },
-    ...{ up, down, version, created_at_ms },
+    ...columnsOf(item, itemColumns),
     ...(pictures[0] !== undefined && { picture: pictures[0] }),
     ...(origin !== null && { origin }),
-    ...(details !== null && { details, current_category, pictures, sku, listing, renamed }),
+    ...(details !== null && columnsOf(item, sinceVersion10)),
   }
 }
 

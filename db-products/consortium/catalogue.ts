@@ -5,6 +5,7 @@
  */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { columnsOf } from '../../replication/state-machine/results.ts'
 import { items } from '../tables.ts'
 import type { CommandOf } from './commands.ts'
 import { copyKeyOf, takeChange, withdraw } from './copies.ts'
@@ -28,16 +29,24 @@ export function newCatalogue(partner: string): CatalogueRow {
   return { partner, cursor: '', follower: '', problem: null, details: null, ...counts, ...times }
 }
 
-/** A stored result, so it lists its fields (apply/outcomes.ts). */
+const shownColumns = [
+  'partner',
+  'cursor',
+  'step',
+  'follower',
+  'load',
+  'swept',
+  'copies',
+  'for_sale',
+  'problem',
+  'heard_at_ms',
+  'current_at_ms',
+] as const
+
 export type CatalogueView = ReturnType<typeof catalogueView>
 
 function catalogueView(row: CatalogueRow) {
-  const { partner, cursor, step, follower, load, swept, copies, for_sale, problem } = row
-  const { heard_at_ms, current_at_ms, details } = row
-  return {
-    ...{ partner, cursor, step, follower, load, swept, copies, for_sale, problem },
-    ...{ heard_at_ms, current_at_ms, ...(details !== null && { details }) },
-  }
+  return { ...columnsOf(row, shownColumns), ...(row.details !== null && { details: row.details }) }
 }
 
 /** STALE_CLAIM if another server has taken a step meanwhile. */

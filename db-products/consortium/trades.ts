@@ -1,15 +1,28 @@
 /** What the trades of both sides have in common: how they are stored, and what callers see. */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { columnsOf } from '../../replication/state-machine/results.ts'
 import { type TradeKey, type TradeLine, type TradeRow, trades } from './tables.ts'
 
 /** A usual trade keeps two messages. Of more than this, the first ones and the latest are kept. */
 const EVIDENCE_MAX = 10
 
-export type Trade = Omit<TradeRow, 'evidence'>
+const shownColumns = [
+  'partner',
+  'side',
+  'purchase_id',
+  'month',
+  'state',
+  'lines',
+  'amount',
+  'refusal',
+  'is_untold',
+  'refunds',
+  'is_due',
+] as const
 
-export function tradeView({ evidence: _, ...trade }: TradeRow): Trade {
-  return trade
-}
+export type Trade = Pick<TradeRow, (typeof shownColumns)[number]>
+
+export const tradeView = (trade: TradeRow): Trade => columnsOf(trade, shownColumns)
 
 export function newTrade(
   key: TradeKey,
