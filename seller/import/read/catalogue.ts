@@ -19,6 +19,7 @@ export type CatalogueFile = {
 export const mappableFields = [
   'name',
   'price',
+  'price in cents',
   'quantity',
   'category',
   'keywords',

@@ -7,10 +7,11 @@ import {
   UnreadableFile,
 } from './catalogue.ts'
 import type { Sheet, SheetRow } from './formats/sheet.ts'
-import { type Header, headerOf, isSameName, labelOf } from './layouts/header.ts'
+import { type Header, headerOf, isSameName, labelOf, type Source } from './layouts/header.ts'
 import { excerpt, type Report } from './report.ts'
 import { whyMisread, whyNoItem } from './stray-rows.ts'
 import { Table } from './table.ts'
+import { currencyInRemark } from './values/currency.ts'
 
 /** Rows that may stand above the header, not counting empty ones. */
 const TITLE_ROWS_MAX = 30
@@ -66,7 +67,10 @@ function begin(
   for (const { line, cells } of above) {
     report.leaveOut(line, 'above the names of the columns', cells.join(' '))
   }
-  return new Table(header)
+  // `Prices in EUR` above the header, or eBay's `Action(SiteID=Germany|Currency=EUR)` in it.
+  const remarks = above.flatMap(({ cells }) => cells).filter((cell) => /price|currency/i.test(cell))
+  const stated = [...header.names.filter((name) => name.includes('Currency=')), ...remarks]
+  return new Table(header, stated.map(currencyInRemark).find(Boolean))
 }
 
 function addRow(table: Table, row: SheetRow, delimiter: string | undefined, report: Report): void {
@@ -100,10 +104,12 @@ function columnsOf({ names, sources }: Header, samples: readonly string[]): Colu
     .filter((place) => names[place] || samples[place])
     .map((place) => ({
       name: labelOf(names[place], place),
-      field: sources.find((source) => source.place === place)?.field,
+      field: fieldOf(sources.find((source) => source.place === place)),
       sample: samples[place] ?? '',
     }))
 }
+
+const fieldOf = (source?: Source) => (source?.isInCents ? 'price in cents' : source?.field)
 
 const NAMES_SHOWN_MAX = 12
 

@@ -13,7 +13,7 @@ import { headerOf, isSameName } from './layouts/header.ts'
 import { itemsOf } from './listings/items.ts'
 import { readTable } from './read-table.ts'
 import { excerpt, Report } from './report.ts'
-import type { Table } from './table.ts'
+import type { Row, Table } from './table.ts'
 
 /** Throws UnreadableFile, or its subclass MissingColumns. Errors of the stream pass through. */
 export async function readCatalogue(file: CatalogueFile, options: ReadOptions): Promise<Catalogue> {
@@ -65,12 +65,20 @@ async function readSheet(sheets: readonly Sheet[], options: ReadOptions, report:
 }
 
 function noteColumns(table: Table, columns: readonly Column[], report: Report): void {
+  const outranked = table.outranked().map(({ name }) => name)
   for (const { name, field, sample } of columns) {
-    if (field !== undefined || sample === '') continue
+    if (sample === '' || (field !== undefined && !outranked.includes(name))) continue
     report.note({ kind: 'ignored column', message: 'column ignored', value: name })
   }
   for (const field of ['category', 'quantity', 'condition'] as const) {
-    if (!table.has(field))
-      report.note({ kind: 'default', field, message: `no column for ${field}` })
+    // Empty quantities are named line by line.
+    if (field === 'quantity' ? table.has(field) : table.isGiven(field)) continue
+    if (table.rows.length > 0)
+      report.note({ kind: 'default', field, message: `no ${field} in the file` })
+  }
+  const { ifPricesAreWhole: message } = table.layout
+  const isWhole = (row: Row) => /^\d*$/.test(table.cell(row, 'price'))
+  if (message !== undefined && !table.slots('price')[0]?.isInCents && table.rows.every(isWhole)) {
+    report.note({ kind: 'file', field: 'price', message })
   }
 }

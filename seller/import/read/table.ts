@@ -1,6 +1,6 @@
 /** The rows of a file below its header, and their cells by field. */
 import type { Field } from './catalogue.ts'
-import type { Header, Source } from './layouts/header.ts'
+import { type Header, listFields, type Source } from './layouts/header.ts'
 import type { Layout } from './layouts/layout.ts'
 import { ownLayout } from './layouts/tables.ts'
 import { withoutEntities } from './values/html.ts'
@@ -14,10 +14,13 @@ export class Table {
   readonly layout: Layout
   readonly isOwn: boolean
   readonly header: Header
+  /** If the file states one for all of its prices. */
+  readonly currency: string | undefined
   readonly rows: Row[] = []
   readonly #slots = new Map<Field, Slot[]>()
 
-  constructor(header: Header) {
+  constructor(header: Header, currency: string | undefined) {
+    this.currency = currency
     this.header = header
     this.layout = header.layout
     this.isOwn = header.layout === ownLayout
@@ -32,6 +35,11 @@ export class Table {
 
   has(field: Field): boolean {
     return this.#slots.has(field)
+  }
+
+  /** Whether any row has a value for the field. */
+  isGiven(field: Field): boolean {
+    return this.has(field) && this.rows.some((row) => this.filled(row, field) !== undefined)
   }
 
   /** The first column of the field that is filled in this row. */
@@ -51,6 +59,15 @@ export class Table {
       .filter(Boolean)
   }
 
+  /** Columns that never count, because a better one for their field is always filled. */
+  outranked(): Slot[] {
+    const hasOneValue = (field: Field) =>
+      !listFields.includes(field) && field !== 'category' && field !== 'keywords'
+    return [...this.#slots]
+      .flatMap(([field, slots]) => (hasOneValue(field) ? slots.slice(1) : []))
+      .filter((slot) => !this.rows.some((row) => this.filled(row, slot.field) === slot))
+  }
+
   /** A cell's text, without what the platform or a spreadsheet has added to protect it. */
   unescaped(cell: string, field: Field): string {
     const text = cell.trim()
@@ -61,8 +78,10 @@ export class Table {
     const isGuarded = isCode && /^'\d/.test(text)
     const isFormula = escapes.includes('apostrophe') && /^'[=+\-@]/.test(text)
     const bare = isGuarded || isFormula ? text.slice(1) : text.replace(/^="([^"]*)"$/, '$1')
+    if (field === 'option value' && escapes.includes('backslash'))
+      return withoutEntities(bare.replaceAll('\\,', ','))
     if (field !== 'description') return escapes.includes('entities') ? withoutEntities(bare) : bare
-    return escapes.includes('backslash n') ? withLineBreaks(bare) : bare
+    return escapes.includes('backslash') ? withLineBreaks(bare) : bare
   }
 }
 

@@ -17,6 +17,8 @@ export type Source = {
   readonly currency: string | undefined
   /** For a `status`: the values of rows that are not for sale, if not the usual words. */
   readonly leftOutIf?: RegExp | undefined
+  /** For a `price`: it is in minor units. */
+  readonly isInCents?: boolean
 }
 
 export type Header = {
@@ -34,8 +36,18 @@ type Heading = Omit<Source, 'field'> & { readonly exact: string; readonly loose:
 type Wanted = { readonly field: Field; readonly key: string; readonly leftOutIf?: RegExp }
 
 const neededFields = ['name', 'price'] as const
+/** They must not be there twice. A column that a seller has added to an export may give them. */
+const mainFields: readonly Field[] = [
+  ...neededFields,
+  'currency',
+  'quantity',
+  'category',
+  'keywords',
+  'condition',
+  'sku',
+]
 /** All of their columns count. */
-const listFields: readonly Field[] = [
+export const listFields: readonly Field[] = [
   'pictures',
   'variant pictures',
   'option',
@@ -51,16 +63,23 @@ export function headerOf(cells: readonly string[], options: HeaderOptions): Head
   const headings = names.map(headingOf)
   const layout = layoutOf(headings)
   const { mapped, free } = applyMap(headings, options.map)
-  const isMapped = (field: Field) => mapped.some((source) => source.field === field)
-  const found = findSources(free, layout).filter(
+  const isMapped = (field: Field) =>
+    mapped.some((one) => withoutUnit(one.field) === withoutUnit(field))
+  const found = withUsualColumns(findSources(free, layout), free, layout).filter(
     ({ field }) => listFields.includes(field) || !isMapped(field),
   )
   const inCurrency = withPricesIn(options.currency, found)
-  const sources = [...mapped, ...(layout === tableLayout ? bestOfEach(inCurrency) : inCurrency)]
+  const chosen = layout === tableLayout ? bestOfEach(inCurrency) : inCurrency
+  const sources = [...mapped, ...chosen].map(
+    (source): Source =>
+      source.field === 'price in cents' ? { ...source, field: 'price', isInCents: true } : source,
+  )
   const missing = neededFields.filter((field) => !sources.some((one) => one.field === field))
-  const repeated = repeatedIn(inCurrency.filter(({ field }) => !listFields.includes(field)))
+  const repeated = repeatedIn(inCurrency.filter(({ field }) => mainFields.includes(field)))
   return { layout, names, sources, missing, repeated }
 }
+
+const withoutUnit = (field: Field): Field => (field === 'price in cents' ? 'price' : field)
 
 /** What counts of a name. `eBay category 1 name` has the key `ebaycategory#name`. */
 function keyOf(name: string): string {
@@ -68,7 +87,7 @@ function keyOf(name: string): string {
   return plain.replace(/[^\p{L}\p{N}]/gu, '').replace(/\d+/g, '#')
 }
 
-/** `#` is a number here, but only punctuation in a file: `Reference #`. */
+/** `#` is any number here. In a file, `Item #` means `Item number`. */
 const wantedKey = (name: string): string =>
   keyOf(name.replaceAll('#', '0')) + (name.endsWith('*') ? '*' : '')
 
@@ -78,7 +97,14 @@ function headingOf(name: string, place: number): Heading {
   // `Price (cents)` is not a price as we read it, whereas `Price (each)` is.
   const bare = /\b(cents?|pence|minor)\b/i.test(rest) ? rest : rest.replace(/[([].*[)\]]/s, '')
   const number = /\d+/.exec(text)?.[0] ?? ''
-  return { name, place, number, currency, exact: keyOf(text), loose: keyOf(bare) }
+  return {
+    name,
+    place,
+    number,
+    currency,
+    exact: keyOf(text.replace(/#$/, 'number')),
+    loose: keyOf(bare),
+  }
 }
 
 function layoutOf(headings: readonly Heading[]): Layout {
@@ -154,6 +180,15 @@ function findSources(headings: readonly Heading[], layout: Layout): Source[] {
   return sources
 }
 
+/** Where a platform's own columns give no value, the usual names count. */
+function withUsualColumns(found: Source[], headings: readonly Heading[], layout: Layout): Source[] {
+  if (layout === tableLayout) return found
+  const unused = headings.filter(({ place }) => !found.some((one) => one.place === place))
+  const isLacking = ({ field }: Source) =>
+    mainFields.includes(field) && !found.some((one) => one.field === field)
+  return [...found, ...bestOfEach(findSources(unused, tableLayout).filter(isLacking))]
+}
+
 function fitsLoosely({ loose, currency }: Heading, key: string): boolean {
   if (!key.endsWith('*')) return loose === key
   return currency !== undefined && loose.startsWith(key.slice(0, -1))
@@ -170,7 +205,8 @@ function withPricesIn(currency: string, sources: readonly Source[]): readonly So
 function bestOfEach(sources: readonly Source[]): Source[] {
   return sources.filter(
     ({ field }, at) =>
-      listFields.includes(field) || sources.findIndex((one) => one.field === field) === at,
+      listFields.includes(field) ||
+      sources.findIndex((one) => withoutUnit(one.field) === withoutUnit(field)) === at,
   )
 }
 

@@ -37,23 +37,19 @@ export type Layout = {
   readonly noOption?: RegExp
   /** Numbers in its category columns are the platform's own. */
   readonly hasOwnCategoryIds?: true
+  /** Noted if no price of the file has decimals. */
+  readonly ifPricesAreWhole?: string
   /** Conditions that it writes as numbers. */
   readonly conditionCodes?: { readonly new: RegExp; readonly used: RegExp }
   /**
    * What it does to text.
    * - `entities`: `&amp;`, also outside of descriptions
    * - `apostrophe`: one in front of what a spreadsheet would take for a formula or a number
-   * - `backslash n`: `\n` for a line break
+   * - `backslash`: `\n` for a line break, and `\,` for a comma
    * - `underscores`: `_` for a blank in a keyword
    * - `facets`: `brand:` in front of a keyword
    */
-  readonly escapes?: readonly (
-    | 'entities'
-    | 'apostrophe'
-    | 'backslash n'
-    | 'underscores'
-    | 'facets'
-  )[]
+  readonly escapes?: readonly ('entities' | 'apostrophe' | 'backslash' | 'underscores' | 'facets')[]
 }
 
 export const yes = /^(1|true|yes|y|x|on|ja|oui|sí|wahr|vrai)$/i

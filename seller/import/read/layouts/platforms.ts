@@ -60,7 +60,7 @@ const wooCommerce: Layout = {
   leftOutIf: { Type: /grouped|external|gift/i, Published: /^(0|-1|2|false|draft|private)$/i },
   variants: 'name their parent',
   hasOwnCategoryIds: true,
-  escapes: ['entities', 'apostrophe', 'backslash n'],
+  escapes: ['entities', 'apostrophe', 'backslash'],
 }
 
 const etsy: Layout = {
@@ -261,7 +261,15 @@ const medusa: Layout = {
   leftOutIf: { 'Product Is Giftcard': yes },
   variants: 'same handle',
   noOption: /=Default (option value|variant)$/i,
+  escapes: ['backslash'],
   hasOwnCategoryIds: true,
+}
+
+const medusa1: Layout = {
+  ...medusa,
+  signs: [['Product Handle', 'Product Title', 'Variant Inventory Quantity', 'Option # Name']],
+  ifPricesAreWhole:
+    'prices are taken as they stand. Early versions of Medusa wrote cents: if 1200 means 12.00, map the column to "price in cents"',
 }
 
 export const platforms: readonly Layout[] = [
@@ -273,5 +281,6 @@ export const platforms: readonly Layout[] = [
   magento,
   prestaShop,
   vendure,
+  medusa1,
   medusa,
 ]

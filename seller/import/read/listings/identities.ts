@@ -56,19 +56,8 @@ function keyOf(item: CatalogueItem): string | undefined {
   return item.id ?? (item.sku || item.handle ? undefined : descriptionOf(item))
 }
 
-function descriptionOf({
-  name,
-  options,
-  category,
-  keywords = [],
-  condition,
-}: CatalogueItem): string {
+function descriptionOf(item: CatalogueItem): string {
+  const { name, handle, options, category, keywords = [], condition } = item
   const words = keywords.map((word) => word.toLowerCase()).sort()
-  return JSON.stringify([name, options, category, words, condition ?? 'new'])
-}
-
-/** `Linen Shirt` becomes `linen-shirt`. */
-export function slugOf(name: string): string {
-  const words = name.toLowerCase().match(/[\p{L}\p{N}]+/gu)
-  return shorten(words?.join('-') ?? 'listing', HANDLE_LENGTH_MAX)
+  return JSON.stringify([name, handle, options, category, words, condition ?? 'new'])
 }

@@ -1,14 +1,17 @@
 /** Turns the products of a table into items that the server accepts. */
-import { HANDLE_LENGTH_MAX, optionsText, VARIANTS_MAX } from '../../../../common/listings.ts'
+import { optionsText, VARIANTS_MAX } from '../../../../common/listings.ts'
 import { type CatalogueItem, type ReadOptions, ROWS_MAX, UnreadableFile } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Report, type Tell } from '../report.ts'
 import { cellAt, type Row, type Table } from '../table.ts'
 import { cleanLine, fitLine, lengthOf } from '../values/text.ts'
 import { statusOf } from '../values/words.ts'
 import { fitOptions } from './fit-options.ts'
-import { type Product, productsOf, type Variant } from './group.ts'
-import { Identities, slugOf } from './identities.ts'
+import { productsOf } from './group.ts'
+import type { Product, Variant } from './product.ts'
+import { Identities } from './identities.ts'
 import { type Offer, Offers } from './offer.ts'
+import { labelOf, listingName, wantedHandle } from './naming.ts'
+import { namedOptions, titleOf } from './raw-options.ts'
 import { SharedFields } from './shared.ts'
 
 type Context = {
@@ -20,6 +23,8 @@ type Context = {
   readonly identities: Identities
 }
 type ForSale = Variant & { readonly offer: Offer }
+
+const NAME_KEPT_LENGTH = 64
 
 export function itemsOf(table: Table, options: ReadOptions, report: Report): CatalogueItem[] {
   const context: Context = {
@@ -51,15 +56,14 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
     label: labelOf(row, fullName, table),
     tell: report.tellAbout(row.line),
   }))
-  // The name gives way to the options, but keeps half of the room if it needs it.
-  const options = fitOptions(
-    raw,
-    nameMax - 2 - Math.min(lengthOf(fullName), table.isOwn ? 1 : nameMax >> 1),
-  )
+  // The name gives way to the options, down to a length that still says what the thing is.
+  const nameMin = Math.min(lengthOf(fullName), table.isOwn ? 1 : nameMax >> 1, NAME_KEPT_LENGTH)
+  const options = fitOptions(raw, nameMax - 2 - nameMin)
+  noteAttributes(product, table, tell)
   const longest = options.reduce((most, one) => Math.max(most, lengthOf(optionsText(one))), 0)
   const name = fitLine(fullName, longest === 0 ? nameMax : nameMax - 2 - longest, 'name', tell)
   const shared = context.shared.read(product)
-  const wanted = wantedHandle(product, longest > 0 ? fullName : undefined, table, tell)
+  const wanted = wantedHandle(product, { name: fullName, isListing: longest > 0 }, table, tell)
   if (forSale.length > VARIANTS_MAX) {
     tell('changed', 'option', `split into listings of at most ${VARIANTS_MAX} variants`, name)
   }
@@ -128,43 +132,16 @@ function whyLeftOut(row: Row, head: Row, table: Table, report: Report): string |
   return undefined
 }
 
-/** A feed names each variant, as in `Shirt - Red` and `Shirt - Blue`, but not their listing. */
-function listingName({ head, variants }: Product, table: Table, tell: Tell): string {
-  const name = table.cell(head, 'name')
-  if (variants.length === 1 || variants[0]?.row !== head) return name
-  const names = variants.map(({ row }) => table.cell(row, 'name') || name)
-  if (names.every((other) => other === name)) return name
-  const wordsOf = (text: string) => text.split(/(?=[\s,/(-])/)
-  const others = names.map((other) => new Set(wordsOf(other).map((word) => word.trim())))
-  const common = wordsOf(name)
-    .filter((word) => others.every((words) => words.has(word.trim())))
-    .join('')
-    .replace(/(\s*[,/|–-])+(?=\s*[,/|–-])|^[\s,/|–-]+|([\s,/|(:–-]|\b(size|in)$)+$/gi, '')
-  const isDerived = table.cell(head, 'option value') === '' && /\p{L}{2}/u.test(common)
-  const chosen = isDerived ? common : name
-  tell('changed', 'name', 'variants have different names, so their listing gets one', chosen)
-  return chosen
-}
-
-function labelOf(row: Row, listing: string, table: Table): string {
-  const name = table.cell(row, 'name')
-  const rest = name.startsWith(listing) ? name.slice(listing.length) : name
-  const label = rest.replace(/^[\s,/|:–-]+/, '') || table.cell(row, 'sku')
-  return cleanLine(label, 'option', () => undefined)
-}
-
-/** `nameOfListing` is undefined for a single item. That needs a handle only if it has no SKU. */
-function wantedHandle(
-  { head, variants }: Product,
-  nameOfListing: string | undefined,
-  table: Table,
-  tell: Tell,
-): string | undefined {
-  const [sku, id] = [table.cell(head, 'sku'), table.cell(head, 'row id')]
-  const ofId = id && `${slugOf(table.layout.name)}-${id}`
-  const ofParent = variants[0]?.row === head ? '' : sku
-  const derived =
-    nameOfListing === undefined ? (sku ? '' : ofId) : ofParent || ofId || slugOf(nameOfListing)
-  const fitted = (text: string) => fitLine(text, HANDLE_LENGTH_MAX, 'handle', tell)
-  return fitted(table.cell(head, 'handle')) || fitted(derived) || undefined
+/** A colour that all variants have, or that a single item has, is no option. */
+function noteAttributes({ head, variants }: Product, table: Table, tell: Tell): void {
+  const { options = [] } = variants[0] ?? {}
+  const named = options.length === 0 ? namedOptions(table, head, head) : []
+  const ofColumns = table
+    .slots('option')
+    .filter((slot) => !options.some(({ name }) => name === titleOf(slot.name)))
+    .map((slot) => ({ name: slot.name, value: cellAt(head, slot) }))
+  const dropped = [...named, ...ofColumns].filter(({ value }) => value !== '')
+  if (dropped.length === 0) return
+  const text = dropped.map(({ name, value }) => `${name}: ${value}`).join(', ')
+  tell('changed', 'option', 'attributes that tell no variants apart are dropped', text)
 }

@@ -13,7 +13,7 @@ import { plainTextOf } from '../values/html.ts'
 import { amountOf, decimalMarkOf, isNumber, requireCurrency, unitsOf } from '../values/numbers.ts'
 import { cleanLine, fitDetail } from '../values/text.ts'
 import { conditionOf, isInStock, isPlaceholder, statusOf } from '../values/words.ts'
-import type { Product, Variant } from './group.ts'
+import type { Product, Variant } from './product.ts'
 
 export type Offer = Pick<CatalogueItem, 'price' | 'quantity' | 'condition' | 'sku' | 'details'>
 
@@ -23,8 +23,7 @@ export class Offers {
   readonly #currency: string
   readonly #priceMark: DecimalMark | undefined
   readonly #quantityMark: DecimalMark | undefined
-  /** eBay names the currency of a whole template in the name of its first column. */
-  readonly #fileCurrency: string | undefined
+  readonly #hasConditions: boolean
 
   constructor(table: Table, { currency, decimalMark }: ReadOptions) {
     const markOf = (...fields: Field[]) =>
@@ -33,7 +32,7 @@ export class Offers {
     this.#currency = currency
     this.#priceMark = decimalMark ?? markOf('price', 'regular price')
     this.#quantityMark = decimalMark ?? markOf('quantity') ?? this.#priceMark
-    this.#fileCurrency = /\|Currency=([A-Z]{3})\b/.exec(table.header.names.join())?.[1]
+    this.#hasConditions = table.isGiven('condition')
   }
 
   read(variant: Variant, product: Product, tell: Tell): Offer {
@@ -54,11 +53,11 @@ export class Offers {
     const slot = table.filled(priced, 'price')
     if (slot === undefined) throw new RefusedRow('has no price')
     if (priced !== row) tell('changed', 'price', 'no price, so that of its product is taken')
-    const stated = table.cell(row, 'currency') || table.cell(head, 'currency') || this.#fileCurrency
+    const stated = table.cell(row, 'currency') || table.cell(head, 'currency') || table.currency
     for (const mark of [stated, slot.currency]) if (mark) requireCurrency(mark, this.#currency)
     const rules = { currency: this.#currency, mark: this.#priceMark }
     const cell = cellAt(priced, slot)
-    const price = amountOf(cell, rules, tell)
+    const price = amountOf(cell, { ...rules, isInCents: slot.isInCents }, tell)
     if (price <= 0) throw new RefusedRow(`price must be above 0, not ${excerpt(cell)}`)
     const regularCell = table.cell(priced, 'regular price')
     const regular = isNumber(regularCell) ? amountOf(regularCell, rules, tell) : 0
@@ -108,7 +107,7 @@ export class Offers {
     const table = this.#table
     const cell = table.cell(row, 'condition') || table.cell(head, 'condition')
     if (cell === '' || isPlaceholder(cell)) {
-      if (table.has('condition')) tell('default', 'condition', 'no condition')
+      if (this.#hasConditions) tell('default', 'condition', 'no condition')
       return undefined
     }
     const condition = conditionOf(cell, table.layout)

@@ -13,7 +13,7 @@ import {
   splitKeywords,
   splitPictures,
 } from '../values/lists.ts'
-import type { Product } from './group.ts'
+import type { Product } from './product.ts'
 import { detailsOf } from './offer.ts'
 
 export type Shared = Pick<CatalogueItem, 'category' | 'keywords' | 'pictures' | 'details'>
@@ -25,11 +25,13 @@ export class SharedFields {
   readonly #options: ReadOptions
   readonly #report: Report
   readonly #findCategory: FindCategory
+  readonly #hasCategories: boolean
 
   constructor(table: Table, options: ReadOptions, report: Report) {
     this.#table = table
     this.#options = options
     this.#report = report
+    this.#hasCategories = table.isGiven('category')
     this.#findCategory = categoryFinder(options.categoryNames, !table.layout.hasOwnCategoryIds)
   }
 
@@ -59,7 +61,7 @@ export class SharedFields {
   }
 
   #category(cells: readonly string[], tell: Tell): number | undefined {
-    if (!this.#table.has('category')) return undefined
+    if (!this.#hasCategories) return undefined
     const category = cells.map(this.#findCategory).find((one) => one !== undefined)
     if (category !== undefined) return category
     tell('default', 'category', cells.length === 0 ? 'no category' : 'unknown category', cells[0])

@@ -68,18 +68,23 @@ export function currencyName(mark: string): string {
   return meanings?.length === 1 ? (meanings[0] ?? mark) : mark.toUpperCase()
 }
 
-/** `Price (EUR)`, `price_eur`, `Price in €`, and eBay's `Action(…|Currency=EUR|…)`. */
+/** `Price (EUR)`, `price_eur`, `Price in €`. */
 export function currencyInHeader(name: string): { currency: string | undefined; rest: string } {
   const words = [...name.matchAll(/(?:\bin )?((?:\b[A-Z]{1,2})?\p{Sc}|\p{L}+)/gu)]
   // The last one: in `Price ALL [USD]`, a region has the name of a currency.
   const found = words.findLast(({ 1: word = '', index }) => {
     if (/\p{Sc}|^euros?$/iu.test(word)) return true
     // In small letters, `all`, `top` and `try` are words.
-    const isCode =
-      /^[A-Z]{3}$/.test(word) || /^(?!all|top|try|cup|pen)[A-Z]?[a-z]{2,3}$/i.test(word)
+    const isCode = /^[A-Z]{3}$/.test(word) || /^(?!all|top|try|cup|pen)[a-z]{3}$/i.test(word)
     return index > 0 && isCode && codes.has(word.toUpperCase())
   })
   if (found === undefined) return { currency: undefined, rest: name }
   const rest = name.slice(0, found.index) + name.slice(found.index + found[0].length)
   return { currency: found[1], rest }
+}
+
+/** `All prices in €`, `Currency: EUR`. */
+export function currencyInRemark(text: string): string | undefined {
+  const mark = /(?:\bin |[:=(] ?)([A-Z]{3}\b|\p{Sc}(?!\s?\d)|[Ee]uros?\b)/u.exec(text)?.[1]
+  return mark !== undefined && isCurrencyMark(mark) ? mark : undefined
 }

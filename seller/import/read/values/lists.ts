@@ -19,10 +19,9 @@ export function splitKeywords(cell: string, areWords: boolean): string[] {
 }
 
 export function fitKeywords(words: readonly string[], limits: ItemLimits, tell: Tell): string[] {
-  const fitted = words.map((word) => fitLine(word, limits.keywordLengthMax, 'keywords', tell))
-  const keywords = fitted.filter(
-    (word, at) => word !== '' && (word === words[at] || fitted.indexOf(word) === at),
-  )
+  const keywords = words
+    .map((word) => fitLine(word, limits.keywordLengthMax, 'keywords', tell))
+    .filter(Boolean)
   const dropped = keywords.splice(limits.keywordsMax)
   if (dropped.length > 0) {
     const message = `keywords after the first ${limits.keywordsMax} dropped`

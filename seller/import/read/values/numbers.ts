@@ -8,7 +8,11 @@ import { currencyName, isCurrencyMark, isOurs } from './currency.ts'
 type Written = { readonly isNegative: boolean; readonly digits: string; readonly marks: string[] }
 type Decimal = { readonly whole: string; readonly fraction: string }
 
-export type PriceRules = { readonly currency: string; readonly mark: DecimalMark | undefined }
+export type PriceRules = {
+  readonly currency: string
+  readonly mark: DecimalMark | undefined
+  readonly isInCents?: boolean | undefined
+}
 
 const CELL_LENGTH_MAX = 60
 /** `1.299` and `1,299`: three decimals, or more than a thousand. */
@@ -75,13 +79,14 @@ export function requireCurrency(mark: string, currency: string): void {
 }
 
 /** In minor units. It may be 0 or less. Throws RefusedRow. */
-export function amountOf(cell: string, { currency, mark }: PriceRules, tell: Tell): number {
+export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
+  const { currency, mark, isInCents } = rules
   const written = split(cell)
   const notANumber = () =>
     new RefusedRow(`price must be an amount such as 1299.50, not "${excerpt(cell)}"`)
   if (written === undefined || !written.marks.every(isCurrencyMark)) throw notANumber()
   for (const one of written.marks) requireCurrency(one, currency)
-  const places = decimalPlacesOf(currency)
+  const places = isInCents ? 0 : decimalPlacesOf(currency)
   const { digits } = written
   const decimal = decimalOf('price', digits, mark ?? markByCurrency(digits, places))
   if (decimal === undefined) throw notANumber()
@@ -92,7 +97,9 @@ export function amountOf(cell: string, { currency, mark }: PriceRules, tell: Tel
   if (/[1-9]/.test(excess)) {
     // To round a thousand down to one would cost the seller dearly.
     if (hasTwoReadings(digits) || places === 0) {
-      throw new RefusedRow(`price ${digits} has more decimals than ${currency} has`)
+      throw new RefusedRow(
+        `price ${digits} has too many decimals for ${isInCents ? 'cents' : currency}`,
+      )
     }
     tell('changed', 'price', `price rounded to ${places} decimals`, cell)
   }
