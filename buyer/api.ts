@@ -19,7 +19,14 @@ import {
   createApiClient,
   pathWithQuery,
 } from '../shop/http-client.ts'
-import type { BuyerBody, CartBody, PurchaseBody, SearchQuery, SellerRatingBody } from './bodies.ts'
+import type {
+  BuyerBody,
+  CartBody,
+  FoundItemBody,
+  PurchaseBody,
+  SearchQuery,
+  SellerRatingBody,
+} from './bodies.ts'
 import { LINE_WAIT_MAX_MS } from './purchase/timing.ts'
 
 export type {
@@ -47,7 +54,7 @@ type BuyOptions = WriteOptions & { readonly onQueued?: (purchase: PurchaseBody) 
 export type BuyerClient = AccountClient<BuyerBody> & {
   search(
     query?: SearchQuery,
-  ): Promise<PageBody<ItemBody> & { readonly partial?: true; readonly incomplete?: true }>
+  ): Promise<PageBody<FoundItemBody> & { readonly partial?: true; readonly incomplete?: true }>
   /** What has sold most lately. */
   /** Those that have a name. */
   categories(): Promise<readonly CategoryBody[]>
@@ -94,7 +101,7 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
     get(`/v1/purchases/${encodeURIComponent(id)}`)
   return Object.assign(createAccountClient<BuyerBody>(api), cartOperations(api), {
     search: ({ keywords, ...query }: SearchQuery = {}) =>
-      get<PageBody<ItemBody>>(pathWithQuery('/v1/items', { ...query, keyword: keywords })),
+      get<PageBody<FoundItemBody>>(pathWithQuery('/v1/items', { ...query, keyword: keywords })),
     categories: async () => (await get<PageBody<CategoryBody>>('/v1/categories')).items,
     bestsellers: async (query: PageQuery = {}) =>
       (await get<{ items: ItemBody[] }>(pathWithQuery('/v1/bestsellers', query))).items,

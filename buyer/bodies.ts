@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { type ErrorCode, errorTable } from '../common/errors.ts'
 import { tiers } from '../common/fair-queue.ts'
 import { purchaseStates } from '../common/purchase-states.ts'
-import { accountFields, money, rating, refund, soldBy } from '../shop/bodies.ts'
+import { accountFields, item, money, rating, refund, soldBy } from '../shop/bodies.ts'
 
 const itemId = z.string().meta({ examples: ['3-1042'] })
 const units = z
@@ -32,6 +32,21 @@ export const sellerRating = z
     name: accountFields.name.optional().meta({ description: 'The marketplace itself has none.' }),
   })
   .meta({ id: 'SellerRating' })
+
+export const foundItem = item
+  .extend({
+    offered: z
+      .object({ variants: units, minPrice: money, maxPrice: money })
+      .optional()
+      .meta({
+        description:
+          'For a variant, with `variants=grouped`: the variants of its listing that are for sale ' +
+          'and pass the filters.',
+      }),
+  })
+  .meta({ id: 'FoundItem' })
+
+export const sorts = ['best', 'newest', 'oldest', 'priceAsc', 'priceDesc'] as const
 
 const cartLine = z
   .object({
@@ -165,6 +180,7 @@ export const purchase = z
 
 export type BuyerBody = z.infer<typeof buyer>
 export type SellerRatingBody = z.infer<typeof sellerRating>
+export type FoundItemBody = z.infer<typeof foundItem>
 export type CartLineBody = z.infer<typeof cartLine>
 export type CartProblemCode = z.infer<typeof cartProblem>['code']
 export type CartBody = z.infer<typeof cart>
@@ -176,5 +192,8 @@ export type SearchQuery = {
   readonly condition?: 'new' | 'used' | undefined
   readonly minPrice?: number | undefined
   readonly maxPrice?: number | undefined
+  readonly seller?: number | undefined
+  readonly sort?: (typeof sorts)[number] | undefined
+  readonly variants?: 'grouped' | 'separate' | undefined
   readonly limit?: number | undefined
 }

@@ -4,17 +4,25 @@ import { z } from 'zod'
 import type { RequestDeadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
 import { HOUSE_SELLER } from '../common/ids.ts'
+import type { Item__Output, SearchRequest } from '../db-products/api.ts'
 import type { Api } from '../platform/http/api.ts'
 import { clientAddressOf } from '../platform/http/rate-limit.ts'
 import * as bodies from '../shop/bodies.ts'
 import * as field from '../shop/fields.ts'
 import type { Sessions } from '../shop/sessions.ts'
-import { etagHeader, etagOf, itemBody, pageBody, ratingBody } from '../shop/wire.ts'
-import { sellerRating } from './bodies.ts'
+import { etagHeader, etagOf, itemBody, moneyOf, pageBody, ratingBody } from '../shop/wire.ts'
+import { type FoundItemBody, foundItem, sellerRating, sorts } from './bodies.ts'
 import type { BuyerOptions } from './operations.ts'
 
 const itemParams = z.strictObject({ id: field.itemId })
 const conditions = { new: 'NEW', used: 'USED' } as const
+const wireSorts = {
+  best: 'BEST',
+  newest: 'NEWEST',
+  oldest: 'OLDEST',
+  priceAsc: 'PRICE_ASC',
+  priceDesc: 'PRICE_DESC',
+} as const
 
 const searchQuery = z
   .strictObject({
@@ -27,6 +35,21 @@ const searchQuery = z
     condition: field.condition.optional(),
     minPrice: field.amountText.optional(),
     maxPrice: field.amountText.optional(),
+    seller: field.sellerId.optional().meta({
+      description: 'Only the items of this seller. 0: the marketplace itself and its partners.',
+    }),
+    sort: z
+      .enum(sorts, { error: `must be one of ${sorts.join(', ')}` })
+      .default('best')
+      .meta({
+        description:
+          'Without words, `best` is `newest`. With words, the other orders have only the items ' +
+          'that match them best.',
+      }),
+    variants: z
+      .enum(['grouped', 'separate'], { error: 'must be "grouped" or "separate"' })
+      .default('separate')
+      .meta({ description: '`grouped`: each listing once, as its best variant.' }),
   })
   .refine(
     ({ minPrice, maxPrice }) =>
@@ -72,27 +95,24 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       query: searchQuery,
       replies: {
         200: {
-          description: 'A page of items, the best matches first',
-          schema: bodies.page(bodies.item).extend({ partial, incomplete }),
+          description: 'A page of items, in the order of `sort`',
+          schema: bodies.page(foundItem).extend({ partial, incomplete }),
         },
       },
     },
     async ({ request, query, deadline }) => {
-      const { category, keyword = [], condition, minPrice, maxPrice, cursor = '', limit } = query
-      const asked = {
-        keywords: keyword,
-        cursor,
-        limit,
-        ...(category === undefined ? {} : { category }),
-        ...(condition === undefined ? {} : { condition: conditions[condition] }),
-        ...(minPrice === undefined ? {} : { minPrice }),
-        ...(maxPrice === undefined ? {} : { maxPrice }),
-      }
+      const asked = searchRequest(query)
       const address = clientAddressOf(request)
       const found = await browse(sessions, { request, deadline }, (accountId) =>
         groups.products.search({ ...asked, context: { address, accountId } }, { deadline }),
       )
-      const page = pageBody(request, found.items.map(itemBody), found.nextCursor)
+      // Older replicas ignore these three, and would answer another question.
+      if (!found.counts && (asked.sort !== 'BEST' || asked.grouped || 'sellerId' in asked)) {
+        const message =
+          'Sorting, grouping and searching by seller need an upgrade that is under way'
+        throw new AppError('UNAVAILABLE', { message })
+      }
+      const page = pageBody(request, found.items.map(foundItemBody), found.nextCursor)
       const notes = {
         ...(found.partial && { partial: true }),
         ...(found.lacksGroups && { incomplete: true }),
@@ -100,6 +120,29 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       return { body: { ...page, ...notes } }
     },
   )
+}
+
+function searchRequest(query: z.output<typeof searchQuery>): SearchRequest {
+  const { category, keyword = [], condition, minPrice, maxPrice, seller, cursor = '' } = query
+  return {
+    keywords: keyword,
+    cursor,
+    limit: query.limit,
+    sort: wireSorts[query.sort],
+    grouped: query.variants === 'grouped',
+    ...(category === undefined ? {} : { category }),
+    ...(condition === undefined ? {} : { condition: conditions[condition] }),
+    ...(minPrice === undefined ? {} : { minPrice }),
+    ...(maxPrice === undefined ? {} : { maxPrice }),
+    ...(seller === undefined ? {} : { sellerId: seller }),
+  }
+}
+
+function foundItemBody(item: Item__Output): FoundItemBody {
+  if (!item.offered) return itemBody(item)
+  const { variants, minPrice, maxPrice } = item.offered
+  const offered = { variants, minPrice: moneyOf(minPrice), maxPrice: moneyOf(maxPrice) }
+  return { ...itemBody(item), offered }
 }
 
 function addBestsellers(api: Api, { groups, sessions }: BuyerOptions): void {

@@ -22,9 +22,9 @@ export function decodeCursor<Position extends readonly unknown[]>(
 ): Position | undefined {
   if (cursor === '') return undefined
   const [hash, ...rest] = fieldsOf(cursor)
-  if (hash !== hashOf(filters)) throw refusal('belongs to another list, or to other filters')
+  if (hash !== hashOf(filters)) throw cursorRefusal('belongs to another list, or to other filters')
   const parsed = position.safeParse(rest)
-  if (!parsed.success) throw refusal('is not valid')
+  if (!parsed.success) throw cursorRefusal('is not valid')
   return parsed.data
 }
 
@@ -38,17 +38,17 @@ export function encodeCursors(cursors: readonly (string | null)[]): string {
 /** Throws INVALID_ARGUMENT. */
 export function decodeCursors(cursor: string, groups: number): (string | null)[] {
   const parts = cursor === '' ? new Array<string>(groups).fill('') : cursor.split('~')
-  if (parts.length !== groups) throw refusal('is not valid')
+  if (parts.length !== groups) throw cursorRefusal('is not valid')
   return parts.map((part) => (part === NO_MORE ? null : part))
 }
 
 function fieldsOf(cursor: string): unknown[] {
-  if (cursor.length > CURSOR_LENGTH_MAX) throw refusal('is not valid')
+  if (cursor.length > CURSOR_LENGTH_MAX) throw cursorRefusal('is not valid')
   try {
     return z.array(z.unknown()).parse(JSON.parse(Buffer.from(cursor, 'base64url').toString('utf8')))
   } catch (error) {
     if (error instanceof SyntaxError || error instanceof z.ZodError) {
-      throw refusal('is not valid')
+      throw cursorRefusal('is not valid')
     }
     throw error
   }
@@ -58,7 +58,7 @@ function hashOf(filters: object): string {
   return createHash('sha256').update(JSON.stringify(filters)).digest('base64url').slice(0, 12)
 }
 
-function refusal(message: string): AppError {
+export function cursorRefusal(message: string): AppError {
   return new AppError('INVALID_ARGUMENT', {
     message: `The cursor ${message}; start again without one`,
     fields: [{ path: 'cursor', message }],

@@ -26,19 +26,19 @@ function badFieldsOf(action: () => unknown): string[] {
 
 test('a search without filters has pages of 20 items', () => {
   const { filters, after, limit } = search({})
-  expect(filters).toEqual({ terms: undefined })
+  expect(filters).toEqual({ words: undefined })
   expect(after).toBeUndefined()
   expect(limit).toBe(20)
 })
 
 test('words are folded, sorted, and without repetitions', () => {
-  const { terms } = search({ keywords: ['Shoe ÉTÉ', 'SHOE', ' red '] }).filters
-  expect(terms).toEqual(['ete', 'red', 'shoe'])
+  const { words } = search({ keywords: ['Shoe ÉTÉ', 'SHOE', ' red '] }).filters
+  expect(words).toEqual(['ete', 'red', 'shoe'])
 })
 
-test('an empty box asks for nothing, and one without a word finds nothing', () => {
-  expect(search({ keywords: ['', ' '] }).filters.terms).toBeUndefined()
-  expect(search({ keywords: ['?!', '\u0000\ud83d'] }).filters.terms).toEqual([])
+test('an empty box asks for nothing, and one without a word for its signs', () => {
+  expect(search({ keywords: ['', ' '] }).filters.words).toBeUndefined()
+  expect(search({ keywords: ['?!', '\u0000\ud83d'] }).filters.words).toEqual(['?!'])
 })
 
 test.each<[string, object, string[]]>([

@@ -6,7 +6,9 @@ import { isPictureHash } from '../common/pictures.ts'
 import { integer, pageLimit } from '../replication/replica/requests.ts'
 import * as field from './commands/fields.ts'
 import { decodeCursor } from './cursor.ts'
+import type { Rank } from './search/ranking.ts'
 import { termsAskedFor } from './search/terms.ts'
+import { weighingFromText } from './search/weighing.ts'
 
 const IDS_MAX = 1000
 
@@ -91,8 +93,16 @@ export type GetVote = z.output<typeof getVote>
 
 const priceLimit = integer(0, AMOUNT_MAX).optional()
 
-/** See Rank in search/search-index.ts. */
-const rank = z.tuple([safeInteger, safeInteger, safeInteger])
+/** See Rank in search/ranking.ts. In a search for words, the weighing may follow. */
+const position = z.tuple([safeInteger, safeInteger, safeInteger, weighingFromText.optional()])
+
+const sorts = {
+  BEST: undefined,
+  NEWEST: 'newest',
+  OLDEST: 'oldest',
+  PRICE_ASC: 'priceAsc',
+  PRICE_DESC: 'priceDesc',
+} as const
 
 export const search = z
   .object({
@@ -101,8 +111,12 @@ export const search = z
     condition: field.conditionIfSet,
     minPrice: priceLimit,
     maxPrice: priceLimit,
+    sellerId: integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER).optional(),
+    sort: z.enum(['BEST', 'NEWEST', 'OLDEST', 'PRICE_ASC', 'PRICE_DESC']).default('BEST'),
+    grouped: z.boolean().default(false),
     withRanks: z.boolean().default(false),
     speltRight: z.number().default(0),
+    weighing: weighingFromText.optional(),
     cursor: z.string(),
     limit: pageLimit,
   })
@@ -110,12 +124,19 @@ export const search = z
     path: ['minPrice'],
     error: 'must not be above maxPrice',
   })
-  .transform(({ category, keywords, condition, minPrice, maxPrice, cursor, limit, ...merging }) => {
-    // An empty box asks for nothing. One that holds only question marks finds nothing. The terms
-    // are sorted, so that their order does not matter to the cursor.
+  .transform((asked) => {
+    const { category, keywords, condition, minPrice, maxPrice, sellerId } = asked
+    // An empty box asks for nothing. The terms are sorted, so that their order does not matter to
+    // the cursor.
     const isEmpty = keywords.every((text) => text.trim() === '')
-    const terms = isEmpty ? undefined : termsAskedFor(keywords).sort()
-    const filters = { category, condition, minPrice, maxPrice, terms }
-    return { filters, after: decodeCursor(cursor, filters, rank), limit, ...merging }
+    const words = isEmpty ? undefined : termsAskedFor(keywords).sort()
+    // Defaults are undefined, so that a list has the same cursors as at replicas of version 9. Those
+    // say `terms` for `words`, so each side refuses a cursor with the scores of the other.
+    const order = { sort: sorts[asked.sort], isGrouped: asked.grouped || undefined }
+    const filters = { category, condition, minPrice, maxPrice, sellerId, words, ...order }
+    const at = decodeCursor(asked.cursor, filters, position)
+    const after: Rank | undefined = at && [at[0], at[1], at[2]]
+    const { limit, withRanks, speltRight } = asked
+    return { filters, after, weighing: at?.[3] ?? asked.weighing, limit, withRanks, speltRight }
   })
 export type Search = z.output<typeof search>

@@ -97,12 +97,7 @@ export function productsService(
       reads.search,
       async (source, asked) => {
         const found = await searchItems(source, follower, asked)
-        return {
-          ...(await offered(source, found)),
-          partial: found.isPartial,
-          ranks: found.ranks,
-          knownTerms: found.knownTerms,
-        }
+        return wire.searchReply(found, await offered(source, found), currency)
       },
       costlyReads,
     ),

@@ -13,10 +13,12 @@ import type {
   ReservationReply__Output,
   Sale__Output,
   SaleList__Output,
+  SearchReply,
   SellerRating__Output,
   Variant__Output,
 } from './gen/index.ts'
 import type { ItemPage, SalePage } from './queries.ts'
+import type { SearchPage } from './search/search.ts'
 import { warehouseOf } from './stores/units.ts'
 import type { ItemRow, ReservationRow, SaleRow, SellerRow } from './tables.ts'
 
@@ -72,6 +74,29 @@ export function itemList(
   shown: Shown = {},
 ): ItemList__Output {
   return { items: items.map((item) => itemMessage(item, currency, shown)), nextCursor, counts: [] }
+}
+
+/** `list`: the items of the page. */
+export function searchReply(
+  { offered, isPartial, ranks, counts }: SearchPage,
+  list: ItemList__Output,
+  currency: string,
+): SearchReply {
+  const items = list.items.map((item, place) => {
+    const listing = offered[place]
+    if (listing === undefined) return item
+    const minPrice = { amount: listing.minPrice, currency }
+    const maxPrice = { amount: listing.maxPrice, currency }
+    return { ...item, offered: { variants: listing.variants, minPrice, maxPrice } }
+  })
+  return {
+    items,
+    nextCursor: list.nextCursor,
+    partial: isPartial,
+    ranks,
+    knownTerms: counts.known,
+    counts: { listings: counts.listings, withTerm: [...counts.withTerm] },
+  }
 }
 
 export function catalogueList({ items, nextCursor }: ItemPage, currency: string): ItemList__Output {

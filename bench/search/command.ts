@@ -78,7 +78,9 @@ async function compare(postgres: Client, flags: SearchFlags, signal: AbortSignal
 }
 
 function itemOf(number: number): IndexedItem {
-  const { price, keywords = [], ...item } = generatedItem(number, 'USD')
-  const seller_id = number % 10
-  return { ...item, keywords, seller_id, serial: number + 1, price: price.amount, up: 0, down: 0 }
+  const { price, keywords = [], name, category, condition, quantity } = generatedItem(number, 'USD')
+  return {
+    ...{ serial: number + 1, seller_id: number % 10, name, keywords, details: null, listing: null },
+    ...{ current_category: category, condition, price: price.amount, quantity, up: 0, down: 0 },
+  }
 }

@@ -44,14 +44,16 @@ async function ownIndex(items: readonly IndexedItem[]): Promise<Find> {
   const index = new SearchIndex()
   for (const item of items) index.add(item)
   return async (words, filters) =>
-    index.best(words, { filters, after: undefined, count: pageSize }).ranks.length
+    index.find(words, { filters, sort: 'best', after: undefined, count: pageSize }).ranks.length
 }
 
 async function textSearch(items: readonly IndexedItem[], postgres: Client): Promise<Find> {
   const columns = 'serial int, category int, condition text, price int, quantity int'
   await postgres.query(`CREATE UNLOGGED TABLE items (${columns}, words tsvector)`)
   for (let from = 0; from < items.length; from += rowsAtOnce) {
-    const rows = items.slice(from, from + rowsAtOnce).map((one) => ({ ...one, text: textOf(one) }))
+    const rows = items
+      .slice(from, from + rowsAtOnce)
+      .map((one) => ({ ...one, category: one.current_category, text: textOf(one) }))
     await postgres.query(
       `INSERT INTO items SELECT serial, category, condition, price, quantity, to_tsvector(text)
        FROM json_to_recordset($1) AS given (${columns}, text text)`,
@@ -96,7 +98,7 @@ async function embedded(items: readonly IndexedItem[], database: Database): Prom
     (text, category UNINDEXED, condition UNINDEXED, price UNINDEXED, quantity UNINDEXED)`)
   const insert = database.prepare('INSERT INTO items VALUES (?, ?, ?, ?, ?)')
   for (const one of items)
-    insert.run(textOf(one), one.category, one.condition, one.price, one.quantity)
+    insert.run(textOf(one), one.current_category, one.condition, one.price, one.quantity)
   database.exec('COMMIT')
   return async (words, filters) =>
     database

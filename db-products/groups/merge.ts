@@ -2,8 +2,9 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import type { ProductGroup } from '../api.ts'
-import { decodeCursors, encodeCursors } from '../cursor.ts'
+import { cursorRefusal, decodeCursors, encodeCursors } from '../cursor.ts'
 import type { ItemList__Output, SearchReply__Output, SearchRequest } from '../gen/index.ts'
+import { type Weighing, weigh, weighingFromText, weighingText } from '../search/weighing.ts'
 
 /** Longer than an election takes. Then buyers get what the other groups have. */
 const PATIENCE_MS = 2_000
@@ -59,25 +60,65 @@ export function mostCounted(
 /** Where a search is in one group. Null: that group has no more. */
 type Place = { readonly group: ProductGroup; cursor: string | null }
 
+type Replies = readonly (SearchReply__Output | undefined)[]
+type Weighed = { readonly replies: Replies; readonly weighing: Weighing }
+type Ask = (
+  place: Place,
+  weighing: Weighing | undefined,
+  options: { readonly deadline: Deadline },
+) => Promise<SearchReply__Output>
+
 /**
- * A group looks for similar words if it has no item with a word. That is right only if no group has
- * one. So for the first page, the groups that lack a word which another one has are asked again.
+ * Which words are rare, and which are typing errors, depends on the items of all groups. So the
+ * groups first weigh all words alike and count them. Those whose page depends on it are asked again.
  */
-async function searchAll(open: readonly Place[], request: SearchRequest, deadline: Deadline) {
-  const ask = ({ group, cursor }: Place, speltRight: number, options: { deadline: Deadline }) =>
-    group.search({ ...request, cursor: cursor ?? '', withRanks: true, speltRight }, options)
-  const given = request.speltRight ?? 0
-  const first = await thoseThatAnswer(open, deadline, (place, options) =>
-    ask(place, given, options),
+async function firstPages(open: readonly Place[], ask: Ask, deadline: Deadline): Promise<Weighed> {
+  const first = await thoseThatAnswer(open, deadline, (place, by) => ask(place, undefined, by))
+  const counted = first.flatMap((reply) =>
+    reply?.counts ? { ...reply.counts, known: reply.knownTerms } : [],
   )
-  if (request.cursor) return { replies: first, speltRight: given }
-  const speltRight = first.reduce((bits, reply) => bits | (reply?.knownTerms ?? 0), 0)
+  const known = first.reduce((bits, reply) => bits | (reply?.knownTerms ?? 0), 0)
+  const weighing = { ...weigh(counted), known }
   const replies = open.map((place, n) => {
     const reply = first[n]
-    const hasGuessed = reply?.items[0] !== undefined && reply.knownTerms !== speltRight
-    return hasGuessed ? ask(place, speltRight, { deadline }) : reply
+    if (reply === undefined || (reply.items.length === 0 && !reply.nextCursor)) return reply
+    const hasGuessed = reply.knownTerms !== known || weighing.rarities.length > 1
+    return hasGuessed ? orNothing(deadline, (by) => ask(place, weighing, by)) : reply
   })
-  return { replies: await Promise.all(replies), speltRight }
+  return { replies: await Promise.all(replies), weighing }
+}
+
+/** An order by price or date has only the best matches of all groups. Some may have none of them. */
+function withBestMatches({ replies, weighing }: Weighed): Weighed {
+  const scoreOf = (reply: Replies[number]): number => reply?.ranks[0]?.score ?? 0
+  const least = Math.max(0, ...replies.map(scoreOf))
+  return {
+    replies: replies.map((reply) =>
+      reply && scoreOf(reply) < least ? { ...reply, items: [], nextCursor: '' } : reply,
+    ),
+    weighing: { ...weighing, least },
+  }
+}
+
+/** `kept`: the first part of the cursor. */
+async function searchAll(
+  open: readonly Place[],
+  { request, kept }: { readonly request: SearchRequest; readonly kept: string },
+  deadline: Deadline,
+): Promise<Weighed> {
+  const ask: Ask = ({ group, cursor }, weighing, options) => {
+    const shared = weighing && { speltRight: weighing.known, weighing: weighingText(weighing) }
+    return group.search({ ...request, cursor: cursor ?? '', withRanks: true, ...shared }, options)
+  }
+  if (!request.cursor) {
+    const first = await firstPages(open, ask, deadline)
+    return (request.sort ?? 'BEST') === 'BEST' ? first : withBestMatches(first)
+  }
+  // Servers of version 9 have kept only the known terms.
+  const { data: weighing } = weighingFromText.safeParse(kept.includes('.') ? kept : `${kept}..0`)
+  if (weighing === undefined) throw cursorRefusal('is not valid')
+  const replies = await thoseThatAnswer(open, deadline, (place, by) => ask(place, weighing, by))
+  return { replies, weighing }
 }
 
 /**
@@ -89,11 +130,10 @@ export async function mergedSearch(
   request: SearchRequest,
   deadline: Deadline,
 ): Promise<SearchReply__Output> {
-  const [words, ...cursors] = decodeCursors(request.cursor ?? '', 1 + groups.length)
+  const [kept, ...cursors] = decodeCursors(request.cursor ?? '', 1 + groups.length)
   const places = groups.map((group, n): Place => ({ group, cursor: cursors[n] ?? null }))
   const open = places.filter(({ cursor }) => cursor !== null)
-  const asked = { ...request, speltRight: Number(words) >>> 0 }
-  const { replies, speltRight } = await searchAll(open, asked, deadline)
+  const { replies, weighing } = await searchAll(open, { request, kept: kept ?? '' }, deadline)
   const queues = open.flatMap((place, n) => {
     const reply = replies[n]
     if (reply === undefined) return []
@@ -105,7 +145,7 @@ export async function mergedSearch(
   while (items.length < (request.limit ?? 0) && queues.every((q) => q.found[0] || !q.next)) {
     const [best] = queues
       .flatMap((queue) => (queue.found[0] ? { queue, ...queue.found[0] } : []))
-      .sort(byRank)
+      .sort((a, b) => byRank(a, b, request.sort === 'OLDEST'))
     if (best === undefined) break
     items.push(best.item)
     best.queue.found.shift()
@@ -116,12 +156,16 @@ export async function mergedSearch(
   return {
     items,
     nextCursor: hasMore
-      ? encodeCursors([`${speltRight}`, ...places.map(({ cursor }) => cursor)])
+      ? encodeCursors([weighingText(weighing), ...places.map(({ cursor }) => cursor)])
       : '',
     partial: replies.some((reply) => reply?.partial),
     lacksGroups: replies.includes(undefined),
     ranks: [],
     knownTerms: 0,
+    // They say that the whole request was understood.
+    ...(replies.every((reply) => reply === undefined || reply.counts) && {
+      counts: { listings: 0, withTerm: [] },
+    }),
   }
 }
 
@@ -131,10 +175,10 @@ type Ranked = {
 }
 
 /** Serials of different groups cannot be compared, so the time of creation breaks ties. */
-function byRank(a: Ranked, b: Ranked): number {
+function byRank(a: Ranked, b: Ranked, isOldestFirst: boolean): number {
   return (
     (b.rank?.score ?? 0) - (a.rank?.score ?? 0) ||
-    (b.rank?.votes ?? 0) - (a.rank?.votes ?? 0) ||
-    b.item.createdAtMs - a.item.createdAtMs
+    (b.rank?.key ?? 0) - (a.rank?.key ?? 0) ||
+    (b.item.createdAtMs - a.item.createdAtMs) * (isOldestFirst ? -1 : 1)
   )
 }

@@ -8,7 +8,7 @@ import { items } from '../tables.ts'
 import { IndexFollower } from './follower.ts'
 
 const feed = { ...theOne, epoch: 1, first: 1, last: 5 }
-const shared = { keywords: [], category: 1, condition: 'new', up: 0, down: 0 }
+const shared = { keywords: [], current_category: 1, condition: 'new', up: 0, down: 0 }
 const lamp = { ...shared, serial: 1, name: 'lamp', price: 100, quantity: 1 }
 
 /** A database with a lamp and other items, and an index that has read them. */
@@ -18,7 +18,9 @@ async function following({ hasFeed = true, count = 1 } = {}) {
   const follower = new IndexFollower({ rows, pool: {} as Pool })
   const finds = async (word: string) => {
     const index = await follower.catchUp()
-    return index.best([word], { filters: {}, after: undefined, count: 5 }).ranks.length > 0
+    return (
+      index.find([word], { filters: {}, sort: 'best', after: undefined, count: 5 }).ranks.length > 0
+    )
   }
   put(items, lamp)
   for (let serial = 2; serial <= count; serial += 1) put(items, { ...lamp, serial, name: 'desk' })

@@ -46,6 +46,7 @@ export class IndexFollower {
   /** Another pass must follow the one under way. */
   #isRescanDue = false
   #isBuilt = false
+  #pauseAtMs = 0
   #running: Promise<unknown> = Promise.resolve()
   /** The round that has not begun yet. All who ask meanwhile share it. */
   #next: Promise<SearchIndex> | undefined
@@ -87,6 +88,7 @@ export class IndexFollower {
   async #round(): Promise<SearchIndex> {
     const target = await readTarget(this.#source)
     const { feed } = target
+    this.#pauseAtMs = performance.now() + workMaxMs
     const isLost = this.#position !== undefined && !goesOnFrom(this.#position, feed)
     // A shared database goes backwards if its new primary lacks writes.
     if (isLost || this.#index.lastSerial > Math.max(this.#slotStart, target.lastSerial))
@@ -116,7 +118,6 @@ export class IndexFollower {
   }
 
   async #addNew(target: Target): Promise<void> {
-    let yieldAtMs = performance.now() + workMaxMs
     while (this.#index.lastSerial < target.lastSerial) {
       const keys = numbersAfter(this.#index.lastSerial, target.lastSerial).map((serial) => ({
         serial,
@@ -124,11 +125,14 @@ export class IndexFollower {
       for (const item of await findRows(target.source, items, keys)) {
         assert(item !== undefined, 'there is an item for every serial')
         this.#index.add(item)
-        if (performance.now() < yieldAtMs) continue
-        await nextTurn()
-        yieldAtMs = performance.now() + workMaxMs
+        if (performance.now() >= this.#pauseAtMs) await this.#pause()
       }
     }
+  }
+
+  async #pause(): Promise<void> {
+    await nextTurn()
+    this.#pauseAtMs = performance.now() + workMaxMs
   }
 
   async #updateChanged({ source, feed }: Target): Promise<void> {
@@ -162,6 +166,7 @@ export class IndexFollower {
   async #update(source: ReadSource, keys: readonly { readonly serial: number }[]): Promise<void> {
     for (const item of await findRows(source, items, keys)) {
       if (item !== undefined) this.#index.update(item)
+      if (performance.now() >= this.#pauseAtMs) await this.#pause()
     }
   }
 }

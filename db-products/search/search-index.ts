@@ -5,27 +5,26 @@
  * the segments in that order, until none is left that could change the page. So the segments with a
  * rare word come first, and for a common word one segment is often enough.
  */
-import { type Match, scoreItems } from './scoring.ts'
-import { type Filters, hashOf, type IndexedItem, Segment } from './segment.ts'
+import { assert } from '../../common/assert.ts'
+import { Descriptions } from './descriptions.ts'
+import { candidatesFor, listingsWith, lookUp } from './matching.ts'
+import { hashOf } from './postings.ts'
+import { compare, highestIn, Page, type Paging, type Rank } from './ranking.ts'
+import { type Candidate, scoreItems, scoreOf } from './scoring.ts'
+import { type Filters, type IndexedItem, noListing, Segment } from './segment.ts'
 import { termsOfItem, wordsOfItem } from './terms.ts'
+import { Variants } from './variants.ts'
 import { Vocabulary } from './vocabulary.ts'
+import { type TermCounts, type Weighing, weigh } from './weighing.ts'
 
-/** More than the similarities of all terms together. */
-const exactWeight = 10_000
-
-/**
- * The higher one comes first. For each term, the score has the similarity of the item's best word, and
- * `exactWeight` more if that is the term itself.
- */
-export type Rank = readonly [score: number, votes: number, serial: number]
-
-export type Query = {
+export type Query = Paging & {
   readonly filters: Filters
-  /** Of the last item on the page before. */
-  readonly after: Rank | undefined
-  readonly count: number
-  /** One bit for each term, from the lowest: another group has this word, so it is no slip. */
-  readonly speltRight?: number
+  /** Each listing once, as its best variant. */
+  readonly isGrouped?: boolean | undefined
+  /** Undefined: by the items of this index. */
+  readonly weighing?: Weighing | undefined
+  /** Without a weighing, for one of several groups: the bits of terms that another one has. */
+  readonly knownElsewhere?: number | undefined
 }
 
 export type Found = {
@@ -34,13 +33,19 @@ export type Found = {
   readonly isPartial: boolean
 }
 
-/** `matches`: by term, and for each term the best word first. `score`: no item has a higher one. */
-type Candidate = { readonly segment: Segment; readonly matches: Match[]; score: number }
+export type FoundByTerms = Found & {
+  /** For the next page. */
+  readonly weighing: Weighing
+  readonly counts: TermCounts
+}
 
 export class SearchIndex {
   readonly #segments: Segment[] = []
   readonly #vocabulary = new Vocabulary()
+  readonly #descriptions = new Descriptions()
+  readonly #slotStart: number
   readonly #placesMax: number
+  readonly variants = new Variants((serial) => this.#segmentOf(serial))
   /** Of the item that was added last. */
   lastSerial: number
 
@@ -50,111 +55,156 @@ export class SearchIndex {
    */
   constructor({ slotStart = 0, placesMax = 1_000_000 } = {}) {
     this.lastSerial = slotStart
+    this.#slotStart = slotStart
     this.#placesMax = placesMax
   }
 
-  /** Serials have no gaps. */
   add(item: IndexedItem): void {
+    assert(item.serial === this.lastSerial + 1, 'serials have no gaps')
     if (!this.#segments.at(-1)?.hasRoom) this.#segments.push(new Segment(item.serial))
-    this.#segments.at(-1)?.add(item, termsOfItem(item.name, item.keywords))
-    this.#learnWords(item)
     this.lastSerial = item.serial
+    this.update(item)
+    this.#segmentOf(item.serial).grow()
   }
 
+  /** An item that has not been added yet is left for add(). */
   update(item: IndexedItem): void {
-    const segment = this.#segments.findLast(({ firstSerial }) => firstSerial <= item.serial)
-    segment?.update(item)
-    if (!segment?.hasOtherName(item)) return
-    segment.rename(item, termsOfItem(item.name, item.keywords))
-    this.#learnWords(item)
+    const { serial, name, keywords, details, listing } = item
+    if (serial > this.lastSerial) return
+    const segment = this.#segmentOf(serial)
+    const place = serial - segment.firstSerial
+    const to = listing?.id ?? noListing
+    this.variants.move(serial, { from: segment.listings[place] as number, to })
+    segment.set(place, item)
+    // With the listing, because postings remember how many listings they have.
+    const textHash = hashOf([to, name, ...keywords, '', details?.description].join('\n'))
+    if (segment.textHashes[place] === textHash) return
+    segment.textHashes[place] = textHash
+    this.#setTerms(segment, place, item)
   }
 
-  #learnWords({ name, keywords, seller_id }: IndexedItem): void {
-    for (const word of wordsOfItem(name, keywords)) this.#vocabulary.add(word, seller_id)
+  #setTerms(segment: Segment, place: number, item: IndexedItem): void {
+    const { name, keywords, details, seller_id: sellerId } = item
+    const named = termsOfItem(name, keywords).map(hashOf)
+    const replaced = segment.describedBy[place] as number
+    const text = details?.description ?? ''
+    const described = this.#descriptions.take(text, { sellerId, besides: named, replaced })
+    segment.describedBy[place] = described.length
+    segment.postings.set(place, named.concat(described))
+    const words = wordsOfItem(name, keywords)
+    const isEdit = place < segment.size
+    // Faster than edits can bring new words.
+    if (isEdit) this.#vocabulary.sweep(2 * (words.length + 1), (word) => this.#isInUse(word))
+    for (const word of words) this.#vocabulary.add(word, sellerId)
   }
 
-  newest({ filters, after, count }: Query): Found {
-    const ranks: Rank[] = []
-    const before = after?.[2] ?? Infinity
-    for (const segment of this.#segments.toReversed()) {
-      const { firstSerial, size } = segment
-      for (let place = Math.min(size, before - firstSerial) - 1; place >= 0; place -= 1) {
-        if (!segment.offers(place, filters)) continue
-        if (ranks.push([0, 0, firstSerial + place]) === count) return { ranks, isPartial: false }
+  #isInUse(word: string): boolean {
+    const hash = hashOf(word)
+    return this.#segments.some(({ postings }) => postings.find(hash) !== undefined)
+  }
+
+  #segmentOf(serial: number): Segment {
+    const segment = this.#segments.findLast(({ firstSerial }) => firstSerial <= serial)
+    assert(segment !== undefined, 'the item is in the index')
+    return segment
+  }
+
+  /** A search without words. */
+  list(query: Query): Found {
+    const { filters, after } = query
+    const sort = query.sort === 'best' ? 'newest' : query.sort
+    const choice = { sort, filters, scoreOf: () => 0 }
+    const isShown = query.isGrouped ? this.variants.showingBest(choice) : undefined
+    const page = new Page({ ...query, sort }, isShown)
+    const isByDate = sort === 'newest' || sort === 'oldest'
+    const highest = (segment: Segment): Rank => highestIn(sort, segment, 0)
+    for (const segment of this.#segments.toSorted((a, b) => compare(highest(b), highest(a)))) {
+      if (page.isClosedTo(highest(segment))) break
+      const { size } = segment
+      // By date, the earlier pages have had all items up to the cursor.
+      const done = isByDate && after ? Math.max(0, highest(segment)[2] - after[2] + 1) : 0
+      for (let step = done; step < size && !(isByDate && page.last); step += 1) {
+        const place = sort === 'oldest' ? step : size - 1 - step
+        if (segment.offers(place, filters)) page.consider(segment, place, 0)
       }
     }
-    return { ranks, isPartial: false }
+    return { ranks: page.ranks, isPartial: false }
   }
 
-  /** The items that have one of the terms, or a similar word. At most 24 terms. */
-  best(terms: readonly string[], query: Query): Found {
-    const ranks: Rank[] = []
+  /**
+   * The items that have one of the terms, or a similar word. At most 24 terms. An order by price or
+   * date has only the best matches. Otherwise it would begin with whatever has one of the words.
+   */
+  find(texts: readonly string[], query: Query): FoundByTerms {
+    const segments = this.#segments
+    const terms = texts.map((text, term) => {
+      const has = (bits = 0): boolean => (bits & (1 << term)) !== 0
+      return lookUp(text, { segments, vocabulary: this.#vocabulary }, (isFound) =>
+        query.weighing ? has(query.weighing.known) : isFound || has(query.knownElsewhere),
+      )
+    })
+    const counts = {
+      known: terms.reduce((bits, { isFound }, term) => bits | (Number(isFound) << term), 0),
+      listings: this.lastSerial - this.#slotStart - this.variants.repeats,
+      withTerm: terms.map((term) => (terms.length > 1 ? listingsWith(term, segments) : 0)),
+    }
+    // One of several groups cannot know what is rare, and its scores must fit those of the others.
+    const isAlone = query.knownElsewhere === undefined
+    const weighing = query.weighing ?? { ...weigh([counts]), ...(!isAlone && { rarities: [] }) }
+    const isRough = query.sort !== 'best'
+    const candidates = candidatesFor(terms, segments, { rarities: weighing.rarities, isRough })
+    if (!isRough || weighing.least > 0) {
+      return { ...this.#collect(candidates, query, weighing.least), weighing, counts }
+    }
+    const first = { filters: query.filters, sort: 'newest', after: undefined, count: 1 } as const
+    const best = this.#collect(candidates, first, 0)
+    const least = best.ranks[0]?.[0] ?? 0
+    const { ranks, isPartial } = least > 0 ? this.#collect(candidates, query, least) : best
+    return {
+      ranks,
+      isPartial: isPartial || best.isPartial,
+      weighing: { ...weighing, least },
+      counts,
+    }
+  }
+
+  /** With `needed` above 0, it takes only items with that score or more, and all count alike. */
+  #collect(candidates: readonly Candidate[], query: Query, needed: number): Found {
+    const { filters, sort } = query
+    const counted = (score: number): number => (needed > 0 ? needed : score)
+    const bySegment = new Map(candidates.map((candidate) => [candidate.segment, candidate]))
     let placesLeft = this.#placesMax
-    for (const candidate of this.#candidates(terms, query)) {
-      const last = ranks[query.count - 1]
-      if (last !== undefined && compare(highestIn(candidate), last) < 0) break
-      if (placesLeft <= 0) return { ranks, isPartial: true }
-      collect(candidate, query, ranks)
-      for (const { places } of candidate.matches) placesLeft -= places.length
+    let current: { readonly segment: Segment; readonly scores: Int32Array } | undefined
+    const scoreOfVariant = (segment: Segment, place: number): number | undefined => {
+      const other = segment === current?.segment ? undefined : bySegment.get(segment)
+      placesLeft -= other?.matches.length ?? 0
+      const here = segment === current?.segment ? (current.scores[place] as number) : 0
+      const score = other ? scoreOf(other, place) : here
+      return score >= Math.max(1, needed) ? counted(score) : undefined
     }
-    return { ranks, isPartial: false }
-  }
-
-  /** One bit for each term, from the lowest: some item has it. */
-  knownAmong(terms: readonly string[]): number {
-    return terms.reduce(
-      (bits, text, term) => bits | (Number(this.#vocabulary.has(text)) << term),
-      0,
-    )
-  }
-
-  /** The segments with any of the words, the most promising first. */
-  #candidates(terms: readonly string[], { speltRight = 0 }: Query): Candidate[] {
-    const all = this.#segments.map((segment): Candidate => ({ segment, matches: [], score: 0 }))
-    for (const [term, text] of terms.entries()) {
-      const isKnown = this.#vocabulary.has(text) || (speltRight & (1 << term)) !== 0
-      const words = [{ word: text, similarity: 100 }, ...this.#vocabulary.similarTo(text, isKnown)]
-      const hashes = words.map(({ word }) => hashOf(word))
-      const found = hashes.map((hash) => this.#segments.map((segment) => segment.placesOf(hash)))
-      words.forEach(({ similarity }, number) => {
-        const weight = similarity + (number === 0 ? exactWeight : 0)
-        found[number]?.forEach((places, segment) => {
-          const candidate = all[segment]
-          if (candidate === undefined || places.length === 0) return
-          if (candidate.matches.at(-1)?.term !== term) candidate.score += weight
-          candidate.matches.push({ term, weight, hash: hashes[number] as number, places })
-        })
-      })
+    const choice = { sort, filters, scoreOf: scoreOfVariant }
+    const page = new Page(query, query.isGrouped ? this.variants.showingBest(choice) : undefined)
+    const promising = candidates
+      .filter(({ score }) => score >= needed)
+      .map((candidate) => ({
+        candidate,
+        highest: highestIn(sort, candidate.segment, counted(candidate.score)),
+      }))
+      .sort((a, b) => compare(b.highest, a.highest))
+    for (const { candidate, highest } of promising) {
+      if (page.isClosedTo(highest)) break
+      if (placesLeft <= 0) return { ranks: page.ranks, isPartial: true }
+      const { segment } = candidate
+      const [lowest = 0] = page.last ?? []
+      const losesTies = page.isClosedTo(highestIn(sort, segment, lowest))
+      const { places, scores, work } = scoreItems(candidate, needed || lowest + Number(losesTies))
+      current = { segment, scores }
+      placesLeft -= work
+      for (const place of places) {
+        if (segment.offers(place, filters))
+          page.consider(segment, place, counted(scores[place] as number))
+      }
     }
-    return all.filter(({ score }) => score > 0).sort((a, b) => compare(highestIn(b), highestIn(a)))
-  }
-}
-
-function highestIn({ score, segment }: Omit<Candidate, 'matches'>): Rank {
-  return [score, segment.votesMax, segment.firstSerial + segment.size - 1]
-}
-
-function compare(a: Rank, b: Rank): number {
-  return a[0] - b[0] || a[1] - b[1] || a[2] - b[2]
-}
-
-/** Adds the items of a segment to `ranks`, which stays sorted and keeps the best. */
-function collect({ segment, matches }: Candidate, query: Query, ranks: Rank[]): void {
-  const { filters, after, count } = query
-  let last = ranks[count - 1]
-  const [least = 0] = last ?? []
-  const losesTies = last !== undefined && compare(highestIn({ segment, score: least }), last) < 0
-  const { places, scores } = scoreItems(segment, matches, least + Number(losesTies))
-  for (const place of places) {
-    const own = scores[place] as number
-    if (!segment.offers(place, filters)) continue
-    const votes = segment.votes[place] as number
-    const serial = segment.firstSerial + place
-    if (last !== undefined && (own - last[0] || votes - last[1] || serial - last[2]) < 0) continue
-    const rank: Rank = [own, votes, serial]
-    if (after !== undefined && compare(rank, after) >= 0) continue
-    ranks.splice(ranks.findLastIndex((other) => compare(other, rank) > 0) + 1, 0, rank)
-    if (ranks.length > count) ranks.pop()
-    last = ranks[count - 1]
+    return { ranks: page.ranks, isPartial: false }
   }
 }

@@ -9,8 +9,9 @@
  * - Some languages write no spaces between words. There, each character is a term, and each pair of
  *   neighbours. So any part of a name can be found.
  * - An emoji is a term, and so is any other symbol: `c++` is `c` and `+`.
+ * - Punctuation is a term only in a text that has no others, such as the keyword `?!`.
  */
-import { foldCase, plainDigit } from '../../common/unicode.ts'
+import { foldCase, nfc, plainDigit } from '../../common/unicode.ts'
 
 /** Bounds the work of a search. Nobody describes an item in more words. */
 const askedTermsMax = 24
@@ -29,6 +30,8 @@ const smallWords: ReadonlySet<string> = new Set([
   'to',
   'with',
 ])
+export const isSmallWord = (term: string): boolean => smallWords.has(term)
+
 /** Bounds the work of comparing two words. */
 const termLengthMax = 64
 
@@ -76,10 +79,22 @@ const joiner = "['’ʼ.&/\\p{Pd}]"
 const symbol = '\\p{Regional_Indicator}{2}|\\p{Extended_Pictographic}|[\\p{S}#]'
 const pieces = new RegExp(`(${run})|(${word}(?:${joiner}${word})*)|(${symbol})`, 'gu')
 
-/** All terms of an item, each once. */
+/** All terms of an item's name and keywords, each once. */
 export function termsOfItem(name: string, keywords: readonly string[]): string[] {
-  const texts = [name, ...keywords].map(fold).flatMap(spellings)
-  return terms(texts, (characters) => [...characters, ...pairs(characters)])
+  return [...new Set([name, ...keywords].flatMap((text) => orSigns(termsOfText(text), text)))]
+}
+
+/** In all their spellings, each once. */
+export function termsOfText(text: string): string[] {
+  return terms(spellings(fold(text)), (characters) => [...characters, ...pairs(characters)])
+}
+
+/** `found`, or if there are none, whatever stands between the spaces of the text. */
+function orSigns(found: string[], text: string): string[] {
+  if (found.length > 0) return found
+  return nfc(text)
+    .split(/[\s\p{Cc}\p{Cs}]/u)
+    .flatMap((signs) => (signs === '' ? [] : shortened(signs)))
 }
 
 /** The words of an item as they are written. Others are compared with them. */
@@ -90,26 +105,39 @@ export function wordsOfItem(name: string, keywords: readonly string[]): string[]
   )
 }
 
-/** The terms to look for. Empty if there is neither a letter nor a digit nor a symbol. */
+/** The terms to look for. */
 export function termsAskedFor(texts: readonly string[]): string[] {
-  const asked = terms(texts.map(fold), (characters) =>
-    characters.length === 1 ? characters : pairs(characters),
-  )
+  const asked = [...new Set(texts.flatMap((text) => orSigns(typedTerms(fold(text)), text)))]
   const telling = asked.filter((term) => !smallWords.has(term))
   return (telling.length > 0 ? telling : asked).slice(0, askedTermsMax)
 }
 
+/** `1 tb` also asks for `1tb`, which a pack of 1 with 2 TB does not have. */
+function typedTerms(folded: string): string[] {
+  const typed = terms([folded], (characters) =>
+    characters.length === 1 ? characters : pairs(characters),
+  )
+  if (!/\p{N}/u.test(folded)) return typed
+  const joined = terms([withUnitsJoined(folded)], () => [])
+  return [...typed, ...joined.filter((term) => /^[\d.]+(?!x$)\p{L}{1,2}$/u.test(term))]
+}
+
+function withUnitsJoined(text: string): string {
+  return text.replace(/(?<=\p{N}) +(?=\p{L})/gu, '')
+}
+
 /**
- * As it is, and with its numbers apart from words, joined to the next and to the one before. `A5`
- * is not taken apart: single characters are in too many names. The last two are for `10 x 15` and
- * `2x500ml`.
+ * As it is, and with its numbers apart from words, joined to the next and to the one before. `1TB`
+ * is taken apart, but `A5` is not: single characters are in too many names. The last two are for
+ * `10 x 15` and `2x500ml`.
  */
 function spellings(text: string): string[] {
   if (!/\p{N}/u.test(text)) return [text]
   return [
     text,
     text.replace(/(?<=\p{N}{2})(?=\p{L}{2})|(?<=\p{L}{2})(?=\p{N}{2})/gu, ' '),
-    text.replace(/(?<=\p{N}) +(?=\p{L})/gu, ''),
+    text.replace(/(?<![\p{L}\p{N}])\p{N}+(?=\p{L})/gu, '$& '),
+    withUnitsJoined(text),
     text.replace(/(?<=\p{L}) +(?=\p{N})/gu, ''),
     text.replace(/(?<=\p{N}) *x *(?=\p{N})/gu, 'x'),
     text.replace(/(?<=\p{N})x(?=\p{N})/gu, ' x '),
@@ -149,5 +177,9 @@ const droppedJoiners = new RegExp(`(?<!\\d)${joiner}|${joiner}(?!\\d)|['’ʼ\\p
 function wordsOf(words: string): string[] {
   const all = [...words.replace(loneLetter, '').split(joiners), words.replace(droppedJoiners, '')]
   // `ʼ` is a letter, too, and may stand alone.
-  return all.filter((one) => one !== '').map((one) => [...one].slice(0, termLengthMax).join(''))
+  return all.filter((one) => one !== '').map(shortened)
+}
+
+function shortened(term: string): string {
+  return [...term].slice(0, termLengthMax).join('')
 }

@@ -1,5 +1,5 @@
 /**
- * Each distinct word of all items once, with the number of items that have it. What people type is
+ * Each distinct word of all names and keywords once, and how often it has come. What people type is
  * compared with these words, not with the items. That forgives typing errors, and finds parts of
  * words. Similarity is that of PostgreSQL's word_similarity(): the share of common trigrams.
  */
@@ -23,10 +23,16 @@ const slipSimilarity = 0.8
 export type Similar = { readonly word: string; readonly similarity: number }
 
 export class Vocabulary {
-  /** Words are numbered from 0, in the order in which they first appeared. */
+  /** Words are numbered from 0. The number of a word that is gone is used again. */
   readonly #numbers = new Map<string, number>()
   readonly #words: string[] = []
   readonly #frequencies: number[] = []
+  /** Whose share each word takes, and how much of it. */
+  readonly #sellers: number[] = []
+  readonly #costs: number[] = []
+  readonly #unused: number[] = []
+  /** The number of the word that sweep() has looked at last. */
+  #swept = 0
   readonly #byTrigram = new Map<string, number[]>()
   readonly #sellerShares = new Map<number, number>()
   /** For #sharing(), which leaves it zeroed. */
@@ -41,20 +47,44 @@ export class Vocabulary {
     }
     const share = this.#sellerShares.get(sellerId) ?? 0
     const trigramsBefore = this.#byTrigram.size
-    if (share >= sellerShareMax || Math.max(this.#words.length, trigramsBefore) >= wordsMax) return
-    const number = this.#words.push(word) - 1
+    if (share >= sellerShareMax || Math.max(this.#numbers.size, trigramsBefore) >= wordsMax) return
+    const number = this.#unused.pop() ?? this.#words.length
     this.#numbers.set(word, number)
-    this.#frequencies.push(1)
+    this.#words[number] = word
+    this.#frequencies[number] = 1
     for (const trigram of new Set(trigramsOf(word))) {
       const numbers = this.#byTrigram.get(trigram)
       if (numbers === undefined) this.#byTrigram.set(trigram, [number])
       else if (numbers.length < wordsPerTrigramMax) numbers.push(number)
     }
-    this.#sellerShares.set(sellerId, share + 1 + this.#byTrigram.size - trigramsBefore)
+    const cost = 1 + this.#byTrigram.size - trigramsBefore
+    this.#sellers[number] = sellerId
+    this.#costs[number] = cost
+    this.#sellerShares.set(sellerId, share + cost)
   }
 
-  has(term: string): boolean {
-    return this.#numbers.has(term)
+  /** Looks at the next `count` words, round and round, and drops those that edits have removed. */
+  sweep(count: number, isInUse: (word: string) => boolean): void {
+    for (let left = Math.min(count, this.#words.length); left > 0; left -= 1) {
+      this.#swept = (this.#swept + 1) % this.#words.length
+      const word = this.#words[this.#swept] as string
+      if (word !== '' && !isInUse(word)) this.#drop(word, this.#swept)
+    }
+  }
+
+  #drop(word: string, number: number): void {
+    for (const trigram of new Set(trigramsOf(word))) {
+      const numbers = this.#byTrigram.get(trigram) ?? []
+      const at = numbers.indexOf(number)
+      if (at >= 0) numbers.splice(at, 1)
+      if (numbers.length === 0) this.#byTrigram.delete(trigram)
+    }
+    const sellerId = this.#sellers[number] as number
+    const share = this.#sellerShares.get(sellerId) ?? 0
+    this.#sellerShares.set(sellerId, share - (this.#costs[number] as number))
+    this.#numbers.delete(word)
+    this.#words[number] = ''
+    this.#unused.push(number)
   }
 
   /**
@@ -62,7 +92,7 @@ export class Vocabulary {
    * or plural. If no item has the term, also words that resemble it. So a word that is spelt right
    * brings few unrelated items.
    */
-  similarTo(term: string, isSpeltRight = this.has(term)): Similar[] {
+  similarTo(term: string, isSpeltRight = this.#numbers.has(term)): Similar[] {
     const trigrams = trigramsOf(term)
     const letters = trigrams.length - 1
     if (letters < 3) return []
@@ -190,8 +220,11 @@ const endings = [
 ] as const
 
 /** What may be the English singular or plural of a word: `boxes`, `batteries`, `knives`. */
-function singularsAndPlurals(word: string): string[] {
+export function singularsAndPlurals(word: string): string[] {
+  if (word.length < 3) return []
   const swap = (from: string, to: string): string[] =>
     word.endsWith(from) ? [word.slice(0, word.length - from.length) + to] : []
-  return endings.flatMap(([one, many]) => [...swap(one, many), ...swap(many, one)])
+  return endings
+    .flatMap(([one, many]) => [...swap(one, many), ...swap(many, one)])
+    .filter(({ length }) => length >= 3)
 }

@@ -159,7 +159,8 @@ it('a replica that was down finds the restored items in searches, too', async ()
       })),
     )
   })
-  const found = (await follower.catchUp()).best(['lamp'], {
+  const found = (await follower.catchUp()).find(['lamp'], {
+    sort: 'best',
     filters: {},
     after: undefined,
     count: 9,

@@ -1,0 +1,101 @@
+/** Finds the words that stand for each term of a search, where they are, and what they are worth. */
+import { hashOf, inDescription, type Posting } from './postings.ts'
+import type { Candidate, Match } from './scoring.ts'
+import type { Segment } from './segment.ts'
+import { singularsAndPlurals, type Vocabulary } from './vocabulary.ts'
+
+/** In hundredths of what the term itself is worth in a name or a keyword. */
+const worth = { itself: 100, otherNumber: 90, similarMax: 80, inDescription: 30 }
+
+type Word = {
+  /** In hundredths. */
+  readonly worth: number
+  /** The same if singular and plural count alike. */
+  readonly roughWorth: number
+  /** By segment. */
+  readonly postings: readonly (Posting | undefined)[]
+}
+
+export type Term = {
+  /** Some item has it exactly as it was typed. */
+  readonly isFound: boolean
+  /** The term itself, its singular and its plural. */
+  readonly forms: readonly Word[]
+  /** The most similar first. */
+  readonly similar: readonly Word[]
+}
+
+type Words = { readonly segments: readonly Segment[]; readonly vocabulary: Vocabulary }
+
+/** `isKnown` decides whether typing errors are forgiven. It is told whether an item has the term. */
+export function lookUp(
+  text: string,
+  { segments, vocabulary }: Words,
+  isKnown: (isFound: boolean) => boolean,
+): Term {
+  const at = (hash: number, own: number, roughWorth = own): Word[] => {
+    const postings = segments.map((segment) => segment.postings.find(hash))
+    return postings.some(Boolean) ? [{ worth: own, roughWorth, postings }] : []
+  }
+  const lessened = (full: number): number => Math.round((full * worth.inDescription) / 100)
+  const anywhere = (word: string, own: number, rough = own): Word[] => [
+    ...at(hashOf(word), own, rough),
+    ...at(inDescription(hashOf(word)), lessened(own), lessened(rough)),
+  ]
+  const itself = anywhere(text, worth.itself)
+  const others = singularsAndPlurals(text)
+  const isFound = itself.length > 0
+  const isSpeltRight = isKnown(isFound)
+  const similar = vocabulary
+    .similarTo(text, isSpeltRight)
+    .filter(({ word }) => !others.includes(word))
+    .flatMap(({ word, similarity }, number) => {
+      const own = Math.round((similarity * worth.similarMax) / 100)
+      // A long text has some word that resembles any term. Only the best correction counts there.
+      return number === 0 && !isSpeltRight ? anywhere(word, own) : at(hashOf(word), own)
+    })
+  const forms = others.flatMap((word) => anywhere(word, worth.otherNumber, worth.itself))
+  return { isFound, forms: [...itself, ...forms], similar }
+}
+
+/** How many listings have the term, or else the word that is most similar to it. */
+export function listingsWith({ forms, similar }: Term, segments: readonly Segment[]): number {
+  let count = 0
+  for (const { postings } of forms.length > 0 ? forms : similar.slice(0, 1)) {
+    segments.forEach((segment, number) => {
+      const posting = postings[number]
+      if (posting !== undefined) count += segment.listingsIn(posting)
+    })
+  }
+  return count
+}
+
+type Weights = { readonly rarities: readonly number[]; readonly isRough: boolean }
+
+/** The segments that have any of the words. */
+export function candidatesFor(
+  terms: readonly Term[],
+  segments: readonly Segment[],
+  { rarities, isRough }: Weights,
+): Candidate[] {
+  const lightestFirst = terms
+    .flatMap(({ forms, similar }, term) =>
+      [...forms, ...similar].map((word) => {
+        const weight = (rarities[term] ?? 1) * (isRough ? word.roughWorth : word.worth)
+        return { term, weight, postings: word.postings }
+      }),
+    )
+    .sort((a, b) => a.weight - b.weight)
+  return segments.flatMap((segment, number) => {
+    const heaviest = terms.map(() => 0)
+    const matches: Match[] = []
+    for (const { term, weight, postings } of lightestFirst) {
+      const posting = postings[number]
+      if (posting === undefined) continue
+      matches.push({ bit: 1 << term, weight, lead: weight - (heaviest[term] as number), posting })
+      heaviest[term] = weight
+    }
+    const score = heaviest.reduce((sum, weight) => sum + weight, 0)
+    return score === 0 ? [] : { segment, matches: matches.reverse(), score }
+  })
+}

@@ -1,0 +1,201 @@
+/**
+ * Says which items of one segment have a term. Most of that is packed into a few arrays of numbers,
+ * which give the garbage collector nothing to do. New and edited items wait beside these arrays
+ * until there are enough of them to pack everything again.
+ */
+
+/** Items of one segment. The *place* of an item is its number in the segment, from 0. */
+export const segmentItems = 16_384
+
+/** The items with one term. The last two are worked out when they are first needed. */
+export type Posting = {
+  /** Ascending, and never empty. */
+  readonly places: Uint16Array
+  bitmap: Int32Array | undefined
+  listings: number | undefined
+}
+
+/** The places of `hashes[n]` are in `places`, from `starts[n]` to before `starts[n + 1]`. */
+type Packed = {
+  readonly hashes: Float64Array
+  readonly starts: Uint32Array
+  readonly places: Uint16Array
+}
+
+/** A term with so many places is worth a bitmap, and is remembered from one search to the next. */
+export const frequentMin = 128
+const rememberedMax = 512
+/** When to pack: so many items wait, or so many of their terms and a share of the packed ones. */
+const waitingMax = { items: 2_048, terms: 50_000, share: 1 / 16 }
+const nowhere = new Uint16Array(0)
+
+export class Postings {
+  #packed: Packed = { hashes: new Float64Array(0), starts: new Uint32Array(1), places: nowhere }
+  /** By place, the terms of the items that wait. */
+  readonly #waiting = new Map<number, readonly number[]>()
+  /** The same the other way round. */
+  readonly #waitingPlaces = new Map<number, number[]>()
+  #waitingTerms = 0
+  /** By place. 1: the item waits, so what is packed for it no longer counts. */
+  readonly #isOutdated = new Uint8Array(segmentItems)
+  readonly #remembered = new Map<number, Posting>()
+
+  /** The sum of the terms of all items, with those that wait to be dropped. */
+  get size(): number {
+    return this.#packed.places.length + this.#waitingTerms
+  }
+
+  /** Replaces the terms of an item. Each hash is given once. */
+  set(place: number, hashes: readonly number[]): void {
+    this.#stopWaiting(place)
+    for (const hash of hashes) {
+      const places = this.#waitingPlaces.get(hash)
+      if (places === undefined) this.#waitingPlaces.set(hash, [place])
+      else places.push(place)
+    }
+    this.#waiting.set(place, hashes)
+    this.#waitingTerms += hashes.length
+    this.#isOutdated[place] = 1
+    if (this.#remembered.size > 0) this.#remembered.clear()
+    const termsMax = Math.max(waitingMax.terms, waitingMax.share * this.#packed.places.length)
+    if (this.#waiting.size >= waitingMax.items || this.#waitingTerms >= termsMax) this.pack()
+  }
+
+  #stopWaiting(place: number): void {
+    for (const hash of this.#waiting.get(place) ?? []) {
+      const places = this.#waitingPlaces.get(hash) ?? []
+      places.splice(places.indexOf(place), 1)
+      if (places.length === 0) this.#waitingPlaces.delete(hash)
+      this.#waitingTerms -= 1
+    }
+  }
+
+  /** Undefined: no item has the term. */
+  find(hash: number): Posting | undefined {
+    const remembered = this.#remembered.get(hash)
+    if (remembered !== undefined) return remembered
+    const places = this.#placesOf(hash)
+    if (places.length === 0) return undefined
+    const posting = { places, bitmap: undefined, listings: undefined }
+    if (places.length < frequentMin) return posting
+    if (this.#remembered.size >= rememberedMax) this.#remembered.clear()
+    this.#remembered.set(hash, posting)
+    return posting
+  }
+
+  #placesOf(hash: number): Uint16Array {
+    const { hashes, starts, places } = this.#packed
+    const at = firstNotBelow(hashes, hash)
+    const packed = hashes[at] === hash ? places.subarray(starts[at], starts[at + 1]) : nowhere
+    if (this.#waiting.size === 0) return packed
+    const waiting = this.#waitingPlaces.get(hash)
+    if (waiting === undefined && packed === nowhere) return nowhere
+    const all = new Uint16Array(packed.length + (waiting?.length ?? 0))
+    const kept = this.#copyValid(starts[at] as number, packed.length, all, 0)
+    return all.subarray(0, addSorted(waiting ?? [], all, 0, kept))
+  }
+
+  /** Takes milliseconds. */
+  pack(): void {
+    const old = this.#packed
+    const added = Float64Array.from(this.#waitingPlaces.keys()).sort()
+    const hashes = new Float64Array(old.hashes.length + added.length)
+    const starts = new Uint32Array(hashes.length + 1)
+    const places = new Uint16Array(this.size)
+    let count = 0
+    for (let inOld = 0, inAdded = 0; inOld < old.hashes.length || inAdded < added.length; ) {
+      const oldHash = inOld < old.hashes.length ? (old.hashes[inOld] as number) : Infinity
+      const addedHash = inAdded < added.length ? (added[inAdded] as number) : Infinity
+      const start = starts[count] as number
+      let end = start
+      if (oldHash <= addedHash) {
+        const from = old.starts[inOld++] as number
+        end = this.#copyValid(from, (old.starts[inOld] as number) - from, places, start)
+      }
+      if (addedHash <= oldHash) {
+        end = addSorted(this.#waitingPlaces.get(addedHash) ?? [], places, start, end)
+        inAdded += 1
+      }
+      if (end === start) continue
+      hashes[count++] = Math.min(oldHash, addedHash)
+      starts[count] = end
+    }
+    const end = starts[count] as number
+    this.#packed = {
+      hashes: hashes.slice(0, count),
+      starts: starts.slice(0, count + 1),
+      places: end === places.length ? places : places.slice(0, end),
+    }
+    for (const map of [this.#waiting, this.#waitingPlaces, this.#remembered]) map.clear()
+    this.#waitingTerms = 0
+    this.#isOutdated.fill(0)
+  }
+
+  /** Copies those of `count` packed places that still count. Returns their end in `target`. */
+  #copyValid(from: number, count: number, target: Uint16Array, start: number): number {
+    const { places } = this.#packed
+    const isOutdated = this.#isOutdated
+    let end = start
+    for (let at = from; at < from + count; at += 1) {
+      const place = places[at] as number
+      if (isOutdated[place] === 0) target[end++] = place
+    }
+    return end
+  }
+}
+
+/** Adds places to the ascending ones from `start` to before `end`. Returns the new end. */
+function addSorted(added: readonly number[], target: Uint16Array, start: number, end: number) {
+  let at = end
+  let isSorted = true
+  for (const place of added) {
+    isSorted &&= at === start || (target[at - 1] as number) < place
+    target[at++] = place
+  }
+  if (!isSorted) target.subarray(start, at).sort()
+  return at
+}
+
+function firstNotBelow(ascending: Float64Array | Uint16Array, value: number): number {
+  let low = 0
+  for (let high = ascending.length; low < high; ) {
+    const middle = (low + high) >>> 1
+    if ((ascending[middle] as number) < value) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+export function hasPlace({ places }: Posting, place: number): boolean {
+  return places[firstNotBelow(places, place)] === place
+}
+
+/** One bit for each place: set if that item has the term. */
+export function bitmapOf(posting: Posting): Int32Array {
+  if (posting.bitmap !== undefined) return posting.bitmap
+  const bitmap = new Int32Array(segmentItems / 32)
+  for (const place of posting.places) {
+    bitmap[place >> 5] = (bitmap[place >> 5] as number) | (1 << place)
+  }
+  posting.bitmap = bitmap
+  return bitmap
+}
+
+/**
+ * 52 bits, from two multiplicative hashes. Among ten million terms, a search meets a wrong one with a
+ * chance of about one in 400 million. It then finds some items too many.
+ */
+export function hashOf(term: string): number {
+  let high = 0x811c9dc5
+  let low = term.length
+  for (let at = 0; at < term.length; at += 1) {
+    high = Math.imul(high ^ (high >>> 15) ^ term.charCodeAt(at), 0x9e3779b1)
+    low = Math.imul(low ^ (low >>> 13) ^ term.charCodeAt(at), 0x85ebca6b)
+  }
+  return (high >>> 12) * 2 ** 32 + (low >>> 0)
+}
+
+/** In a description, a word is another term than in a name or a keyword. */
+export function inDescription(hash: number): number {
+  return -1 - hash
+}
