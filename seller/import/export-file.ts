@@ -63,5 +63,7 @@ function categoryCell(category: number | undefined, names: ExportOptions['catego
   if (category === undefined) return ''
   const name = names[category] ?? ''
   const alike = Object.values(names).filter((other) => other.toLowerCase() === name.toLowerCase())
-  return alike.length === 1 && /\p{L}/u.test(name) ? asText(name) : String(category)
+  return alike.length === 1 && !/^(category )?[\d.,]+$/i.test(name)
+    ? asText(name)
+    : String(category)
 }

@@ -46,17 +46,17 @@ export function whyMisread(row: SheetRow, header: Header, delimiter: string): st
     const end = row.line + cells.join('').split('\n').length - 1
     return `has a quote that does not end before line ${end}`
   }
-  if (cells.length === names.length) return undefined
+  if (cells.length === names.length && names[pricePlace + 1] !== '') return undefined
   const price = cells.slice(pricePlace, pricePlace + 2).join(delimiter)
   if (!/^\p{Sc}?[\d.]*\d,\d{1,3}(\.\d+)?$/u.test(price) || /\.\d\d?,/.test(price)) return undefined
-  return `has ${cells.length} values for ${names.length} columns. If ${price} is the price, write it like 1299.50`
+  return `has ${cells.length} values for ${names.filter(Boolean).length} columns. If ${price} is the price, write it like 1299.50`
 }
 
 /** A cell may have several lines. But if its quote was left open, it holds the rest of its row. */
 function hasSwallowedRows(cell: string, place: number, header: Header, delimiter: string): boolean {
   if (!cell.includes('\n') || !cell.includes(delimiter)) return false
   const { names, sources } = header
-  const [first = [], second = []] = cell.split('\n', 2).map((line) => line.split(delimiter))
+  const [first = [], second = []] = cell.split(/\n+/, 2).map((line) => line.split(delimiter))
   const field = sources.find((source) => source.place === place)?.field
   const isShort = field === 'name' || field === 'sku' || field === 'price' || field === 'quantity'
   // The parser keeps the opening quote of a cell that goes on after its closing one.
@@ -66,5 +66,5 @@ function hasSwallowedRows(cell: string, place: number, header: Header, delimiter
   const pricePlace = sources.find((source) => source.field === 'price')?.place ?? 0
   const price = (pricePlace < place ? second[pricePlace] : first[pricePlace - place]) ?? ''
   const goesOnAsRow = second.length > place && !price.startsWith(' ') && isNumber(price)
-  return goesOnAsRow && (isBroken || (endsItsRow && field !== 'description'))
+  return goesOnAsRow && (isBroken || endsItsRow)
 }

@@ -40,12 +40,18 @@ export async function withSheets<Result>(
       requireSize(bytes.length, WORKBOOK_BYTES_MAX)
       return await read(await workbookSheets(bytes))
     }
-    if (utf16 === undefined && signature.includes('\0')) throw notATable('binary, not text')
+    if (utf16 === undefined && isBinary(signature)) throw notATable('binary, not text')
     const text = decode(following(start, rest), utf16, report)
     return await read([await delimitedSheet(text, countKnown)])
   } finally {
     await rest.return(undefined)
   }
+}
+
+/** Text may have a stray control character, but not many. */
+function isBinary(signature: string): boolean {
+  const controls = [...signature].filter((one) => one < ' ' && !/\s/.test(one)).length
+  return controls > 2 + signature.length / 50
 }
 
 function notATable(what: string): UnreadableFile {

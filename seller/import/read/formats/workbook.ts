@@ -39,7 +39,8 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
   const parts = unzipSync(bytes, {
     filter: ({ name, size, originalSize }) => {
       if (!/^xl\/.*\.(xml|rels)$/.test(name)) return false
-      unpackedBytes += Math.max(size, originalSize)
+      // It reads a size of 2 GiB or more as a negative number.
+      unpackedBytes += Math.max(size, originalSize, originalSize >>> 0)
       if (unpackedBytes <= UNPACKED_BYTES_MAX) return true
       const limit = `${UNPACKED_BYTES_MAX / 2 ** 20} MiB`
       throw new UnreadableFile(`This workbook unpacks to more than ${limit}. ${advice}`)

@@ -65,8 +65,11 @@ export function headerOf(cells: readonly string[], options: HeaderOptions): Head
   const { mapped, free } = applyMap(headings, options.map)
   const isMapped = (field: Field) =>
     mapped.some((one) => withoutUnit(one.field) === withoutUnit(field))
+  // Who maps the price of a table has chosen among its prices.
+  const overriddenBy = (field: Field) =>
+    field === 'regular price' && layout === tableLayout ? 'price' : field
   const found = withUsualColumns(findSources(free, layout), free, layout).filter(
-    ({ field }) => listFields.includes(field) || !isMapped(field),
+    ({ field }) => listFields.includes(field) || !isMapped(overriddenBy(field)),
   )
   const inCurrency = withPricesIn(options.currency, found)
   const chosen = layout === tableLayout ? bestOfEach(inCurrency) : inCurrency

@@ -1,4 +1,5 @@
 /** Gathers the rows of each product, in the way that its layout names. */
+import { nfc } from '../../../../common/unicode.ts'
 import type { Field } from '../catalogue.ts'
 import type { VariantRows } from '../layouts/layout.ts'
 import type { Report } from '../report.ts'
@@ -56,7 +57,7 @@ function ofEquals(table: Table, rows: Group): Product {
 function groupsBy(rows: readonly Row[], keyOf: (row: Row) => string): Group[] {
   const groups = new Map<string | Row, Group>()
   for (const row of rows) {
-    const key = keyOf(row) || row
+    const key = nfc(keyOf(row)) || row
     if (groups.get(key)?.push(row) === undefined) groups.set(key, [row])
   }
   return [...groups.values()]

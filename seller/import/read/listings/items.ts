@@ -101,7 +101,7 @@ function variantsForSale(product: Product, { table, report, offers }: Context): 
     const reason = ofParent ?? whyLeftOut(row, head, table, report)
     if (reason !== undefined) report.leaveOut(row.line, reason, table.cell(row, 'name') || name)
     const read = (tell: Tell): Offer => {
-      if (cleanLine(name, 'name', () => undefined) === '') throw new RefusedRow('has no name')
+      if (cleanLine(name, 'name', () => undefined) === '') throw noName(table.cell(head, 'handle'))
       const offer = offers.read(variant, product, tell)
       if (variants.length === 1) return offer
       const key = JSON.stringify([options, offer.sku, table.cell(row, 'name') || name])
@@ -115,6 +115,11 @@ function variantsForSale(product: Product, { table, report, offers }: Context): 
     else forSale.push({ ...variant, offer })
   }
   return forSale
+}
+
+function noName(handle: string): RefusedRow {
+  const hint = handle && `, and no row above it has one for the handle "${excerpt(handle)}"`
+  return new RefusedRow(`has no name${hint}`)
 }
 
 function whyLeftOut(row: Row, head: Row, table: Table, report: Report): string | undefined {

@@ -110,7 +110,7 @@ export class Offers {
       if (this.#hasConditions) tell('default', 'condition', 'no condition')
       return undefined
     }
-    const condition = conditionOf(cell, table.layout)
+    const condition = conditionOf(cell.normalize('NFKC'), table.layout)
     // A default would sell as new what may be broken.
     if (!condition)
       throw new RefusedRow(`condition must be "new" or "used", not "${excerpt(cell)}"`)

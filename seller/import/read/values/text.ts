@@ -53,7 +53,8 @@ export function shorten(text: string, lengthMax: number): string {
 }
 
 function visible(text: string, tidy: (text: string) => string, field: Field, tell: Tell): string {
-  let rest = text
+  // A terminal's colour codes go whole.
+  let rest = tidy(text.replace(/\p{Cc}\[[\d;]*m/gu, (code) => (code[0] === '\n' ? code : '')))
   // To take one away may expose another, such as an accent that has lost its letter.
   for (let next = withoutHidden(rest); next !== rest; next = withoutHidden(rest)) rest = tidy(next)
   if (rest !== text)

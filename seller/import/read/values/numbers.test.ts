@@ -1,0 +1,97 @@
+import { expect, it } from 'vitest'
+import { lines, notes, problems, read } from '../testing.ts'
+
+const table = (column: string, cells: readonly string[]): string =>
+  lines(`name;${column}`, ...cells.map((cell, at) => `Item ${at};${cell}`))
+
+async function prices(cells: readonly string[], options: Parameters<typeof read>[1] = {}) {
+  return (await read(table('price', cells), options)).items.map(({ price }) => price)
+}
+
+it.each([
+  ['$12.00', 1200],
+  ['30.00 USD', 3000],
+  ['US$ 5', 500],
+  ['1,299.50', 129950],
+  ['1.299,50', 129950],
+  ['1\u202f299,5', 129950],
+  ["1'299.50", 129950],
+  ['1,23,456.00', 12345600],
+  ['1.000.000', 100000000],
+  ['9.000000', 900],
+  ['12,-', 1200],
+  ['.5', 50],
+  ['１２.５', 1250],
+  ['1.2E+03', 120000],
+])('the price %s', async (cell, amount) => {
+  expect(await prices([cell])).toEqual([amount])
+})
+
+it.each(['12.5.0', '1,2,3', '10-12', 'about 12', '12%', '(5.00)', '#DIV/0!', '1 2', '1e99'])(
+  '%s is no price',
+  async (cell) => expect(await prices([cell])).toEqual([]),
+)
+
+it('the rest of the column decides 1.299, or the seller does', async () => {
+  expect(await prices(['1.299', '12,50'])).toEqual([129900, 1250])
+  expect(await prices(['1,299', '12.50'])).toEqual([129900, 1250])
+  expect(await prices(['1.250', '12.50'])).toEqual([125, 1250])
+  expect(await prices(['1.299', '12.50'])).toEqual([1250])
+  expect(await prices(['1.299', '12,50', '12.50'])).toEqual([1250, 1250])
+  expect(await prices(['1.299'], { decimalMark: ',' })).toEqual([129900])
+  expect(problems(await read(table('price', ['1.299', '12'])))).toEqual([
+    expect.stringMatching(/^2: price 1.299 may mean 1299 or 1.299. Write it/),
+  ])
+})
+
+it('knows how many decimals a currency has', async () => {
+  expect(await prices(['¥1,800', '900', '9.5'], { currency: 'JPY' })).toEqual([1800, 900])
+  expect(await prices(['1.250'], { currency: 'KWD' })).toEqual([1250])
+  const file = await read(table('price', ['16.658333']))
+  expect([file.items[0]?.price, notes(file, 'changed')]).toEqual([
+    1666,
+    ['2: price rounded to 2 decimals'],
+  ])
+})
+
+it.each([
+  ['name,price,Currency\nBowl,1800,JPY', 'JPY'],
+  ['name,price\nBowl,12 eur', 'EUR'],
+  ['name,price\nBowl,£12', 'GBP'],
+  ['name,price\nBowl,CA$12', 'CAD'],
+  ['name,Price (EUR)\nBowl,12', 'EUR'],
+  ['name,price_chf\nBowl,12', 'CHF'],
+  ['name,Price in €\nBowl,12', 'EUR'],
+  ['All prices in EUR\nname,price\nBowl,12', 'EUR'],
+])('refuses another currency: %j', async (text, currency) => {
+  const { items, problems } = await read(text)
+  const message = `price is in ${currency}, but this marketplace sells in USD`
+  expect([items, problems]).toMatchObject([[], [{ message }]])
+})
+
+it('takes our currency of several, the regular price, and cents where a column says so', async () => {
+  const price = async (text: string) => (await read(text)).items[0]?.price
+  expect(await price('name,Price EUR,Price USD\nBowl,10,12')).toBe(1200)
+  expect(await price('name,Sale price,Regular price\nBowl,10,12')).toBe(1200)
+  const onSale = await read('name,Sale,Regular price\nBowl,10,12', { map: { Sale: 'price' } })
+  expect(onSale.items[0]?.price).toBe(1000)
+  expect(await price('name,Price (cents)\nBowl,1250')).toBe(1250)
+})
+
+it('reads quantities', async () => {
+  const cells = ['3.0', '1,200', '12 pcs', '-4', 'sold out', 'in stock', '5000000']
+  const file = await read(
+    table(
+      'price;quantity',
+      cells.map((cell) => `1.50;${cell}`),
+    ),
+  )
+  expect(file.items.map(({ quantity }) => quantity)).toEqual([3, 1200, 12, 0, 0, undefined, 1e6])
+  expect(notes(file, 'changed')).toEqual([
+    '5: negative quantity taken as 0',
+    '8: quantity cut to 1000000',
+  ])
+  expect(problems(await read('name;price;quantity\nBowl;5;1.200'))[0]).toContain(
+    'may mean 1200 or 1.2',
+  )
+})
