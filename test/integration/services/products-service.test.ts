@@ -155,7 +155,7 @@ describe('items', () => {
   test('every bad field is named', async () => {
     const bad = putUp({
       name: 'x'.repeat(201),
-      keywords: ['a', 'b', 'c', 'd', 'e', 'ninechars'],
+      keywords: [...'abcdefghijklmnopqrstu'],
       price: usd(0),
       quantity: -1,
       category: 100,
