@@ -1,6 +1,7 @@
-/** The seller's items. Price, units and picture are changed in place. */
-import { ImageOff, Package, Plus, Trash2 } from 'lucide-preact'
+/** The seller's items. Price, units and the first picture are changed in place. */
+import { Package, Pencil, Plus, Trash2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import { optionsText } from '../../common/listings.ts'
 import type { ItemVersion } from '../../seller/api.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
 import type { ItemBody } from '../../shop/bodies.ts'
@@ -9,9 +10,8 @@ import { Heading, toast, toastProblem } from '../kit/frame.tsx'
 import { Loaded, Paged, useAction, useLoad } from '../kit/loading.tsx'
 import { amountText, categoryName, moneyFrom, priceHint, settings } from '../kit/market.ts'
 import { Picture, Votes } from '../kit/picture.tsx'
-import { isolated } from '../kit/words.ts'
+import { abridged, isolated } from '../kit/words.ts'
 import { InPlace } from './in-place.tsx'
-import { NewItem } from './new-item.tsx'
 import { Rating } from './overview.tsx'
 import { PictureInput, shrink } from './pictures.tsx'
 import { LatestSales } from './sales.tsx'
@@ -26,18 +26,16 @@ type Availability = (typeof availabilities)[number][0]
 
 export function ItemsPage() {
   const [availability, setAvailability] = useState<Availability>('all')
-  const [isAdding, setAdding] = useState(false)
   const list = useLoad(`${availability} ${news.items.value}`, () =>
     session.call(() => seller.listItems({ availability, limit: 25 })),
   )
   return (
     <>
       <Heading title="Your items">
-        <Button look="primary" icon={Plus} onClick={() => setAdding(true)}>
-          Put up an item
-        </Button>
+        <a class="button primary" href="/items/new">
+          <Plus size={18} /> Put up an item
+        </a>
       </Heading>
-      {isAdding && <NewItem onClose={() => setAdding(false)} />}
       <Rating />
       <div class="row">
         <Choice
@@ -88,11 +86,21 @@ function Stock({
   }
   return (
     <ul class="card lines">
-      {items.map((item) => (
-        <StockLine key={item.id} item={item} />
+      {byListing(items).map(([item, ...others]) => (
+        <Entry key={item.listing?.id ?? item.id} item={item} others={others} />
       ))}
     </ul>
   )
+}
+
+/** The variants of a listing stand together, oldest first, where the newest of them is. */
+function byListing(newestFirst: readonly ItemBody[]): [ItemBody, ...ItemBody[]][] {
+  const groups = new Map<string, [ItemBody, ...ItemBody[]]>()
+  for (const item of newestFirst) {
+    const key = item.listing?.id ?? item.id
+    groups.set(key, [item, ...(groups.get(key) ?? [])])
+  }
+  return [...groups.values()]
 }
 
 async function edit(id: string, call: () => Promise<ItemVersion>): Promise<void> {
@@ -111,16 +119,72 @@ function changeUnits(id: string, change: number): Promise<ItemVersion> {
   })
 }
 
-function StockLine({ item }: { readonly item: ItemBody }) {
+type Props = { readonly item: ItemBody }
+
+/** An item, or a listing with a line for `item` and for each of the `others`. */
+function Entry({ item, others }: Props & { readonly others: readonly ItemBody[] }) {
+  const { id, listing } = item
+  const name = listing?.name ?? item.name
+  const picture = useAction(toastProblem)
+  const setPicture = (file: File) =>
+    picture.run(async () => {
+      const base64 = await shrink(file)
+      await edit(id, () => seller.setPicture(id, base64))
+    })
+  const category = categoryName(item.category)
+  return (
+    <li class="stock">
+      <PictureInput
+        label={`Choose a picture for ${isolated(name)}`}
+        isBusy={picture.isBusy}
+        onPick={setPicture}
+      >
+        <Picture item={item} />
+      </PictureInput>
+      <div class="stack tight">
+        <a href={`/items/${id}`}>
+          <bdi>{name}</bdi>
+        </a>
+        {listing ? <small class="muted">{category}</small> : <Facts item={item} lead={category} />}
+      </div>
+      {listing ? (
+        [item, ...others].map((variant) => <Variant key={variant.id} item={variant} />)
+      ) : (
+        <Edits item={item} />
+      )}
+    </li>
+  )
+}
+
+function Variant({ item }: Props) {
+  return (
+    <div class="variant">
+      <div class="stack tight">
+        <a href={`/items/${item.id}`}>
+          <bdi>{optionsText(item.options ?? [])}</bdi>
+        </a>
+        <Facts item={item} />
+      </div>
+      <Edits item={item} />
+    </div>
+  )
+}
+
+function Facts({ item, lead }: Props & { readonly lead?: string }) {
+  const facts = [item.id, lead && isolated(lead), item.condition, item.sku && `SKU ${item.sku}`]
+  return (
+    <div class="row">
+      <small class="muted">{facts.filter(Boolean).join(' · ')}</small>
+      {item.quantity === 0 && <Badge tone="warning">Sold out</Badge>}
+      <Votes {...item.feedback} />
+    </div>
+  )
+}
+
+function Edits({ item }: Props) {
   const { id, quantity } = item
   const name = isolated(item.name)
   const [isRemoving, setRemoving] = useState(false)
-  const picture = useAction(toastProblem)
-  const setPicture = (file: File | undefined) =>
-    picture.run(async () => {
-      const base64 = file && (await shrink(file))
-      await edit(id, () => seller.setPicture(id, base64))
-    })
   async function savePrice(typed: string): Promise<void> {
     const price = moneyFrom(typed)
     if (price === undefined) throw new Error(priceHint)
@@ -133,26 +197,7 @@ function StockLine({ item }: { readonly item: ItemBody }) {
     if (change !== 0) await edit(id, () => changeUnits(id, change))
   }
   return (
-    <li class="stock">
-      <PictureInput
-        label={`Choose a picture for ${name}`}
-        isBusy={picture.isBusy}
-        onPick={setPicture}
-      >
-        <Picture item={item} />
-      </PictureInput>
-      <div class="stack tight">
-        <strong>
-          <bdi>{item.name}</bdi>
-        </strong>
-        <div class="row">
-          <small class="muted">
-            {id} · {categoryName(item.category)} · {item.condition}
-          </small>
-          {quantity === 0 && <Badge tone="warning">Sold out</Badge>}
-          <Votes {...item.feedback} />
-        </div>
-      </div>
+    <>
       <div class="edits">
         <InPlace
           label={`Price (${settings.currency})`}
@@ -162,14 +207,9 @@ function StockLine({ item }: { readonly item: ItemBody }) {
         />
         <InPlace label="Units" of={name} value={String(quantity)} save={saveUnits} />
         <div class="tools">
-          {item.picture && (
-            <Button
-              look="quiet"
-              icon={ImageOff}
-              label={`Remove the picture of ${name}`}
-              onClick={() => setPicture(undefined)}
-            />
-          )}
+          <a class="button quiet icon-only" href={`/items/${id}`} aria-label={`Edit ${name}`}>
+            <Pencil size={18} />
+          </a>
           <Button
             look="quiet"
             icon={Trash2}
@@ -179,7 +219,7 @@ function StockLine({ item }: { readonly item: ItemBody }) {
         </div>
       </div>
       {isRemoving && <Removal item={item} onClose={() => setRemoving(false)} />}
-    </li>
+    </>
   )
 }
 
@@ -189,7 +229,7 @@ function Removal({ item, onClose }: { readonly item: ItemBody; onClose(): void }
     run(async () => {
       await session.require(() => seller.removeItems([item.id])).finally(onClose)
       noteItems([[item.id, null]])
-      toast(`${isolated(item.name)} is removed.`)
+      toast(`${isolated(abridged(item.name))} is removed.`)
     })
   return (
     <Dialog title="Remove this item?" onClose={onClose}>

@@ -7,7 +7,7 @@ import { sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
 import { clientOptions, moneyText } from '../kit/market.ts'
 import { Session } from '../kit/session.ts'
-import { hasCode, isolated } from '../kit/words.ts'
+import { abridged, hasCode, isolated } from '../kit/words.ts'
 
 export const seller = createSellerClient(clientOptions)
 export const session = new Session('seller', seller)
@@ -41,7 +41,7 @@ function apply(changes: readonly ChangeBody[]): void {
   if (changes.length > 0) news.rating.value += 1
   // A refund changes its sale.
   for (const { data } of sales.filter(({ op }) => op === 'ADD').slice(-3)) {
-    toast(`Sold: ${data.quantity} × ${isolated(data.name)} at ${moneyText(data.price)}`)
+    toast(`Sold: ${data.quantity} × ${isolated(abridged(data.name))} at ${moneyText(data.price)}`)
   }
 }
 

@@ -44,20 +44,44 @@ type Labelled = {
   readonly problem?: string | undefined
 }
 
-export function Field({ label, hint, problem, ...input }: Labelled & ComponentProps<'input'>) {
+type Described = { id: string; 'aria-invalid': boolean; 'aria-describedby'?: string }
+
+/** Puts the label above a control, and the hint or the problem below it. */
+function Labelling({
+  label,
+  hint,
+  problem,
+  children,
+}: Labelled & { readonly children: (described: Described) => ComponentChildren }) {
   const id = useId()
   const note = problem ?? hint
   const described = note === undefined ? {} : { 'aria-describedby': `${id}-note` }
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <input id={id} aria-invalid={problem !== undefined} {...described} {...input} />
+      {children({ id, 'aria-invalid': problem !== undefined, ...described })}
       {note && (
         <small id={`${id}-note`} class={problem ? 'bad-text' : 'muted'} aria-live="polite">
           {note}
         </small>
       )}
     </div>
+  )
+}
+
+export function Field({ label, hint, problem, ...input }: Labelled & ComponentProps<'input'>) {
+  return (
+    <Labelling {...{ label, hint, problem }}>
+      {(described) => <input {...described} {...input} />}
+    </Labelling>
+  )
+}
+
+export function TextArea({ label, hint, problem, ...area }: Labelled & ComponentProps<'textarea'>) {
+  return (
+    <Labelling {...{ label, hint, problem }}>
+      {(described) => <textarea rows={6} {...described} {...area} />}
+    </Labelling>
   )
 }
 

@@ -1,5 +1,6 @@
 /** The marketplace as the shop and the desk know it: its servers, and how to write its values. */
 import { signal } from '@preact/signals'
+import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { formatMoney, type Money, parseAmount } from '../../common/money.ts'
 import type { ClientOptions } from '../../shop/http-client.ts'
 import type { SiteSettings } from '../../shop/site/settings.ts'
@@ -43,10 +44,19 @@ export function moneyFrom(text: string): Money | undefined {
 
 export const priceHint = `Write the price like ${amountText(1999)}.`
 
-export const categories = Object.keys(settings.categoryNames).map(Number)
+/** Those that have a name. "Other" comes last. */
+export const categories = Object.keys(settings.categoryNames)
+  .map(Number)
+  .sort((a, b) => Number(a === DEFAULT_CATEGORY) - Number(b === DEFAULT_CATEGORY))
 
 export const categoryName = (category: number): string =>
   settings.categoryNames[category] ?? `Category ${category}`
+
+/** For a Select: the categories that have a name, and `own` even if it has none. */
+export function categoryOptions(own: number | undefined): (readonly [string, string])[] {
+  const numbers = new Set(own === undefined ? categories : [...categories, own])
+  return [...numbers].map((number) => [String(number), categoryName(number)])
+}
 
 const dateAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' })
 

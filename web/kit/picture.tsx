@@ -10,13 +10,15 @@ type Props = {
   readonly item: Pick<ItemBody, 'name' | 'category' | 'keywords' | 'picture'> | undefined
   /** Only where the name does not stand beside it. */
   readonly alt?: string
+  /** It is loaded even while it is out of sight. */
+  readonly isEager?: boolean
 }
 
 /** Neighbours get colours that are far apart: this is the golden angle. */
 export const hueOf = (category: number): number => (category * 137.5) % 360
 
 /** Without a picture, one is drawn: the category gives the colour, and the words the symbol. */
-export function Picture({ item, alt = '' }: Props) {
+export function Picture({ item, alt = '', isEager = false }: Props) {
   const [failed, setFailed] = useState<readonly string[]>([])
   const [loadedFrom, setLoadedFrom] = useState<string>()
   if (item === undefined) return <span class="picture" />
@@ -32,7 +34,7 @@ export function Picture({ item, alt = '' }: Props) {
         class="picture"
         src={url}
         alt={alt}
-        loading="lazy"
+        loading={isEager ? 'eager' : 'lazy'}
         onLoad={() => setLoadedFrom(new URL(url).origin)}
         onError={() => setFailed([...failed, url])}
       />

@@ -13,6 +13,19 @@ export const listed = (things: readonly string[]): string =>
 /** Keeps a right-to-left name from reordering the sentence around it. */
 export const isolated = (name: string): string => `\u2068${name}\u2069`
 
+/** Leaves out the middle of a long name. Its end may be all that tells variants apart. */
+export function abridged(name: string): string {
+  const letters = Array.from(new Intl.Segmenter().segment(name), ({ segment }) => segment)
+  if (letters.length <= 64) return name
+  return `${letters.slice(0, 36).join('')}…${letters.slice(-24).join('')}`
+}
+
+/** `careInstructions` becomes `Care instructions`. */
+export function labelOf(field: string): string {
+  const words = field.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+  return words.charAt(0).toUpperCase() + words.slice(1)
+}
+
 export function sentence(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?!]$/.test(text) ? '' : '.')
 }
@@ -35,6 +48,7 @@ export function fieldProblem(error: unknown, path: string): string | undefined {
   const found = problems.find((one) => one.path === path || one.path.startsWith(`${path}.`))
   if (found === undefined) return undefined
   const subject = /\.\d+$/.test(found.path) ? 'Each one' : 'This'
+  if (found.message.startsWith('are ')) return sentence(`These ${found.message}`)
   return sentence(
     /^(must|is|has|contains) /.test(found.message) ? `${subject} ${found.message}` : found.message,
   )

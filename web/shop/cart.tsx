@@ -134,6 +134,13 @@ async function withUnits(itemId: string, units: number): Promise<CartBody> {
   return await (more > 0 ? buyer.addToCart(itemId, more) : buyer.removeFromCart(itemId, -more))
 }
 
+/** One click accepts all new prices and names of the cart, so the button says how many. */
+function acceptText({ problems }: CartBody): string {
+  const changes = problems.filter(({ code }) => code === 'PRICE_ROSE')
+  const what = changes.some(({ renamed }) => renamed) ? 'change' : 'new price'
+  return changes.length > 1 ? `Accept all ${counted(changes.length, what)}` : `Accept the ${what}`
+}
+
 function CartLine({
   seen,
   line,
@@ -145,8 +152,7 @@ function CartLine({
   const remove = () => change(() => buyer.removeFromCart(itemId))
   const setUnits = (units: number) => change(() => withUnits(itemId, units))
   const prices = `from ${moneyText(price)} to ${moneyText(currentPrice)}`
-  const risen = seen.problems.filter(({ code }) => code === 'PRICE_ROSE').length
-  const accept = risen > 1 ? `Accept all ${risen} new prices` : 'Accept the new price'
+  const accept = { way: acceptText(seen), solve: () => change(() => buyer.acceptPrices(seen)) }
   const explanations = {
     SOLD_OUT: { text: 'This has sold out since you added it.', way: 'Take it out', solve: remove },
     UNREACHABLE: {
@@ -161,25 +167,21 @@ function CartLine({
       way: `Take ${available}`,
       solve: () => setUnits(available),
     },
-    PRICE_ROSE: {
-      text: `The price has risen ${prices}.`,
-      way: accept,
-      solve: () => change(() => buyer.acceptPrices(seen)),
-    },
+    PRICE_ROSE: { text: `The price has risen ${prices}.`, ...accept },
   }
   const notes = seen.problems
     .filter((problem) => problem.itemId === itemId)
-    .map(({ code }) => {
+    .map(({ code, renamed, message }) => {
       if (code === 'PRICE_FELL')
         return (
           <Notice key={code} tone="good">
             The price has fallen {prices}.
           </Notice>
         )
-      const { text, way, solve } = explanations[code]
+      const { text, way, solve } = renamed ? { text: message, ...accept } : explanations[code]
       return (
         <Notice
-          key={code}
+          key={renamed ? 'renamed' : code}
           tone="warning"
           action={
             <Button isBusy={isBusy} onClick={solve}>

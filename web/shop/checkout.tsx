@@ -116,7 +116,7 @@ const noAnswer =
 
 const refusals: Readonly<Record<string, string>> = {
   OUT_OF_STOCK: 'Somebody else was faster, and there are not enough units left.',
-  PRICE_CHANGED: 'A price has risen just now.',
+  PRICE_CHANGED: 'A seller has just raised a price or changed an item.',
   CART_CHANGED: 'Your cart has changed since this page showed it. Please check it again.',
 }
 

@@ -1,5 +1,6 @@
 /** The front page: the categories, what sells, and what is new. */
 import { Store } from 'lucide-preact'
+import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { Empty } from '../kit/components.tsx'
 import { useTitle } from '../kit/frame.tsx'
 import { Loaded, useLoad } from '../kit/loading.tsx'
@@ -7,13 +8,17 @@ import { categories, categoryName } from '../kit/market.ts'
 import { hueOf } from '../kit/picture.tsx'
 import { symbolFor } from '../kit/symbols.ts'
 import { buyer, session } from './buyer.ts'
-import { Shelf, Tiles } from './items.tsx'
+import { asListings, Shelf, Tiles } from './items.tsx'
 
 export function FrontPage() {
   useTitle('Shop')
   const shelves = useLoad('', () =>
     session.browse(() =>
-      Promise.all([buyer.bestsellers({ limit: 6 }), buyer.search({ limit: 18 })]),
+      Promise.all([
+        // More than are shown, because several may be variants of one listing.
+        buyer.bestsellers({ limit: 30 }).then((items) => asListings(items, 6)),
+        buyer.search({ variants: 'grouped', limit: 18 }),
+      ]),
     ),
   )
   return (
@@ -53,9 +58,15 @@ export function FrontPage() {
 }
 
 function Categories() {
+  // Items land there for want of a better one, so it is often empty.
+  const { value: others } = useLoad('', () =>
+    session.browse(() => buyer.search({ category: DEFAULT_CATEGORY, limit: 1 })),
+  )
+  const hasOthers = others !== undefined && others.items.length > 0
+  const shown = categories.filter((category) => category !== DEFAULT_CATEGORY || hasOthers)
   return (
     <nav class="categories" aria-label="Categories">
-      {categories.map((category) => {
+      {shown.map((category) => {
         const Icon = symbolFor([categoryName(category)])
         return (
           <a

@@ -6,6 +6,7 @@ import { useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { Picture, Votes } from '../kit/picture.tsx'
 import { buyer, rememberItem, session, useSeenItem } from './buyer.ts'
+import { listingPath, offeredAmong, oncePerListing } from './listings.ts'
 
 /** From here down, buyers are told how few are left. */
 export const fewUnits = 5
@@ -13,26 +14,64 @@ export const fewUnits = 5
 export function Tiles({ items }: { readonly items: readonly ItemBody[] }) {
   return (
     <ul class="tiles">
-      {items.map((item) => (
-        <li key={item.id}>
-          <a href={`/items/${item.id}`} onClick={() => rememberItem(item)}>
-            <Picture item={item} />
-            <bdi class="name">{item.name}</bdi>
-          </a>
-          <div class="row">
-            <strong class="figure">{moneyText(item.price)}</strong>
-            {item.condition === 'used' && <Badge>Used</Badge>}
-            {item.unreachable && <Badge tone="bad">Not available now</Badge>}
-            {!item.unreachable && item.quantity <= fewUnits && (
-              <Badge tone="warning">{item.quantity} left</Badge>
-            )}
-            <Votes {...item.feedback} />
-          </div>
-          {item.soldBy && <small class="muted">Sold by {item.soldBy}</small>}
-        </li>
+      {oncePerListing(items).map((item) => (
+        <Tile key={item.id} item={item} />
       ))}
     </ul>
   )
+}
+
+function Tile({ item }: { readonly item: ItemBody }) {
+  const { id, listing, offered, unreachable, quantity } = item
+  const name = listing?.name ?? item.name
+  const variants = offered?.variants ?? 1
+  return (
+    <li>
+      <a href={listing ? listingPath(id) : `/items/${id}`} onClick={() => rememberItem(item)}>
+        <Picture item={item} />
+        <bdi class="name" title={name}>
+          {name}
+        </bdi>
+      </a>
+      <div class="row">
+        <Price price={item.price} offered={offered} />
+        {unreachable && <Badge tone="bad">Not available now</Badge>}
+        {/* Condition, units and votes are those of one variant. */}
+        {variants > 1 ? (
+          <small class="muted">{variants} variants</small>
+        ) : (
+          <>
+            {item.condition === 'used' && <Badge>Used</Badge>}
+            {!unreachable && quantity <= fewUnits && <Badge tone="warning">{quantity} left</Badge>}
+            <Votes {...item.feedback} />
+          </>
+        )}
+      </div>
+      {item.soldBy && <small class="muted">Sold by {item.soldBy}</small>}
+    </li>
+  )
+}
+
+/** That of an item, or the lowest of the variants that are `offered`. */
+export function Price({ price, offered }: Pick<ItemBody, 'price' | 'offered'>) {
+  const differ = offered !== undefined && offered.minPrice.amount < offered.maxPrice.amount
+  return (
+    <strong class="price figure">
+      {differ && <small>from </small>}
+      {moneyText(offered?.minPrice ?? price)}
+    </strong>
+  )
+}
+
+/** The first `count` listings among single items, as a grouped search would give them. */
+export function asListings(items: readonly ItemBody[], count: number): Promise<ItemBody[]> {
+  const withOffered = async (item: ItemBody): Promise<ItemBody> => {
+    if (item.listing === undefined) return item
+    // If that fails, the price of this variant will do.
+    const { variants = [] } = await buyer.getItem(item.id).catch(() => item)
+    return { ...item, offered: offeredAmong(variants) }
+  }
+  return Promise.all(oncePerListing(items).slice(0, count).map(withOffered))
 }
 
 /** A row of tiles under a heading, and a link to more of them. */
@@ -59,7 +98,7 @@ export function Shelf({
 /** Shows nothing if there is nothing to show, or the marketplace does not answer. */
 export function BoughtTogether({ itemIds }: { readonly itemIds: readonly string[] }) {
   const { value = [] } = useLoad(itemIds.join(), () =>
-    session.browse(() => buyer.boughtTogether(itemIds)),
+    session.browse(async () => asListings(await buyer.boughtTogether(itemIds), 3)),
   )
   // Until the answer for other items arrives, it still has the one before.
   const others = value.filter(({ id }) => !itemIds.includes(id))

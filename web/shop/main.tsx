@@ -7,10 +7,11 @@ import { session, unitsInCart } from './buyer.ts'
 import { CartPage } from './cart.tsx'
 import { CheckoutPage } from './checkout.tsx'
 import { FrontPage } from './front.tsx'
-import { ItemPage } from './item.tsx'
+import { ItemPage } from './item/page.tsx'
 import { PurchasePage, PurchasesPage } from './purchases.tsx'
 import { SearchBox, SearchPage } from './search.tsx'
 import './shop.css'
+import './item/item.css'
 
 const pages: readonly SitePage[] = [
   { path: '/', page: FrontPage },

@@ -1,19 +1,33 @@
 /** Search as one types, with filters. All of a search is in the address, so it can be shared. */
-import { Search, SearchX } from 'lucide-preact'
+import { Search, SearchX, X } from 'lucide-preact'
 import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { SearchQuery } from '../../buyer/api.ts'
 import { parseAmount } from '../../common/money.ts'
 import type { ItemBody } from '../../shop/bodies.ts'
-import { Empty, Field, Notice, Select } from '../kit/components.tsx'
+import { Button, Empty, Field, Notice, Select } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { Loaded, Paged, useLoad } from '../kit/loading.tsx'
-import { categories, categoryName, priceHint, settings } from '../kit/market.ts'
+import { categoryName, categoryOptions, priceHint, settings } from '../kit/market.ts'
 import { counted, isolated } from '../kit/words.ts'
 import { buyer, session } from './buyer.ts'
 import { Tiles } from './items.tsx'
+import { Seller, sellerName, useSeller } from './seller.tsx'
 
-type Asked = Partial<Record<'q' | 'category' | 'condition' | 'min' | 'max', string>>
+type Asked = Partial<
+  Record<'q' | 'category' | 'condition' | 'min' | 'max' | 'seller' | 'sort', string>
+>
+
+const sorts = [
+  ['best', 'Best match'],
+  ['newest', 'Newest first'],
+  ['oldest', 'Oldest first'],
+  ['priceAsc', 'Lowest price first'],
+  ['priceDesc', 'Highest price first'],
+] as const
+
+/** Without words, nothing matches better than anything else. The first is the default. */
+const sortsFor = (q = '') => (q.trim() === '' ? sorts.slice(1) : sorts)
 
 /** Reads and changes the search in the address. A whole search is one entry in the history. */
 function useAsked(): [Asked, (change: Asked) => void] {
@@ -61,7 +75,7 @@ function useSettled(value: string): string {
 const amountIn = (text = ''): number | undefined => parseAmount(text.trim(), settings.currency)
 
 /** Leaves out what cannot be meant. The fields say why. */
-function queryOf({ q, category = '', condition, min, max }: Asked): SearchQuery {
+function queryOf({ q, category = '', condition, min, max, seller = '', sort }: Asked): SearchQuery {
   const [minPrice, maxPrice] = [amountIn(min), amountIn(max)]
   return {
     keywords: q ? [q] : undefined,
@@ -69,6 +83,9 @@ function queryOf({ q, category = '', condition, min, max }: Asked): SearchQuery 
     condition: condition === 'new' || condition === 'used' ? condition : undefined,
     minPrice,
     maxPrice: (maxPrice ?? 0) < (minPrice ?? 0) ? undefined : maxPrice,
+    seller: /^(0|[1-9]\d{0,14})$/.test(seller) ? Number(seller) : undefined,
+    sort: sortsFor(q).find(([name]) => name === sort)?.[0],
+    variants: 'grouped',
     limit: 24,
   }
 }
@@ -79,10 +96,19 @@ export function SearchPage() {
   const settled = useSettled(JSON.stringify(query))
   const found = useLoad(settled, () => session.browse(() => buyer.search(JSON.parse(settled))))
   const words = asked.q?.trim()
-  const everything = query.category === undefined ? 'All items' : categoryName(query.category)
+  const seller = useSeller(query.seller)
+  const goods = seller.value ? `All goods of ${isolated(sellerName(seller.value))}` : 'All items'
+  const everything = query.category === undefined ? goods : categoryName(query.category)
   return (
     <>
       <Heading title={words ? `Results for “${isolated(words)}”` : everything} />
+      {query.seller !== undefined && (
+        <Seller seller={seller}>
+          <Button icon={X} onClick={() => change({ seller: '' })}>
+            Show all sellers
+          </Button>
+        </Seller>
+      )}
       <Filters asked={asked} query={query} change={change} />
       <Loaded from={found}>
         {(first) => (
@@ -139,10 +165,6 @@ type FiltersProps = {
 }
 
 function Filters({ asked, query, change }: FiltersProps) {
-  const numbers = new Set(
-    query.category === undefined ? categories : [...categories, query.category],
-  )
-  const named = [...numbers].map((number) => [String(number), categoryName(number)] as const)
   const price = (name: 'min' | 'max', used: number | undefined) => {
     const text = asked[name] ?? ''
     // `19.` is on its way to `19.99`.
@@ -161,7 +183,7 @@ function Filters({ asked, query, change }: FiltersProps) {
       <Select
         label="Category"
         value={String(query.category ?? '')}
-        options={[['', 'All'], ...named]}
+        options={[['', 'All'], ...categoryOptions(query.category)]}
         onChange={(category) => change({ category })}
       />
       <Select
@@ -172,6 +194,12 @@ function Filters({ asked, query, change }: FiltersProps) {
       />
       <Field label={`Price from (${settings.currency})`} {...price('min', query.minPrice)} />
       <Field label={`Price up to (${settings.currency})`} {...price('max', query.maxPrice)} />
+      <Select
+        label="Sort by"
+        value={query.sort ?? sortsFor(asked.q)[0]?.[0] ?? ''}
+        options={sortsFor(asked.q)}
+        onChange={(sort) => change({ sort })}
+      />
     </fieldset>
   )
 }

@@ -8,7 +8,7 @@ import { newKey } from '../kit/client-runtime.ts'
 import { Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { hasCode, isolated, isUndecided } from '../kit/words.ts'
+import { abridged, hasCode, isolated, isUndecided } from '../kit/words.ts'
 import { Finder } from './finder.tsx'
 import { ReceiptDialog } from './receipts.tsx'
 import { act, priceText, troubleText } from './till.ts'
@@ -64,7 +64,7 @@ function Tile({ shelf: { itemId, name, price, own } }: { readonly shelf: Shelf }
   return (
     <li>
       <button type="button" class="card tile" onClick={() => add(itemId, 1)}>
-        <bdi>{name}</bdi>
+        <bdi title={name}>{abridged(name)}</bdi>
         <strong class="figure">{priceText(price)}</strong>
         <small class={own > 0 ? 'muted' : 'bad-text'}>{own || 'None'} for the till</small>
         {taken && <span class="count">{taken}</span>}

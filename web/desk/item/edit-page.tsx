@@ -1,0 +1,148 @@
+/** The page on which a seller edits an item, and what its listing shares. */
+import { useState } from 'preact/hooks'
+import { OPTIONS_MAX, type Option } from '../../../common/listings.ts'
+import type { ItemVersion } from '../../../seller/api.ts'
+import { Button, Field, Form } from '../../kit/components.tsx'
+import { Heading, NotFound, toast } from '../../kit/frame.tsx'
+import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
+import { settings } from '../../kit/market.ts'
+import { abridged, counted, fieldProblem, hasCode, isolated, isUndecided, listed } from '../../kit/words.ts'
+import { seller, session } from '../seller.ts'
+import { editProblems, refuse } from './check.ts'
+import { changedFields, type Draft, draftOf, editBetween, rebased, requestOf } from './draft.ts'
+import {
+  FormProblem,
+  type FormProps,
+  fieldLabel,
+  OwnFields,
+  Section,
+  SharedFields,
+  useLeaveWarning,
+} from './fields.tsx'
+import { PictureList, usePictureFiles } from './picture-list.tsx'
+import { save } from './save.ts'
+import { Variants } from './variants.tsx'
+
+const load = (id: string): Promise<ItemVersion> => session.call(() => seller.getItem(id))
+
+export function EditItemPage({ id }: { readonly id: string }) {
+  const loading = useLoad(id, () => load(id))
+  if (hasCode(loading.error, 'ITEM_NOT_FOUND') || hasCode(loading.error, 'INVALID_ARGUMENT'))
+    return <NotFound />
+  return (
+    <Loaded from={{ ...loading, value: loading.isBusy ? undefined : loading.value }}>
+      {(first) => <Editor key={first.item.id} first={first} />}
+    </Loaded>
+  )
+}
+
+/** The draft, and the version of the item that it was made from. */
+function useEditing(first: ItemVersion) {
+  const [{ seen, draft }, setState] = useState({ seen: first, draft: draftOf(first.item) })
+  const before = draftOf(seen.item)
+  /** `saved`: a draft that is stored now. Only what the seller has typed since then stays. */
+  async function refresh(saved?: Draft): Promise<Draft> {
+    const now = await load(seen.item.id)
+    const stored = draftOf(now.item)
+    setState((state) => ({ seen: now, draft: rebased(state.draft, saved ?? before, stored) }))
+    return stored
+  }
+  async function submit(): Promise<void> {
+    const { quantity } = requestOf(draft, settings.currency)
+    refuse(editProblems({ ...editBetween(before, draft, settings.currency), quantity }))
+    try {
+      await session.require(() => save(seller, seen, draft))
+    } catch (error) {
+      if (isUndecided(error)) throw error
+      // A part may be saved. The next attempt begins with what the item is now.
+      const now = await refresh()
+      throw hasCode(error, 'VERSION_MISMATCH') ? new Error(conflictText(before, now)) : error
+    }
+    await refresh(draft)
+    toast('Your changes are saved.')
+  }
+  const change = (changed: Partial<Draft>): void =>
+    setState((state) => ({ ...state, draft: { ...state.draft, ...changed } }))
+  const hasChanges = changedFields(before, draft).length > 0
+  return { item: seen.item, draft, hasChanges, change, refresh, submit }
+}
+
+function conflictText(before: Draft, now: Draft): string {
+  const fields = changedFields(before, now).map(fieldLabel)
+  const which = fields.length > 0 ? `: ${listed(fields)}` : ''
+  return `This item has changed since you opened it${which}. Check the form, and save again.`
+}
+
+function Editor({ first }: { readonly first: ItemVersion }) {
+  const { item, draft, hasChanges, change, refresh, submit } = useEditing(first)
+  const { isBusy, error, run } = useAction()
+  const files = usePictureFiles(draft.pictures, (pictures) => change({ pictures }))
+  useLeaveWarning(hasChanges)
+  const form = { draft, error, change }
+  const variants = item.variants?.length ?? 1
+  const [shared, own] =
+    variants > 1
+      ? [`Shared by all ${counted(variants, 'variant')}`, 'Only this variant']
+      : ['What it is', 'What you sell']
+  return (
+    <div class="stack wide item-form">
+      <Heading title={`Edit ${isolated(abridged(item.name))}`}>
+        <small class="muted">Item {item.id}</small>
+      </Heading>
+      <Form onSubmit={() => run(submit)}>
+        <Section
+          title={shared}
+          note="Buyers who have it in their cart must accept a new name or condition."
+        >
+          <SharedFields {...form} category={item.category} />
+          <PictureList files={files} />
+        </Section>
+        <Section title={own}>
+          {item.listing && <OptionFields {...form} />}
+          <OwnFields {...form} />
+        </Section>
+        <FormProblem error={error} />
+        <div class="row">
+          <Button type="submit" look="primary" isBusy={isBusy} isOff={!hasChanges || files.isBusy}>
+            Save
+          </Button>
+          <a href="/">Back to your items</a>
+        </div>
+      </Form>
+      <Variants item={item} onAdded={refresh} />
+    </div>
+  )
+}
+
+/** An option that is emptied is removed. */
+function OptionFields({ draft: { options }, error, change }: FormProps) {
+  const isOwn = options.some((_, place) => fieldProblem(error, `options.${place}`))
+  const ofAll = isOwn ? undefined : fieldProblem(error, 'options')
+  const typed = (option: Option, place: number, field: keyof Option) => ({
+    value: option[field],
+    problem: fieldProblem(error, `options.${place}.${field}`) ?? (field === 'value' ? ofAll : undefined),
+    onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) =>
+      change({ options: options.with(place, { ...option, [field]: value }) }),
+  })
+  return (
+    <>
+      {options.map((option, place) => (
+        <div key={place} class="pair">
+          <Field label={`Option ${place + 1}`} dir="auto" {...typed(option, place, 'name')} />
+          <Field
+            label={`Value of option ${place + 1}`}
+            dir="auto"
+            {...typed(option, place, 'value')}
+          />
+        </div>
+      ))}
+      {options.length < OPTIONS_MAX && (
+        <div class="row">
+          <Button onClick={() => change({ options: [...options, { name: '', value: '' }] })}>
+            Add an option
+          </Button>
+        </div>
+      )}
+    </>
+  )
+}

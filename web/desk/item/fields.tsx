@@ -1,0 +1,154 @@
+/** The fields that the forms for items share. Those for details come from `detailRules`. */
+import type { ComponentChildren } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { type DetailName, detailNames, detailRules } from '../../../common/item-details.ts'
+import { ApiProblem } from '../../../shop/api-problem.ts'
+import { Field, Notice, Select, TextArea } from '../../kit/components.tsx'
+import { categoryOptions, settings } from '../../kit/market.ts'
+import { fieldProblem, labelOf, problemText, sentence } from '../../kit/words.ts'
+import { limits } from './check.ts'
+import type { Draft, TextField } from './draft.ts'
+
+export type FormProps = {
+  readonly draft: Draft
+  /** Of the latest attempt to save. */
+  readonly error: unknown
+  change(changed: Partial<Draft>): void
+}
+
+const sharedDetails = detailNames.filter((name) => detailRules[name].isShared)
+export const ownDetails = detailNames.filter((name) => !detailRules[name].isShared)
+
+const labels: Partial<Record<keyof Draft, string>> = {
+  price: `Price (${settings.currency})`,
+  quantity: 'Units',
+  sku: 'SKU',
+}
+export const fieldLabel = (field: keyof Draft): string => labels[field] ?? labelOf(field)
+
+function bound({ draft, error, change }: FormProps, field: TextField) {
+  return {
+    label: fieldLabel(field),
+    value: draft[field],
+    problem: fieldProblem(error, field),
+    onInput: (event: { currentTarget: { value: string } }) =>
+      change({ [field]: event.currentTarget.value }),
+  }
+}
+
+type SectionProps = {
+  readonly title: string
+  readonly note?: string | undefined
+  readonly children: ComponentChildren
+}
+
+export function Section({ title, note, children }: SectionProps) {
+  return (
+    <section class="card stack" aria-label={title}>
+      <div class="stack tight">
+        <h2>{title}</h2>
+        {note && <small class="muted">{note}</small>}
+      </div>
+      {children}
+    </section>
+  )
+}
+
+/** What all variants of a listing have in common, except pictures. `category`: the stored one. */
+export function SharedFields({ category, ...form }: FormProps & { readonly category?: number }) {
+  const { itemNameMax, keywordsMax, keywordLengthMax } = limits
+  const unchosen = category === undefined ? [['', 'Choose one'] as const] : []
+  return (
+    <>
+      <Field
+        {...bound(form, 'name')}
+        dir="auto"
+        required
+        hint={`At most ${itemNameMax} characters.`}
+      />
+      {sharedDetails.map((name) => (
+        <Detail key={name} name={name} {...form} />
+      ))}
+      <Select
+        label="Category"
+        value={form.draft.category}
+        options={[...unchosen, ...categoryOptions(category)]}
+        required
+        onChange={(chosen) => form.change({ category: chosen })}
+      />
+      <Field
+        {...bound(form, 'keywords')}
+        dir="auto"
+        hint={`Up to ${keywordsMax} words or phrases of at most ${keywordLengthMax} characters, with commas between them.`}
+      />
+    </>
+  )
+}
+
+const conditions = [
+  ['new', 'New'],
+  ['used', 'Used'],
+] as const
+
+/** What each variant has for itself. `isPattern`: it stands for many, which have their own codes. */
+export function OwnFields({ isPattern, ...form }: FormProps & { readonly isPattern?: boolean }) {
+  return (
+    <div class="own-fields">
+      <Field {...bound(form, 'price')} inputMode="decimal" required={!isPattern} />
+      <Field {...bound(form, 'quantity')} inputMode="numeric" required={!isPattern} />
+      <Select
+        label="Condition"
+        value={form.draft.condition}
+        options={conditions}
+        onChange={(condition) => form.change({ condition })}
+      />
+      {!isPattern && (
+        <>
+          <Field {...bound(form, 'sku')} hint="Your own code for it. Buyers do not see it." />
+          {ownDetails.map((name) => (
+            <Detail key={name} name={name} {...form} />
+          ))}
+        </>
+      )}
+    </div>
+  )
+}
+
+function Detail({ name, ...form }: FormProps & { readonly name: DetailName }) {
+  const { about, isLong, isPrivate } = detailRules[name]
+  const hint = sentence(about) + (isPrivate ? ' Buyers do not see it.' : '')
+  const Input = isLong ? TextArea : Field
+  return <Input {...bound(form, name)} hint={hint} dir="auto" />
+}
+
+/** Stands beside the button. The field that is wrong may be far away, so it gets the focus. */
+export function FormProblem({ error }: { readonly error: unknown }) {
+  useEffect(() => {
+    if (error === undefined) return
+    const form = document.querySelector('dialog') ?? document
+    form.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus()
+  }, [error])
+  if (error === undefined) return null
+  const problems = error instanceof ApiProblem ? error.errors : []
+  // No field shows what is wrong with a handle, such as a listing that is full.
+  const handle = problems.find(({ path }) => path.endsWith('handle'))
+  const inFields = handle ? `The listing ${handle.message}.` : 'Please correct the marked fields.'
+  return <Notice tone="bad">{problems.length > 0 ? inFields : problemText(error)}</Notice>
+}
+
+/** Asks before a link or a reload throws away what the seller has typed. */
+export function useLeaveWarning(hasUnsaved: boolean): void {
+  useEffect(() => {
+    if (!hasUnsaved) return
+    const ended = new AbortController()
+    const ask = (event: MouseEvent): void => {
+      const link = event.target instanceof Element && event.target.closest('a[href]')
+      if (!link || event.ctrlKey || event.metaKey || confirm('Leave without saving?')) return
+      event.preventDefault()
+      event.stopPropagation()
+    }
+    addEventListener('click', ask, { capture: true, signal: ended.signal })
+    addEventListener('beforeunload', (event) => event.preventDefault(), { signal: ended.signal })
+    return () => ended.abort()
+  }, [hasUnsaved])
+}

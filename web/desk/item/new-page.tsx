@@ -1,0 +1,120 @@
+/** The page that puts up an item, or a listing with all its variants. */
+import { useState } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
+import type { ItemRequest } from '../../../seller/api.ts'
+import { newKey } from '../../kit/client-runtime.ts'
+import { Button, Form, Notice } from '../../kit/components.tsx'
+import { Heading, toast } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import { settings } from '../../kit/market.ts'
+import { abridged, counted, isolated, isUndecided, problemText } from '../../kit/words.ts'
+import { seller, session } from '../seller.ts'
+import { refuse, requestProblems } from './check.ts'
+import { changedFields, type Draft, emptyDraft, newHandle, newItemOf } from './draft.ts'
+import { FormProblem, OwnFields, Section, SharedFields, useLeaveWarning } from './fields.tsx'
+import { PictureList, usePictureFiles } from './picture-list.tsx'
+import { type Plan, planProblem, repeatedSkus, rowPath, variantDrafts } from './plan.ts'
+import { codeFields, PlanFields, rowFields } from './plan-fields.tsx'
+import { type Attempt, putUp } from './put-up.ts'
+
+export function NewItemPage() {
+  const [draft, setDraft] = useState(emptyDraft)
+  const [plan, setPlan] = useState<Plan>({ options: [], rows: {} })
+  /** It may have arrived. The form cannot change until a server has said so. */
+  const [unanswered, setUnanswered] = useState<Attempt>()
+  const { isBusy, error, run } = useAction()
+  const { route } = useLocation()
+  const change = (changed: Partial<Draft>) => setDraft((before) => ({ ...before, ...changed }))
+  const files = usePictureFiles(draft.pictures, (pictures) => change({ pictures }))
+  useLeaveWarning(changedFields(emptyDraft, draft).length > 0)
+  const submit = () =>
+    run(async () => {
+      const attempt = unanswered ?? { idempotencyKey: newKey(), items: checkedItems(draft, plan) }
+      setUnanswered(attempt)
+      await session
+        .require(async () => addPictures(await putUp(seller, attempt), draft))
+        .catch((error) => {
+          if (!isUndecided(error)) setUnanswered(undefined)
+          throw error
+        })
+      const { length } = attempt.items
+      const variants = length > 1 ? `, in ${counted(length, 'variant')}` : ''
+      toast(`${isolated(abridged(draft.name))} is put up${variants}.`)
+      route('/')
+    })
+  const form = { draft, error, change }
+  const hasOptions = plan.options.length > 0
+  const isInDoubt = unanswered !== undefined && !isBusy
+  return (
+    <div class="stack wide item-form">
+      <Heading title="Put up an item" />
+      <Form onSubmit={submit}>
+        <fieldset class="stack" disabled={isInDoubt}>
+          <Section title="What it is">
+            <SharedFields {...form} />
+            <PictureList files={files} />
+          </Section>
+          <Section
+            title="What you sell"
+            note={hasOptions ? 'For each variant that has no other numbers below.' : undefined}
+          >
+            <OwnFields {...form} isPattern={hasOptions} />
+          </Section>
+          <Section
+            title="Variants"
+            note="If it comes in several sizes or colours. The shop shows it once, with a picker."
+          >
+            <PlanFields plan={plan} pattern={draft} error={error} onChange={setPlan} />
+          </Section>
+        </fieldset>
+        {isInDoubt ? (
+          <Notice tone="bad">
+            The marketplace has not answered. It is safe to try again: nothing is put up twice.
+          </Notice>
+        ) : (
+          <FormProblem error={error} />
+        )}
+        <div class="row">
+          <Button type="submit" look="primary" isBusy={isBusy} isOff={files.isBusy}>
+            {isInDoubt ? 'Try again' : 'Put it up'}
+          </Button>
+          <a href="/">Back to your items</a>
+        </div>
+      </Form>
+    </div>
+  )
+}
+
+/** Throws what is wrong with any of them. */
+function checkedItems(draft: Draft, plan: Plan): ItemRequest[] {
+  if (plan.options.length === 0) {
+    const item = newItemOf(draft, settings.currency)
+    refuse(requestProblems(item))
+    return [item]
+  }
+  const problem = planProblem(plan)
+  if (problem !== undefined) throw new Error(problem)
+  const handle = newHandle(draft.name, newKey())
+  const drafts = variantDrafts(draft, plan, codeFields)
+  const items = drafts.map((one) => ({ ...newItemOf(one, settings.currency), handle }))
+  const problems = items.flatMap((item) =>
+    requestProblems(item).map(({ path, message }) => {
+      const isInRow = rowFields.some((field) => path.split('.')[0] === field)
+      return { path: isInRow ? rowPath(item.options ?? [], path) : path, message }
+    }),
+  )
+  refuse([...problems, ...repeatedSkus(drafts)])
+  return items
+}
+
+/** A picture that the item has is not added again. If one is refused, the item is there anyway. */
+async function addPictures(id: string, { pictures }: Draft): Promise<void> {
+  try {
+    for (const picture of pictures) {
+      if (typeof picture !== 'string') await seller.addPicture(id, picture.base64)
+    }
+  } catch (error) {
+    if (isUndecided(error)) throw error
+    toast(`Not all pictures were saved. ${problemText(error)}`, 'bad')
+  }
+}

@@ -1,0 +1,144 @@
+/** The options of a new listing, and a row for each of its variants. */
+import { Plus, X } from 'lucide-preact'
+import { OPTIONS_MAX, type Option, optionsText } from '../../../common/listings.ts'
+import { Button, Field } from '../../kit/components.tsx'
+import { fieldProblem, isolated } from '../../kit/words.ts'
+import type { Draft } from './draft.ts'
+import { fieldLabel, ownDetails } from './fields.tsx'
+import {
+  combinationsOf,
+  type Plan,
+  planProblem,
+  type Row,
+  type RowField,
+  rowKey,
+  rowPath,
+  type TypedOption,
+} from './plan.ts'
+
+type Props = {
+  readonly plan: Plan
+  /** Has the price and the units for rows that give none. */
+  readonly pattern: Draft
+  readonly error: unknown
+  onChange(plan: Plan): void
+}
+
+export const codeFields: readonly RowField[] = ['sku', ...ownDetails]
+export const rowFields: readonly RowField[] = ['price', 'quantity', ...codeFields]
+
+const examples = [
+  ['Size', 'S, M, L'],
+  ['Colour', 'Blue, Sand'],
+  ['Material', 'Linen, Cotton'],
+]
+
+export function PlanFields(props: Props) {
+  const { plan, onChange } = props
+  const { options } = plan
+  const combinations = combinationsOf(plan)
+  const add = () => onChange({ ...plan, options: [...options, { name: '', values: '' }] })
+  return (
+    <>
+      {options.map((option, place) => (
+        <OptionFields key={place} option={option} place={place} {...props} />
+      ))}
+      {options.length < OPTIONS_MAX && (
+        <div class="row">
+          <Button icon={Plus} onClick={add}>
+            Add an option
+          </Button>
+        </div>
+      )}
+      {combinations.length > 0 ? (
+        <ul class="lines" aria-label="Each variant">
+          {combinations.map((one) => (
+            <VariantRow key={rowKey(one)} options={one} {...props} />
+          ))}
+        </ul>
+      ) : (
+        options.length > 0 && <p class="muted">{planProblem(plan)}</p>
+      )}
+    </>
+  )
+}
+
+function OptionFields(props: Props & { readonly option: TypedOption; readonly place: number }) {
+  const { plan, error, onChange, option, place } = props
+  const [name, values] = examples[place] ?? []
+  const typed = (field: keyof TypedOption) => ({
+    value: option[field],
+    required: true,
+    onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) =>
+      onChange({ ...plan, options: plan.options.with(place, { ...option, [field]: value }) }),
+  })
+  const ofAll = place === plan.options.length - 1 ? fieldProblem(error, 'options') : undefined
+  const ofValues = fieldProblem(error, `options.${place}.value`)
+  const isOwn = plan.options.some((_, any) => fieldProblem(error, `options.${any}`))
+  return (
+    <div class="option">
+      <Field
+        label={`Option ${place + 1}`}
+        dir="auto"
+        placeholder={name}
+        problem={isOwn ? fieldProblem(error, `options.${place}.name`) : ofAll}
+        {...typed('name')}
+      />
+      <Field
+        label={`Values of option ${place + 1}`}
+        dir="auto"
+        placeholder={values}
+        hint="With commas between them."
+        problem={ofValues}
+        {...typed('values')}
+      />
+      <Button
+        look="quiet"
+        icon={X}
+        label={`Remove option ${place + 1}`}
+        onClick={() => onChange({ ...plan, options: plan.options.toSpliced(place, 1) })}
+      />
+    </div>
+  )
+}
+
+function VariantRow(props: Props & { readonly options: readonly Option[] }) {
+  const { plan, pattern, error, onChange, options } = props
+  const key = rowKey(options)
+  const row = plan.rows[key] ?? {}
+  const name = optionsText(options)
+  const change = (changed: Row): void =>
+    onChange({ ...plan, rows: { ...plan.rows, [key]: { ...row, ...changed } } })
+  return (
+    <li class="variant-row">
+      <label class="tick">
+        <input
+          type="checkbox"
+          checked={!row.isLeftOut}
+          onChange={(event) => change({ isLeftOut: !event.currentTarget.checked })}
+        />
+        <bdi>{name}</bdi>
+      </label>
+      {row.isLeftOut ? (
+        <small class="muted">Not offered</small>
+      ) : (
+        <div class="variant-fields">
+          {rowFields.map((field) => (
+            <Field
+              key={field}
+              label={fieldLabel(field)}
+              aria-label={`${fieldLabel(field)} of ${isolated(name)}`}
+              value={row[field] ?? ''}
+              {...(!codeFields.includes(field) && {
+                placeholder: pattern[field],
+                inputMode: 'decimal',
+              })}
+              problem={fieldProblem(error, rowPath(options, field))}
+              onInput={(event) => change({ [field]: event.currentTarget.value })}
+            />
+          ))}
+        </div>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,70 @@
+/** The variants that a new listing will have: every combination of the values of its options. */
+import type { FieldProblem } from '../../../common/errors.ts'
+import type { DetailName } from '../../../common/item-details.ts'
+import { type Option, VARIANTS_MAX } from '../../../common/listings.ts'
+import { type Draft, emptyDraft, phrasesIn } from './draft.ts'
+
+/** As typed: `Size` and `S, M, L`. */
+export type TypedOption = { readonly name: string; readonly values: string }
+
+export type RowField = 'price' | 'quantity' | 'sku' | DetailName
+/** What the seller has typed for one variant. */
+export type Row = Partial<Record<RowField, string>> & { readonly isLeftOut?: boolean }
+
+export type Plan = {
+  readonly options: readonly TypedOption[]
+  /** By rowKey(). So a row stays when the seller adds a value, or corrects the name of an option. */
+  readonly rows: Readonly<Record<string, Row>>
+}
+
+export const rowKey = (options: readonly Option[]): string =>
+  JSON.stringify(options.map(({ value }) => value))
+
+const countOf = ({ options }: Plan): number =>
+  options.reduce((count, { values }) => count * phrasesIn(values).length, 1)
+
+/** None while an option has no values, or there would be too many. */
+export function combinationsOf(plan: Plan): Option[][] {
+  if (plan.options.length === 0 || countOf(plan) === 0 || countOf(plan) > VARIANTS_MAX) return []
+  return plan.options.reduce<Option[][]>(
+    (before, { name, values }) =>
+      before.flatMap((others) => phrasesIn(values).map((value) => [...others, { name, value }])),
+    [[]],
+  )
+}
+
+/** What is wrong with the options as a whole. Undefined: nothing. */
+export function planProblem(plan: Plan): string | undefined {
+  const count = countOf(plan)
+  if (count === 0) return 'Each option needs at least one value.'
+  if (count > VARIANTS_MAX)
+    return `These options give ${count} variants. A listing can have at most ${VARIANTS_MAX}.`
+  const isLeftOut = (options: Option[]) => plan.rows[rowKey(options)]?.isLeftOut
+  const isEmpty = plan.options.length > 0 && combinationsOf(plan).every(isLeftOut)
+  return isEmpty ? 'Offer at least one variant.' : undefined
+}
+
+/** A row without a price or units takes those of `pattern`. Codes are never shared. */
+export function variantDrafts(pattern: Draft, plan: Plan, own: readonly RowField[]): Draft[] {
+  return combinationsOf(plan).flatMap((options) => {
+    const { isLeftOut, ...row } = plan.rows[rowKey(options)] ?? {}
+    const typed = Object.entries(row).filter(([, text]) => text.trim() !== '')
+    const codes = own.map((field) => [field, emptyDraft[field]])
+    return isLeftOut ? [] : [{ ...pattern, ...Object.fromEntries([...codes, ...typed]), options }]
+  })
+}
+
+/** The path at which the form shows a problem of one variant. */
+export const rowPath = (options: readonly Option[], field: string): string =>
+  `${rowKey(options)}.${field}`
+
+/** A server would take the second for a repeat of the first, and leave it out. */
+export function repeatedSkus(drafts: readonly Draft[]): FieldProblem[] {
+  const skus = drafts.map(({ sku }) => sku.trim())
+  return drafts
+    .filter(({ sku }, place) => sku.trim() !== '' && skus.indexOf(sku.trim()) < place)
+    .map(({ options }) => ({
+      path: rowPath(options, 'sku'),
+      message: 'Another variant has this SKU',
+    }))
+}

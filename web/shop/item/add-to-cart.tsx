@@ -1,0 +1,98 @@
+/** Puts units of an item into the cart, or says what the buyer has to choose first. */
+import { ShoppingBag } from 'lucide-preact'
+import { useRef, useState } from 'preact/hooks'
+import type { ItemBody } from '../../../shop/bodies.ts'
+import { newKey } from '../../kit/client-runtime.ts'
+import { Button, Notice } from '../../kit/components.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import { hasCode, isolated, isUndecided, listed, problemText } from '../../kit/words.ts'
+import { buyer, cart, changeCart } from '../buyer.ts'
+import { Stepper } from '../stepper.tsx'
+import { availabilityOf } from './choice.ts'
+import type { Picking } from './picker.tsx'
+
+type Props = {
+  readonly item: Pick<ItemBody, 'id' | 'quantity'>
+  /** Of a variant: `M / Blue`. */
+  readonly values: string | undefined
+  /** The page does not show all of this item yet. */
+  readonly isLoading: boolean
+  reload(): void
+}
+
+export function AddToCart({ item, values, isLoading, reload }: Props) {
+  const [units, setUnits] = useState(1)
+  const { isBusy, error, run } = useAction((error) => hasCode(error, 'OUT_OF_STOCK') && reload())
+  const inCart = cart.value?.lines.find(({ itemId }) => itemId === item.id)?.quantity ?? 0
+  const left = item.quantity - inCart
+  const wanted = Math.max(1, Math.min(units, left))
+  /** Kept while a request has no answer, so that trying again does not add the units twice. */
+  const attempt = useRef<{ readonly units: number; readonly idempotencyKey: string }>(undefined)
+  const add = () =>
+    run(async () => {
+      if (attempt.current?.units !== wanted)
+        attempt.current = { units: wanted, idempotencyKey: newKey() }
+      const { idempotencyKey } = attempt.current
+      await changeCart(() => buyer.addToCart(item.id, wanted, { idempotencyKey })).catch(
+        (error) => {
+          if (!isUndecided(error)) attempt.current = undefined
+          throw error
+        },
+      )
+      attempt.current = undefined
+    })
+  const toCart = (
+    <a class="button" href="/cart">
+      Go to cart
+    </a>
+  )
+  return (
+    <>
+      {item.quantity > 0 && (
+        <div class="row add">
+          <Stepper label="Units to add" value={wanted} max={left} onChange={setUnits} />
+          <Button look="primary" icon={ShoppingBag} isBusy={isBusy} isOff={isLoading || left <= 0} onClick={add}>
+            Add to cart
+          </Button>
+        </div>
+      )}
+      {error !== undefined && (
+        <Notice tone="bad">
+          {hasCode(error, 'OUT_OF_STOCK') ? 'There are not that many left.' : problemText(error)}
+        </Notice>
+      )}
+      {inCart > 0 && (
+        <Notice tone="good" action={toCart}>
+          You have {inCart} in your cart{values && `: ${isolated(values)}`}.{left === 0 && ' That is all there is.'}
+        </Notice>
+      )}
+    </>
+  )
+}
+
+/** Stands in the place of AddToCart while the choice names no variant. */
+export function ChooseFirst({ picking: { range, choice } }: { readonly picking: Picking }) {
+  const [isAsked, setAsked] = useState(false)
+  if (availabilityOf(range, choice) === 'missing') {
+    return <Notice tone="warning">This combination is not offered. Choose another.</Notice>
+  }
+  const open = range.options.filter((_, place) => choice[place] === undefined)
+  const ask = (): void => {
+    setAsked(true)
+    document.querySelector<HTMLElement>('.picker fieldset:not(:has(:checked)) input')?.focus()
+  }
+  return (
+    <>
+      <div class="row add">
+        <Button look="primary" icon={ShoppingBag} onClick={ask}>
+          Add to cart
+        </Button>
+      </div>
+      {isAsked && (
+        <Notice tone="warning">
+          First choose: {listed(open.map(({ name }) => isolated(name)))}.
+        </Notice>
+      )}
+    </>
+  )
+}

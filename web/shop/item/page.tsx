@@ -1,0 +1,143 @@
+/** The page of one item, or of a listing with its variants. */
+import { detailNames, detailRules } from '../../../common/item-details.ts'
+import type { ItemBody } from '../../../shop/bodies.ts'
+import { Badge, Notice } from '../../kit/components.tsx'
+import { Heading, NotFound, useTitle } from '../../kit/frame.tsx'
+import { Loaded, useLoad } from '../../kit/loading.tsx'
+import { categoryName } from '../../kit/market.ts'
+import { Votes } from '../../kit/picture.tsx'
+import { hasCode, labelOf } from '../../kit/words.ts'
+import { buyer, rememberItem, session } from '../buyer.ts'
+import { BoughtTogether, fewUnits, Price, Shelf, Tiles } from '../items.tsx'
+import { listingKey, offeredAmong } from '../listings.ts'
+import { Partner, Seller, useSeller } from '../seller.tsx'
+import { AddToCart, ChooseFirst } from './add-to-cart.tsx'
+import { chosenVariant, variantsWith } from './choice.ts'
+import { Gallery } from './gallery.tsx'
+import { Picker, usePicking } from './picker.tsx'
+
+export function ItemPage({ id }: { readonly id: string }) {
+  const loading = useLoad(id, () => session.browse(() => buyer.getItem(id)).then(rememberItem))
+  if (hasCode(loading.error, 'ITEM_NOT_FOUND') || hasCode(loading.error, 'INVALID_ARGUMENT'))
+    return <NotFound />
+  // While another variant is loaded, the page stays. For any other item it must not.
+  const { value } = loading
+  const isAboutIt = value?.id === id || value?.variants?.some((variant) => variant.id === id)
+  return (
+    <>
+      {loading.error !== undefined && <Heading title={`Item ${id}`} />}
+      <Loaded from={{ ...loading, value: isAboutIt ? value : undefined }}>
+        {(item) => (
+          <>
+            <Offer key={listingKey(item)} id={id} item={item} reload={loading.reload} />
+            <BoughtTogether itemIds={item.variants?.map((variant) => variant.id) ?? [item.id]} />
+            <Similar item={item} />
+          </>
+        )}
+      </Loaded>
+    </>
+  )
+}
+
+type Props = { readonly item: ItemBody }
+
+/** `id` is in the address. `item` may still be the variant that was chosen before. */
+function Offer({ id, item, reload }: Props & { readonly id: string; reload(): void }) {
+  const picking = usePicking(item, id)
+  const chosen = picking ? chosenVariant(picking.range, picking.choice) : item
+  const isLoaded = chosen?.id === item.id
+  const name = item.listing?.name ?? item.name
+  useTitle(isLoaded ? item.name : name)
+  const offered =
+    picking &&
+    (offeredAmong(variantsWith(picking.range, picking.choice)) ??
+      offeredAmong(picking.range.variants))
+  return (
+    <article class="offer">
+      <Gallery item={item} name={name} />
+      <div class="stack">
+        <a href={`/search?category=${item.category}`}>
+          <bdi>{categoryName(item.category)}</bdi>
+        </a>
+        <h1 class={name.length > 60 ? 'long' : undefined} dir="auto">
+          {name}
+        </h1>
+        <div class="row" aria-live="polite">
+          <Price price={item.price} offered={offered} />
+          {isLoaded && <Badge>{item.condition === 'new' ? 'New' : 'Used'}</Badge>}
+          {chosen && (chosen.quantity === 0 || !item.unreachable) && <Stock {...chosen} />}
+          {isLoaded && <Votes {...item.feedback} />}
+        </div>
+        {picking && <Picker picking={picking} />}
+        {item.unreachable ? (
+          <Notice tone="warning">
+            {item.soldBy} cannot be reached right now. You can buy this when it is back.
+          </Notice>
+        ) : chosen ? (
+          <AddToCart key={chosen.id} item={chosen} values={picking?.choice.join(' / ')} isLoading={!isLoaded} reload={reload} />
+        ) : (
+          picking && <ChooseFirst picking={picking} />
+        )}
+        <Details item={item} />
+        {item.soldBy ? <Partner name={item.soldBy} /> : <SoldBy item={item} />}
+        <p class="row keywords">
+          {item.keywords.map((word) => (
+            <a key={word} class="keyword" href={`/search?${new URLSearchParams({ q: word })}`}>
+              <bdi>{word}</bdi>
+            </a>
+          ))}
+        </p>
+      </div>
+    </article>
+  )
+}
+
+function Stock({ quantity }: Pick<ItemBody, 'quantity'>) {
+  if (quantity === 0) return <Badge tone="bad">Sold out</Badge>
+  if (quantity <= fewUnits) return <Badge tone="warning">Only {quantity} left</Badge>
+  return <Badge tone="good">{quantity.toLocaleString()} in stock</Badge>
+}
+
+/** The description, and any other detail that buyers get. */
+function Details({ item }: Props) {
+  return detailNames.map((name) => {
+    const text = item[name]
+    if (text === undefined) return null
+    return detailRules[name].isLong ? (
+      <section key={name} class="prose">
+        <h2>{labelOf(name)}</h2>
+        {text.split('\n\n').map((paragraph, place) => (
+          <p key={place} dir="auto">
+            {paragraph}
+          </p>
+        ))}
+      </section>
+    ) : (
+      <p key={name}>
+        <span class="muted">{labelOf(name)}:</span> <bdi>{text}</bdi>
+      </p>
+    )
+  })
+}
+
+function SoldBy({ item: { sellerId } }: Props) {
+  return (
+    <Seller seller={useSeller(sellerId)}>
+      <a href={`/search?seller=${sellerId}`}>All goods of this seller</a>
+    </Seller>
+  )
+}
+
+function Similar({ item }: Props) {
+  const { category, keywords, name, listing } = item
+  const words = [listing?.name ?? name, ...keywords.slice(0, 5)]
+  const query = { keywords: words, category, variants: 'grouped', limit: 7 } as const
+  const found = useLoad(listingKey(item), () => session.browse(() => buyer.search(query))).value
+  const others = found?.items.filter((other) => listingKey(other) !== listingKey(item)) ?? []
+  if (others.length === 0) return null
+  return (
+    <Shelf title="More like this">
+      <Tiles items={others.slice(0, 6)} />
+    </Shelf>
+  )
+}

@@ -1,0 +1,64 @@
+/** Who sells an item: a seller with a rating, or a partner marketplace. */
+import { Handshake, Store } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import type { SellerRatingBody } from '../../buyer/bodies.ts'
+import { Loaded, type Loading, useLoad } from '../kit/loading.tsx'
+import { shareUp } from '../kit/picture.tsx'
+import { counted } from '../kit/words.ts'
+import { buyer, session } from './buyer.ts'
+
+/** Null without a seller. */
+export function useSeller(id: number | undefined): Loading<SellerRatingBody | null> {
+  return useLoad(String(id), async () =>
+    id === undefined ? null : await session.browse(() => buyer.sellerRating(id)),
+  )
+}
+
+export const sellerName = ({ name }: SellerRatingBody): string => name ?? 'the marketplace itself'
+
+type Props = {
+  readonly seller: Loading<SellerRatingBody | null>
+  /** A link. */
+  readonly children?: ComponentChildren
+}
+
+export function Seller({ seller, children }: Props) {
+  return (
+    <div class="card seller">
+      <Store size={28} strokeWidth={1.5} />
+      <Loaded from={seller}>{(rating) => rating && <Rating rating={rating} />}</Loaded>
+      {children}
+    </div>
+  )
+}
+
+function Rating({ rating }: { readonly rating: SellerRatingBody }) {
+  const { up, down, itemsSold } = rating
+  return (
+    <div>
+      <p>
+        Sold by <bdi class="name">{sellerName(rating)}</bdi>
+      </p>
+      <small class="muted">
+        {up + down === 0
+          ? 'No votes yet'
+          : `${shareUp({ up, down })} positive (${counted(up + down, 'vote')})`}{' '}
+        · {counted(itemsSold, 'unit')} sold
+      </small>
+    </div>
+  )
+}
+
+export function Partner({ name }: { readonly name: string }) {
+  return (
+    <div class="card seller">
+      <Handshake size={28} strokeWidth={1.5} />
+      <div>
+        <p>
+          Sold by <bdi class="name">{name}</bdi>
+        </p>
+        <small class="muted">A partner marketplace. You pay here, once for your whole cart.</small>
+      </div>
+    </div>
+  )
+}
