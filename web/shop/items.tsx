@@ -1,6 +1,6 @@
 /** Items as the shop shows them in many places: as tiles, and as lines of a cart or a purchase. */
 import type { ComponentChildren } from 'preact'
-import type { ItemBody } from '../../shop/bodies.ts'
+import type { FoundItemBody } from '../../buyer/bodies.ts'
 import { Badge } from '../kit/components.tsx'
 import { useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
@@ -11,7 +11,7 @@ import { listingPath, offeredAmong, oncePerListing } from './listings.ts'
 /** From here down, buyers are told how few are left. */
 export const fewUnits = 5
 
-export function Tiles({ items }: { readonly items: readonly ItemBody[] }) {
+export function Tiles({ items }: { readonly items: readonly FoundItemBody[] }) {
   return (
     <ul class="tiles">
       {oncePerListing(items).map((item) => (
@@ -21,7 +21,7 @@ export function Tiles({ items }: { readonly items: readonly ItemBody[] }) {
   )
 }
 
-function Tile({ item }: { readonly item: ItemBody }) {
+function Tile({ item }: { readonly item: FoundItemBody }) {
   const { id, listing, offered, unreachable, quantity } = item
   const name = listing?.name ?? item.name
   const variants = offered?.variants ?? 1
@@ -53,7 +53,7 @@ function Tile({ item }: { readonly item: ItemBody }) {
 }
 
 /** That of an item, or the lowest of the variants that are `offered`. */
-export function Price({ price, offered }: Pick<ItemBody, 'price' | 'offered'>) {
+export function Price({ price, offered }: Pick<FoundItemBody, 'price' | 'offered'>) {
   const differ = offered !== undefined && offered.minPrice.amount < offered.maxPrice.amount
   return (
     <strong class="price figure">
@@ -64,8 +64,11 @@ export function Price({ price, offered }: Pick<ItemBody, 'price' | 'offered'>) {
 }
 
 /** The first `count` listings among single items, as a grouped search would give them. */
-export function asListings(items: readonly ItemBody[], count: number): Promise<ItemBody[]> {
-  const withOffered = async (item: ItemBody): Promise<ItemBody> => {
+export function asListings(
+  items: readonly FoundItemBody[],
+  count: number,
+): Promise<FoundItemBody[]> {
+  const withOffered = async (item: FoundItemBody): Promise<FoundItemBody> => {
     if (item.listing === undefined) return item
     // If that fails, the price of this variant will do.
     const { variants = [] } = await buyer.getItem(item.id).catch(() => item)

@@ -1,7 +1,8 @@
 /** Lists show a listing once. A search groups its items itself; other lists are grouped here. */
+import type { FoundItemBody } from '../../buyer/bodies.ts'
 import type { ItemBody } from '../../shop/bodies.ts'
 
-export type Offered = NonNullable<ItemBody['offered']>
+type Offered = NonNullable<FoundItemBody['offered']>
 type Priced = Pick<ItemBody, 'price' | 'quantity'>
 
 /** The page of a listing, given any of its variants. The buyer has yet to choose one. */

@@ -111,7 +111,7 @@ export function failoverTests(visit: () => Visit): void {
     const page = await windows.open(cluster.report.sellers[0] ?? '')
     await createAccount(page, newUsername())
     await without('seller-0', 'kill', async () => {
-      await press(page, 'Put up an item')
+      await follow(page, 'Put up an item')
       await page.getByLabel('Name').fill('Zither')
       await page.getByLabel('Price').fill('77')
       await page.getByLabel('Category').selectOption('Vintage')

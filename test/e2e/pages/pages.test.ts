@@ -5,6 +5,7 @@ import { hasBrowser, Windows } from './browser.ts'
 import { clusterPageTests } from './cluster-page.ts'
 import { deskTests } from './desk.ts'
 import { failoverTests } from './failover.ts'
+import { listingTests } from './listings.ts'
 import { loadingTests } from './loading.ts'
 import { shopTests } from './shop.ts'
 
@@ -23,7 +24,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
       RAFT_ELECTION_MAX_MS: '2000',
       SEQUENCER_FAILURE_TIMEOUT_MS: '1500',
     }
-    const environment = { ...patient, ARGON2_MEMORY_KIB: '1024', ITEM_NAME_MAX: '120' }
+    const environment = { ...patient, ARGON2_MEMORY_KIB: '1024' }
     cluster = await startCluster({ flags: ['--sellers', '2', '--buyers', '3'], environment })
     windows = await Windows.start()
   })
@@ -35,6 +36,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
 
   describe('the shop', () => shopTests(visit))
   describe('the desk', () => deskTests(visit))
+  describe('listings', () => listingTests(visit))
   describe('a first load', () => loadingTests(visit))
   describe('when servers fail', () => failoverTests(visit))
   describe('the cluster page', () => clusterPageTests(visit))

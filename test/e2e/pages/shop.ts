@@ -16,6 +16,9 @@ export function shopTests(visit: () => Visit): void {
     await page.reload()
     await expect.poll(() => showsPicture(page)).toBe(true)
     expect(await page.locator('.tiles .drawn').count()).toBe(0)
+    const categories = await page.locator('.categories a').allTextContents()
+    expect(categories).toHaveLength(7)
+    expect(categories).not.toContain('Other')
   })
 
   it('searches as one types and filters, without an account [V1]', async () => {
@@ -23,11 +26,14 @@ export function shopTests(visit: () => Visit): void {
     const page = await windows.open(cluster.report.buyers[0] ?? '')
     const names = () => page.locator('.tiles .name').allTextContents()
     await page.getByRole('searchbox').pressSequentially('kettl')
-    await expect
-      .poll(names)
-      .toEqual(expect.arrayContaining(['Copper Kettle, small', 'Copper Kettle, large']))
-    await page.getByLabel('Price up to').fill('90')
-    await expect.poll(names).toEqual(['Copper Kettle, small'])
+    await expect.poll(names).toContain('Copper Kettle')
+    const kettle = page.locator('.tiles li', { hasText: 'Copper Kettle' })
+    expect(await kettle.locator('.price').textContent()).toBe('from $89.50')
+    await page.getByLabel('Price from').fill('90')
+    await expect.poll(() => kettle.locator('.price').textContent()).toBe('$96.66')
+    await page.getByLabel('Price up to').fill('99')
+    await expect.poll(names).toEqual(['Copper Kettle'])
+    await page.getByRole('searchbox').fill('copper')
     await page.getByLabel('Category').selectOption('Books')
     await page.getByLabel('Price from').fill('a lot')
     await see(page, 'Nothing found')
@@ -41,7 +47,7 @@ export function shopTests(visit: () => Visit): void {
       )
       .toBe(48)
     await page.getByRole('searchbox').fill('travel')
-    await expect.poll(async () => (await names()).length).toBe(24)
+    await expect.poll(names).toContain('Night Trains')
     await look(page, 'shop-search')
     await page.goto(`${cluster.report.buyers[0]}/items/2-999999`)
     await see(page, 'There is nothing at this address')
@@ -67,7 +73,15 @@ export function shopTests(visit: () => Visit): void {
     await tabTo('Search')
     await keyboard.type('trail shoe')
     await see(page, /Results for “.trail shoe/)
-    await use('Trail Shoe, red')
+    await use('Trail Shoe')
+    // It chooses nothing for the buyer, but leads to the picker.
+    await use('Add to cart')
+    await see(page, /First choose: .Colour/)
+    await keyboard.press('ArrowRight')
+    await page.waitForURL('**/items/2-2')
+    await keyboard.press('ArrowLeft')
+    await page.waitForURL('**/items/2-1')
+    await expect.poll(() => page.title()).toBe('Trail Shoe, red · Agora')
     await use('Add to cart')
     await use('I am new here', 'Shift+Tab')
     await tabTo('Username')
@@ -85,7 +99,7 @@ export function shopTests(visit: () => Visit): void {
       { name: 'مصباح طاولة نحاسي (كبير) 40', keywords: ['lamp'], category: 6 },
       {
         name: 'Donaudampfschifffahrtsgesellschaftskapitänsmützenaufbewahrungsschachtel'.padEnd(
-          120,
+          200,
           'n',
         ),
         keywords: ['hat'],

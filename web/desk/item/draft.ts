@@ -1,9 +1,5 @@
 /** An item as a seller types it into a form, and the requests that this text means. */
-import {
-  type DetailName,
-  detailNames,
-  forEachDetail,
-} from '../../../common/item-details.ts'
+import { type DetailName, detailNames, forEachDetail } from '../../../common/item-details.ts'
 import type { Option } from '../../../common/listings.ts'
 import { formatMoney, parseAmount } from '../../../common/money.ts'
 import type { ItemEdit, ItemRequest } from '../../../seller/api.ts'

@@ -6,7 +6,15 @@ import { Button, Field, Form } from '../../kit/components.tsx'
 import { Heading, NotFound, toast } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { settings } from '../../kit/market.ts'
-import { abridged, counted, fieldProblem, hasCode, isolated, isUndecided, listed } from '../../kit/words.ts'
+import {
+  abridged,
+  counted,
+  fieldProblem,
+  hasCode,
+  isolated,
+  isUndecided,
+  listed,
+} from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
 import { editProblems, refuse } from './check.ts'
 import { changedFields, type Draft, draftOf, editBetween, rebased, requestOf } from './draft.ts'
@@ -120,7 +128,8 @@ function OptionFields({ draft: { options }, error, change }: FormProps) {
   const ofAll = isOwn ? undefined : fieldProblem(error, 'options')
   const typed = (option: Option, place: number, field: keyof Option) => ({
     value: option[field],
-    problem: fieldProblem(error, `options.${place}.${field}`) ?? (field === 'value' ? ofAll : undefined),
+    problem:
+      fieldProblem(error, `options.${place}.${field}`) ?? (field === 'value' ? ofAll : undefined),
     onInput: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) =>
       change({ options: options.with(place, { ...option, [field]: value }) }),
   })

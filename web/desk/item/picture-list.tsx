@@ -30,7 +30,8 @@ export function usePictureFiles(pictures: Pictures, onChange: (pictures: Picture
     run(async () => {
       const problems: string[] = []
       for (const file of files) {
-        const leaveOut = (why: string) => problems.push(`${isolated(file.name)} is left out. ${why}`)
+        const leaveOut = (why: string) =>
+          problems.push(`${isolated(file.name)} is left out. ${why}`)
         if (latest.current.length < PICTURES_MAX)
           await addOne(file).catch((error) => leaveOut(problemText(error)))
         else leaveOut(`An item has at most ${counted(PICTURES_MAX, 'picture')}.`)
@@ -102,7 +103,12 @@ function Entry({ picture, place, pictures, onChange }: EntryProps) {
         <img class="picture" src={picture.url} alt={name} />
       )}
       <div class="moves">
-        <Button look="quiet" icon={ArrowLeft} label={`Move ${name} forward`} {...moveTo(place - 1)} />
+        <Button
+          look="quiet"
+          icon={ArrowLeft}
+          label={`Move ${name} forward`}
+          {...moveTo(place - 1)}
+        />
         <Button look="quiet" icon={X} label={`Remove ${name}`} onClick={() => onChange(others)} />
         <Button look="quiet" icon={ArrowRight} label={`Move ${name} back`} {...moveTo(place + 1)} />
       </div>

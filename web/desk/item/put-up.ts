@@ -62,7 +62,10 @@ async function addVariants(
   for (const [place, result] of (await seller.createItems(variants)).entries()) {
     const { handle, options = [] } = variants[place] ?? {}
     if (result.status === 'invalid') errors.push(...result.errors)
-    else if (result.status === 'created' || (await seller.getItem(result.id)).item.handle === handle)
+    else if (
+      result.status === 'created' ||
+      (await seller.getItem(result.id)).item.handle === handle
+    )
       ids.push(result.id)
     else errors.push({ path: rowPath(options, 'sku'), message: `Item ${result.id} has this SKU` })
   }

@@ -51,7 +51,13 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
       {item.quantity > 0 && (
         <div class="row add">
           <Stepper label="Units to add" value={wanted} max={left} onChange={setUnits} />
-          <Button look="primary" icon={ShoppingBag} isBusy={isBusy} isOff={isLoading || left <= 0} onClick={add}>
+          <Button
+            look="primary"
+            icon={ShoppingBag}
+            isBusy={isBusy}
+            isOff={isLoading || left <= 0}
+            onClick={add}
+          >
             Add to cart
           </Button>
         </div>
@@ -63,7 +69,8 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
       )}
       {inCart > 0 && (
         <Notice tone="good" action={toCart}>
-          You have {inCart} in your cart{values && `: ${isolated(values)}`}.{left === 0 && ' That is all there is.'}
+          You have {inCart} in your cart{values && `: ${isolated(values)}`}.
+          {left === 0 && ' That is all there is.'}
         </Notice>
       )}
     </>

@@ -25,10 +25,19 @@ export function rangeOf(given: readonly VariantBody[]): Range {
     ...variant,
     values: names.map((name) => options.find((option) => option.name === name)?.value ?? ''),
   }))
-  const valuesAt = (place: number): string[] => [
-    ...new Set(variants.map(({ values }) => values[place] ?? '')),
-  ]
+  const valuesAt = (place: number): string[] =>
+    inOrder([...new Set(variants.map(({ values }) => values[place] ?? ''))])
   return { options: names.map((name, place) => ({ name, values: valuesAt(place) })), variants }
+}
+
+const sizes = ['XXS', 'XS', 'S', 'M', 'L', 'XL', 'XXL', '2XL', 'XXXL', '3XL', '4XL', '5XL']
+
+/** Sizes go from small to large, even if one was added later. Others stay in the seller's order. */
+function inOrder(values: string[]): string[] {
+  const rank = (value: string): number => sizes.indexOf(value.toUpperCase())
+  if (values.every((value) => rank(value) >= 0)) return values.sort((a, b) => rank(a) - rank(b))
+  const areNumbers = values.every((value) => /^\d+(\.\d+)?$/.test(value))
+  return areNumbers ? values.sort((a, b) => Number(a) - Number(b)) : values
 }
 
 /** They do not while a seller adds or renames an option, item by item. */

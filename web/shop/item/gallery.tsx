@@ -28,7 +28,12 @@ export function Gallery({ item, name }: { readonly item: ItemBody; readonly name
         }
       >
         {pictures.map((picture, place) => (
-          <Picture key={picture} item={{ ...item, picture }} alt={`${name} (${place + 1})`} isEager />
+          <Picture
+            key={picture}
+            item={{ ...item, picture }}
+            alt={`${name} (${place + 1})`}
+            isEager
+          />
         ))}
       </div>
       <div class="thumbnails">

@@ -74,7 +74,13 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
             {item.soldBy} cannot be reached right now. You can buy this when it is back.
           </Notice>
         ) : chosen ? (
-          <AddToCart key={chosen.id} item={chosen} values={picking?.choice.join(' / ')} isLoading={!isLoaded} reload={reload} />
+          <AddToCart
+            key={chosen.id}
+            item={chosen}
+            values={picking?.choice.join(' / ')}
+            isLoading={!isLoaded}
+            reload={reload}
+          />
         ) : (
           picking && <ChooseFirst picking={picking} />
         )}
