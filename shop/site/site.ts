@@ -4,6 +4,7 @@ import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import { servePages } from '../../platform/http/pages/pages.ts'
 import type { ShopConfig } from '../config.ts'
 import type { Products } from '../groups.ts'
+import { itemHead, itemPagePath } from './item-head.ts'
 import { servePictures } from './pictures.ts'
 import type { SiteSettings } from './settings.ts'
 
@@ -36,13 +37,25 @@ export function createSite(
     }
     return { settings, otherOrigins: otherServers }
   }
+  const shopPageFor = async (request: Request) => ({
+    ...pageFor(request),
+    ...(await itemHead(request, originOf(request, addressLists.flat()), products)),
+  })
   return {
     origins: addressLists.flat(),
     serve(app) {
       servePictures(app, products)
-      servePages(app, role === 'buyer' ? 'shop' : 'desk', pageFor)
+      if (role === 'buyer') servePages(app, 'shop', shopPageFor, itemPagePath)
+      else servePages(app, 'desk', pageFor)
     },
   }
+}
+
+/** By which the client has come. A known one has the right scheme even behind a proxy. */
+function originOf({ protocol, host = '' }: Request, known: readonly string[]): string {
+  const named = known.find((origin) => new URL(origin).host === host.toLowerCase())
+  const given = `${protocol}://${host}`
+  return named ?? (URL.canParse(given) ? new URL(given).origin : (known[0] ?? ''))
 }
 
 /**

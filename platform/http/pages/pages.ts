@@ -6,6 +6,7 @@ import { gzipSync } from 'node:zlib'
 import type { Express, Request } from 'express'
 import { AppError } from '../../../common/errors.ts'
 import { assetPath } from '../../assets.ts'
+import { type Head, withHead } from './head.ts'
 
 export const cachedForEver = 'public, max-age=31536000, immutable'
 
@@ -14,6 +15,10 @@ export type Page = {
   readonly settings: object
   /** Where the page may send requests and get pictures, besides its own origin. */
   readonly otherOrigins: readonly string[]
+  /** Default: that of the site. */
+  readonly head?: Head
+  /** Default: 200. */
+  readonly status?: number
 }
 
 type Asset = { readonly bytes: Buffer; gzipped?: Buffer }
@@ -21,12 +26,13 @@ type Build = { readonly html: string; readonly assets: ReadonlyMap<string, Asset
 
 /**
  * Call this after all other routes. A browser gets the HTML at any path that is left, and the
- * script decides what it shows there.
+ * script decides what it shows there. At `sharedPaths`, so do crawlers, which ask for no type.
  */
 export function servePages(
   app: Express,
   site: 'shop' | 'desk' | 'cluster' | 'till' | 'consortium',
-  pageFor: (request: Request) => Page,
+  pageFor: (request: Request) => Page | Promise<Page>,
+  sharedPaths?: RegExp,
 ): void {
   // Read at once and kept: HTML and scripts must fit together, even if a new build replaces them.
   let kept: Build | undefined
@@ -43,13 +49,15 @@ export function servePages(
     asset.gzipped ??= gzipSync(asset.bytes)
     response.set('Content-Encoding', 'gzip').send(asset.gzipped)
   })
-  app.use((request, response, next) => {
-    if (!asksForPage(request)) return next()
-    const { settings, otherOrigins } = pageFor(request)
+  app.use(async (request, response, next) => {
+    if (!asksForPage(request, sharedPaths)) return next()
+    const { settings, otherOrigins, head, status = 200 } = await pageFor(request)
     const json = JSON.stringify(settings).replaceAll('<', '\\u003c')
     const element = `<script id="settings" type="application/json">${json}</script>`
     response.set({ 'Cache-Control': 'no-cache', 'Content-Security-Policy': policy(otherOrigins) })
-    response.type('html').send(build().html.replace('</head>', (end) => element + end))
+    const html = head === undefined ? build().html : withHead(build().html, head)
+    response.status(status).type('html')
+    response.send(html.replace('</head>', (end) => element + end))
   })
 }
 
@@ -71,9 +79,10 @@ function readBuild(site: string): Build {
 }
 
 /** Programs that get a path wrong must be told so. */
-function asksForPage(request: Request): boolean {
+function asksForPage(request: Request, sharedPaths: RegExp | undefined): boolean {
   const { method, path } = request
   if ((method !== 'GET' && method !== 'HEAD') || /^\/+(v1|assets)\b/i.test(path)) return false
+  if (sharedPaths?.test(path) && request.accepts('html', 'json') === 'html') return true
   return path === '/' || request.get('Accept')?.startsWith('text/html') === true
 }
 
