@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { detailProblem, tidyDetail } from '../../common/item-details.ts'
 import { readPicture } from '../../seller/items/picture.ts'
 import { drawingOf } from './drawings/drawing.ts'
 import { demoSellers } from './items.ts'
@@ -13,7 +14,21 @@ describe('the demo items', () => {
   })
 
   it('begin with the item that the examples of the command line use', () => {
-    expect(items[0]).toMatchObject({ name: 'Trail Shoe, red', category: 2 })
+    expect(items.slice(0, 3)).toMatchObject([
+      { name: 'Trail Shoe, red', category: 2, amount: 8_990, quantity: 100, condition: 'new' },
+      { name: 'Trail Shoe, black', category: 2, amount: 9_709, quantity: 125, condition: 'new' },
+      { name: 'Trail Shoe, blue', category: 2, amount: 10_428, quantity: 69, condition: 'used' },
+    ])
+    const found = items.filter(({ name, description }) => /trail|shoe/i.test(name + description))
+    expect(found).toHaveLength(3)
+  })
+
+  it('have descriptions of several paragraphs, as the servers store them', () => {
+    for (const { name, description } of items) {
+      expect(description, name).toMatch(/.{40}\n\n./)
+      expect(tidyDetail('description', description), name).toBe(description)
+      expect(detailProblem('description', description), name).toBeUndefined()
+    }
   })
 
   it('keep the rules of the marketplace', () => {
@@ -26,8 +41,9 @@ describe('the demo items', () => {
     }
   })
 
-  it('of one seller have different names', () => {
+  it('of one seller have different names and SKUs', () => {
     for (const seller of demoSellers()) {
+      expect(new Set(seller.items.map(({ sku }) => sku)).size).toBe(seller.items.length)
       expect(new Set(seller.items.map(({ name }) => name)).size).toBe(seller.items.length)
     }
   })

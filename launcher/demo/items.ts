@@ -1,30 +1,44 @@
 /**
  * The demo sellers and their items, always the same. Each line of a shelf is
- * `name | price in minor units | keywords`, and becomes one item for each variant.
+ * `name | price in minor units | keywords | sizes`, and becomes one item for each variant and size.
  */
+import { type Option, variantName } from '../../common/listings.ts'
 import { seededRandom } from '../../common/random.ts'
+import { descriptionOf } from './descriptions.ts'
 
 export type DemoItem = {
+  /** With its options. */
   readonly name: string
   readonly category: number
   readonly keywords: readonly string[]
+  readonly description: string
   readonly condition: 'new' | 'used'
   /** Minor units. */
   readonly amount: number
   readonly quantity: number
+  readonly sku: string
+  /** None: it is in no listing. */
+  readonly options: readonly Option[]
   /** What its picture shows: see drawings/. */
   readonly title: string
   readonly variant: string
 }
 
+/** What the shop shows once: the variants of a listing, or a single item. */
+export type DemoOffer = readonly DemoItem[]
+
 export type DemoSeller = {
   readonly username: string
   readonly name: string
+  readonly offers: readonly DemoOffer[]
+  /** Those of all its offers. */
   readonly items: readonly DemoItem[]
 }
 
 type Shelf = {
   readonly category: number
+  /** What the variants are values of. Without it, each is an offer of its own. */
+  readonly option?: string
   readonly variants: readonly string[]
   readonly lines: readonly string[]
 }
@@ -37,17 +51,18 @@ const sellers: readonly (Shelf & Pick<DemoSeller, 'username' | 'name'>)[] = [
     username: 'northlane',
     name: 'North Lane Outfitters',
     category: 2,
+    option: 'Colour',
     variants: ['red', 'black', 'blue'],
     lines: [
       'Trail Shoe | 8990 | shoe hiking outdoor',
-      'Rain Jacket | 12900 | jacket rain outdoor',
-      'Wool Sweater | 6990 | sweater wool winter',
+      'Rain Jacket | 12900 | jacket rain outdoor | S M L XL',
+      'Wool Sweater | 6990 | sweater wool winter | S M L',
       'Canvas Backpack | 7450 | backpack canvas travel',
       'Leather Belt | 3990 | belt leather',
       'Knit Hat | 1990 | hat wool winter',
-      'Running Shorts | 2990 | shorts running sport',
-      'Linen Shirt | 4990 | shirt linen summer',
-      'Ski Gloves | 4590 | gloves ski winter',
+      'Running Shorts | 2990 | shorts running sport | S M L',
+      'Linen Shirt | 4990 | shirt linen summer | S M L XL',
+      'Ski Gloves | 4590 | gloves ski winter | S M L',
       'Sports Socks | 1290 | socks sport',
     ],
   },
@@ -55,6 +70,7 @@ const sellers: readonly (Shelf & Pick<DemoSeller, 'username' | 'name'>)[] = [
     username: 'paperboat',
     name: 'Paper Boat Books',
     category: 1,
+    option: 'Binding',
     variants: ['hardback', 'paperback'],
     lines: [
       'Sailing Alone | 1890 | book sea travel',
@@ -76,6 +92,7 @@ const sellers: readonly (Shelf & Pick<DemoSeller, 'username' | 'name'>)[] = [
     username: 'kettle',
     name: 'Kettle & Oak Kitchen',
     category: 3,
+    option: 'Size',
     variants: ['small', 'large'],
     lines: [
       'Cast Iron Pan | 4990 | pan iron kitchen',
@@ -96,6 +113,7 @@ const sellers: readonly (Shelf & Pick<DemoSeller, 'username' | 'name'>)[] = [
     username: 'sparkbay',
     name: 'Sparkbay Electronics',
     category: 4,
+    option: 'Colour',
     variants: ['black', 'white', 'silver'],
     lines: [
       'Wireless Headphones | 14900 | audio music wireless',
@@ -114,6 +132,7 @@ const sellers: readonly (Shelf & Pick<DemoSeller, 'username' | 'name'>)[] = [
     username: 'greenfoot',
     name: 'Greenfoot Garden',
     category: 5,
+    option: 'Pack',
     variants: ['set of 1', 'set of 3'],
     lines: [
       'Tomato Seeds | 390 | seeds tomato garden',
@@ -164,45 +183,67 @@ const accessories = [
 
 const colours = ['red', 'green', 'blue', 'yellow', 'grey', 'white', 'black', 'orange'] as const
 
+/** So that a picker shows all that it can: these are sold out, or not made at all. */
+const soldOut = ['Linen Shirt, blue / S', 'Rain Jacket, red / L', 'Wool Sweater, black / S']
+const notMade = ['Linen Shirt, red / XL', 'Rain Jacket, blue / XL']
+
 export function demoSellers(): DemoSeller[] {
   const random = seededRandom(2_001)
-  return sellers.map(({ username, name, ...shelf }, index) => ({
-    username,
-    name,
-    items: mixed([
-      ...itemsOf(shelf),
-      ...itemsOf({
+  return sellers.map(({ username, name, ...shelf }, index) => {
+    const offers = mixed([
+      ...offersOf(shelf),
+      ...offersOf({
         category: 7,
+        option: 'Colour',
         variants: colours.slice(0, 4 + (index % 3)),
         lines: accessories.slice(index % 4, (index % 4) + 5),
       }),
-    ]),
-  }))
+    ])
+    return { username, name, offers, items: offers.flat() }
+  })
 
-  /** Otherwise the newest items would be one umbrella in all colours. The first three stay first. */
-  function mixed(items: DemoItem[]): DemoItem[] {
-    const drawn = items
-      .slice(3)
-      .map((item) => ({ item, place: random.next() + (item.category === 7 ? -0.3 : 0) }))
+  /** Otherwise the newest items would be the umbrellas of all sellers. The first stays first. */
+  function mixed(offers: DemoOffer[]): DemoOffer[] {
+    const drawn = offers
+      .slice(1)
+      .map((offer) => ({ offer, place: random.next() + (offer[0]?.category === 7 ? -0.6 : 0) }))
     return [
-      ...items.slice(0, 3),
-      ...drawn.sort((a, b) => a.place - b.place).map(({ item }) => item),
+      ...offers.slice(0, 1),
+      ...drawn.sort((a, b) => a.place - b.place).map(({ offer }) => offer),
     ]
   }
 
-  function itemsOf({ category, variants, lines }: Shelf): DemoItem[] {
-    return lines.flatMap((line) => {
-      const [title = '', price = '', words = ''] = line.split(' | ')
-      return variants.map((variant, place) => ({
-        name: `${title}, ${variant}`,
-        title,
-        variant,
-        category,
-        keywords: words.split(' '),
-        condition: category === 6 || random.next() < 0.1 ? ('used' as const) : ('new' as const),
-        amount: Math.round(Number(price) * (1 + place * 0.08)),
-        quantity: category === 6 ? random.integer(1, 3) : random.integer(5, 200),
-      }))
-    })
+  function offersOf(shelf: Shelf): DemoOffer[] {
+    const lines = shelf.lines.map((line) => itemsOf(shelf, line))
+    return shelf.option === undefined ? lines.flat().map((item) => [item]) : lines
+  }
+
+  function itemsOf({ category, option, variants }: Shelf, line: string): DemoItem[] {
+    const [title = '', price = '', words = '', sizes] = line.split(' | ')
+    const all = variants.flatMap((variant, place) =>
+      (sizes?.split(' ') ?? [undefined]).map((size) => {
+        const options = [
+          { name: option ?? '', value: variant },
+          ...(size === undefined ? [] : [{ name: 'Size', value: size }]),
+        ]
+        const name = variantName(title, options)
+        const isUsed = category === 6 || (size === undefined && random.next() < 0.1)
+        const quantity = category === 6 ? random.integer(1, 3) : random.integer(5, 200)
+        return {
+          name,
+          title,
+          variant,
+          category,
+          keywords: words.split(' '),
+          description: descriptionOf(title, variant),
+          condition: isUsed ? ('used' as const) : ('new' as const),
+          amount: Math.round(Number(price) * (1 + place * 0.08)),
+          quantity: soldOut.includes(name) ? 0 : quantity,
+          sku: name.toUpperCase().replace(/\W+/g, '-'),
+          options: option === undefined ? [] : options,
+        }
+      }),
+    )
+    return all.filter(({ name }) => !notMade.includes(name))
   }
 }

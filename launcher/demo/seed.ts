@@ -8,14 +8,13 @@ import { progress } from '../../platform/terminal/progress.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 import { sendItems } from '../../seller/import/send.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
-import type { ItemBody } from '../../shop/bodies.ts'
 import type { ServerAddresses } from '../../shop/cli/context.ts'
 import { reportFailure } from '../../shop/cli/failures.ts'
 import { say } from '../../shop/cli/output.ts'
 import { generatedItem } from './generated.ts'
-import { type DemoItem, demoPassword, type DemoSeller, demoSellers } from './items.ts'
+import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
+import { stock } from './stock.ts'
 
-const parallelRequests = 8
 const itemsPerWarehouse = 10_000
 
 /** Adds the demo items, or else `count` generated ones. Resolves with the exit code. */
@@ -41,14 +40,25 @@ export async function seed(
   { withPictures = false, takes = (_seller: number): boolean => true } = {},
 ): Promise<void> {
   const onCall = (): (() => void) => progress.begin(() => 'Adding the demo items')
-  const add = (seller: DemoSeller): Promise<number> =>
-    addItems(createSellerClient({ servers, ca, onCall }), seller, withPictures)
   const startedAtMs = performance.now()
   const sellers = demoSellers().filter((_, place) => takes(place))
-  const [first, ...others] = sellers
+  const add = async (seller: DemoSeller): Promise<number> => {
+    const client = createSellerClient({ servers, ca, onCall })
+    try {
+      const currency = await logIn(client, { username: seller.username, name: seller.name })
+      const added = await stock(client, seller.offers, { currency, withPictures })
+      await client.logout()
+      return added
+    } finally {
+      client.close()
+    }
+  }
+  const [first] = sellers
   // Alone, so that the first item always gets the id 2-1, which the examples in the help use.
-  const counts = [first === undefined ? 0 : await add(first)]
-  counts.push(...(await Promise.all(others.map(add))))
+  const counts = [
+    first === undefined ? 0 : await add({ ...first, offers: first.offers.slice(0, 1) }),
+  ]
+  counts.push(...(await Promise.all(sellers.map(add))))
   const items = counts.reduce((sum, count) => sum + count, 0)
   const seconds = ((performance.now() - startedAtMs) / 1000).toFixed(1)
   say(
@@ -58,56 +68,6 @@ export async function seed(
           `Their sellers are ${sellers.map(({ username }) => username).join(', ')}; ` +
           `the password of each is ${demoPassword}.`,
   )
-}
-
-/**
- * Resolves with the number of items that were added. Each has an idempotency key, so that an
- * interrupted run can be repeated.
- */
-async function addItems(
-  client: SellerClient,
-  { username, name, items }: DemoSeller,
-  withPictures: boolean,
-): Promise<number> {
-  const currency = await logIn(client, { username, name })
-  const missing = (await ownItems(client, items.length)).length >= items.length ? [] : items
-  for (let from = 0, size = 1; from < missing.length; from += size, size = parallelRequests) {
-    await Promise.all(
-      missing.slice(from, from + size).map(({ amount, title: _, variant: __, ...item }, offset) => {
-        const idempotencyKey = `seed-${username}-${from + offset}`
-        return client.createItem({ ...item, price: { amount, currency } }, { idempotencyKey })
-      }),
-    )
-  }
-  if (withPictures) await addPictures(client, items)
-  await client.logout()
-  client.close()
-  return missing.length
-}
-
-/** Also for the demo items of an earlier version, which had none. */
-async function addPictures(client: SellerClient, items: readonly DemoItem[]): Promise<void> {
-  const { drawingOf } = await import('./drawings/drawing.ts')
-  const bare = (await ownItems(client, items.length)).filter(({ picture }) => picture === undefined)
-  for (let from = 0; from < bare.length; from += parallelRequests) {
-    await Promise.all(
-      bare.slice(from, from + parallelRequests).map(({ id, name }) => {
-        const demo = items.find((item) => item.name === name)
-        return demo && client.setPicture(id, btoa(drawingOf(demo.title, demo.variant)))
-      }),
-    )
-  }
-}
-
-/** At least `wanted`, if the seller has so many. */
-async function ownItems(client: SellerClient, wanted: number): Promise<ItemBody[]> {
-  let page = await client.listItems({ limit: 100 })
-  const items = [...page.items]
-  while (page.next !== null && items.length < wanted) {
-    page = await client.nextPage(page.next)
-    items.push(...page.items)
-  }
-  return items
 }
 
 /** Creates the account if it is missing. Resolves with the currency of the marketplace. */
