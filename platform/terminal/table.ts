@@ -3,6 +3,7 @@
  * shortens cells, and as a last resort writes each row as a list of fields.
  */
 import stringWidth from 'string-width'
+import { cut, type Fit, fitApart } from './fit.ts'
 import { oneLine, styled } from './style.ts'
 
 export type Column<Row> = {
@@ -11,6 +12,8 @@ export type Column<Row> = {
   readonly align?: 'left' | 'right'
   /** Whether cells may be shortened: names, but not ids or amounts. */
   readonly mayCut?: boolean
+  /** With `mayCut`: how a cell gets narrower. Default: it loses its end. */
+  readonly fit?: Fit
   /** Whether a narrow terminal may go without the column. */
   readonly mayDrop?: boolean
 }
@@ -42,7 +45,24 @@ export function formatTable<Row>(
       .join('  ')
       .trimEnd()
   const head = line(columns.map(({ title }) => title.toUpperCase()))
-  return [styled('stdout', 'bold', head), ...cells.map(line)].join('\n')
+  return [styled('stdout', 'bold', head), ...linesOf(cells, columns, widths).map(line)].join('\n')
+}
+
+/** The cells of each line. A row has as many lines as its tallest cell. */
+function linesOf<Row>(
+  cells: readonly (readonly string[])[],
+  columns: readonly Column<Row>[],
+  widths: readonly number[],
+): string[][] {
+  const fitted = columns.map(({ fit }, index) => {
+    const texts = cells.map((row) => row[index] ?? '')
+    return fit ? fitApart(texts, widths[index] ?? 0, fit) : texts.map((text) => [text])
+  })
+  return cells.flatMap((_, at) => {
+    const row = fitted.map((column) => column[at] ?? [])
+    const length = Math.max(...row.map((lines) => lines.length))
+    return Array.from({ length }, (_, line) => row.map((lines) => lines[line] ?? ''))
+  })
 }
 
 const gap = 2
@@ -83,19 +103,4 @@ function pad(text: string, width: number, align: 'left' | 'right'): string {
   const whole = cut(text, width)
   const fill = ' '.repeat(Math.max(0, width - stringWidth(whole)))
   return align === 'right' ? fill + whole : whole + fill
-}
-
-const graphemes = new Intl.Segmenter()
-
-/** Cuts only between characters as people see them. */
-function cut(text: string, width: number): string {
-  if (stringWidth(text) <= width) return text
-  let kept = ''
-  let keptWidth = 0
-  for (const { segment } of graphemes.segment(text)) {
-    keptWidth += stringWidth(segment)
-    if (keptWidth > width - 1) break
-    kept += segment
-  }
-  return `${kept}…`
 }
