@@ -1,9 +1,10 @@
 /** The commands that show and change the cart. */
 import type { Command } from 'commander'
 import { formatMoney } from '../common/money.ts'
+import { wrap } from '../platform/terminal/fit.ts'
 import { oneLine } from '../platform/terminal/style.ts'
 import { wholeNumber } from '../shop/cli/accounts.ts'
-import type { CliContext } from '../shop/cli/context.ts'
+import { asTyped, type CliContext } from '../shop/cli/context.ts'
 import { printTable, say, type ShownColumn } from '../shop/cli/output.ts'
 import { examples } from '../shop/cli/program.ts'
 import type { BuyerClient, CartBody, CartLineBody, SeenCart } from './api.ts'
@@ -16,6 +17,7 @@ const cartColumns: readonly ShownColumn<CartLineBody>[] = [
     title: 'name',
     value: ({ name, soldBy }) => (soldBy ? `${name} (sold by ${soldBy})` : name),
     mayCut: true,
+    fit: wrap,
   },
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
   { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
@@ -68,11 +70,11 @@ export function addCartCommands(program: Command, context: () => Context): void 
     .action(() => changed((client) => client.saveCart()))
   program
     .command('accept-prices')
-    .description('accept the current prices of the items')
+    .description('accept the current prices and names of the items')
     .action(() => changed(async (client) => client.acceptPrices(await shownPrices(context()))))
 }
 
-/** What the buyer accepts: the prices that were shown last, or else those that this shows. */
+/** What the buyer accepts: the prices and names that were shown last, or else those that this shows. */
 async function shownPrices({ client, shownCart }: Context): Promise<SeenCart> {
   if (shownCart !== undefined) return shownCart
   const cart = await client.cart()
@@ -85,7 +87,12 @@ export function unitsIn({ lines }: CartBody): number {
 }
 
 export function sayProblems({ problems }: CartBody): void {
-  for (const { message } of problems) say(`! ${message}`)
+  for (const { message } of problems) say(`! ${oneLine(message)}`)
+}
+
+/** Whether a price has risen, or an item has another name or condition. */
+export function needsAccepting({ problems }: CartBody): boolean {
+  return problems.some(({ code }) => code === 'PRICE_ROSE')
 }
 
 export function sayBoughtTogether(
@@ -117,5 +124,8 @@ function printCart(context: Context, cart: CartBody): void {
   if (context.json) return
   if (cart.lines.length > 0) say(`Total ${formatMoney(cart.total)}${cart.saved ? ', saved' : ''}`)
   sayProblems(cart)
+  if (needsAccepting(cart)) {
+    say(`To buy this cart, first accept what has changed: ${asTyped(context, 'accept-prices')}`)
+  }
   if (cart.purchaseId !== null) say(`Purchase ${cart.purchaseId} of this cart is in progress.`)
 }

@@ -20,7 +20,7 @@ import {
 import { examples } from '../shop/cli/program.ts'
 import { ApiProblem } from '../shop/api-problem.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from './api.ts'
-import { sayBoughtTogether, sayProblems, unitsIn } from './cli-cart.ts'
+import { needsAccepting, sayBoughtTogether, sayProblems, unitsIn } from './cli-cart.ts'
 import { buyWithProgress, waitingFor } from './cli-waiting.ts'
 
 type Context = CliContext<BuyerClient>
@@ -87,8 +87,9 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
 }
 
 /**
- * Shows what the buyer is about to pay for, before asking for the card. Throws CART_EMPTY, and
- * CART_CHANGED when another cart was shown before: people do not compare totals.
+ * Shows what the buyer is about to pay for, before asking for the card. Throws CART_EMPTY;
+ * CART_CHANGED when another cart was shown before, because people do not compare totals; and
+ * PRICE_CHANGED for an item that was renamed, because no card could buy it.
  */
 async function showWhatIsBought(context: Context): Promise<SeenCart> {
   const { client, shownCart } = context
@@ -101,6 +102,10 @@ async function showWhatIsBought(context: Context): Promise<SeenCart> {
   const units = unitsIn(cart)
   say(`Buying ${units} ${units === 1 ? 'unit' : 'units'} for ${formatMoney(cart.total)}.`)
   sayProblems(cart)
+  if (cart.problems.some(({ renamed }) => renamed)) {
+    const detail = 'An item has changed since it went into the cart. Nothing was bought.'
+    throw new ApiProblem(409, { code: 'PRICE_CHANGED', detail })
+  }
   return cart
 }
 
@@ -110,10 +115,8 @@ async function showWhatIsBought(context: Context): Promise<SeenCart> {
  */
 async function atShownPrices({ client }: Context, seen: SeenCart): Promise<SeenCart> {
   if (seen.pricesVersion === seen.version) return seen
-  const { problems } = await client.cart()
-  const hasRisen = problems.some(({ code }) => code === 'PRICE_ROSE')
-  // Nobody accepts a higher price just by buying: PRICE_CHANGED will say so.
-  if (hasRisen) return seen
+  // Nobody accepts a higher price or another name just by buying: PRICE_CHANGED will say so.
+  if (needsAccepting(await client.cart())) return seen
   const accepted = await client.acceptPrices(seen)
   // During an upgrade, the servers accept any prices.
   if (accepted.version !== seen.pricesVersion) throw cartChanged()

@@ -1,68 +1,23 @@
 /** The commands that find and show items and sellers, and vote. */
-import { type Command, Option } from 'commander'
-import type { ItemBody } from '../shop/bodies.ts'
+import type { Command } from 'commander'
 import { wholeNumber } from '../shop/cli/accounts.ts'
+import { addCategoriesCommand } from '../shop/cli/categories.ts'
 import type { CliContext } from '../shop/cli/context.ts'
-import {
-  amountFrom,
-  describeItem,
-  itemColumns,
-  pagePath,
-  ratingText,
-  sellerText,
-  votesText,
-} from '../shop/cli/items.ts'
-import { printPage, printResult, type ShownColumn, say } from '../shop/cli/output.ts'
+import { printItem } from '../shop/cli/item-page.ts'
+import { pagePath, ratingText, votesText } from '../shop/cli/items.ts'
+import { printPage, printResult } from '../shop/cli/output.ts'
 import { examples } from '../shop/cli/program.ts'
 import type { BuyerClient, PurchaseBody } from './api.ts'
+import type { FoundItemBody } from './bodies.ts'
 import { lookUpBoughtTogether } from './cli-cart.ts'
 import { purchaseColumns } from './cli-purchases.ts'
+import { addSearchCommand, offerColumns } from './cli-search.ts'
 
 type Context = CliContext<BuyerClient>
 
-const offerColumns: readonly ShownColumn<ItemBody>[] = [
-  ...itemColumns,
-  {
-    title: 'seller',
-    value: sellerText,
-    align: 'right',
-    idOf: 'seller',
-    idIn: ({ sellerId }) => String(sellerId),
-  },
-]
-
 export function addShoppingCommands(program: Command, context: () => Context): void {
   program.commandsGroup('Shopping:')
-  program
-    .command('search [keywords...]')
-    .description('search the items for sale; without keywords, show the newest')
-    .option('--category <number>', '0 to 99', wholeNumber(0))
-    .addOption(
-      new Option('--condition <c>', 'only new or only used items').choices(['new', 'used']),
-    )
-    .option('--min-price <amount>', 'lowest price, for example 5.00')
-    .option('--max-price <amount>', 'highest price, for example 50.00')
-    .option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
-    .addHelpText(
-      'after',
-      examples('search', 'search red shoe', 'search shoe --category 2 --max-price 100'),
-    )
-    .action(async (keywords: string[], { category, condition, minPrice, maxPrice, limit }) => {
-      const amount = (text: string | undefined): number | undefined =>
-        text === undefined ? undefined : amountFrom(text, context()).amount
-      const page = await context().client.search({
-        keywords,
-        category,
-        condition,
-        minPrice: amount(minPrice),
-        maxPrice: amount(maxPrice),
-        limit,
-      })
-      printPage(context(), page, offerColumns, 'Nothing was found.')
-      if (page.partial) say('Too many items have these words to look at all. Try fewer words.')
-      if (page.incomplete) say('Some items cannot be reached at the moment, and are missing here.')
-    })
-
+  addSearchCommand(program, context)
   program
     .command('next [path]')
     .description(
@@ -77,26 +32,26 @@ export function addShoppingCommands(program: Command, context: () => Context): v
       } else {
         printPage(
           context(),
-          await client.nextPage<ItemBody>(path),
+          await client.nextPage<FoundItemBody>(path),
           offerColumns,
           'There are no more.',
         )
       }
     })
 
+  addCategoriesCommand(program, context)
   addLookingCommands(program, context)
 }
 
 function addLookingCommands(program: Command, context: () => Context): void {
   program
     .command('item <item>')
-    .description('show an item')
+    .description('show an item, with its description and its variants')
     .addHelpText('after', examples('item 2-1'))
     .action(async (itemId: string) => {
       const item = await context().client.getItem(itemId)
-      context().seen.add('item', item.id)
       context().seen.add('seller', String(item.sellerId))
-      printResult(context(), item, describeItem(item, { withSeller: true }))
+      await printItem(context(), item)
       await lookUpBoughtTogether(context(), [item.id])
     })
 

@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
 import { addAccountCommands } from '../shop/cli/accounts.ts'
+import { learnCategories } from '../shop/cli/categories.ts'
 import type { CliContext } from '../shop/cli/context.ts'
 import { commandsOf } from '../shop/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../shop/cli/run.ts'
@@ -25,7 +26,9 @@ const definition: CliDefinition<BuyerClient> = {
     'buy',
     'feedback 2-1 up',
   ],
-  beforePrompt: countCart,
+  async beforePrompt(context) {
+    await Promise.all([countCart(context), learnCategories(context)])
+  },
 }
 
 export function runCli(words: readonly string[], environment: CliEnvironment): Promise<number> {

@@ -33,7 +33,7 @@ function valuesOf(name: string): readonly string[] {
     default: {
       const profile = words[words.indexOf('--profile') + 1]
       const user = `${words[0]}-${words.includes('--profile') ? profile : 'default'}`
-      return new SeenIds(join(stateFolder(), `${user}.ids`)).of(name)
+      return new SeenIds(join(stateFolder(), `${user}.ids`)).after(name, partial)
     }
   }
 }

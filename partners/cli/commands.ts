@@ -3,6 +3,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
+import { nameColumn } from '../../shop/cli/items.ts'
 import { describeFields, printResult, say } from '../../shop/cli/output.ts'
 import { examples } from '../../shop/cli/program.ts'
 import { type PortalClient, PortalError } from '../client.ts'
@@ -193,7 +194,7 @@ const totalText = ({ total, currency }: Order): string => `${amountText(total)} 
 
 const lineColumns: readonly Column<Line>[] = [
   { title: 'product', value: ({ PID }) => PID },
-  { title: 'name', value: ({ name }) => name, mayCut: true },
+  nameColumn,
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
   { title: 'price', value: ({ price }) => amountText(price), align: 'right' },
 ]

@@ -3,9 +3,11 @@ import type { Command } from 'commander'
 import { formatMoney } from '../../common/money.ts'
 import type { ReceiptBody, StockBody, StoreBody, StoreOrderBody } from '../../common/stores.ts'
 import type { PageBody } from '../../shop/bodies.ts'
+import { wrap } from '../../platform/terminal/fit.ts'
 import { wholeNumber } from '../../shop/cli/accounts.ts'
 import { asTyped, type CliContext } from '../../shop/cli/context.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
+import { nameColumn } from '../../shop/cli/items.ts'
 import { printResult, printTable, type ShownColumn, say, shownTime } from '../../shop/cli/output.ts'
 import { examples } from '../../shop/cli/program.ts'
 import type { SellerClient } from '../api.ts'
@@ -104,7 +106,7 @@ type Place = Pick<StockBody, 'itemId' | 'name'> & Partial<StockBody['shelves'][n
 
 const placeColumns: readonly ShownColumn<Place>[] = [
   { title: 'item', value: ({ itemId }) => itemId, idOf: 'item' },
-  { title: 'name', value: ({ name }) => name, mayCut: true },
+  nameColumn,
   { title: 'where', value: ({ storeId }) => (storeId ? `store ${storeId}` : 'warehouse') },
   figure('own', ({ own }) => own),
   figure('online', ({ online }) => online),
@@ -156,7 +158,7 @@ const linesText = ({ lines }: Pick<StoreOrderBody, 'lines'>): string =>
 const orderColumns: readonly ShownColumn<StoreOrderBody>[] = [
   figure('order', ({ id }) => id),
   { title: 'placed at', value: ({ placedAt }) => shownTime(placedAt), mayDrop: true },
-  { title: 'units', value: linesText, mayCut: true },
+  { title: 'units', value: linesText, mayCut: true, fit: wrap },
   { title: 'where', value: (order) => whereIs(order, (id) => `store ${id}`) },
   { title: 'passed by', value: ({ passedBy }) => passedBy.join(', ') },
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
@@ -170,7 +172,7 @@ function totalText({ lines }: ReceiptBody): string {
 const receiptColumns: readonly ShownColumn<ReceiptBody>[] = [
   figure('receipt', ({ number }) => number),
   { title: 'sold at', value: ({ soldAt }) => shownTime(soldAt) },
-  { title: 'units', value: linesText, mayCut: true },
+  { title: 'units', value: linesText, mayCut: true, fit: wrap },
   { title: 'total', value: totalText, align: 'right' },
 ]
 

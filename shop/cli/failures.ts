@@ -87,7 +87,7 @@ export function hintFor(
     case 'PARTNER_UNAVAILABLE':
       return `Nothing was charged. Try again later, or take the item out: ${typed('remove ITEM')}`
     case 'PRICE_CHANGED':
-      return `See the new prices: ${typed('cart')}   Accept them: ${typed('accept-prices')}`
+      return `See what has changed: ${typed('cart')}   Accept it: ${typed('accept-prices')}`
     case 'PAYMENT_DECLINED':
       return `Your cart has not changed. Try another card: ${typed('buy')}`
     case 'PURCHASE_REFUSED':

@@ -1,33 +1,27 @@
 /** Shows items, votes and ratings, reads prices, and finds the next page of a list. */
 import { formatMoney, type Money, parseAmount } from '../../common/money.ts'
+import { cutBeforeEnding } from '../../platform/terminal/fit.ts'
 import { ApiProblem } from '../api-problem.ts'
 import type { ItemBody, RatingBody } from '../bodies.ts'
 import { UsageError } from './failures.ts'
-import { describeFields, type ShownColumn } from './output.ts'
+import type { ShownColumn } from './output.ts'
+
+/** The name of a variant ends with its options, so the end stays. */
+export const nameColumn: ShownColumn<{ readonly name: string }> = {
+  title: 'name',
+  value: ({ name }) => name,
+  mayCut: true,
+  fit: cutBeforeEnding,
+}
 
 export const itemColumns: readonly ShownColumn<ItemBody>[] = [
   { title: 'item', value: ({ id }) => id, idOf: 'item' },
-  { title: 'name', value: ({ name }) => name, mayCut: true },
+  nameColumn,
   { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
   { title: 'condition', value: ({ condition }) => condition },
   { title: 'votes', value: ({ feedback }) => votesText(feedback), align: 'right' },
 ]
-
-/** All fields of an item. Its seller is of interest only to buyers. */
-export function describeItem(item: ItemBody, { withSeller }: { withSeller: boolean }): string {
-  return describeFields({
-    item: item.id,
-    name: item.name,
-    ...(withSeller ? { seller: sellerText(item) } : {}),
-    category: String(item.category),
-    keywords: item.keywords.join(' '),
-    condition: item.condition,
-    price: formatMoney(item.price),
-    units: String(item.quantity),
-    votes: votesText(item.feedback),
-  })
-}
 
 /** The id of a seller, or the name of a partner. */
 export function sellerText({ sellerId, soldBy, unreachable }: ItemBody): string {

@@ -1,4 +1,5 @@
 /** Prints results to stdout, for people or as JSON, and messages to stderr. */
+import { wrap } from '../../platform/terminal/fit.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { oneLine, styled, terminalWidth, write } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
@@ -70,15 +71,21 @@ export function printPage<Row>(
   say(`For more: ${context.inPrompt ? 'next' : asTyped(context, `next '${page.next}'`)}`)
 }
 
-/** Aligned lines of `name  value`. Each of several values has its own line. */
+/** In a narrower terminal, wrapping would leave a word or two in each line. */
+const VALUE_MIN_CELLS = 20
+
+/** Aligned lines of `name  value`. Each of several values begins its own line. */
 export function describeFields(
   fields: Readonly<Record<string, string | readonly string[]>>,
 ): string {
   const width = Math.max(...Object.keys(fields).map((name) => name.length))
-  const below = `\n${' '.repeat(width + 2)}`
+  const room = (terminalWidth() ?? 0) - width - 2
+  const wrapped = (line: string): string[] => (room < VALUE_MIN_CELLS ? [line] : wrap(line, room))
+  const indented = (line: string): string => line && ' '.repeat(width + 2) + line
   return Object.entries(fields)
     .map(([name, value]) => {
-      const shown = (typeof value === 'string' ? [value] : value).map(oneLine).join(below)
+      const [first = '', ...others] = [value].flat().map(oneLine).flatMap(wrapped)
+      const shown = [first, ...others.map(indented)].join('\n')
       return `${styled('stdout', 'bold', name.padEnd(width))}  ${shown}`
     })
     .join('\n')

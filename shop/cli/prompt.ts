@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
 import { type CommandNode, commandTree } from '../../platform/terminal/command-tree.ts'
+import type { ValuesOf } from '../../platform/terminal/complete-words.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import type { HistoryFile } from '../../platform/terminal/history-file.ts'
 import { shown, styled } from '../../platform/terminal/style.ts'
@@ -37,7 +38,8 @@ export async function runPrompt({ context, beforePrompt, ...commands }: PromptPa
     await beforePrompt()
     return promptText(context)
   }
-  return await readCommands({ ...commands, text, valuesOf: (name) => context.seen.of(name) })
+  const valuesOf: ValuesOf = (name, partial) => context.seen.after(name, partial)
+  return await readCommands({ ...commands, text, valuesOf })
 }
 
 export type CommandReader = Commands & {
@@ -46,7 +48,7 @@ export type CommandReader = Commands & {
   /** For a text that changes by itself. Default: never. */
   readonly redrawsEveryMs?: number
   /** The ids that Tab offers for an operand of this name. */
-  readonly valuesOf: (name: string) => readonly string[]
+  readonly valuesOf: ValuesOf
 }
 
 /** Returns 0 at a terminal. For a script on standard input: the exit code of its last command. */
@@ -98,7 +100,7 @@ function typedLines({ history, program, text, redrawsEveryMs, valuesOf }: Comman
     history: history.read(),
     complete: (line) =>
       completeLine(tree, line, (name, partial) =>
-        name === 'file' ? filesLike(partial) : valuesOf(name),
+        name === 'file' ? filesLike(partial) : valuesOf(name, partial),
       ),
   })
 }

@@ -5,13 +5,19 @@
 import { readState, removeState, writeState } from '../../platform/terminal/state-folder.ts'
 
 /** The names of operands in the help. */
-const kinds = ['item', 'purchase', 'seller', 'session'] as const
+const kinds = ['item', 'purchase', 'seller', 'session', 'category'] as const
 export type IdKind = (typeof kinds)[number]
 
 /** How many ids of each kind are kept. */
 export const idsMax = 100
 /** A shell inserts the ids into its command line, so they must be harmless there. */
 const plainId = /^[\w-]{1,64}$/
+
+/** `Bücher & Co` as `bucher-co`, which needs no quotes. Empty for other scripts than Latin. */
+export function slugOf(text: string): string {
+  const plain = text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase()
+  return plain.match(/[a-z\d]+/g)?.join('-') ?? ''
+}
 
 export class SeenIds {
   readonly #path: string
@@ -34,6 +40,13 @@ export class SeenIds {
   of(kind: string): readonly string[] {
     this.#load()
     return this.#ids.get(kind) ?? []
+  }
+
+  /** What Tab offers after `partial`. A category may be typed in any case, which then stays. */
+  after(kind: string, partial: string): readonly string[] {
+    if (kind !== 'category') return this.of(kind)
+    const fitting = this.of(kind).filter((slug) => slug.startsWith(partial.toLowerCase()))
+    return fitting.map((slug) => partial + slug.slice(partial.length))
   }
 
   /** Saves the new ids. Ids that other processes saved in the meantime stay. */

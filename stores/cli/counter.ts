@@ -4,10 +4,12 @@ import { AppError } from '../../common/errors.ts'
 import { parseItemId } from '../../common/ids.ts'
 import { formatMoney } from '../../common/money.ts'
 import { type OrderLine, type Units, unitsOn } from '../../common/stores.ts'
+import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { wholeNumber } from '../../shop/cli/accounts.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
+import { nameColumn } from '../../shop/cli/items.ts'
 import { printResult, say, shownTime } from '../../shop/cli/output.ts'
 import { examples } from '../../shop/cli/program.ts'
 import type { FloorOrder } from '../floor.ts'
@@ -46,14 +48,18 @@ const right = <Row>(title: string, value: (row: Row) => number | string): Column
 })
 const named: readonly Column<Pick<Shelf, 'itemId' | 'name'>>[] = [
   { title: 'item', value: ({ itemId }) => itemId },
-  { title: 'name', value: ({ name }) => name, mayCut: true },
+  nameColumn,
 ]
 const timeOf = (atMs: number): string => shownTime(new Date(atMs).toISOString())
 const linesText = ({ lines }: { readonly lines: readonly OrderLine[] }): string =>
   oneLine(lines.map(({ quantity, name }) => `${quantity} × ${name}`).join('; '))
 
+/** Where no terminal says otherwise, for example on the way to a printer. */
+const RECEIPT_WIDTH = 80
+
 const lineColumns: readonly Column<Receipt['lines'][number]>[] = [
-  ...named,
+  { title: 'item', value: ({ itemId }) => itemId },
+  { ...nameColumn, fit: wrap },
   right('units', ({ quantity }) => quantity),
   right('price', ({ price }) => formatMoney(price)),
   right('sum', ({ price, quantity }) => formatMoney({ ...price, amount: price.amount * quantity })),
@@ -62,7 +68,7 @@ const lineColumns: readonly Column<Receipt['lines'][number]>[] = [
 const receiptColumns: readonly Column<Receipt>[] = [
   right('receipt', ({ number }) => number),
   { title: 'sold at', value: ({ atMs }) => timeOf(atMs) },
-  { title: 'units', value: linesText, mayCut: true },
+  { title: 'units', value: linesText, mayCut: true, fit: wrap },
   right('total', ({ total }) => formatMoney(total)),
 ]
 
@@ -78,7 +84,7 @@ function addSelling(program: Command, context: () => Context): void {
       const { name } = context().open().till.books.facts
       const text = [
         `${oneLine(name)} · receipt ${receipt.number} · ${timeOf(receipt.atMs)}`,
-        formatTable(receipt.lines, lineColumns, { width: terminalWidth() }),
+        formatTable(receipt.lines, lineColumns, { width: terminalWidth() ?? RECEIPT_WIDTH }),
         `Total ${formatMoney(receipt.total)}`,
       ]
       printResult(context(), receipt, text.join('\n'))
@@ -197,7 +203,7 @@ function orderState({ isAccepting, answerBy }: FloorOrder): string {
 const orderColumns: readonly Column<FloorOrder>[] = [
   right('order', ({ id }) => id),
   { title: 'state', value: orderState },
-  { title: 'units', value: linesText, mayCut: true },
+  { title: 'units', value: linesText, mayCut: true, fit: wrap },
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
 ]
 

@@ -81,6 +81,7 @@ function answer(
   if (route === 'POST /v1/me/password') return [200, { sessionsEnded: 2 }]
   if (route === 'POST /v1/cart/items') units += 2
   if (route === 'GET /v1/items') return [200, { items: [item], next: null }]
+  if (route === 'GET /v1/categories') return [200, { items: [{ id: 2, name: 'Clothing' }] }]
   if (url === `/v1/items/${hostileItem.id}`) return [200, hostileItem]
   const pricesVersion = `${units} at ${price.amount}`
   if (route === 'POST /v1/cart/prices') {
@@ -223,7 +224,9 @@ describe('the prompt', () => {
     await first.see('Password')
     first.type(`${password}\r`)
     await first.see(/buyer bob · 0 in cart · 127\.0\.0\.1:\d+> /)
-    first.type('search shoe\r')
+    first.type('search --category Cl\t')
+    await first.see('Clothing ')
+    first.type('\u0015search shoe\r')
     await first.see('Trail Shoe')
     first.type('ad\t')
     await first.see('add ')

@@ -34,7 +34,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }))
 const seen = {
   'buyer-default': 'item\t2-17\npurchase\tpA_b-1\nseller\t7\n',
   'buyer-x': 'item\t3-4\n',
-  'seller-default': 'item\t5-6\n',
+  'seller-default': 'item\t5-6\ncategory\thome-and-garden\n',
 }
 
 /** The line before and after Tab. Exactly one word fits in each. */
@@ -56,6 +56,7 @@ const cases: readonly (readonly [string, string])[] = [
   ['./agora buyer purchase p', './agora buyer purchase pA_b-1 '],
   ['./agora buyer rating ', './agora buyer rating 7 '],
   ['./agora seller price 5', './agora seller price 5-6 '],
+  ['./agora seller put x --category Ho', './agora seller put x --category Home-and-garden '],
 ]
 
 /** Types each line and Tab. Then Ctrl-X, bound by `setUp`, makes the shell print its line. */

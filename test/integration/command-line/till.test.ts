@@ -1,9 +1,10 @@
 /** Real processes of a till that has no marketplace, and that die in the middle of their sales. */
-import { spawn } from 'node:child_process'
+import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { stripVTControlCharacters } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { Journal } from '../../../stores/journal.ts'
@@ -40,6 +41,18 @@ function startSelling(folder: string, sales: number) {
 }
 
 const salesIn = (folder: string) => new Journal(folder).read().pending
+
+it('a receipt has the whole of a long name, within 80 columns', () => {
+  const folder = join(root, 'long')
+  const name = `${'Reading lamp '.repeat(14)}of brass, Blue`
+  mkdirSync(folder)
+  stockedTill(folder, { shelves: [{ ...lamp, name }] })
+  const words = [assetPath('dist/launcher/main.js'), 'till', '3', '--dir', folder]
+  const { stdout } = spawnSync(process.execPath, words, { input: 'sell 2-1\n', encoding: 'utf8' })
+  const lines = stripVTControlCharacters(stdout).split('\n')
+  expect(lines.filter(({ length }) => length > 80)).toEqual([])
+  expect(stdout.match(/Reading|Blue/g)).toHaveLength(15)
+})
 
 it('three processes of one till sell each of its units once [T3]', async () => {
   const folder = stock(root, 'shared', 300)

@@ -1,0 +1,73 @@
+/** What the command `item` shows: the fields of an item, its pictures and its variants. */
+import { detailNames, detailRules } from '../../common/item-details.ts'
+import { type Option, optionsText } from '../../common/listings.ts'
+import { formatMoney } from '../../common/money.ts'
+import { wrap } from '../../platform/terminal/fit.ts'
+import { oneLine, styled, terminalWidth } from '../../platform/terminal/style.ts'
+import { formatTable } from '../../platform/terminal/table.ts'
+import type { ItemBody } from '../bodies.ts'
+import { type CategoriesContext, categoryText } from './categories.ts'
+import { sellerText, votesText } from './items.ts'
+import { describeFields, printResult, type ShownColumn } from './output.ts'
+
+type Variant = NonNullable<ItemBody['variants']>[number]
+
+const variantColumns: readonly ShownColumn<Variant>[] = [
+  { title: 'item', value: ({ id }) => id },
+  { title: 'variant', value: ({ options }) => optionsText(options), mayCut: true, fit: wrap },
+  { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
+  { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
+]
+
+export async function printItem(context: CategoriesContext, item: ItemBody): Promise<void> {
+  const { variants = [] } = item
+  for (const { id } of [...variants.toReversed(), item]) context.seen.add('item', id)
+  if (context.json) return printResult(context, item, '')
+  const parts = [
+    describeFields(fieldsOf(item, await categoryText(item.category, context), context)),
+    picturesText(item, context.client.server),
+    variants.length > 1 ? variantsTable(variants) : '',
+  ]
+  printResult(context, item, parts.filter((part) => part !== '').join('\n\n'))
+}
+
+export function variantsTable(variants: readonly Variant[]): string {
+  return formatTable(variants, variantColumns, { width: terminalWidth() })
+}
+
+function fieldsOf(item: ItemBody, category: string, { role }: CategoriesContext) {
+  const { options = [], sku } = item
+  return {
+    item: item.id,
+    name: item.name,
+    ...(options.length > 0 && { options: options.map(optionText) }),
+    ...(role === 'buyer' && { seller: sellerText(item) }),
+    category,
+    keywords: item.keywords.join(', '),
+    condition: item.condition,
+    price: formatMoney(item.price),
+    units: String(item.quantity),
+    votes: votesText(item.feedback),
+    ...(sku !== undefined && { sku }),
+    ...detailFields(item, { isLong: false }),
+    ...detailFields(item, { isLong: true }),
+  }
+}
+
+const optionText = ({ name, value }: Option): string => `${name}: ${value}`
+
+function detailFields(item: ItemBody, { isLong }: { readonly isLong: boolean }) {
+  const names = detailNames.filter((name) => (detailRules[name].isLong ?? false) === isLong)
+  return Object.fromEntries(
+    names.flatMap((name) => (item[name] === undefined ? [] : [[name, item[name].split('\n')]])),
+  )
+}
+
+/** Numbered addresses, never wrapped, so that a terminal can open them. */
+function picturesText({ picture, pictures }: ItemBody, server: string): string {
+  // Older servers send only `picture`.
+  const paths = pictures ?? (picture === undefined ? [] : [picture])
+  if (paths.length === 0) return ''
+  const lines = paths.map((path, at) => oneLine(`${at + 1}  ${server}${path}`))
+  return [styled('stdout', 'bold', 'PICTURES'), ...lines].join('\n')
+}
