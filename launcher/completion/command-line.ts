@@ -1,6 +1,7 @@
 /**
  * `./agora completion bash|zsh|fish`: a script that lets the shell ask complete.ts at each Tab.
  */
+import { deflateSync } from 'node:zlib'
 import type { Command } from 'commander'
 import { assetPath } from '../../platform/assets.ts'
 import { commandTree, withCommand } from '../../platform/terminal/command-tree.ts'
@@ -74,8 +75,9 @@ export function addCompletionCommand(program: Command): void {
       const { commands: till } = await import('../../stores/cli/run.ts')
       const outer = commandTree(program, { flagsPassDown: false })
       const tree = [seller(), buyer(), partner(), till()].reduce(withCommand, outer)
-      // In base64, because each shell has its own quoting rules.
-      const commands = Buffer.from(JSON.stringify(tree)).toString('base64url')
+      // In base64, because each shell has its own quoting rules. Compressed, because Linux takes
+      // no argument of more than 128 KiB.
+      const commands = deflateSync(JSON.stringify(tree)).toString('base64url')
       const path = assetPath('dist/launcher/completion/complete.js')
       process.stdout.write(scripts[shell](`'${process.execPath}' '${path}' ${commands}`))
     })

@@ -5,13 +5,17 @@
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { inflateSync } from 'node:zlib'
 import type { CommandNode } from '../../platform/terminal/command-tree.ts'
 import { completeWords, findCommand } from '../../platform/terminal/complete-words.ts'
 import { stateFolder } from '../../platform/terminal/state-folder.ts'
 import { SeenIds } from '../../shop/cli/seen-ids.ts'
 
 const [commands = '', ...words] = process.argv.slice(2)
-const root = JSON.parse(Buffer.from(commands, 'base64url').toString()) as CommandNode
+const bytes = Buffer.from(commands, 'base64url')
+// A script that somebody has saved may have the commands as plain JSON.
+const json = bytes.toString('latin1', 0, 1) === '{' ? bytes : inflateSync(bytes)
+const root = JSON.parse(json.toString()) as CommandNode
 const partial = words.pop() ?? ''
 const found = completeWords(root, { before: words, partial }, (name) => valuesOf(name))
 const { commands: subcommands, flags } = findCommand(root, words)
