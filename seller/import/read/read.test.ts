@@ -203,10 +203,10 @@ it('an SKU stays with its first item', async () => {
   const file = await read(
     lines('name,price,sku', 'Bowl,1,A', 'Jar,1,A', 'Cup,1,Größe', 'Pot,1,4.00638E+12'),
   )
-  expect(file.items.map(({ sku }) => sku)).toEqual(['A', undefined, undefined, undefined])
+  expect(file.items.map(({ sku }) => sku)).toEqual(['A', undefined, undefined, '4.00638E+12'])
   expect(notes(file, 'changed')).toEqual([
     '3: imported without its SKU, which an earlier line has',
     '4: SKU dropped: it must be 1 to 64 ASCII characters',
-    '5: SKU dropped: a spreadsheet has rounded it',
+    '5: SKU looks like a number that a spreadsheet has rounded',
   ])
 })

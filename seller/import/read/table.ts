@@ -2,7 +2,7 @@
 import type { Field } from './catalogue.ts'
 import { type Header, listFields, type Source } from './layouts/header.ts'
 import type { Layout } from './layouts/layout.ts'
-import { ownLayout } from './layouts/tables.ts'
+import { ownLayout, tableLayout } from './layouts/tables.ts'
 import { withoutEntities } from './values/html.ts'
 
 /** It has one cell for each source of the header, so ignored columns take no memory. */
@@ -73,6 +73,8 @@ export class Table {
     const text = cell.trim()
     if (text === '') return text
     if (this.isOwn) return text.startsWith("'") ? cell.trimStart().slice(1) : text
+    // Items are known again by these, so they must not change between two imports of a table.
+    if (this.layout === tableLayout && (field === 'sku' || field === 'name')) return text
     const escapes = this.layout.escapes ?? []
     const isCode = field === 'sku' || field === 'barcode'
     const isGuarded = isCode && /^'\d/.test(text)

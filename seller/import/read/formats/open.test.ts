@@ -124,9 +124,12 @@ describe('a workbook', () => {
   })
 
   it('that unpacks to gigabytes is refused', async () => {
-    const bytes = Buffer.from(workbook({ A: stock }))
-    // The size of the first part, in the archive's directory.
-    bytes.writeUInt32LE(3e9, bytes.indexOf('PK\x01\x02') + 24)
+    // Deflate packs at most 1032 to 1, so a part that declares 3 GB must have 3 MB.
+    const bytes = Buffer.from(zipSync({ 'xl/workbook.xml': new Uint8Array(3e6) }, { level: 0 }))
+    const entry = bytes.indexOf('PK\x01\x02')
+    const deflate = 8
+    bytes.writeUInt16LE(deflate, entry + 10)
+    bytes.writeUInt32LE(3e9, entry + 24)
     await expect(read(bytes)).rejects.toThrow('unpacks to more than 100 MiB')
   })
 

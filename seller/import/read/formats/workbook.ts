@@ -39,8 +39,7 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
   const parts = unzipSync(bytes, {
     filter: ({ name, size, originalSize }) => {
       if (!/^xl\/.*\.(xml|rels)$/.test(name)) return false
-      // It reads a size of 2 GiB or more as a negative number.
-      unpackedBytes += Math.max(size, originalSize, originalSize >>> 0)
+      unpackedBytes += Math.max(size, originalSize)
       if (unpackedBytes <= UNPACKED_BYTES_MAX) return true
       const limit = `${UNPACKED_BYTES_MAX / 2 ** 20} MiB`
       throw new UnreadableFile(`This workbook unpacks to more than ${limit}. ${advice}`)

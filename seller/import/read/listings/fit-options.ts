@@ -52,14 +52,11 @@ function axesOf(variants: readonly RawVariant[]): Axis[] {
   const axes = new Map<string, { name: string; values: string[] }>()
   for (const [at, { options, tell }] of variants.entries()) {
     for (const option of options) {
-      const name = cleanLine(option.name, 'option', tell) || 'Option'
-      let key = name.toLowerCase()
       // Two options of one variant may have the same name.
-      while (axes.get(key)?.values[at] !== undefined) key += '\n'
-      const axis = axes.get(key) ?? {
-        name: name + ' (2)'.repeat(key.length - name.length),
-        values: [],
-      }
+      const isTaken = (name: string) => axes.get(name.toLowerCase())?.values[at] !== undefined
+      const name = unused(cleanLine(option.name, 'option', tell) || 'Option', Infinity, isTaken)
+      const key = name.toLowerCase()
+      const axis = axes.get(key) ?? { name, values: [] }
       axis.values[at] = cleanLine(option.value, 'option', tell)
       axes.set(key, axis)
     }

@@ -130,11 +130,12 @@ export class Offers {
         tell('changed', 'sku', 'one SKU cell for all variants, dropped', cell)
       return undefined
     }
-    if (skuPattern.test(cell) && !isRounded(cell)) return cell
-    const sku = cleanLine(cell, 'sku', tell)
-    if (isRounded(sku)) tell('changed', 'sku', roundedNote('SKU'), cell)
-    else if (skuPattern.test(sku)) return sku
-    else tell('changed', 'sku', 'SKU dropped: it must be 1 to 64 ASCII characters', cell)
+    if (!table.isOwn && isRounded(cell)) {
+      tell('changed', 'sku', 'SKU looks like a number that a spreadsheet has rounded', cell)
+    }
+    const sku = skuPattern.test(cell) ? cell : cleanLine(cell, 'sku', tell)
+    if (skuPattern.test(sku)) return sku
+    tell('changed', 'sku', 'SKU dropped: it must be 1 to 64 ASCII characters', cell)
     return undefined
   }
 }
@@ -144,7 +145,6 @@ const isOneRow = (variants: readonly Variant[]): boolean =>
 
 /** `4.00638E+12` is what Excel leaves of a long number. */
 const isRounded = (code: string): boolean => /^\d[.,]\d+E\+\d\d$/.test(code)
-const roundedNote = (what: string): string => `${what} dropped: a spreadsheet has rounded it`
 
 const ownDetails = detailNames.filter((name) => !detailRules[name].isShared)
 
@@ -160,7 +160,8 @@ export function detailsOf(
     if (!table.has(name)) continue
     const cell = cellsOf(name).find((one) => table.isOwn || !isPlaceholder(one)) ?? ''
     if (table.isOwn) details[name] = fitDetail(name, cell, tell)
-    else if (isRounded(cell)) tell('changed', name, roundedNote(name), cell)
+    else if (isRounded(cell))
+      tell('changed', name, `${name} dropped: a spreadsheet has rounded it`, cell)
     else {
       const text = fitDetail(name, detailRules[name].isLong ? plainTextOf(cell) : cell, tell)
       if (text !== '') details[name] = text
