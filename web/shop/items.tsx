@@ -38,7 +38,7 @@ function Tile({ item }: { readonly item: FoundItemBody }) {
         {unreachable && <Badge tone="bad">Not available now</Badge>}
         {/* Condition, units and votes are those of one variant. */}
         {variants > 1 ? (
-          <small class="muted">{variants} variants</small>
+          <small class="muted variants">{variants} variants</small>
         ) : (
           <>
             {item.condition === 'used' && <Badge>Used</Badge>}

@@ -1,5 +1,5 @@
 /** Listings and the texts of items: at the desk, in the shop, and in the head of a page. */
-import type { Page } from 'playwright-core'
+import type { Page, Route } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { createSellerClient, type ItemRequest } from '../../../seller/api.ts'
 import { lamp, newSeller, usd } from '../people.ts'
@@ -53,7 +53,7 @@ export function listingTests(visit: () => Visit): void {
   }
   const openShop = (path: string) => visit().windows.open(visit().cluster.report.buyers[0] + path)
 
-  it('one form puts up all variants, or none', async () => {
+  it('one form puts up all variants or none, and none twice after a lost answer', async () => {
     const { page, client } = await openDesk('/items/new')
     const other = await putUp(client, { sku: 'TAKEN' })
     const categories = await page.getByLabel('Category').locator('option').allTextContents()
@@ -81,7 +81,14 @@ export function listingTests(visit: () => Visit): void {
     await look(page, 'desk-new-listing')
     expect((await client.listItems()).items).toHaveLength(1)
     await fill(page, /^SKU of .M \/ Sand/, 'SMOCK-M-SAND')
+    // The variants and the first picture arrive. The page does not retry an internal error.
+    const loseAnswer = async (route: Route) =>
+      route.fulfill({ response: await route.fetch(), status: 500, json: { code: 'INTERNAL' } })
+    await page.route('**/v1/items/*/pictures', loseAnswer)
     await press(page, 'Put it up')
+    await see(page, 'It is safe to try again')
+    await page.unrouteAll()
+    await press(page, 'Try again')
     await see(page, 'SKU SMOCK-M-SAND')
     await look(page, 'desk-items-listing')
     const shared = {
