@@ -51,7 +51,7 @@ const tablesSql = `
             ORDER BY 1), '') AS "createSql"
   FROM pg_class t
   WHERE t.relkind = 'r' AND (t.relnamespace = 'state'::regnamespace
-    OR t.oid IN ('replica.position'::regclass, 'replica.version'::regclass))
+    OR t.oid::regclass::text IN ('replica.position', 'replica.version', 'replica.meta'))
   ORDER BY t.relnamespace::regnamespace::text, t.relname`
 
 export async function dumpReplica(dataDir: string, group: Group): Promise<Dump> {
@@ -60,8 +60,8 @@ export async function dumpReplica(dataDir: string, group: Group): Promise<Dump> 
   try {
     const client = await postgres.connect('dump')
     const { rows } = await client.query('SELECT * FROM replica.version, replica.position')
-    const tables = await dumpTables(client).finally(() => client.end())
     const commands = await dumpLog(postgres, group, rows[0].applied)
+    const tables = await dumpTables(client).finally(() => client.end())
     return { version: rows[0].version, ...tables, commands }
   } finally {
     await postgres.stop()
@@ -69,8 +69,8 @@ export async function dumpReplica(dataDir: string, group: Group): Promise<Dump> 
 }
 
 async function dumpTables(client: Client): Promise<Pick<Dump, 'stateSchemaSql' | 'sql'>> {
-  // The context describes the members of this cluster. Tests load the data into another.
-  await client.query('UPDATE replica.position SET context = NULL')
+  // A replica can start without its log, as after a state transfer. With 0, it makes a new journal.
+  await client.query('UPDATE replica.meta SET generation = 0')
   const tables = (await client.query<Table>(tablesSql)).rows
   const schemaSql = (schema: string): string => {
     const own = tables.filter(({ name }) => name.startsWith(`${schema}.`))
