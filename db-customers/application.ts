@@ -62,6 +62,8 @@ export function customersApplication(): Application<CustomersCommand> {
   return {
     schemaSql: readFileSync(assetPath('db-customers/schema.sql'), 'utf8'),
     migrations,
+    formerSchemaSql: (version) =>
+      readFileSync(assetPath(`db-customers/schemas/${version}.sql`), 'utf8'),
     translations,
     prefetch,
     apply,

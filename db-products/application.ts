@@ -102,6 +102,8 @@ export function productsApplication(currency: string, group = 1): Application<Pr
   return {
     schemaSql: readFileSync(assetPath('db-products/schema.sql'), 'utf8'),
     migrations,
+    formerSchemaSql: (version) =>
+      readFileSync(assetPath(`db-products/schemas/${version}.sql`), 'utf8'),
     translations,
     prefetch,
     apply: applyInGroup(group),

@@ -3,7 +3,6 @@ import { randomBytes } from 'node:crypto'
 import { constants } from 'node:os'
 import process from 'node:process'
 import { progress } from '../../platform/terminal/progress.ts'
-import { stateVersion } from '../../replication/state-machine/versions.ts'
 import { say } from '../../shop/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { allReady, GroupCopy } from './copy-group.ts'
@@ -52,7 +51,10 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
       version: formatVersion,
       id: randomBytes(8).toString('hex'),
       takenAt,
-      stateVersion,
+      stateVersion: Math.max(...snapshots.groups.map(({ stateVersion }) => stateVersion)),
+      stateVersions: Object.fromEntries(
+        snapshots.groups.map(({ of, stateVersion }) => [of.group, stateVersion]),
+      ),
       currency: cluster.config.currency,
       tables: Object.fromEntries(copies.map((copy) => copy.shapes())),
     })

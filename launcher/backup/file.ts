@@ -23,9 +23,16 @@ export type Header = {
   readonly version: typeof formatVersion
   readonly id: string
   readonly takenAt: string
+  /** The highest of `stateVersions`. */
   readonly stateVersion: number
+  /** Of each group's rows. They differ during an upgrade. Version 9 has not written them. */
+  readonly stateVersions?: Readonly<Partial<Record<ReplicaGroup['name'], number>>>
   readonly currency: string
   readonly tables: Readonly<Partial<Record<ReplicaGroup['name'], readonly TableShape[]>>>
+}
+
+export function stateVersionOf(header: Header, group: ReplicaGroup['name']): number {
+  return header.stateVersions?.[group] ?? header.stateVersion
 }
 
 /** As PostgreSQL writes them as text. */

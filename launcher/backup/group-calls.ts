@@ -79,6 +79,12 @@ export class GroupCalls {
     return JSON.parse(json) as RestoreTarget
   }
 
+  /** Of the member's tables. During an upgrade, it is not that of this program. */
+  async stateVersionOf(member: Member, timeoutMs: number): Promise<number> {
+    const { json } = await this.ask(member, 'DescribeTarget', { backupId: '' }, timeoutMs)
+    return (JSON.parse(json) as RestoreTarget).stateVersion
+  }
+
   close(): void {
     for (const client of this.#clients.values()) client.close()
   }

@@ -4,24 +4,17 @@
  * First the payments, then products, then customers: nobody can log in before everything is there.
  * Each group gets all its rows at once. If it is interrupted, the same command continues.
  */
-import { randomUUID } from 'node:crypto'
 import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../common/assert.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { progress } from '../../platform/terminal/progress.ts'
-import type { RestoreTarget } from '../../replication/backup/service.ts'
-import {
-  isRestored,
-  type RestoreBody,
-  restoreId,
-  storedRowsId,
-} from '../../replication/state-machine/restore.ts'
-import { schemaDifference } from '../../replication/transfer/state-schema.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
 import { say } from '../../shop/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { summaryOf } from './backup.ts'
-import { formatVersion, type Header, readBackup, type Row, type Totals } from './file.ts'
+import { fillCommand, rowsCommands } from './commands.ts'
+import { formatVersion, type Header, readBackup, type Totals } from './file.ts'
+import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from './group-calls.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 
@@ -72,7 +65,7 @@ export async function restore(
 }
 
 /** Reads the whole file, so that damage is found before anything is restored. */
-async function readContents(path: string): Promise<Contents> {
+export async function readContents(path: string): Promise<Contents> {
   let header: Header | undefined
   let totals: Totals = {}
   const payments: ListedPayment[] = []
@@ -128,24 +121,6 @@ async function groupsToFill(groups: readonly GroupCalls[], header: Header): Prom
   )
 }
 
-function requireFit(header: Header, group: GroupCalls['group'], target: RestoreTarget): void {
-  const { stateVersion, currency, tables } = target
-  const difference = schemaDifference(header.tables[group] ?? [], tables)
-  if (header.stateVersion !== stateVersion || difference !== undefined) {
-    throw new UsageError(
-      `The backup is of version ${header.stateVersion} of the data, and this marketplace of ` +
-        `version ${stateVersion}. Restore it with the version of Agora that has made it, and ` +
-        'upgrade then.',
-    )
-  }
-  if (currency !== header.currency) {
-    throw new UsageError(
-      `The backup has prices in ${header.currency}, and this marketplace uses ${currency}. Start ` +
-        `a new one with CURRENCY=${header.currency}.`,
-    )
-  }
-}
-
 /** A ledger that is kept may have more than the backup, but not less. */
 async function requirePayments(
   ledger: PaymentLedger,
@@ -177,61 +152,27 @@ async function fillLedger(
   for (const some of inBatches(payments)) await ledger.add(some)
 }
 
-type StoredRows = { readonly type: 'storeRows'; readonly rows: readonly Row[] }
-
-type RowsRequest = {
-  readonly calls: GroupCalls
-  readonly request: { readonly requestId: string; readonly json: string }
-  readonly rows: number
-}
-
 async function sendRows(
   path: string,
   { id }: Header,
   groups: readonly GroupCalls[],
   onSent: (rows: number) => void,
 ): Promise<void> {
-  const requests = rowsRequests(path, id, groups)
+  const commands = rowsCommands(path, id)
   let sent = 0
   const worker = async (): Promise<void> => {
-    for await (const { calls, request, rows } of requests) {
-      await calls.askAny('Restore', request, rowsLimits)
-      sent += rows
+    for await (const { group, requestId, body } of commands) {
+      const calls = groups.find((one) => one.group === group)
+      if (calls === undefined) continue
+      await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, rowsLimits)
+      sent += body.rows.length
       onSent(sent)
     }
   }
   await Promise.all(Array.from({ length: parallel }, worker))
 }
 
-/** The same ones each time, so that a repeated restore has no second effect. */
-async function* rowsRequests(
-  path: string,
-  id: string,
-  groups: readonly GroupCalls[],
-): AsyncGenerator<RowsRequest> {
-  const numbers = new Map<string, number>()
-  for await (const line of readBackup(path)) {
-    const calls = 'rows' in line && groups.find(({ group }) => group === line.group)
-    if (!calls) continue
-    const { group, table, rows } = line
-    const number = numbers.get(`${group}.${table}`) ?? 0
-    numbers.set(`${group}.${table}`, number + 1)
-    const json = JSON.stringify({ type: 'storeRows', rows } satisfies StoredRows)
-    yield {
-      calls,
-      request: { requestId: storedRowsId(id, table, number), json },
-      rows: rows.length,
-    }
-  }
-}
-
 async function fill(calls: GroupCalls, { header, totals }: Contents): Promise<void> {
-  const tables = (header.tables[calls.group] ?? []).filter(isRestored).map(({ name, columns }) => ({
-    name,
-    columns: columns.map((column) => ({ ...column })),
-    rows: totals[`${calls.group}.${name}`] ?? 0,
-  }))
-  const body: RestoreBody = { type: 'restore', backupId: header.id, tables }
-  const request = { requestId: restoreId(header.id, randomUUID()), json: JSON.stringify(body) }
-  await calls.askAny('Restore', request, groupLimits)
+  const { requestId, body } = fillCommand(header, totals, calls.group)
+  await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, groupLimits)
 }

@@ -7,6 +7,7 @@ it('a payment service that hangs costs one pause, and no more than that', async 
   const calls: [name: string, request: unknown][] = []
   const group = {
     members: [{ id: memberId(0), host: '127.0.0.1', port: 1 }],
+    stateVersionOf: async () => 9,
     ask: async (_member: unknown, name: string, request: unknown) => {
       calls.push([name, request])
       return { exportId: 'e', index: 5, tooEarly: false }
@@ -27,4 +28,26 @@ it('a payment service that hangs costs one pause, and no more than that', async 
   )
   expect(pauses).toEqual([{ pause: { id: expect.any(String), forMs: limits[0] } }])
   expect(calls.at(-1)?.[0]).toBe('Continue')
+})
+
+it('each snapshot has the version of its replica, also if that is upgraded meanwhile', async () => {
+  const upgradedAt = (upgradingSnapshot: number) => {
+    let snapshots = 0
+    const stateVersion = () => (snapshots >= upgradingSnapshot ? 10 : 9)
+    return {
+      members: [{ id: memberId(0), host: '127.0.0.1', port: 1 }],
+      stateVersionOf: async () => stateVersion(),
+      ask: async (_member: unknown, name: string) => {
+        if (name === 'TakeSnapshot') snapshots += 1
+        return { exportId: `of ${stateVersion()}`, index: 5, tooEarly: false }
+      },
+    }
+  }
+  const ledger = { open: async () => ({ payments: Promise.resolve([]) }) }
+  const sources = { groups: [upgradedAt(1), upgradedAt(Infinity)], ledger } as unknown
+  const { groups } = await takeSnapshots(sources as Parameters<typeof takeSnapshots>[0])
+  expect(groups).toMatchObject([
+    { exportId: 'of 10', stateVersion: 10 },
+    { exportId: 'of 9', stateVersion: 9 },
+  ])
 })

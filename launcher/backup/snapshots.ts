@@ -19,7 +19,7 @@ import type { PaymentLedger } from './payments.ts'
 /** An export that this member is making. */
 export type GroupSnapshot = BegunExport & Chosen
 
-type Chosen = { readonly of: GroupCalls; readonly member: Member }
+type Chosen = { readonly of: GroupCalls; readonly member: Member; readonly stateVersion: number }
 
 export type Snapshots = {
   readonly groups: readonly GroupSnapshot[]
@@ -40,16 +40,18 @@ const probeTimeoutMs = 3_000
 
 /** Rejects with an AppError. */
 export async function takeSnapshots(sources: Sources): Promise<Snapshots> {
-  const groups = await Promise.all(
-    sources.groups.map(async (of) => ({ of, up: await answering(of) })),
-  )
+  let groups = await Promise.all(sources.groups.map(answering))
   let reason = ''
   for (let attempt = 0; attempt < attemptsMax; attempt += 1) {
-    const chosen = groups.map(({ of, up }) => ({ of, member: up[attempt % up.length] as Member }))
+    const chosen = groups.map((up) => up[attempt % up.length] as Chosen)
     try {
       const taken = await tryOnce(chosen, sources.ledger)
-      if (typeof taken !== 'string') return taken
-      reason = taken
+      if (typeof taken === 'string') reason = taken
+      else if (await haveSameVersions(chosen)) return taken
+      else {
+        reason = 'a replica was upgraded meanwhile'
+        groups = await Promise.all(sources.groups.map(answering))
+      }
     } catch (error) {
       // Each attempt costs a pause, so only another member is worth one.
       const isPassing = error instanceof AppError && errorTable[error.code].retry === 'elsewhere'
@@ -62,18 +64,26 @@ export async function takeSnapshots(sources: Sources): Promise<Snapshots> {
 }
 
 /** So that the group does not pause for a member that is down. */
-async function answering(calls: GroupCalls): Promise<readonly Member[]> {
+async function answering(calls: GroupCalls): Promise<readonly Chosen[]> {
   const answers = await Promise.all(
     calls.members.map((member) =>
-      calls.ask(member, 'DescribeTarget', { backupId: '' }, probeTimeoutMs).then(
-        () => ({ member, error: undefined }),
-        (error: unknown) => ({ member, error }),
+      calls.stateVersionOf(member, probeTimeoutMs).then(
+        (stateVersion) => ({ up: [{ of: calls, member, stateVersion }], error: undefined }),
+        (error: unknown) => ({ up: [], error }),
       ),
     ),
   )
-  const up = answers.filter(({ error }) => error === undefined).map(({ member }) => member)
+  const up = answers.flatMap((answer) => answer.up)
   if (up.length > 0) return up
   throw answers[0]?.error
+}
+
+/** Versions only rise. So one that a member has before and after its snapshot is the snapshot's. */
+async function haveSameVersions(chosen: readonly Chosen[]): Promise<boolean> {
+  const now = await Promise.all(
+    chosen.map(({ of, member }) => of.stateVersionOf(member, probeTimeoutMs)),
+  )
+  return chosen.every(({ stateVersion }, place) => stateVersion === now[place])
 }
 
 /** Returns a sentence if the snapshots may not fit. */
@@ -84,9 +94,9 @@ async function tryOnce(
   assert(customers !== undefined, 'there is a customers group')
   const pause = { id: randomUUID(), forMs: pauseMaxMs }
   const startedAtMs = performance.now()
-  const snapshotOf = async ({ of, member }: Chosen, request = {}) => {
-    const begun = await of.ask(member, 'TakeSnapshot', request, pauseMaxMs)
-    return { ...begun, of, member } as GroupSnapshot
+  const snapshotOf = async (one: Chosen, request = {}) => {
+    const begun = await one.of.ask(one.member, 'TakeSnapshot', request, pauseMaxMs)
+    return { ...begun, ...one } as GroupSnapshot
   }
   let index = 0
   let pausedMs: number

@@ -24,7 +24,10 @@ import type { Pause } from './pause.ts'
 
 /** What a backup must fit. */
 export type RestoreTarget = {
+  /** Of this replica's program, and so of its tables. */
   readonly stateVersion: number
+  /** Other members may still run an older program. Replicas of version 9 do not say it. */
+  readonly isUpgrading?: boolean
   readonly currency: string | undefined
   readonly tables: readonly TableShape[]
   readonly isEmpty: boolean
@@ -76,6 +79,7 @@ export function backupService(options: BackupServiceOptions): RpcService {
         const context = { requestId, fingerprint: '', keepForADay: true }
         const request = contextOfCommand(context, groupTimeMs())
         const body = parseRequest(restoreCommandSchema, JSON.parse(json))
+        if (body.type === 'restore') await refuseDuringUpgrade(options, body, deadline)
         resultOf(await log.submit({ request, body }, deadline))
         return {}
       },
@@ -102,6 +106,17 @@ async function pauseGroup(
   }
 }
 
+/** A member with the older program would not migrate the rows, or not know their columns. */
+async function refuseDuringUpgrade(
+  options: Pick<BackupServiceOptions, 'log' | 'reads' | 'currency'>,
+  { backupId }: { readonly backupId: string },
+  deadline: Deadline,
+): Promise<void> {
+  await options.log.barrier(deadline)
+  if (!(await describeTarget(options, backupId)).isUpgrading) return
+  throw new AppError('FORBIDDEN', { message: 'Not all replicas run the new version yet' })
+}
+
 async function describeTarget(
   { reads, currency }: Pick<BackupServiceOptions, 'reads' | 'currency'>,
   backupId: string,
@@ -109,7 +124,9 @@ async function describeTarget(
   const client = await reads.pool.connect()
   try {
     const [state] = (await client.query(restoreStateSql, [backupId])).rows
-    return { stateVersion, currency, tables: await stateTables(client), ...state }
+    const [group] = (await client.query('SELECT version FROM state.group_version')).rows
+    const isUpgrading = group?.version !== stateVersion
+    return { stateVersion, isUpgrading, currency, tables: await stateTables(client), ...state }
   } catch (cause) {
     throw new AppError('UNAVAILABLE', { message: 'This replica cannot read its database', cause })
   } finally {

@@ -12,13 +12,9 @@ import type { LogIndex } from '../replicated-log.ts'
 import type { Application, AppliedResult, Command } from '../state-machine/application.ts'
 import { type Applied, BatchApplier } from '../state-machine/batch-applier.ts'
 import type { GroupBody } from '../state-machine/group-commands.ts'
-import {
-  planningSql,
-  positionStatement,
-  prepareTables,
-  readApplied,
-} from '../state-machine/sql-state-machine.ts'
+import { planningSql, positionStatement, readApplied } from '../state-machine/sql-state-machine.ts'
 import { readPositionSql } from '../state-machine/state-tables.ts'
+import { updateTables } from '../state-machine/migrations.ts'
 import { stateVersion } from '../state-machine/versions.ts'
 import type { SharingMembers } from './members.ts'
 
@@ -53,7 +49,7 @@ export class SharedStateMachine<Body extends { readonly type: string }> {
     client: Client,
     application: Application<Body>,
   ): Promise<void> {
-    await prepareTables(client, application)
+    await updateTables(client, application)
     await client.query(`UPDATE state.group_version SET version = ${stateVersion}`)
   }
 

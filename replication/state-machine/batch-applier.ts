@@ -149,7 +149,7 @@ export class BatchApplier<Body extends { readonly type: string }> {
     const tables = new Recorder(session, this.#application.feed)
     session.beginCommand()
     const outcome = isRestoreBody(body)
-      ? await applyRestore(body, session)
+      ? await applyRestore(body, session, this.#application)
       : await this.#application.apply(body, tables, time.unixMs)
     // A refusal must change nothing, even if the application did before it refused.
     if (outcome.ok) session.keepCommand()

@@ -1,18 +1,39 @@
 /**
- * Brings the tables of an older version up to date when a replica starts.
+ * Brings the tables of an older version up to date: when a replica starts, and when a backup of
+ * that version is restored (restore.ts).
  *
  * During a rolling upgrade, replicas migrate at different positions of the log, and must still end
  * up with the same rows. So a migration is a function of the rows alone, and applying a command of
  * the older version after it must give the same as before it (docs/decisions/0020).
  */
 import type { Client } from 'pg'
+import { feedSchemaSql } from '../feed/feed.ts'
+import { groupMigrations, stateSchemaSql } from './state-tables.ts'
 import { stateVersion } from './versions.ts'
 
 export type Migration = {
   /** It changes data of the version before this one. */
   readonly to: number
-  /** One or more statements. Tables and indexes that are new are created by the schema. */
+  /**
+   * One or more statements on schema `state`. Tables and indexes that are new are created by the
+   * schema, after all migrations.
+   */
   readonly sql: string
+}
+
+/** The part of an application that describes its tables. */
+export type Schema = { readonly schemaSql: string; readonly migrations: readonly Migration[] }
+
+/** Those that data of `version` needs, in their order. */
+export function migrationsAfter({ migrations }: Schema, version: number): Migration[] {
+  const due = [...groupMigrations, ...migrations].filter(({ to }) => to > version)
+  return due.sort((a, b) => a.to - b.to)
+}
+
+/** Statements that migrate the tables of `version`, and create the missing ones. */
+export function upgradeSql(schema: Schema, version: number): string {
+  const changes = migrationsAfter(schema, version).map(({ sql }) => `${sql};`)
+  return [...changes, stateSchemaSql, feedSchemaSql, `${schema.schemaSql};`].join('\n')
 }
 
 /** The data was written by a newer program. */
@@ -48,25 +69,15 @@ export async function isUpToDate(client: Client): Promise<boolean> {
   return found?.version === stateVersion
 }
 
-/**
- * Migrates the tables that there are and creates the missing ones, in one transaction. Returns the
- * version that the data had before. Throws NewerData.
- */
-export async function updateTables(
-  client: Client,
-  schemaSql: string,
-  migrations: readonly Migration[],
-): Promise<number> {
+/** Migrates old tables and creates missing ones, in one transaction. Throws NewerData. */
+export async function updateTables(client: Client, schema: Schema): Promise<void> {
   await client.query(versionTableSql)
   const [found] = (await client.query(readVersionSql)).rows
   const version: number = found?.version ?? (found?.has_data === true ? 1 : stateVersion)
   if (version > stateVersion) throw new NewerData(version)
-  const due = migrations.filter(({ to }) => to > version).sort((a, b) => a.to - b.to)
   // Statements that are sent together are one transaction.
   await client.query(`
-    ${due.map(({ sql }) => `${sql};`).join('\n')}
-    ${schemaSql};
+    ${upgradeSql(schema, version)}
     INSERT INTO replica.version (one, version) VALUES (true, ${stateVersion})
       ON CONFLICT (one) DO UPDATE SET version = excluded.version`)
-  return version
 }

@@ -3,12 +3,20 @@
  *
  *   storeRows  has no effect except that its result is kept: the rows, for a day. So repeating it
  *              is harmless, and what an interrupted restore leaves behind disappears by itself.
- *   restore    puts all stored rows into their tables at once
+ *   restore    puts all stored rows into their tables at once. Rows of an older version first go
+ *              through the migrations since then.
  */
-import { DatabaseError, escapeIdentifier } from 'pg'
+import { DatabaseError, escapeIdentifier, escapeLiteral } from 'pg'
 import { z } from 'zod'
+import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Application } from './application.ts'
+import { migrationsAfter, upgradeSql } from './migrations.ts'
+import { stateVersion } from './versions.ts'
+
+/** Backups of earlier versions need the program that has made them. */
+export const oldestRestorable = 9
 
 const name = z.string().regex(/^[a-z][a-z0-9_]*$/)
 const count = z.number().int().min(0)
@@ -23,6 +31,8 @@ export const restoreCommandSchema = z.discriminatedUnion('type', [
   z.strictObject({
     type: z.literal('restore'),
     backupId,
+    /** Of the rows. Undefined: 9, whose programs know no other. */
+    version: z.number().int().min(oldestRestorable).max(stateVersion).optional(),
     tables: z.array(
       z.strictObject({
         name,
@@ -36,6 +46,7 @@ export const restoreCommandSchema = z.discriminatedUnion('type', [
 export type RestoreBody = z.infer<typeof restoreCommandSchema>
 type Restore = Extract<RestoreBody, { readonly type: 'restore' }>
 type RestoredTable = Restore['tables'][number]
+type Schemas = Pick<Application<never>, 'schemaSql' | 'migrations' | 'formerSchemaSql'>
 
 /** The group keeps its own: they belong to its members, its program and its readers. */
 const ownTables: ReadonlySet<string> = new Set([
@@ -84,34 +95,95 @@ export const restoreStateSql = `
 export async function applyRestore(
   body: RestoreBody,
   session: TableSession,
+  schemas: Schemas,
 ): Promise<Outcome<unknown>> {
   if (body.type === 'storeRows') return succeed(body.rows)
   const [found] = (await session.select(`SELECT ${isEmpty} AS "isEmpty"`)).rows
   if (found?.isEmpty !== true)
     return refuse('FORBIDDEN', { message: 'This group has data already' })
+  const [first] = migrationsAfter(schemas, body.version ?? oldestRestorable)
   try {
-    for (const table of body.tables) {
-      const rows = await fill(table, body.backupId, session)
-      if (rows === table.rows) continue
-      const message = `${table.name} has ${rows} rows instead of ${table.rows}. Restore it again`
-      return refuse('INVALID_ARGUMENT', { message })
-    }
+    if (first === undefined) return await fillAll(body, 'state', session)
+    // Without a migration, a version only adds tables. So the rows also fit the last such version.
+    return await fillMigrated({ ...body, version: first.to - 1 }, session, schemas)
   } catch (error) {
     if (!isWrongData(error)) throw error
     return refuse('INVALID_ARGUMENT', { message: `The backup does not fit: ${error.message}` })
   }
-  return succeed({})
 }
 
-/** Classes 22, 23 and 42: every replica finds the same error in the same rows. */
+/** Classes 21, 22, 23 and 42: every replica finds the same error in the same rows. */
 function isWrongData(error: unknown): error is DatabaseError {
-  return error instanceof DatabaseError && /^(22|23|42)/.test(error.code ?? '')
+  return error instanceof DatabaseError && /^(21|22|23|42)/.test(error.code ?? '')
+}
+
+/**
+ * Builds that version of schema `state`, fills it, and upgrades it as a replica does at its start.
+ * Migrations name that schema, so the group's own has the name `live` meanwhile. Other connections
+ * never see this, and a refusal undoes it.
+ */
+async function fillMigrated(
+  body: Restore & { readonly version: number },
+  session: TableSession,
+  schemas: Schemas,
+): Promise<Outcome<unknown>> {
+  const formerSql = schemas.formerSchemaSql?.(body.version)
+  assert(formerSql !== undefined, `the tables of version ${body.version} are known`)
+  await runScript(`ALTER SCHEMA state RENAME TO live; ${formerSql}`, session)
+  const outcome = await fillAll(body, 'live', session)
+  if (!outcome.ok) return outcome
+  await runScript(upgradeSql(schemas, body.version), session)
+  const { rows } = await session.select(stateTablesSql)
+  const moves = (rows as { name: string; columns: string }[]).filter(isRestored).map(moveSql)
+  const end = 'DROP SCHEMA state CASCADE; ALTER SCHEMA live RENAME TO state'
+  await runScript([...moves, end].join(';'), session)
+  return outcome
+}
+
+/** A session prepares what it runs, and a prepared statement cannot be several. */
+async function runScript(sql: string, session: TableSession): Promise<void> {
+  await session.execute(`DO ${escapeLiteral(`BEGIN EXECUTE ${escapeLiteral(sql)}; END`)}`)
+}
+
+const stateTablesSql = `
+  SELECT relname AS name, string_agg(quote_ident(attname), ', ') AS columns
+  FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid
+  WHERE relnamespace = to_regnamespace('state') AND relkind = 'r'
+    AND attnum > 0 AND NOT attisdropped AND attgenerated = ''
+  GROUP BY relname ORDER BY relname`
+
+/** The results of a new group are those of this restore, and of requests that were refused. */
+const keepsRows = (table: string): boolean => table === 'results'
+
+/** Copies a table instead of taking it over, because other connections have plans for the old one. */
+function moveSql({ name: table, columns }: { name: string; columns: string }): string {
+  const quoted = escapeIdentifier(table)
+  return `
+    ${keepsRows(table) ? '' : `DELETE FROM live.${quoted};`}
+    INSERT INTO live.${quoted} (${columns}) SELECT ${columns} FROM state.${quoted}
+      ON CONFLICT DO NOTHING;
+    ANALYZE live.${quoted}`
+}
+
+/** Fills schema `state` with the rows that are stored in the results of schema `home`. */
+async function fillAll(
+  { tables, backupId: backup }: Restore,
+  home: 'state' | 'live',
+  session: TableSession,
+): Promise<Outcome<unknown>> {
+  for (const table of tables) {
+    const rows = await fill(table, { backup, results: `${home}.results` }, session)
+    if (rows === table.rows) continue
+    const message = `${table.name} has ${rows} rows instead of ${table.rows}. Restore it again`
+    return refuse('INVALID_ARGUMENT', { message })
+  }
+  return succeed({})
 }
 
 /** Returns how many rows were stored for this table. */
 async function fill(
   { name: table, columns }: RestoredTable,
-  backup: string,
+  { backup, results }: { readonly backup: string; readonly results: string },
   session: TableSession,
 ): Promise<number> {
   const target = `state.${escapeIdentifier(table)}`
@@ -120,12 +192,11 @@ async function fill(
   const prefix = rowsPrefix(backup, table)
   // '0' follows '/'.
   const range = [prefix, `${prefix.slice(0, -1)}0`]
-  // The results of a new group are those of this restore, and of requests that were refused.
-  if (table !== 'results') await session.execute(`DELETE FROM ${target}`)
+  if (!keepsRows(table)) await session.execute(`DELETE FROM ${target}`)
   const { rows } = await session.execute(
     `WITH stored AS MATERIALIZED (
        SELECT one
-       FROM state.results, jsonb_array_elements(outcome -> 'value') AS one
+       FROM ${results}, jsonb_array_elements(outcome -> 'value') AS one
        WHERE request_id >= $1 AND request_id < $2
      ), added AS (
        INSERT INTO ${target} (${names}) SELECT ${values} FROM stored ON CONFLICT DO NOTHING
@@ -133,10 +204,7 @@ async function fill(
      SELECT count(*)::integer AS count FROM stored`,
     range,
   )
-  await session.execute(
-    'DELETE FROM state.results WHERE request_id >= $1 AND request_id < $2',
-    range,
-  )
+  await session.execute(`DELETE FROM ${results} WHERE request_id >= $1 AND request_id < $2`, range)
   // Otherwise queries are planned as for an empty table.
   await session.execute(`ANALYZE ${target}`)
   return Number(rows[0]?.count)

@@ -11,21 +11,13 @@ import { memberId } from '../../common/member.ts'
 import { type CommittedRows, RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
 import type { Statement } from '../../platform/postgres/tables/table-sql.ts'
-import { feedSchemaSql } from '../feed/feed.ts'
 import type { LogIndex, Ordered, Position, StateMachine } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command } from './application.ts'
 import { type Applied, BatchApplier } from './batch-applier.ts'
 import { type CheckObserver, endsBatch, type GroupBody, isCheckCommand } from './group-commands.ts'
 import { type GroupTime, noGroupTime, type Readings } from './group-time.ts'
 import { updateTables } from './migrations.ts'
-import {
-  type ClockRow,
-  groupMigrations,
-  movePositionSql,
-  positionFrom,
-  readPositionSql,
-  stateSchemaSql,
-} from './state-tables.ts'
+import { type ClockRow, movePositionSql, positionFrom, readPositionSql } from './state-tables.ts'
 import type { GroupVersions } from './versions.ts'
 
 /** Plans always use the index, even if they were made when the table was small. */
@@ -69,7 +61,7 @@ export class SqlStateMachine<Body extends { readonly type: string }>
   ): Promise<SqlStateMachine<Body>> {
     assert(client.pipeline, 'the client is pipelined: the statements of a batch are sent together')
     await client.query(`SET synchronous_commit = off; ${planningSql}`)
-    await prepareTables(client, application)
+    await updateTables(client, application)
     return new SqlStateMachine(client, application, observer, await readApplied(client))
   }
 
@@ -156,16 +148,6 @@ export class SqlStateMachine<Body extends { readonly type: string }>
       else await this.#observer?.hashOrdered(command.body, { ...at, readings })
     }
   }
-}
-
-/** Migrates old tables and creates missing ones. */
-export async function prepareTables<Body extends { readonly type: string }>(
-  client: Client,
-  application: Application<Body>,
-): Promise<void> {
-  const { schemaSql, migrations } = application
-  const allMigrations = [...groupMigrations, ...migrations]
-  await updateTables(client, `${stateSchemaSql} ${feedSchemaSql} ${schemaSql}`, allMigrations)
 }
 
 export function positionStatement({ index, context }: Position): Statement {

@@ -3,14 +3,19 @@ import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { productsApplication } from '../../../db-products/application.ts'
+import { fillCommand, rowsCommands } from '../../../launcher/backup/commands.ts'
+import { readContents } from '../../../launcher/backup/restore.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
+import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { Application } from '../../../replication/state-machine/application.ts'
-import { NewerData } from '../../../replication/state-machine/migrations.ts'
+import { migrationsAfter, NewerData } from '../../../replication/state-machine/migrations.ts'
+import { isRestored, oldestRestorable } from '../../../replication/state-machine/restore.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { freshDatabase, Places } from '../postgres/postgres-fixture.ts'
-import { type Group, loadOldData, oldCommands, oldVersions } from './old-data.ts'
+import { command, ordered } from '../postgres/state-machine-fixture.ts'
+import { type Group, loadOldData, oldCommands, oldFile, oldVersions } from './old-data.ts'
 
 const places = new Places()
 let postgres: Postgres
@@ -67,8 +72,8 @@ describe.each(cases)('data of version $version of the $group group', (one) => {
     const migrated = await SqlStateMachine.open(old, application())
     const replayed = await SqlStateMachine.open(fresh, application())
     const commands = oldCommands<never>(group, version)
-    for (const index of new Set(commands.map((command) => command.index))) {
-      const batch = commands.filter((command) => command.index === index)
+    for (const index of new Set(commands.map((entry) => entry.index))) {
+      const batch = commands.filter((entry) => entry.index === index)
       await replayed.apply(batch, { index, context: undefined })
     }
     expect((await replayed.position()).index).toBe((await migrated.position()).index)
@@ -78,10 +83,77 @@ describe.each(cases)('data of version $version of the $group group', (one) => {
   })
 })
 
-it('there is stored data of every older version', () => {
-  const older = Array.from({ length: stateVersion - 1 }, (_, place) => place + 1)
-  expect(oldVersions).toEqual(expect.arrayContaining(older))
+// If this fails: npm run store-data -- COMMIT, with the last commit of that version.
+it.each(applications)('each migration of %s has stored data to begin with', (_, application) => {
+  const needed = migrationsAfter(application(), 1).map(({ to }) => to - 1)
+  expect(oldVersions).toEqual(expect.arrayContaining(needed))
 })
+
+const backups = cases.filter(({ version }) => version >= oldestRestorable)
+
+describe.each(backups)('a backup of version $version of the $group group', (one) => {
+  const { version, group, application } = one
+  type Fill = ReturnType<typeof fillCommand>['body']
+
+  /** A new replica with the rows of the backup in its results. `fill` puts them into its tables. */
+  async function beginRestore() {
+    const client = await emptyDatabase()
+    const machine = await SqlStateMachine.open(client, application())
+    const path = oldFile(version, 'backup.gz')
+    const { header, totals } = await readContents(path)
+    const apply = async (requestId: string, body: unknown) => {
+      const index = ((await machine.position()).index + 1) as LogIndex
+      const batch = ordered(index, [command(body as never, { requestId, fingerprint: '' })])
+      return (await machine.apply(batch as never, { index, context: undefined }))[0]?.outcome
+    }
+    for await (const rows of rowsCommands(path, header.id)) {
+      if (rows.group === group) await apply(rows.requestId, rows.body)
+    }
+    const fill = (change = (body: Fill): Fill => body) => {
+      const { requestId, body } = fillCommand(header, totals, group)
+      return apply(requestId, change(body))
+    }
+    return { client, fill }
+  }
+
+  it('gives the rows and the stored results of a replica that was upgraded', async () => {
+    const upgraded = await emptyDatabase()
+    await loadOldData(upgraded, group, version)
+    await SqlStateMachine.open(upgraded, application())
+    const { client, fill } = await beginRestore()
+    expect(await fill()).toEqual({ ok: true, value: {} })
+    expect(await shape(client)).toEqual(await shape(upgraded))
+    expect(await lastingRows(client)).toEqual(await lastingRows(upgraded))
+  })
+
+  it('leaves nothing behind if a table does not fit, and can be tried again', async () => {
+    const { client, fill } = await beginRestore()
+    const before = [await shape(client), await lastingRows(client)]
+    const counters = { name: 'counters', columns: [{ name: 'name', type: 'text' }] }
+    const wrongTables = [
+      { name: 'unknown', columns: counters.columns, rows: 0 },
+      { ...counters, rows: 1_000 },
+    ]
+    for (const wrong of wrongTables) {
+      const outcome = await fill((body) => ({ ...body, tables: [...body.tables, wrong] }))
+      expect(outcome).toMatchObject({ ok: false, code: 'INVALID_ARGUMENT' })
+      expect([await shape(client), await lastingRows(client)]).toEqual(before)
+    }
+    expect(await fill()).toMatchObject({ ok: true })
+  })
+})
+
+/**
+ * What a backup restores, and of the results those of idempotency keys. Without `catalogues`, which
+ * the partner's next answer has changed between the backup and the stored database.
+ */
+async function lastingRows(client: Client): Promise<unknown> {
+  const { results: _, catalogues: __, ...hashes } = await stateHash(client)
+  const results = await client.query(
+    "SELECT * FROM state.results WHERE fingerprint <> '' ORDER BY request_id",
+  )
+  return [Object.entries(hashes).filter(([name]) => isRestored({ name })), results.rows]
+}
 
 it('sales without numbers, from the first databases, are numbered', async () => {
   const client = await emptyDatabase()
