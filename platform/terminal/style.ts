@@ -40,6 +40,11 @@ export function write(stream: StyledStream, text: string): void {
   process[stream].write(shown(text))
 }
 
+/** A part of a file, for standard output. A terminal gets it as harmless text, a pipe as it is. */
+export function writeFileContent(text: string): void {
+  process.stdout.write(process.stdout.isTTY ? shown(text.replace(/^\ufeff|\r/g, '')) : text)
+}
+
 /** What write() writes. */
 export function shown(text: string): string {
   return text.split('\n').map(oneLine).join('\n').replaceAll(mark, '\u001b[')

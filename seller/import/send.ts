@@ -1,9 +1,11 @@
-/** Puts up any number of items, in batches. */
+/** Puts up or edits any number of items, in batches. */
+import { detailNames, detailRules } from '../../common/item-details.ts'
 import { batchLimits } from '../../shop/batch-limits.ts'
-import type { ItemRequest as BatchItem, SellerClient } from '../api.ts'
-import type { BatchResult } from '../bodies.ts'
+import type { ItemRequest, SellerClient } from '../api.ts'
+import type { BatchResult, EditResult } from '../bodies.ts'
+import type { PlannedEdit } from './plan/plan.ts'
 
-type Entry = { readonly item: BatchItem }
+type Entry = { readonly item: ItemRequest }
 
 /** One batch at a time: the items keep their order, and other people's writes get in between. */
 export async function sendItems<Sent extends Entry>(
@@ -11,25 +13,64 @@ export async function sendItems<Sent extends Entry>(
   entries: Iterable<Sent>,
   onResult: (result: BatchResult, entry: Sent) => void,
 ): Promise<void> {
-  for (const batch of batchesOf(entries)) {
-    const results = await client.createItems(batch.map(({ item }) => item))
-    for (const [place, result] of results.entries()) onResult(result, batch[place] as Sent)
+  const bodyOf = ({ item }: Sent, before: Sent | undefined): ItemRequest =>
+    item.handle && item.handle === before?.item.handle ? { ...item, ...withoutShared } : item
+  for (const { sent, bodies } of batchesOf(entries, bodyOf, () => 1)) {
+    const results = await client.createItems(bodies)
+    for (const [place, result] of results.entries()) onResult(result, sent[place] as Sent)
   }
 }
 
-function* batchesOf<Sent extends Entry>(entries: Iterable<Sent>): Generator<Sent[]> {
-  const roomBytes = batchLimits.bytes - '{"items":[]}'.length
-  let batch: Sent[] = []
-  let sizeBytes = 0
-  for (const entry of entries) {
-    const ownBytes = new TextEncoder().encode(JSON.stringify(entry.item)).length + 1
-    if (batch.length === batchLimits.items || sizeBytes + ownBytes > roomBytes) {
-      yield batch
-      batch = []
-      sizeBytes = 0
-    }
-    batch.push(entry)
-    sizeBytes += ownBytes
+/** A variant gets these from its listing. */
+const withoutShared = Object.fromEntries(
+  detailNames.filter((name) => detailRules[name].isShared).map((name) => [name, undefined]),
+)
+
+export async function sendEdits(
+  client: Pick<SellerClient, 'editItems'>,
+  edits: Iterable<PlannedEdit>,
+  onResult: (result: EditResult, edit: PlannedEdit) => void,
+): Promise<void> {
+  const batches = batchesOf(
+    edits,
+    ({ edit }) => edit,
+    ({ reach }) => reach,
+  )
+  for (const { sent, bodies } of batches) {
+    const results = await client.editItems(bodies)
+    for (const [place, result] of results.entries()) onResult(result, sent[place] as PlannedEdit)
   }
-  if (batch.length > 0) yield batch
+}
+
+type Batch<Sent, Body> = { sent: Sent[]; bodies: Body[]; sizeBytes: number; reach: number }
+
+/** `bodyOf` also gets the entry before it in the batch. `reachOf`: how many items it changes. */
+function* batchesOf<Sent, Body>(
+  entries: Iterable<Sent>,
+  bodyOf: (entry: Sent, before: Sent | undefined) => Body,
+  reachOf: (entry: Sent) => number,
+): Generator<Batch<Sent, Body>> {
+  const encoder = new TextEncoder()
+  const sizeOf = (body: Body): number => encoder.encode(JSON.stringify(body)).length + 1
+  const empty = () => ({ sent: [], bodies: [], sizeBytes: '{"items":[]}'.length, reach: 0 })
+  let batch: Batch<Sent, Body> = empty()
+  for (const entry of entries) {
+    let body = bodyOf(entry, batch.sent.at(-1))
+    let sizeBytes = sizeOf(body)
+    const reach = reachOf(entry)
+    if (
+      batch.reach + reach > batchLimits.items ||
+      batch.sizeBytes + sizeBytes > batchLimits.bytes
+    ) {
+      if (batch.sent.length > 0) yield batch
+      batch = empty()
+      body = bodyOf(entry, undefined)
+      sizeBytes = sizeOf(body)
+    }
+    batch.sent.push(entry)
+    batch.bodies.push(body)
+    batch.sizeBytes += sizeBytes
+    batch.reach += reach
+  }
+  if (batch.sent.length > 0) yield batch
 }

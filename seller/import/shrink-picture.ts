@@ -2,16 +2,14 @@
 import { AppError } from '../../common/errors.ts'
 import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
 import { readPicture } from '../items/picture.ts'
+import { NoPicture } from './pictures/send.ts'
+
+export { NoPicture }
 
 /** Twice as wide as the page of an item shows it. */
 const SIDE_MAX_PIXELS = 1_200
 /** More than cameras take. A small file can describe a picture that fills the memory. */
 const INPUT_MAX_PIXELS = 200_000_000
-
-/** The message follows the name of the file. */
-export class NoPicture extends Error {
-  override readonly name = 'NoPicture'
-}
 
 /**
  * Returns a picture that the servers take as it is, and any other as a JPEG. The same bytes always

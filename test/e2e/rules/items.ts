@@ -4,16 +4,7 @@ import type { ItemRequest } from '../../../seller/api.ts'
 import type { ApiProblem } from '../../../shop/api-problem.ts'
 import type { ItemBody } from '../../../shop/bodies.ts'
 import type { TestCluster } from '../cluster.ts'
-import {
-  allPages,
-  buyCart,
-  lamp,
-  newBuyer,
-  newSeller,
-  password,
-  uniqueName,
-  usd,
-} from '../people.ts'
+import { allPages, buyCart, lamp, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
 import { ask, codeOf, putUp } from './asking.ts'
 
 export function itemRules(cluster: () => TestCluster): void {
@@ -46,28 +37,6 @@ export function itemRules(cluster: () => TestCluster): void {
     expect(await seller.createItems([{ ...named, quantity: 1 }])).toEqual([again])
     expect((await seller.listItems()).items).toMatchObject([lamp, lamp])
     expect(await other.createItems([named])).toMatchObject([{ status: 'created' }])
-  })
-
-  it('an import names each line with a problem, and can be repeated [I13]', () => {
-    const seller = (words: string[], input: string) =>
-      cluster().agora(['seller', ...words], { input })
-    expect(
-      seller(['create-account', uniqueName('s'), '--password-file', '-'], password).status,
-    ).toBe(0)
-    const good = Array.from({ length: 600 }, (_, n) => `Bolt ${n},77,0.20,0`)
-    const run = (...lines: string[]) =>
-      seller(['import', '-'], ['name,category,price,quantity', ...lines, ...good].join('\n'))
-    const first = run('Nut,100,1,0', 'Nail,77,cheap,0')
-    expect(first).toMatchObject({
-      status: 2,
-      stdout: '600 put up, 0 imported before, 2 with problems.\n',
-    })
-    expect(first.stderr).toMatch(/-:2: category must be .*\n-:3: price must be /)
-    const mended = run('Nut,77,1,0', 'Nail,77,1,0')
-    expect(mended).toMatchObject({
-      status: 0,
-      stdout: '2 put up, 600 imported before, 0 with problems.\n',
-    })
   })
 
   it('an item’s fields have bounds; a refusal names the field [I2, M1, M2, M3]', async () => {

@@ -50,7 +50,7 @@ export function wantedHandle(
 }
 
 /** `Linen Shirt` becomes `linen-shirt`. */
-function slugOf(name: string): string {
+export function slugOf(name: string): string {
   const words = name.toLowerCase().match(/[\p{L}\p{N}]+/gu)
   return shorten(words?.join('-') ?? 'listing', HANDLE_LENGTH_MAX)
 }

@@ -1,0 +1,165 @@
+/** Gives listings the pictures that a file names, for the command line and for the desk. */
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { PICTURES_MAX } from '../../../common/listings.ts'
+import { picturePath } from '../../../common/pictures.ts'
+import { ApiProblem } from '../../../shop/api-problem.ts'
+import type { CatalogueItem as OwnItem, SellerClient } from '../../api.ts'
+import type { Gallery } from '../plan/plan.ts'
+import type { ImportRun } from '../run.ts'
+import { counted } from '../summary.ts'
+
+/** A picture cannot be had. The message follows its name. */
+export class NoPicture extends Error {
+  override readonly name = 'NoPicture'
+}
+
+/** Gives the picture in base64, small enough for the servers. Throws NoPicture. */
+export type LoadPicture = (source: string) => Promise<string>
+
+export type PictureOptions = {
+  /** Undefined in a dry run. */
+  readonly client: Pick<SellerClient, 'addPicture' | 'editItem'> | undefined
+  readonly load: LoadPicture
+  /** The seller's items before the import. */
+  readonly own: readonly OwnItem[]
+  readonly update: boolean
+  /** Gets the number of listings that are done. */
+  readonly onProgress: (done: number) => void
+}
+
+/** Without `base64`, the seller has it already. */
+type Picture = { readonly path: string; readonly base64?: string }
+
+/** So many listings at a time, each with one download or upload. */
+const PARALLEL = 4
+
+/** The path in an address that an export has written. It names the bytes, so the host is no matter. */
+const pathIn = (source: string): string => /\/pictures\/[0-9a-f]{64}$/.exec(source)?.[0] ?? ''
+
+const picturesOf = ({ owner }: Gallery): readonly string[] =>
+  ('id' in owner && owner.pictures) || []
+
+/** How many pictures the file names, without those that an export has written for the same item. */
+export function countToLoad(galleries: readonly Gallery[]): number {
+  return galleries.flatMap((gallery) =>
+    gallery.sources.filter((source) => !picturesOf(gallery).includes(pathIn(source))),
+  ).length
+}
+
+/** Adds to the outcome of `run`. A picture that fails is named there, and stops nothing. */
+export async function sendPictures(
+  galleries: readonly Gallery[],
+  run: ImportRun,
+  options: PictureOptions,
+): Promise<void> {
+  const sender = new PictureSender(run, options)
+  const waiting = galleries.toReversed()
+  let done = 0
+  options.onProgress(done)
+  const work = async (): Promise<void> => {
+    try {
+      for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
+        await sender.send(next)
+        done += 1
+        options.onProgress(done)
+      }
+    } finally {
+      // After a failure of the marketplace, the other workers stop, too.
+      waiting.length = 0
+    }
+  }
+  const ends = await Promise.allSettled(Array.from({ length: PARALLEL }, work))
+  for (const end of ends) if (end.status === 'rejected') throw end.reason
+}
+
+class PictureSender {
+  readonly #run: ImportRun
+  readonly #options: PictureOptions
+  readonly #tally: NonNullable<ImportRun['outcome']['pictures']> = { added: 0, problems: [] }
+  readonly #ownPaths: ReadonlySet<string>
+  readonly #updatedIds: ReadonlySet<string>
+
+  constructor(run: ImportRun, options: PictureOptions) {
+    this.#run = run
+    this.#options = options
+    this.#ownPaths = new Set(options.own.flatMap(({ pictures = [] }) => pictures))
+    this.#updatedIds = new Set(run.outcome.differences.map(({ id }) => id))
+    run.outcome.pictures = this.#tally
+  }
+
+  async send(gallery: Gallery): Promise<void> {
+    const { line, name, owner, sources } = gallery
+    const { client, update } = this.#options
+    const { outcome, ids } = this.#run
+    const id = 'id' in owner ? owner.id : (owner.map((one) => ids.get(one)).find(Boolean) ?? '')
+    if (client !== undefined && id === '') return
+    const present = picturesOf(gallery)
+    const { wanted, isWhole } = await this.#loadAll(gallery)
+    const paths = wanted.map(({ path }) => path)
+    if (paths.join() === present.join()) return
+    const onlyLacks = present.length < paths.length && present.every((one) => paths.includes(one))
+    if (!onlyLacks) {
+      // An address that no longer works must not cost the item a picture.
+      if (!isWhole) return
+      const inShop = counted(present.length, 'picture')
+      const inFile = `${counted(sources.length, 'picture')} of the file`
+      outcome.differences.push({ line, id, name, field: 'pictures', inShop, inFile })
+      if (!update) return
+      if (!this.#updatedIds.has(id)) outcome.updated += 1
+    }
+    try {
+      await this.#replace(id, present, wanted)
+    } catch (error) {
+      if (!(error instanceof ApiProblem && ownFaults.has(error.code))) throw error
+      this.#tally.problems.push({ line, message: `pictures were refused: ${error.detail}` })
+    }
+  }
+
+  async #loadAll({ line, sources }: Gallery): Promise<{ wanted: Picture[]; isWhole: boolean }> {
+    const found = new Map<string, Picture>()
+    let isWhole = true
+    for (const source of sources) {
+      try {
+        const path = pathIn(source)
+        const picture = this.#ownPaths.has(path)
+          ? { path }
+          : named(await this.#options.load(source))
+        found.set(picture.path, picture)
+      } catch (error) {
+        if (!(error instanceof NoPicture)) throw error
+        isWhole = false
+        const message = `picture ${JSON.stringify(source.slice(0, 300))} ${error.message}`
+        this.#tally.problems.push({ line, message })
+      }
+    }
+    return { wanted: [...found.values()], isWhole }
+  }
+
+  /** Old pictures go last, or when there is no room. So an interruption leaves the item some. */
+  async #replace(id: string, present: readonly string[], wanted: readonly Picture[]) {
+    const { client } = this.#options
+    const paths = wanted.map(({ path }) => path)
+    let now = present
+    for (const { path, base64 } of wanted) {
+      if (base64 === undefined || now.includes(path)) continue
+      if (now.length >= PICTURES_MAX) {
+        now = now.filter((one) => paths.includes(one))
+        await client?.editItem(id, { pictures: now })
+      }
+      await client?.addPicture(id, base64)
+      now = [...now, path]
+      this.#tally.added += 1
+    }
+    if (now.join() !== paths.join()) await client?.editItem(id, { pictures: paths })
+  }
+}
+
+/** Refusals that concern one listing. A seller's full quota concerns all the rest. */
+const ownFaults: ReadonlySet<string> = new Set(['INVALID_ARGUMENT', 'ITEM_NOT_FOUND'])
+
+function named(base64: string): Picture {
+  const text = atob(base64)
+  const bytes = new Uint8Array(text.length).map((_, at) => text.charCodeAt(at))
+  return { path: picturePath(bytesToHex(sha256(bytes))), base64 }
+}

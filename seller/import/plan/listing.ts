@@ -1,0 +1,148 @@
+/** Plans the import of one listing, or of one single item. */
+import { VARIANTS_MAX } from '../../../common/listings.ts'
+import type { ItemEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
+import type { CatalogueItem as Line } from '../read/catalogue.ts'
+import { excerpt } from '../read/report.ts'
+import { type Change, ignoresListing, listingNameOf, ownChanges, sharedChanges } from './compare.ts'
+import { derivedHandle, folded, lacksIdentity, type Matches } from './match.ts'
+import type { NewItem, Plan, PlannedEdit, PlanOptions } from './plan.ts'
+import { recountOf } from './stock.ts'
+
+type Context = Matches & {
+  readonly lineOf: ReadonlyMap<OwnItem, Line>
+  readonly options: PlanOptions & { readonly defaultCategory: number }
+  /** Those of the seller and of the file, and those that were derived so far. */
+  readonly handles: Set<string | undefined>
+  /** The seller's items that no line means, by the folded name of their listing. */
+  readonly otherIds: ReadonlyMap<string, string>
+}
+type Lines = readonly [Line, ...Line[]]
+
+/** Adds to `plan`. `handle` is the one that the items of these lines will have. */
+export function planListing(
+  lines: Lines,
+  handle: string | undefined,
+  context: Context,
+  plan: Plan,
+): void {
+  const { itemOf, lineOf, listings } = context
+  const [first] = lines
+  const staying = (listings.get(handle ?? '') ?? []).filter(
+    (item) => (lineOf.get(item)?.handle ?? handle) === handle,
+  )
+  const known = lines.flatMap((line) => itemOf.get(line) ?? [])
+  // Items that join a listing take what it shares. So an item that is in it stands for all.
+  const anchor = staying[0] ?? known[0]
+  if (anchor !== undefined) planChanges(lines, anchor, staying.length + known.length, context, plan)
+  for (const item of staying) {
+    if (lineOf.has(item) || first.handle === undefined) continue
+    const message = 'a variant that is not in the file stays in the shop'
+    plan.notes.push({ kind: 'kept', line: first.line, message, value: excerpt(item.name) })
+  }
+  const present = context.options.update ? [...new Set([...staying, ...known])] : staying
+  const newItems = planNewItems(lines, present, context, plan)
+  const otherId = anchor === undefined ? context.otherIds.get(folded(first.name)) : undefined
+  if (otherId !== undefined && newItems.length > 0) {
+    const message = 'an item of the same name stays, and the line is put up beside it'
+    const value = `${excerpt(first.name)} (${otherId})`
+    plan.notes.push({ kind: 'kept', line: first.line, message, value })
+  }
+  if (first.pictures !== undefined && (anchor !== undefined || newItems.length > 0)) {
+    const { line, name, pictures: sources } = first
+    plan.galleries.push({ line, name, sources, owner: anchor ?? newItems })
+  }
+}
+
+function planChanges(lines: Lines, anchor: OwnItem, size: number, context: Context, plan: Plan) {
+  const { itemOf, options } = context
+  const edits = new Map<OwnItem, PlannedEdit>()
+  const addEdit = ({ line }: Line, item: OwnItem, fields: ItemEdit, reach: number): void => {
+    const earlier = edits.get(item) ?? { line, reach, edit: { id: item.id } }
+    edits.set(item, { ...earlier, edit: { ...earlier.edit, ...fields } })
+  }
+  const add = (from: Line, item: OwnItem, name: string, changes: Change[], reach = 1): void => {
+    for (const { edit, ...difference } of changes) {
+      plan.differences.push({ line: from.line, id: item.id, name, ...difference })
+      addEdit(from, item, edit, reach)
+    }
+  }
+  add(lines[0], anchor, listingNameOf(anchor), sharedChanges(lines[0], anchor, options), size)
+  for (const line of lines) {
+    const item = itemOf.get(line)
+    if (item === undefined) continue
+    plan.knownIds.push(item.id)
+    add(line, item, item.name, ownChanges(line, item, options))
+    const keep = (message: string, value: string) =>
+      plan.notes.push({ kind: 'kept', line: line.line, message, value: excerpt(value) })
+    if (ignoresListing(line, item) && ![item.name, listingNameOf(item)].includes(line.name)) {
+      keep('a variant keeps its name, because the line has no options', item.name)
+    }
+    const { count, isDoubtful } = recountOf(line, item) ?? {}
+    if (isDoubtful) keep(doubtfulCount, item.name)
+    if (count === undefined) continue
+    const [inShop, inFile] = [String(item.warehouse), String(count.units)]
+    if (count.units === undefined) addEdit(line, item, { count }, 1)
+    else add(line, item, item.name, [{ field: 'quantity', inShop, inFile, edit: { count } }])
+  }
+  if (options.update) plan.edits.push(...edits.values())
+}
+
+const doubtfulCount =
+  'the stock stays, because the higher quantity may include sold units. Add new units by hand'
+
+/** `present`: the items that the listing has when the new ones arrive. */
+function planNewItems(lines: Lines, present: readonly OwnItem[], context: Context, plan: Plan) {
+  const { itemOf, lineOf, ambiguous, options } = context
+  const optionNames = present
+    .map((item) => (options.update && lineOf.get(item)?.options) || item.options || [])
+    .find(({ length }) => length > 0)
+    ?.map(({ name }) => name)
+  const added: NewItem[] = []
+  for (const line of lines) {
+    if (itemOf.has(line)) continue
+    const message =
+      whyAmbiguous(ambiguous.get(line)) ??
+      whyNoVariant(line, optionNames, present.length + added.length)
+    if (message === undefined) added.push({ line: line.line, item: requestOf(line, context) })
+    else plan.problems.push({ line: line.line, message })
+  }
+  plan.newItems.push(...added)
+  return added
+}
+
+function whyAmbiguous(items: readonly OwnItem[] | undefined): string | undefined {
+  if (items === undefined) return undefined
+  const ids = items.slice(0, 3).map(({ id }) => id)
+  const which = `${items.length > 1 ? 'items' : 'item'} ${ids.join(', ')}`
+  return `has the name of your ${which}, and it is not clear which line means which. To change an item, edit an export. To put up another one, give the line an sku`
+}
+
+/** The server checks the same. It is checked here for the dry run. */
+function whyNoVariant({ options }: Line, names: readonly string[] | undefined, size: number) {
+  if (size >= VARIANTS_MAX) return `handle has ${VARIANTS_MAX} variants already, which is the limit`
+  const fits = names?.length === options.length && options.every(({ name }) => names.includes(name))
+  return names === undefined || fits
+    ? undefined
+    : `options must be those of the listing: ${names.join(', ')}`
+}
+
+function requestOf(line: Line, { options: market, handles }: Context): ItemRequest {
+  const { name, sku, options, keywords = [], condition = 'new', quantity = 1 } = line
+  const handle = lacksIdentity(line) ? takeHandle(derivedHandle(line), handles) : line.handle
+  return {
+    ...{ name, keywords, condition, quantity },
+    category: line.category ?? market.defaultCategory,
+    price: { amount: line.price, currency: market.currency },
+    ...line.details,
+    ...(sku && { sku }),
+    ...(handle && { handle }),
+    ...(options.length > 0 && { options }),
+  }
+}
+
+function takeHandle(wanted: string, taken: Context['handles']): string {
+  let handle = wanted
+  for (let number = 2; taken.has(handle); number += 1) handle = `${wanted}-${number}`
+  taken.add(handle)
+  return handle
+}

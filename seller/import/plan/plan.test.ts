@@ -1,0 +1,200 @@
+import { describe, expect, it } from 'vitest'
+import { itemLimits } from '../../../common/listings.ts'
+import type { CatalogueItem as OwnItem } from '../../api.ts'
+import { exportParts } from '../export.ts'
+import { readCatalogue } from '../read/read.ts'
+import { ImportRun } from '../run.ts'
+import { problemsToShow, sectionsOf } from '../summary.ts'
+import { type PlanOptions, planImport } from './plan.ts'
+
+const market = { currency: 'USD', categoryNames: { 0: 'Other', 3: 'Kitchen', 5: 'Garden' } }
+const usd = (amount: number) => ({ amount, currency: 'USD' })
+
+function own(serial: number, name: string, fields: Partial<OwnItem> = {}): OwnItem {
+  return {
+    ...{ id: `3-${serial}`, sellerId: 1, name, category: 3, keywords: [], condition: 'new' },
+    ...{ price: usd(1_200), quantity: 10, warehouse: 10, countId: '10', version: 1 },
+    feedback: { up: 0, down: 0 },
+    createdAt: '2026-03-01T12:00:00.000Z',
+    ...fields,
+  }
+}
+
+const apron = (serial: number, size: string, fields: Partial<OwnItem> = {}): OwnItem =>
+  own(serial, `Apron, ${size}`, {
+    ...{ handle: 'apron', listing: { id: '1', name: 'Apron' }, description: 'Linen.' },
+    options: [{ name: 'Size', value: size }],
+    ...fields,
+  })
+
+async function plan(text: string, items: OwnItem[] = [], options: Partial<PlanOptions> = {}) {
+  const file = await readCatalogue(new File([text], 'a.csv'), { ...market, limits: itemLimits })
+  const planned = planImport(file, items, { ...market, update: true, ...options })
+  return {
+    ...planned,
+    changes: planned.edits.map(({ edit }) => edit),
+    added: planned.newItems.map(({ item }) => item),
+    outcome: new ImportRun(file, planned).pretend(),
+  }
+}
+
+const exported = (items: OwnItem[]): string =>
+  [...exportParts(items, { ...market, server: 'http://127.0.0.1' })].join('')
+
+describe('a line means', () => {
+  it('the item with its SKU before that with its handle and options', async () => {
+    const items = [apron(1, 'S'), apron(2, 'M', { sku: 'A' }), apron(3, 'L')]
+    const { knownIds } = await plan(
+      'handle,name,size,sku,price\napron,Apron,S,A,12\napron,,L,,12',
+      items,
+    )
+    expect(knownIds).toEqual(['3-2', '3-3'])
+  })
+
+  it('the item to which data version 9 gave an SKU, whatever it is called now', async () => {
+    const items = [own(1, 'Tray of oak', { sku: 'ztUMjdqj10CnafBj' })]
+    const text = 'name,category,price,keywords\nOak Tray,3,30,"Wood, oak tray"'
+    expect(await plan(text, items)).toMatchObject({ knownIds: ['3-1'], added: [] })
+  })
+
+  it('the item that it has put up, whatever that is called now', async () => {
+    const text = 'name,price\nOak Tray,12'
+    const handle = (await plan(text)).added[0]?.handle ?? ''
+    expect(handle).toMatch(/^oak-tray-/)
+    expect((await plan(text, [own(1, 'Tray', { handle })])).knownIds).toEqual(['3-1'])
+  })
+
+  it('the item of the same name, unless that has another condition', async () => {
+    const items = [own(1, 'Mug'), own(2, 'Tray'), own(3, 'Lamp', { condition: 'used' })]
+    const text = 'name,price,keywords,condition\nMug,12,,used\nTray,12,oak,new\nLamp,12,,'
+    expect(await plan(text, items)).toMatchObject({
+      added: [{ name: 'Mug' }],
+      changes: [{ id: '3-2', keywords: ['oak'] }],
+      knownIds: ['3-2', '3-3'],
+      notes: expect.arrayContaining([
+        expect.objectContaining({ kind: 'kept', value: 'Mug (3-1)' }),
+      ]),
+    })
+  })
+
+  it('no item if it could mean two, and is named', async () => {
+    const items = [own(1, 'Mug', { keywords: ['red'] }), own(2, 'Mug', { keywords: ['blue'] })]
+    const problems = [{ line: 2, message: expect.stringContaining('3-1, 3-2') }]
+    expect(await plan('name,price\nMug,9', items)).toMatchObject({ added: [], edits: [], problems })
+  })
+
+  it('an item of its own beside lines with another condition, category or keyword', async () => {
+    const text = 'name,category,price,keywords,condition\nA,3,1,,\nA,5,1,,\nA,3,1,x,\nA,3,1,,used'
+    const { added } = await plan(text)
+    expect(new Set(added.map(({ handle }) => handle)).size).toBe(4)
+    const items = added.map(({ options: _, keywords, ...item }, at) =>
+      own(at + 1, 'A', { ...item, keywords: [...keywords] }),
+    )
+    expect(await plan(text, items.toReversed())).toMatchObject({ added: [], edits: [] })
+  })
+
+  it('not the item that has its id in another marketplace', async () => {
+    const elsewhere = own(1, 'Mug', { createdAt: '2025-01-01T00:00:00.000Z' })
+    const { added, edits } = await plan(exported([elsewhere]), [own(1, 'Tray')])
+    expect([added.length, edits]).toEqual([1, []])
+  })
+})
+
+describe('an item that the seller has', () => {
+  const mug = own(1, 'Mug', { sku: 'M', category: 5, condition: 'used', description: 'Blue.' })
+
+  it('changes only in what the file gives, and only with update', async () => {
+    const text = 'name,price,sku,description\nMug,15,M,'
+    const differences = [{ line: 2, field: 'price', inShop: '12.00 USD', inFile: '15.00 USD' }]
+    expect(await plan(text, [mug], { update: false })).toMatchObject({ edits: [], differences })
+    const { changes, notes } = await plan(text, [mug], { defaultCategory: 3 })
+    expect([changes, notes]).toEqual([[{ id: '3-1', price: usd(1_500) }], []])
+  })
+
+  it('gets what its listing shares once, also from the line of a new variant', async () => {
+    const text =
+      'handle,name,option1 name,option1 value,price,description\napron,Apron,Size,XL,12,Cotton.'
+    const { edits, added } = await plan(text, [apron(1, 'S'), apron(2, 'M')])
+    expect(edits).toEqual([{ line: 2, reach: 2, edit: { id: '3-1', description: 'Cotton.' } }])
+    expect(added).toHaveLength(1)
+  })
+
+  it('stays in its listing when a price list knows nothing of options', async () => {
+    const { changes } = await plan('sku,name,price\nA,Apron small,9', [apron(1, 'S', { sku: 'A' })])
+    expect(changes).toEqual([{ id: '3-1', price: usd(900) }])
+  })
+
+  it('gets no variant with other options', async () => {
+    const { problems } = await plan(
+      'handle,name,option1 name,option1 value,price\napron,Apron,Colour,Red,12',
+      [apron(1, 'S')],
+    )
+    expect(problems).toEqual([{ line: 2, message: 'options must be those of the listing: Size' }])
+  })
+})
+
+describe('a quantity', () => {
+  const sold = own(1, 'Mug', { sku: 'M', warehouse: 7, quantity: 7 })
+  const file = (quantity: number) => `name,price,sku,quantity\nMug,12,M,${quantity}`
+  const countOf = async (text: string, item: OwnItem) =>
+    (await plan(text, [item])).changes[0]?.count
+
+  it('is a new count only if it differs from the last one', async () => {
+    expect(await countOf(file(10), sold)).toBeUndefined()
+    expect(await countOf(file(20), sold)).toEqual({ id: '20', units: 20 })
+  })
+
+  it('that the warehouse has is only remembered, so that no sale meanwhile is undone', async () => {
+    const { changes, differences } = await plan(file(7), [sold])
+    expect([changes, differences]).toEqual([[{ id: '3-1', count: { id: '7' } }], []])
+  })
+
+  it('of an export counts only if it was edited, and then once', async () => {
+    const [text, later] = [exported([sold]), { ...sold, warehouse: 5 }]
+    expect(await countOf(text, later)).toBeUndefined()
+    const edited = text.replace('USD,7,', 'USD,10,')
+    const count = await countOf(edited, later)
+    expect(count?.units).toBe(10)
+    const counted = { ...later, countId: count?.id ?? '', version: 2 }
+    for (const again of [edited, text, file(10)]) {
+      expect(await countOf(again, counted)).toBeUndefined()
+    }
+  })
+
+  it('does not raise the stock of an item that was never counted, and says so', async () => {
+    const { countId: _, ...old } = sold
+    expect(await countOf(file(4), old)).toEqual({ id: '4', units: 4 })
+    const { changes, notes } = await plan(file(10), [old])
+    expect(changes).toEqual([{ id: '3-1', count: { id: '10' } }])
+    expect(notes).toMatchObject([{ kind: 'kept', line: 2 }])
+  })
+})
+
+it('an export differs from its items in nothing', async () => {
+  const items = [
+    apron(1, 'S', { sku: '007', barcode: '4006381333931' }),
+    own(2, '=1+1', { keywords: ['a, b', 'c d'], description: '<b>One</b>\n\n"Two"', category: 77 }),
+    apron(3, 'M', { condition: 'used', warehouse: 0 }),
+    own(4, 'Twin'),
+    own(5, 'Twin'),
+    own(6, 'Cap', { handle: 'cap' }),
+  ]
+  const nothing = { added: [], edits: [], differences: [], problems: [] }
+  expect(await plan(exported(items), items)).toMatchObject(nothing)
+  expect((await plan(exported(items))).added).toHaveLength(items.length)
+})
+
+it('the summary names each default, and cuts short what is alike', async () => {
+  const rows = Array.from({ length: 100 }, (_, at) => `Bolt ${at},1,,Kind ${at}\nNut,x${at},,`)
+  const text = ['name,price,quantity,category', ...rows].join('\n')
+  const { outcome, added } = await plan(text, [], { defaultCategory: 5 })
+  expect(added[0]).toMatchObject({ category: 5, quantity: 1, condition: 'new' })
+  expect(
+    sectionsOf(outcome, true).find(({ title }) => title === 'Defaults')?.findings,
+  ).toMatchObject([
+    { text: 'no condition in the file: new items have the condition "new"' },
+    { text: expect.stringMatching(/^no quantity: new items get 1 unit \(lines 2, 4, .* 92 more/) },
+    { text: 'unknown category: new items go to Garden', more: 90 },
+  ])
+  expect([outcome.invalid, problemsToShow(outcome.problems).length]).toEqual([100, 10])
+})

@@ -1,0 +1,105 @@
+/** Decides what an import does, from a file and the items that the seller has. It sends nothing. */
+import { groupBy } from '../../../common/group-by.ts'
+import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
+import type { BatchEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
+import type { Catalogue, CatalogueItem as Line, Note, Problem } from '../read/catalogue.ts'
+import { categoryText, listingNameOf, type Market } from './compare.ts'
+import { planListing } from './listing.ts'
+import { folded, matchLines } from './match.ts'
+
+export type PlanOptions = Market & {
+  /** Whether items that the seller has take what the file says. */
+  readonly update: boolean
+  /** For new items whose line names none. */
+  readonly defaultCategory?: number | undefined
+}
+
+/** What `update` changes, or would change. Values are written for people. */
+export type Difference = {
+  readonly line: number
+  readonly id: string
+  readonly name: string
+  readonly field: string
+  readonly inShop: string
+  readonly inFile: string
+}
+
+/** `kept`: something of the seller's stays, although the file suggests otherwise. */
+export type Remark = Omit<Note, 'kind'> & { readonly kind: Note['kind'] | 'kept' }
+
+export type NewItem = { readonly line: number; readonly item: ItemRequest }
+export type PlannedEdit = {
+  readonly line: number
+  readonly edit: BatchEdit
+  /** How many items it changes at most, with the other variants of its listing. */
+  readonly reach: number
+}
+
+/** The pictures that the file gives a listing. */
+export type Gallery = {
+  readonly line: number
+  readonly name: string
+  /** Paths or addresses. */
+  readonly sources: readonly string[]
+  /** An item of the listing that the seller has, or else those that the import puts up. */
+  readonly owner: OwnItem | readonly NewItem[]
+}
+
+export type Plan = {
+  readonly newItems: NewItem[]
+  /** Empty without `update`. */
+  readonly edits: PlannedEdit[]
+  /** Of the items that lines of the file mean. */
+  readonly knownIds: string[]
+  readonly galleries: Gallery[]
+  readonly differences: Difference[]
+  readonly problems: Problem[]
+  readonly notes: Remark[]
+}
+
+export function planImport(file: Catalogue, own: readonly OwnItem[], options: PlanOptions): Plan {
+  const matches = matchLines(file.items, own)
+  const plan: Plan = {
+    ...{ newItems: [], edits: [], knownIds: [], galleries: [], differences: [], notes: [] },
+    problems: [...file.problems],
+  }
+  const lineOf = new Map([...matches.itemOf].map(([line, item]) => [item, line]))
+  const context = {
+    ...matches,
+    lineOf,
+    options: { ...options, defaultCategory: options.defaultCategory ?? DEFAULT_CATEGORY },
+    handles: new Set([...matches.listings.keys(), ...file.items.map(({ handle }) => handle)]),
+    otherIds: new Map(
+      own.filter((item) => !lineOf.has(item)).map((item) => [folded(listingNameOf(item)), item.id]),
+    ),
+  }
+  const handleOf = (line: Line) => line.handle ?? matches.itemOf.get(line)?.handle
+  for (const [key, lines] of groupBy(file.items, (line) => handleOf(line) ?? line)) {
+    planListing(lines, typeof key === 'string' ? key : undefined, context, plan)
+  }
+  const notes = [...notesOfFile(file, plan, context.options), ...plan.notes]
+  return { ...plan, notes }
+}
+
+/** Defaults are only for new items. The notes about them say so, and name the value. */
+function notesOfFile(
+  { notes, items }: Catalogue,
+  { newItems }: Plan,
+  options: Market & { readonly defaultCategory: number },
+): Note[] {
+  const effects: Partial<Record<string, string>> = {
+    category: `go to ${categoryText(options.defaultCategory, options)}`,
+    quantity: 'get 1 unit',
+    condition: 'have the condition "new"',
+  }
+  const newLines = new Set(newItems.map(({ line }) => line))
+  const itemLines = new Set(items.map(({ line }) => line))
+  // The row of a parent, or the whole file, may concern any new item.
+  const concernsNew = (line = 0) => (itemLines.has(line) ? newLines.has(line) : newLines.size > 0)
+  return notes.flatMap((note) => {
+    const effect = note.kind === 'default' ? effects[note.field ?? ''] : undefined
+    if (effect === undefined) return [note]
+    if (note.value === undefined && !concernsNew(note.line)) return []
+    return [{ ...note, message: `${note.message}: new items ${effect}` }]
+  })
+}

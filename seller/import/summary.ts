@@ -1,0 +1,125 @@
+/** Words the outcome of an import for a shopkeeper. What is alike is grouped and cut short. */
+import { groupBy } from '../../common/group-by.ts'
+import type { Difference, Remark } from './plan/plan.ts'
+import type { Problem } from './read/catalogue.ts'
+import { excerpt } from './read/report.ts'
+import type { Outcome } from './run.ts'
+
+/** Of one cause. `more`: how many further entries there are. */
+export type Finding = {
+  readonly text: string
+  readonly entries: readonly string[]
+  readonly more: number
+}
+export type Section = { readonly title: string; readonly findings: readonly Finding[] }
+
+const ENTRIES_MAX = 10
+const RANGES_MAX = 8
+
+export const counted = (count: number, thing: string): string =>
+  `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`
+
+/** `Shopify export with 20 listings and 22 items` */
+export function recognised({ layout, listings, items }: Outcome): string {
+  const kind = layout === 'table' ? 'Table' : `${layout} export`
+  const ofListings = listings === items ? '' : `${counted(listings, 'listing')} and `
+  return `${kind} with ${ofListings}${counted(items, 'item')}`
+}
+
+const titles: Record<Remark['kind'], string> = {
+  file: 'How the file is read',
+  'ignored column': 'Ignored columns',
+  default: 'Defaults',
+  changed: 'Adjusted to fit',
+  'left out': 'Left out',
+  kept: 'Kept as it is',
+}
+
+/** Everything but the problems. `update`: whether the differences are taken over. */
+export function sectionsOf(outcome: Outcome, update: boolean): Section[] {
+  const byKind = groupBy(outcome.notes, ({ kind }) => kind)
+  const ofNotes = Object.entries(titles).map(([kind, title]) => {
+    const notes = byKind.get(kind as Remark['kind']) ?? []
+    if (kind === 'ignored column') return { title, findings: allValues(notes) }
+    return { title, findings: [...groupBy(notes, ({ message }) => message).values()].map(ofCause) }
+  })
+  const taken = outcome.columns.flatMap(({ name, field }) => {
+    if (field === undefined) return []
+    return name.toLowerCase() === field ? name : `${name} as ${field}`
+  })
+  const differences = [...groupBy(outcome.differences, ({ field }) => field).values()].map(ofField)
+  return [
+    { title: 'Columns', findings: allValues(taken.map((value) => ({ value }))) },
+    ...ofNotes,
+    { title: update ? 'Updates' : 'Differences, not taken over', findings: differences },
+  ].filter(({ findings }) => findings.length > 0)
+}
+
+function allValues(notes: readonly Pick<Remark, 'value'>[]): Finding[] {
+  const text = notes.map(({ value }) => value).join(', ')
+  return notes.length === 0 ? [] : [{ text, entries: [], more: 0 }]
+}
+
+function ofCause(notes: readonly [Remark, ...Remark[]]): Finding {
+  const byValue = groupBy(notes, ({ value = '' }) => value)
+  const bare = byValue.get('') ?? []
+  byValue.delete('')
+  const withLines = (text: string, all: readonly Remark[]): string => {
+    const lines = all.flatMap(({ line }) => line ?? [])
+    return lines.length === 0 ? text : `${text} (${linesText(lines)})`
+  }
+  const text = withLines(notes[0].message, bare)
+  return cut(text, [...byValue], ([value, all]) => withLines(value, all))
+}
+
+function ofField(differences: readonly [Difference, ...Difference[]]): Finding {
+  const text = `${differences[0].field} of ${counted(differences.length, 'item')}`
+  return cut(text, differences, ({ line, name, inShop, inFile }) => {
+    const from = startOfDifference(inShop, inFile)
+    const shown = (value: string) => (from > 0 ? '…' : '') + (excerpt(value.slice(from)) || 'none')
+    return `${excerpt(name)} (line ${line}): ${shown(inShop)} → ${shown(inFile)}`
+  })
+}
+
+/** Two long texts are shown from the word before their first difference. */
+function startOfDifference(some: string, other: string): number {
+  let same = 0
+  while (same < some.length && some[same] === other[same]) same += 1
+  return same < 40 ? 0 : Math.max(same - 30, some.lastIndexOf(' ', same - 10) + 1)
+}
+
+function cut<Entry>(text: string, all: readonly Entry[], show: (entry: Entry) => string): Finding {
+  const entries = all.slice(0, ENTRIES_MAX).map(show)
+  return { text, entries, more: all.length - entries.length }
+}
+
+/** `line 3`, `lines 3, 5–9 and 120 more` */
+function linesText(given: readonly number[]): string {
+  const lines = [...new Set(given)].sort((a, b) => a - b)
+  const ranges: [first: number, last: number][] = []
+  let taken = 0
+  for (const line of lines) {
+    const last = ranges.at(-1)
+    if (last?.[1] === line - 1) last[1] = line
+    else if (ranges.length < RANGES_MAX) ranges.push([line, line])
+    else break
+    taken += 1
+  }
+  const shown = ranges.map(([first, last]) => (first === last ? first : `${first}–${last}`))
+  const more =
+    taken < lines.length ? ` and ${(lines.length - taken).toLocaleString('en')} more` : ''
+  return `${lines.length === 1 ? 'line' : 'lines'} ${shown.join(', ')}${more}`
+}
+
+/** In the order of their lines. Of those that are alike, the last one shown stands for the rest. */
+export function problemsToShow(problems: readonly Problem[]): Problem[] {
+  const sorted = problems.toSorted((a, b) => a.line - b.line)
+  const causes = groupBy(sorted, ({ message }) => message.replace(/".*"|, not .*|\d+/g, ''))
+  const shown = [...causes.values()].flatMap((alike) =>
+    alike.slice(0, ENTRIES_MAX).map(({ line, message }, at) => {
+      const rest = at === ENTRIES_MAX - 1 ? alike.slice(ENTRIES_MAX).map((one) => one.line) : []
+      return { line, message: rest.length > 0 ? `${message} (also ${linesText(rest)})` : message }
+    }),
+  )
+  return shown.sort((a, b) => a.line - b.line)
+}
