@@ -1,30 +1,28 @@
-/** Puts up the lines of a checked file, and takes them back. */
-import { sha256 } from '@noble/hashes/sha2.js'
+/** Carries out an import at the desk, remembers what it has put up, and takes that back. */
 import { signal } from '@preact/signals'
-import type { ItemRequest as BatchItem } from '../../seller/api.ts'
-import type { BatchResult } from '../../seller/bodies.ts'
-import type { Line } from '../../seller/import/csv.ts'
-import { sendItems } from '../../seller/import/send.ts'
+import { parseItemId } from '../../common/ids.ts'
+import type { CatalogueItem as OwnItem, SellerClient } from '../../seller/api.ts'
+import { sendPictures } from '../../seller/import/pictures/send.ts'
+import type { Plan } from '../../seller/import/plan/plan.ts'
+import type { Catalogue } from '../../seller/import/read/catalogue.ts'
+import { ImportRun, listOwnItems, type Outcome } from '../../seller/import/run.ts'
 import { batchLimits } from '../../shop/batch-limits.ts'
-import { newKey } from '../kit/client-runtime.ts'
 import { stored } from '../kit/settings.ts'
+import { counted } from '../kit/words.ts'
+import type { PictureFiles } from './import-pictures.tsx'
 import { news, seller, session } from './seller.ts'
 
 export type Import = {
-  /** The prefix of its idempotency keys. So a retry gets the same ids back. */
-  readonly key: string
   readonly fileName: string
   /** The items that it has put up, and that are not taken back yet. */
   readonly ids: readonly string[]
-  readonly existing: number
-  readonly refused: number
 }
 
 /** It outlasts a reload, so it can be undone the next day, too. */
 export const lastImport = signal<Import | undefined>(undefined)
 
-/** How many lines of the running import are done. */
-export const progress = signal(0)
+/** How far the running import is: `500 of 2,000 items`. */
+export const progress = signal('')
 
 const storeOf = (sellerId: number | undefined) => stored<Import>(`import of seller ${sellerId}`)
 
@@ -35,22 +33,17 @@ session.holder.subscribe(readLastImport)
 // Another window may import, too.
 addEventListener('storage', readLastImport)
 
-const unfinished = stored<{ readonly digest: string; readonly key: string }>('unfinished import')
+/** `newestSerial`: of the seller's items when the import began. */
+const unfinished = stored<{ readonly file: string; readonly newestSerial: number }>('open import')
 
-/** An import that was interrupted, even by a reload, goes on under the same key. */
-function keyFor(lines: readonly Line[]): string {
-  const digest = sha256(new TextEncoder().encode(JSON.stringify(lines))).join('')
-  const earlier = unfinished.read()
-  const key = earlier?.digest === digest ? earlier.key : newKey()
-  unfinished.write({ digest, key })
-  return key
-}
+const serialOf = (id: string): number => parseItemId(id)?.serial ?? 0
 
 /** For the seller who is logged in now, also if that changes before the work is done. */
 function forThisSeller() {
   const sellerId = session.holder.value?.id
   const isStillHere = (): boolean => session.holder.value?.id === sellerId
   return {
+    sellerId,
     call<Value>(work: () => Promise<Value>): Promise<Value> {
       return isStillHere() ? session.call(work) : Promise.reject(new Error('You have logged out.'))
     },
@@ -61,37 +54,67 @@ function forThisSeller() {
   }
 }
 
-export async function runImport(fileName: string, lines: readonly Line[]): Promise<Import> {
-  const { call, save } = forThisSeller()
-  const named = { key: keyFor(lines), fileName }
-  const ids: string[] = []
-  const counts = { existing: 0, invalid: 0 }
-  const soFar = (): Import => ({
-    ...named,
-    ids: [...ids],
-    existing: counts.existing,
-    refused: counts.invalid,
-  })
-  let batches = 0
-  progress.value = 0
-  async function createItems(items: readonly BatchItem[]): Promise<BatchResult[]> {
-    batches += 1
-    const idempotencyKey = `${named.key}-${batches}`
-    const results = await call(() => seller.createItems(items, { idempotencyKey }))
-    for (const result of results) {
-      if (result.status === 'created') ids.push(result.id)
-      else counts[result.status] += 1
-    }
-    progress.value += results.length
-    // Neither an import that adds nothing nor the first batches of a retry may shorten the undo.
-    const saved = lastImport.value?.key === named.key ? lastImport.value.ids.length : 1
-    if (ids.length >= saved) save(soFar())
-    return results
+export const loadOwnItems = (): Promise<OwnItem[]> => session.call(() => listOwnItems(seller))
+
+export type Prepared = {
+  readonly file: File
+  readonly catalogue: Catalogue
+  readonly own: readonly OwnItem[]
+  readonly plan: Plan
+  readonly update: boolean
+  readonly pictures: PictureFiles
+}
+
+export async function runImport(prepared: Prepared): Promise<Outcome> {
+  const { catalogue, own, plan, update, pictures } = prepared
+  const { call } = forThisSeller()
+  const remember = undoRecorder(prepared)
+  const run = new ImportRun(catalogue, plan)
+  const step = <Value>(work: () => Promise<Value>): Promise<Value> => {
+    progress.value = `${run.sent.toLocaleString()} of ${counted(run.total, 'item')}`
+    return call(work)
   }
-  await sendItems({ createItems }, lines, () => undefined)
+  const client: Pick<SellerClient, 'createItems' | 'editItems' | 'addPicture' | 'editItem'> = {
+    async createItems(items) {
+      const results = await step(() => seller.createItems(items))
+      remember(results.flatMap((result) => (result.status === 'invalid' ? [] : result.id)))
+      return results
+    },
+    editItems: (edits) => step(() => seller.editItems(edits)),
+    addPicture: (id, base64) => call(() => seller.addPicture(id, base64)),
+    editItem: (id, edit) => call(() => seller.editItem(id, edit)),
+  }
+  remember(plan.knownIds)
+  await run.send(client)
+  const galleries = plan.galleries.filter(({ sources }) => sources.some(pictures.has))
+  const onProgress = (done: number): void => {
+    progress.value = `the pictures of ${done} of ${counted(galleries.length, 'listing')}`
+  }
+  if (galleries.length > 0) {
+    await sendPictures(galleries, run, { client, load: pictures.load, own, update, onProgress })
+  }
   unfinished.write(undefined)
   news.items.value += 1
-  return soFar()
+  return run.outcome
+}
+
+/**
+ * Takes the ids of the file's items. Those that are newer than the import's first attempt are its
+ * own. So the undo is whole after an interruption, even if an answer was lost.
+ */
+function undoRecorder({ file, own }: Prepared): (ids: readonly string[]) => void {
+  const { sellerId, save } = forThisSeller()
+  const name = JSON.stringify([sellerId, file.name, file.size])
+  const earlier = unfinished.read()
+  const newestSerial =
+    earlier?.file === name ? earlier.newestSerial : serialOf(own.at(-1)?.id ?? '')
+  unfinished.write({ file: name, newestSerial })
+  const added = new Set<string>()
+  return (ids) => {
+    for (const id of ids) if (serialOf(id) > newestSerial) added.add(id)
+    // An import that adds nothing leaves the undo of the one before.
+    if (added.size > 0) save({ fileName: file.name, ids: [...added] })
+  }
 }
 
 /** Removes what this import has put up. Items that were there before it stay. */

@@ -1,24 +1,35 @@
-/** The import of a CSV file: drop it, see what is wrong with which line, put the rest up, undo it. */
+/** The page for import and export: drop a file, see what it would do, do it, undo it. */
 import { signal } from '@preact/signals'
 import { FileUp, Undo2 } from 'lucide-preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
-import { UnreadableFile } from '../../seller/import/csv.ts'
+import { FILE_BYTES_MAX } from '../../seller/import/read/catalogue.ts'
+import type { Outcome } from '../../seller/import/run.ts'
 import { newKey } from '../kit/client-runtime.ts'
-import { Badge, Button, Notice } from '../kit/components.tsx'
+import { Button, Notice } from '../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../kit/frame.tsx'
-import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
-import { amountText, categories, categoryName, moneyText } from '../kit/market.ts'
-import { counted, problemText, sentence } from '../kit/words.ts'
-import { type CheckedFile, checkFile } from './check-file.ts'
-import { lastImport, progress, runImport, undoImport } from './import-run.ts'
+import { useAction } from '../kit/loading.tsx'
+import { amountText, categories, categoryName } from '../kit/market.ts'
+import { counted, listed } from '../kit/words.ts'
+import { Export } from './export.tsx'
+import { Check } from './import-check.tsx'
+import { lastImport, undoImport } from './import-run.ts'
+import { Problems } from './import-summary.tsx'
+import { session } from './seller.ts'
+import './import.css'
 
 /** `key` tells a file from the same one when it is dropped again. */
 type Chosen = { readonly file: File; readonly key: string }
 
 const chosen = signal<Chosen | undefined>(undefined)
+/** Of the import that has just ended. */
+const ended = signal<Outcome | undefined>(undefined)
+session.holder.subscribe(() => {
+  ended.value = undefined
+})
 
 function choose(file: File | undefined): void {
+  ended.value = undefined
   chosen.value = file && { file, key: newKey() }
 }
 
@@ -35,202 +46,123 @@ export function useDroppedFiles(): void {
       choose(event.dataTransfer.files[0])
       route('/import')
     }
-    const ended = new AbortController()
-    for (const type of ['dragover', 'drop'] as const) addEventListener(type, listener, ended)
-    return () => ended.abort()
+    const left = new AbortController()
+    for (const type of ['dragover', 'drop'] as const) addEventListener(type, listener, left)
+    return () => left.abort()
   }, [route])
 }
 
 const example = `name,category,price,quantity,condition,keywords,sku
-Trail Shoe,2,${amountText(8990)},5,new,shoe trail,TS-42`
+Trail Shoe,${categoryName(categories.at(2) ?? 0)},${amountText(8990)},5,new,shoe trail,TS-42`
 
 export function ImportPage() {
-  const pick = (input: HTMLInputElement): void => {
-    choose(input.files?.[0])
-    input.value = ''
-  }
   return (
     <>
-      <Heading title="Import items" />
-      <LastImport />
+      <Heading title="Import and export" />
       {chosen.value ? (
-        <Check key={chosen.value.key} chosen={chosen.value} />
+        <ChosenFile key={`${chosen.value.key} ${session.holder.value?.id}`} of={chosen.value} />
       ) : (
         <>
-          <div class="empty drop">
-            <FileUp size={40} strokeWidth={1.5} />
-            <h2>Drop a CSV file here, or choose one</h2>
-            <p>It is checked first. Nothing is put up until you say so.</p>
-            <input
-              type="file"
-              accept=".csv,.tsv,.txt,text/csv"
-              aria-label="Choose a CSV file"
-              onChange={(event) => pick(event.currentTarget)}
-            />
-          </div>
-          <section class="card stack" aria-label="What the file looks like">
-            <h2>What the file looks like</h2>
-            <pre>
-              <code>{example}</code>
-            </pre>
-            <p>
-              The first line names the columns. Only name, category and price are needed. An item
-              that you have imported before stays as it is, so you can mend a file and drop it
-              again.
-            </p>
-            <Categories />
-          </section>
+          {ended.value && <Result {...ended.value} />}
+          <LastImport />
+          <FileChoice />
+          <Export />
         </>
       )}
     </>
   )
 }
 
-function Categories() {
-  const named = categories.map((number) => `${number} ${categoryName(number)}`)
-  return <p class="muted">Categories are numbers: {named.join(', ')}.</p>
+function FileChoice() {
+  const pick = (input: HTMLInputElement): void => {
+    choose(input.files?.[0])
+    input.value = ''
+  }
+  return (
+    <>
+      <div class="empty drop">
+        <FileUp size={40} strokeWidth={1.5} />
+        <h2>Drop your catalogue here, or choose a file</h2>
+        <p>It is checked first. Nothing changes until you say so.</p>
+        <input
+          type="file"
+          accept=".csv,.tsv,.txt,.xlsx,text/csv"
+          aria-label="Choose a catalogue file"
+          onChange={(event) => pick(event.currentTarget)}
+        />
+      </div>
+      <section class="card stack" aria-label="What the file looks like">
+        <h2>What the file looks like</h2>
+        <p>
+          The export of Shopify, WooCommerce, Etsy, eBay or another platform, just as it is. Or a
+          table of your own with at least a name and a price, in CSV or xlsx, of up to{' '}
+          {FILE_BYTES_MAX / 2 ** 20} MiB:
+        </p>
+        <pre>
+          <code>{example}</code>
+        </pre>
+        <p>Nothing is put up twice, so you can mend a file and drop it again.</p>
+        <p class="muted">The categories are {listed(categories.map(categoryName))}.</p>
+      </section>
+    </>
+  )
+}
+
+function ChosenFile({ of }: { readonly of: Chosen }) {
+  const end = (outcome: Outcome): void => {
+    if (chosen.value !== of) return
+    chosen.value = undefined
+    ended.value = outcome
+  }
+  return (
+    <section class="card stack import" aria-label="The check of the file">
+      <div class="row spread">
+        <h2>
+          <bdi>{of.file.name}</bdi>
+        </h2>
+        <Button onClick={() => choose(undefined)}>Choose another file</Button>
+      </div>
+      <Check file={of.file} onDone={end} />
+    </section>
+  )
+}
+
+function Result({ created, existing, updated, invalid, problems, pictures }: Outcome) {
+  return (
+    <>
+      <Notice tone="good">
+        {counted(created, 'item')} put up.
+        {existing > 0 && ` You had ${existing.toLocaleString()} already.`}
+        {updated > 0 && ` ${counted(updated, 'item')} updated.`}
+        {pictures && ` ${counted(pictures.added, 'picture')} added.`}
+        {invalid > 0 && ` ${counted(invalid, 'line')} left out.`} <a href="/">See your items.</a>
+      </Notice>
+      <Problems problems={[...problems, ...(pictures?.problems ?? [])]} />
+    </>
+  )
 }
 
 function LastImport() {
   const { isBusy, run } = useAction(toastProblem)
   const last = lastImport.value
-  if (last === undefined || chosen.value !== undefined) return null
+  if (last === undefined) return null
   const undo = () =>
     run(async () => {
       await undoImport(last)
+      ended.value = undefined
       toast(`The import is undone: ${counted(last.ids.length, 'item')} removed.`)
     })
   return (
     <Notice
-      tone="good"
+      tone="plain"
       action={
         <Button icon={Undo2} isBusy={isBusy} onClick={undo}>
           Undo
         </Button>
       }
     >
-      <bdi>{last.fileName}</bdi> has put up {counted(last.ids.length, 'item')}.
-      {last.existing > 0 && ` ${counted(last.existing, 'line')} had been imported before.`}
-      {last.refused > 0 && ` The server has refused ${counted(last.refused, 'line')}.`}{' '}
-      <a href="/">See your items.</a>
+      Undo removes the {counted(last.ids.length, 'item')} that <bdi>{last.fileName}</bdi> has put
+      up.
     </Notice>
-  )
-}
-
-function Check({ chosen: { file, key } }: { readonly chosen: Chosen }) {
-  const [skipsColumns, setSkipsColumns] = useState(false)
-  const checked = useLoad(String(skipsColumns), () => checkFile(file, skipsColumns))
-  const { error } = checked
-  const canSkip = error instanceof UnreadableFile && error.hasOtherColumns
-  return (
-    <section class="card stack" aria-label="The check of the file">
-      <div class="row spread">
-        <h2>
-          <bdi>{file.name}</bdi>
-        </h2>
-        <Button onClick={() => choose(undefined)}>Choose another file</Button>
-      </div>
-      {error === undefined ? (
-        <Loaded from={checked}>
-          {(result) => <Findings {...result} fileName={file.name} chosenKey={key} />}
-        </Loaded>
-      ) : (
-        <Notice
-          tone="bad"
-          action={
-            canSkip && (
-              <Button onClick={() => setSkipsColumns(true)}>Ignore the other columns</Button>
-            )
-          }
-        >
-          {problemText(error)}
-        </Notice>
-      )}
-    </section>
-  )
-}
-
-/** Of each kind. A browser cannot show a hundred thousand rows. */
-const rowsShownMax = 200
-
-function Findings({
-  lines,
-  problems,
-  fileName,
-  chosenKey: key,
-}: CheckedFile & Record<'fileName' | 'chosenKey', string>) {
-  const { isBusy, error, run } = useAction()
-  const wrong = new Set(problems.map(({ line }) => line)).size
-  const putUp = () =>
-    run(async () => {
-      const { ids, existing, refused } = await runImport(fileName, lines)
-      if (ids.length === 0)
-        toast(`Nothing was added: ${existing} imported before, ${refused} refused.`, 'plain')
-      if (chosen.value?.key === key) choose(undefined)
-    })
-  return (
-    <>
-      <div class="row spread">
-        <p role="status">
-          {counted(lines.length, 'line')} can be put up.
-          {wrong > 0 && ` ${counted(wrong, 'line')} will be left out.`}
-        </p>
-        <Button look="primary" isBusy={isBusy} isOff={lines.length === 0} onClick={putUp}>
-          {isBusy
-            ? `${progress.value} of ${lines.length}`
-            : error
-              ? 'Go on'
-              : `Put up ${counted(lines.length, 'item')}`}
-        </Button>
-      </div>
-      {error !== undefined && (
-        <Notice tone="bad">
-          Stopped after {counted(progress.value, 'line')}. {problemText(error)}
-        </Notice>
-      )}
-      {wrong > 0 && <Categories />}
-      <table>
-        <thead>
-          <tr>
-            <th>Line</th>
-            <th>Check</th>
-            <th>What was found</th>
-          </tr>
-        </thead>
-        <tbody>
-          {problems.slice(0, rowsShownMax).map(({ line, message }) => (
-            <tr key={`${line} ${message}`}>
-              <td>{line}</td>
-              <td>
-                <Badge tone="bad">Wrong</Badge>
-              </td>
-              <td>
-                <bdi>
-                  {sentence(/^(has|is|describes) /.test(message) ? `It ${message}` : message)}
-                </bdi>
-              </td>
-            </tr>
-          ))}
-          {lines.slice(0, rowsShownMax).map(({ line, item }) => (
-            <tr key={line}>
-              <td>{line}</td>
-              <td>
-                <Badge tone="good">Fine</Badge>
-              </td>
-              <td>
-                <bdi>{item.name}</bdi>{' '}
-                <span class="muted">
-                  · {counted(item.quantity, 'unit')} at {moneyText(item.price)} ·{' '}
-                  {categoryName(item.category)}
-                </span>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      {Math.max(lines.length, problems.length) > rowsShownMax && (
-        <p class="muted">All lines are checked. The first {rowsShownMax} of each kind are shown.</p>
-      )}
-    </>
   )
 }

@@ -5,6 +5,7 @@ import { hasBrowser, Windows } from './browser.ts'
 import { clusterPageTests } from './cluster-page.ts'
 import { deskTests } from './desk.ts'
 import { failoverTests } from './failover.ts'
+import { importTests } from './import.ts'
 import { listingTests } from './listings.ts'
 import { loadingTests } from './loading.ts'
 import { shopTests } from './shop.ts'
@@ -37,6 +38,7 @@ describe.skipIf(!hasBrowser)('in a browser', () => {
   describe('the shop', () => shopTests(visit))
   describe('the desk', () => deskTests(visit))
   describe('listings', () => listingTests(visit))
+  describe('the import', () => importTests(visit))
   describe('a first load', () => loadingTests(visit))
   describe('when servers fail', () => failoverTests(visit))
   describe('the cluster page', () => clusterPageTests(visit))

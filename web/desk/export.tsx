@@ -1,0 +1,39 @@
+/** Downloads all items of the seller, as the file that `./agora seller export` writes. */
+import { Download } from 'lucide-preact'
+import { exportParts } from '../../seller/import/export.ts'
+import { Button } from '../kit/components.tsx'
+import { toast, toastProblem } from '../kit/frame.tsx'
+import { useAction } from '../kit/loading.tsx'
+import { serverInUse, settings } from '../kit/market.ts'
+import { counted } from '../kit/words.ts'
+import { loadOwnItems } from './import-run.ts'
+
+/** A browser may ask where to save the file before it reads it. */
+const keptForMs = 10 * 60_000
+
+async function download(): Promise<void> {
+  const own = await loadOwnItems()
+  const parts = exportParts(own, { ...settings, server: serverInUse.value })
+  const href = URL.createObjectURL(new Blob([...parts], { type: 'text/csv' }))
+  Object.assign(document.createElement('a'), { href, download: 'items.csv' }).click()
+  setTimeout(() => URL.revokeObjectURL(href), keptForMs)
+  toast(`items.csv has ${counted(own.length, 'item')}.`)
+}
+
+export function Export() {
+  const { isBusy, run } = useAction(toastProblem)
+  return (
+    <section class="card stack" aria-label="Export">
+      <div class="row spread">
+        <h2>Export</h2>
+        <Button icon={Download} isBusy={isBusy} onClick={() => run(download)}>
+          Download my items
+        </Button>
+      </div>
+      <p>
+        A CSV file with all your items. Change prices, stock or texts in a spreadsheet, and drop the
+        file here again.
+      </p>
+    </section>
+  )
+}
