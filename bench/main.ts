@@ -15,6 +15,7 @@ import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
 import { consortiumBench } from './consortium/command.ts'
 import { raftBench } from './raft.ts'
 import { describeMachine, formatRuns } from './report.ts'
+import { catalogueBench } from './search/catalogue.ts'
 import { searchBench } from './search/command.ts'
 import { spikeBench } from './spike/command.ts'
 import { storesBench } from './stores/command.ts'
@@ -71,6 +72,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(broadcastBench())
     .addCommand(datagramsBench())
     .addCommand(searchBench())
+    .addCommand(catalogueBench())
   await program.parseAsync([...words], { from: 'user' })
   return Number(process.exitCode ?? 0)
 }

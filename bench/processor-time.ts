@@ -118,6 +118,12 @@ export function readMemoryMiB(processes: readonly Counted[]): number {
   return pidsOf(processes).reduce((sum, pid) => sum + kibibytes(pid), 0) / 1_024
 }
 
+/** The resident set size of one process: now, and the highest since it started. */
+export function readResidentMiB(pid: number): { readonly now: number; readonly peak: number } {
+  const mebibytes = (pattern: RegExp) => numberIn(`/proc/${pid}/status`, pattern) / 1_024
+  return { now: mebibytes(/^VmRSS:\s+(\d+)/m), peak: mebibytes(/^VmHWM:\s+(\d+)/m) }
+}
+
 function numberIn(path: string, pattern: RegExp): number {
   try {
     return Number(pattern.exec(readFileSync(path, 'utf8'))?.[1] ?? 0)

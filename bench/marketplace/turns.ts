@@ -25,10 +25,10 @@ export type MarketplaceFlags = {
 }
 
 /** `cluster`: only if it has to make way for others. */
-type Side = { readonly name: string; readonly target: Target; readonly cluster?: NewCluster }
+export type Side = { readonly name: string; readonly target: Target; readonly cluster?: NewCluster }
 
 /** A cluster uses ports up to 90 above its first, and from 1,080 to 1,200 above. Five fit in between. */
-const portsApart = 200
+export const portsApart = 200
 const sidesMax = 5
 /** Before each run. */
 const settleMs = 1_000
@@ -83,7 +83,7 @@ type Load = Omit<MarketplaceFlags, 'mix' | 'clients'> & {
   readonly clients: number
 }
 
-async function measureLoad(
+export async function measureLoad(
   sides: readonly Side[],
   options: Load,
   signal: AbortSignal,

@@ -42,6 +42,42 @@ export const drawWord = {
   },
 }
 
+const fillers = words(`the and a with of for is to in it your this from that are on you or has our
+  made can each size easy fits use quality design care perfect every comes all keeps`)
+const units = words('cm mm g kg ml l W V GB')
+const proseWords = 100_000
+let vocabulary: readonly string[] | undefined
+
+/** The most frequent first. The words of names are spread among the first thousand. */
+function vocabularyOfProse(): string[] {
+  const random = seededRandom(0)
+  const named = things.flatMap((thing, n) => [thing, looks[n] ?? [], traits[n] ?? []].flat())
+  const others = Array.from({ length: proseWords }, (_, rank) => {
+    const invented = Array.from({ length: random.integer(2, 4) }, () => pick(syllables, random))
+    return (rank % 7 === 0 ? named[rank / 7] : undefined) ?? invented.join('')
+  })
+  return [...fillers, ...others]
+}
+
+/** Sentences of `length` characters in all, from 100,000 words, with brands and measures. */
+export function generatedDescription(number: number, length: number): string {
+  vocabulary ??= vocabularyOfProse()
+  const random = seededRandom(-1 - number)
+  const common = drawFrom(vocabulary)
+  const word = (): string => {
+    const kind = random.next()
+    if (kind < 0.02) return `${random.integer(1, 500)} ${pick(units, random)}`
+    if (kind < 0.04) return drawWord.brand(random)
+    return kind < 0.05 ? `${common(random)}-${common(random)}` : common(random)
+  }
+  let text = ''
+  while (text.length < length) {
+    const sentence = Array.from({ length: random.integer(6, 16) }, word).join(' ')
+    text += `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}. `
+  }
+  return `${text.slice(0, length - 1)}.`
+}
+
 export function generatedItem(number: number, currency: string): ItemRequest {
   const random = seededRandom(number)
   const { brand, look, thing, trait } = drawWord
