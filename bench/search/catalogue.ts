@@ -126,7 +126,9 @@ function searchFigures(runs: readonly Run[]): Figures {
   return {
     'searches per second': runs.map(({ summary }) => summary.callsPerSecond),
     'processor time per search, ms': perSearch(({ processorUse }) => totalMs(processorUse)),
-    'of that in the products replicas, ms': perSearch((run) => run.processorUse.get('products') ?? 0),
+    'of that in the products replicas, ms': perSearch(
+      (run) => run.processorUse.get('products') ?? 0,
+    ),
   }
 }
 
