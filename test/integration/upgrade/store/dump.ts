@@ -51,7 +51,7 @@ const tablesSql = `
             ORDER BY 1), '') AS "createSql"
   FROM pg_class t
   WHERE t.relkind = 'r' AND (t.relnamespace = 'state'::regnamespace
-    OR t.oid::regclass::text IN ('replica.position', 'replica.version', 'replica.meta'))
+    OR (t.relnamespace = 'replica'::regnamespace AND t.relname IN ('position', 'version', 'meta')))
   ORDER BY t.relnamespace::regnamespace::text, t.relname`
 
 export async function dumpReplica(dataDir: string, group: Group): Promise<Dump> {
