@@ -7,6 +7,7 @@ import { startCluster, type TestCluster } from './cluster.ts'
 import { differences } from './databases.ts'
 import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
+import { findingRules } from './rules/finding.ts'
 import { itemRules, searchRules } from './rules/items.ts'
 import { editRules, listingRules } from './rules/listings.ts'
 import { pictureRules, shelfRules } from './rules/pictures.ts'
@@ -37,6 +38,7 @@ describe('a listing', () => listingRules(here))
 describe('pictures', () => pictureRules(here))
 describe('what is on the shelves', () => shelfRules(here))
 describe('search', () => searchRules(here))
+describe('finding things', () => findingRules(here))
 describe('the cart', () => cartRules(here))
 describe('a purchase', () => purchaseRules(here))
 describe('a repeated request', () => repeatRules(here))

@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Street } from '../../../bench/stores/street.ts'
 import type { BuyerClient } from '../../../buyer/api.ts'
+import type { SearchQuery } from '../../../buyer/bodies.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import { createProductsFeed, follow } from '../../../db-products/api.ts'
 import { parseMember } from '../../../common/host-port.ts'
@@ -22,6 +23,7 @@ import {
   png,
   readLedger,
   uniqueName,
+  usd,
 } from '../people.ts'
 
 const environment = {
@@ -100,6 +102,22 @@ it('a search has the items of all groups in one order, each once, on pages of an
   expect(all.slice(0, 2).sort()).toEqual(strong.sort())
   expect(all.slice(2).sort()).toEqual(weak.sort())
   for (const limit of [1, 2, 5]) expect(await found(limit)).toEqual(all)
+})
+
+it('an order by price, and a listing shown once, hold across groups [H3, Q12, Q14]', async () => {
+  const name = uniqueName('w').slice(2, 10)
+  for (const [n, amount] of [300, 200, 100, 400].entries()) {
+    const variant = { name, handle: name, options: [{ name: 'Size', value: `${n}` }] }
+    await sellers[n % 2]?.createItem({ ...lamp, ...variant, price: usd(amount) })
+  }
+  const buyer = await newBuyer(cluster.report)
+  const prices = async (query: SearchQuery) => {
+    const first = await buyer.search({ ...query, keywords: [name], limit: 1 })
+    return (await allPages<ItemBody>(first, buyer.nextPage)).map(({ price }) => price.amount)
+  }
+  expect(await prices({ sort: 'priceAsc' })).toEqual([100, 200, 300, 400])
+  expect(await prices({ sort: 'oldest' })).toEqual([300, 200, 100, 400])
+  expect(await prices({ sort: 'priceDesc', variants: 'grouped' })).toEqual([400, 300])
 })
 
 it('a word that only one group has is not taken for a slip by the other [H3]', async () => {
