@@ -138,8 +138,8 @@ const description = `A marketplace that keeps selling when machines die.
 - Lists come in pages: follow \`next\` until it is null.
 - Amounts of money are integers in the smallest unit of the currency.
 - Errors are problem documents (RFC 9457). Programs should act on their \`code\`.
-- Bodies are JSON of at most 8 KiB, unless an operation says otherwise. Unknown fields are refused.
-  A field that is null counts as left out.`
+- Bodies are JSON of at most 8 KiB, or 128 KiB for items, unless an operation says otherwise.
+  Unknown fields are refused. A field that is null counts as left out.`
 
 /** The HTTP application of a server, with the documentation of its operations. */
 export function createShopApp(options: ShopAppOptions, addOperations: (api: Api) => void) {
