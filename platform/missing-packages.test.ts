@@ -14,7 +14,10 @@ const program = `
       return find(name, ...more)
     } catch (error) {
       // Newer Nodes look for it when they import pg. See point 5 of docs/security.md for a public site.
-      if (!/^[./]|^pg-native$/.test(name)) missing.push(name)
+      const isExpected = /^[./]|^pg-native$/.test(name)
+      // The package is there, so Node looks no further.
+      const lacksExport = error.code === 'ERR_PACKAGE_PATH_NOT_EXPORTED'
+      if (!isExpected && !lacksExport) missing.push(name)
       throw error
     }
   }
