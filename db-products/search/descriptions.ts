@@ -3,13 +3,11 @@
  * the vocabulary, so a term costs 2 bytes, and 12 more if no other item of its segment has it.
  */
 import { hashOf, inDescription } from './postings.ts'
+import { TermShare } from './term-share.ts'
 import { isSmallWord, termsOfText } from './terms.ts'
 
 /** 10,000 characters of English have about 700 different words. */
 const termsMax = 1_000
-/** Once a seller's descriptions have so many terms in all, further ones get `termsBeyondShare`. */
-const sellerShare = 5_000_000
-const termsBeyondShare = 100
 
 /** Most words need no folding: a to z, perhaps with punctuation at the end. */
 const plainWord = /^[A-Za-z]{1,64}(?=[.,;:!?)]*$)/
@@ -18,16 +16,11 @@ const rememberedLengthMax = 12
 const rememberedMax = 20_000
 
 export class Descriptions {
-  readonly #sellerShare: number
-  readonly #termsBySeller = new Map<number, number>()
+  readonly #share = new TermShare()
   /** Folding is slow, and in any language most words are frequent ones. */
   readonly #remembered = new Map<string, readonly number[]>()
   /** The variants of a listing usually come one after the other. */
   #latest = { text: '', hashes: [] as readonly number[] }
-
-  constructor(share = sellerShare) {
-    this.#sellerShare = share
-  }
 
   /**
    * What the index takes of a description. `besides`: the hashes of the name and the keywords, which
@@ -38,13 +31,9 @@ export class Descriptions {
     item: { sellerId: number; besides: readonly number[]; replaced: number },
   ): number[] {
     if (text !== this.#latest.text) this.#latest = { text, hashes: this.#hashesOf(text) }
-    const used = (this.#termsBySeller.get(item.sellerId) ?? 0) - item.replaced
     const named = new Set(text === '' ? [] : item.besides)
-    const taken = this.#latest.hashes
-      .filter((hash) => !named.has(hash))
-      .slice(0, used < this.#sellerShare ? termsMax : termsBeyondShare)
-    this.#termsBySeller.set(item.sellerId, used + taken.length)
-    return taken.map(inDescription)
+    const terms = this.#latest.hashes.filter((hash) => !named.has(hash)).slice(0, termsMax)
+    return this.#share.take(terms, item.sellerId, item.replaced).map(inDescription)
   }
 
   /** Each once, in the order of the text. */

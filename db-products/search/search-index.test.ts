@@ -4,6 +4,7 @@ import { segmentItems } from './postings.ts'
 import { type Rank, type Sort, serialOf } from './ranking.ts'
 import { type Query, SearchIndex } from './search-index.ts'
 import type { Filters, IndexedItem } from './segment.ts'
+import { TermShare } from './term-share.ts'
 import { termsAskedFor } from './terms.ts'
 
 const plain: IndexedItem = {
@@ -116,6 +117,19 @@ describe('in a large catalogue that has been edited', () => {
       }
     },
   )
+})
+
+it('beyond their share, the items of one seller get only their first terms [Q3]', () => {
+  const index = new SearchIndex({ namesShare: new TermShare(200) })
+  const name = Array.from({ length: 150 }, (_, n) => String.fromCodePoint(0x4e00 + n)).join(' ')
+  for (const [n, seller_id] of [1, 1, 1, 2].entries()) {
+    index.add({ ...plain, serial: n + 1, name, seller_id })
+  }
+  const having = (term = '') => index.find([term], firstPage).ranks.map(serialOf)
+  expect([having(name.at(0)), having(name.at(-1))]).toEqual([
+    [4, 3, 2, 1],
+    [4, 2, 1],
+  ])
 })
 
 describe('ranks', () => {

@@ -12,6 +12,7 @@ import { hashOf } from './postings.ts'
 import { compare, highestIn, Page, type Paging, type Rank } from './ranking.ts'
 import { type Candidate, scoreItems, scoreOf } from './scoring.ts'
 import { type Filters, type IndexedItem, noListing, Segment } from './segment.ts'
+import { TermShare } from './term-share.ts'
 import { termsOfItem, wordsOfItem } from './terms.ts'
 import { Variants } from './variants.ts'
 import { Vocabulary } from './vocabulary.ts'
@@ -43,6 +44,7 @@ export class SearchIndex {
   readonly #segments: Segment[] = []
   readonly #vocabulary = new Vocabulary()
   readonly #descriptions = new Descriptions()
+  readonly #namesShare: TermShare
   readonly #slotStart: number
   readonly #placesMax: number
   readonly variants = new Variants((serial) => this.#segmentOf(serial))
@@ -53,7 +55,8 @@ export class SearchIndex {
    * `slotStart`: serials begin after it. `placesMax`: how many places one search may read. A
    * million take some milliseconds.
    */
-  constructor({ slotStart = 0, placesMax = 1_000_000 } = {}) {
+  constructor({ slotStart = 0, placesMax = 1_000_000, namesShare = new TermShare() } = {}) {
+    this.#namesShare = namesShare
     this.lastSerial = slotStart
     this.#slotStart = slotStart
     this.#placesMax = placesMax
@@ -85,7 +88,9 @@ export class SearchIndex {
 
   #setTerms(segment: Segment, place: number, item: IndexedItem): void {
     const { name, keywords, details, seller_id: sellerId } = item
-    const named = termsOfItem(name, keywords).map(hashOf)
+    const terms = termsOfItem(name, keywords).map(hashOf)
+    const named = this.#namesShare.take(terms, sellerId, segment.namedBy[place] as number)
+    segment.namedBy[place] = named.length
     const replaced = segment.describedBy[place] as number
     const text = details?.description ?? ''
     const described = this.#descriptions.take(text, { sellerId, besides: named, replaced })

@@ -48,7 +48,8 @@ export class Segment {
   readonly bounds = { votesMax: 0, priceMin: Number.MAX_SAFE_INTEGER, priceMax: 0 }
   /** A hash of everything that an item's terms come from, to notice an edit. */
   readonly textHashes = new Float64Array(segmentItems)
-  /** How many terms of its description are in the index. */
+  /** How many terms of its name and keywords are in the index, and how many of its description. */
+  readonly namedBy = new Uint16Array(segmentItems)
   readonly describedBy = new Uint16Array(segmentItems)
   readonly #categories = new Uint8Array(segmentItems)
   readonly #areNew = new Uint8Array(segmentItems)
