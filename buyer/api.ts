@@ -55,9 +55,9 @@ export type BuyerClient = AccountClient<BuyerBody> & {
   search(
     query?: SearchQuery,
   ): Promise<PageBody<FoundItemBody> & { readonly partial?: true; readonly incomplete?: true }>
-  /** What has sold most lately. */
   /** Those that have a name. */
   categories(): Promise<readonly CategoryBody[]>
+  /** What has sold most lately. */
   bestsellers(query?: PageQuery): Promise<readonly ItemBody[]>
   /** Up to three other items that most buyers have bought with these. */
   boughtTogether(itemIds: readonly string[]): Promise<readonly ItemBody[]>

@@ -106,10 +106,9 @@ function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       const found = await browse(sessions, { request, deadline }, (accountId) =>
         groups.products.search({ ...asked, context: { address, accountId } }, { deadline }),
       )
-      // Older replicas ignore these three, and would answer another question.
-      if (!found.counts && (asked.sort !== 'BEST' || asked.grouped || 'sellerId' in asked)) {
-        const message =
-          'Sorting, grouping and searching by seller need an upgrade that is under way'
+      // Older replicas ignore these two, and would answer another question. They have no listings.
+      if (!found.counts && (asked.sort !== 'BEST' || 'sellerId' in asked)) {
+        const message = 'Sorting and searching by seller need an upgrade that is under way'
         throw new AppError('UNAVAILABLE', { message })
       }
       const page = pageBody(request, found.items.map(foundItemBody), found.nextCursor)

@@ -61,11 +61,14 @@ function errorFromTransport(error: ServiceError): AppError {
       })
     case status.RESOURCE_EXHAUSTED:
       return new AppError('BODY_TOO_LARGE', { ...options, definite: false })
-    default:
-      return new AppError('INTERNAL', {
-        ...options,
-        definite: error.code === status.UNIMPLEMENTED,
+    case status.UNIMPLEMENTED:
+      return new AppError('UNAVAILABLE', {
+        message: `a replica has to be upgraded first: ${error.details}`,
+        definite: true,
+        cause: error,
       })
+    default:
+      return new AppError('INTERNAL', { ...options, definite: false })
   }
 }
 
