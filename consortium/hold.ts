@@ -5,7 +5,6 @@
 import type { z } from 'zod'
 import { AppError } from '../common/errors.ts'
 import type { HoldRefusal } from '../common/trades.ts'
-import { nameHashOf } from '../db-products/api.ts'
 import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
 import { holdAnswer } from './messages.ts'
 
@@ -20,8 +19,8 @@ export type Hold = {
     readonly itemId: string
     /** The id that our buyer knows. */
     readonly copyId: string
-    /** The one that our buyer knows. The partner refuses if it has renamed the item since. */
-    readonly name: string
+    /** Of the name and the condition that our buyer knows. The partner refuses other ones. */
+    readonly wordsHash?: string | undefined
     readonly quantity: number
     readonly ceiling: number
   }[]
@@ -35,10 +34,7 @@ export type Hold = {
 export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<string, number>> {
   const { name: partner } = link.partner
   const { purchaseId, month } = hold
-  const lines = hold.lines.map(({ copyId: _, name, ...line }) => ({
-    ...line,
-    nameHash: nameHashOf(name),
-  }))
+  const lines = hold.lines.map(({ copyId: _, ...line }) => line)
   const body = { month, currency: home.currency, lines }
   const { reply, evidence } = await link
     .call({

@@ -27,7 +27,7 @@ export {
 export { fitsVersion9 } from './commands/items.ts'
 export type { Books } from './consortium/books.ts'
 export { type CommandOf, type OfferChange, tradeShapes } from './consortium/commands.ts'
-export { nameHashOf, olderOfferOf } from './consortium/older-offer.ts'
+export { olderOfferOf } from './consortium/older-offer.ts'
 export type { CatalogueRow, DueRefund, TradeKey } from './consortium/tables.ts'
 export { deliveredOf, type Trade } from './consortium/trades.ts'
 export type { ShownClient, ShownItem, ShownOrder } from './feed.ts'

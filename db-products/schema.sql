@@ -55,7 +55,8 @@ CREATE TABLE IF NOT EXISTS state.skus (
 );
 
 -- The items that a seller has put under one handle. What they share is in each of their rows, so
--- that search, the feed and partners need no join.
+-- that search, the feed and partners need no join. Copies of a partner's listing are those of
+-- seller 0, under the handle 'partner/id'.
 CREATE TABLE IF NOT EXISTS state.listings (
   seller_id bigint NOT NULL,
   handle    text COLLATE "C" NOT NULL,

@@ -187,6 +187,8 @@ export type ReservationLine = {
   readonly price: number
   /** For the item of a partner. Then the partner holds the units, and decides the price. */
   readonly origin?: Origin
+  /** Of the copy's name and condition, which the partner checks. Copies of version 9 have none. */
+  readonly wordsHash?: string
 }
 
 export type ReservationRow = {

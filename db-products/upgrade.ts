@@ -160,7 +160,7 @@ function inVersion9(command: ProductsCommand): ProductsCommand | undefined {
     }
     // The new fields of a reservation or a hold only matter for renamed items, and there are none.
     case 'holdUnits':
-      return { ...command, lines: command.lines.map(({ nameHash: _, ...line }) => line) }
+      return { ...command, lines: command.lines.map(({ wordsHash: _, ...line }) => line) }
     default:
       return command
   }

@@ -123,15 +123,18 @@ export function reservationReply(
 ): ReservationReply__Output {
   return {
     state: state.toUpperCase() as Uppercase<ReservationRow['state']>,
-    lines: lines.map(({ category, serial, sellerId, name, quantity, price, origin }) => ({
-      itemId: itemId(category, serial),
-      sellerId,
-      name,
-      quantity,
-      price: { amount: price, currency },
-      soldBy: origin?.partner ?? '',
-      idAtPartner: origin?.itemId ?? '',
-    })),
+    lines: lines.map(
+      ({ category, serial, sellerId, name, quantity, price, origin, wordsHash }) => ({
+        itemId: itemId(category, serial),
+        sellerId,
+        name,
+        quantity,
+        price: { amount: price, currency },
+        soldBy: origin?.partner ?? '',
+        idAtPartner: origin?.itemId ?? '',
+        wordsHash: wordsHash ?? '',
+      }),
+    ),
     month,
     replayed,
   }

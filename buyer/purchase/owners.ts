@@ -145,7 +145,7 @@ async function heldByPartners(
       return {
         itemId: line.idAtPartner,
         copyId,
-        name: line.name,
+        wordsHash: line.wordsHash || undefined,
         quantity,
         ceiling: ceiling.amount,
       }

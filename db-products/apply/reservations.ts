@@ -15,6 +15,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { Confirm, Release, Reserve, ReserveLine } from '../commands/command.ts'
 import { endTrades, openTrades } from '../consortium/buying.ts'
+import { wordsHashOf } from '../consortium/words-hash.ts'
 import { placeOrders } from '../stores/orders.ts'
 import { withMoreForSale } from '../stores/units.ts'
 import {
@@ -140,6 +141,7 @@ export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
     quantity,
     price: item.price,
     ...(item.origin && { origin: item.origin }),
+    ...(item.origin && item.details && { wordsHash: wordsHashOf(item) }),
   }
 }
 

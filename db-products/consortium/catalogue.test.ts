@@ -61,9 +61,15 @@ it('edits change a copy, count as renames, and take no more room', async () => {
 })
 
 it('copies cannot grow beyond the room that a partner is given', async () => {
-  const { whole, copies } = follow()
+  const { tables, whole, copies } = follow()
   for (const id of ['3-1', '3-2']) await whole(id)
   for (const id of ['3-1', '3-2']) await whole(id, { details: { description: 'x'.repeat(9_000) } })
+  expect(copies()).toEqual(['3 Camera 900', '3 Camera 900'])
+  expect(tables.all(items).map(({ details }) => details?.description?.length)).toEqual([
+    9_000,
+    undefined,
+  ])
+  await whole('3-2', { name: 'x'.repeat(200) })
   expect(copies()).toEqual(['3 Camera 900', '0 Camera 900'])
 })
 

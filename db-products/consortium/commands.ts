@@ -67,7 +67,7 @@ export const tradeShapes = {
       itemId,
       quantity: field.lineQuantity,
       ceiling: price,
-      nameHash: ascii(16).optional(),
+      wordsHash: ascii(16).optional(),
     }),
   )
     .refine((lines) => lines.length > 0, 'must not be empty')

@@ -36,12 +36,15 @@ export async function takeChange(change: OfferChange, taking: Taking): Promise<v
   const row = await tables.get(offers, { partner: catalogue.partner, item_id: change.itemId })
   const copy = row && (await tables.get(items, copyKeyOf(row)))
   if (offered && row && copy && (editsCopies || wordsOf(offered) === wordsOf(copy))) {
-    const growth = sizeOf({ ...offered, name: nameOf(offered) }) - sizeOf(copy)
-    // At the limit, a copy that would grow is withdrawn like one that would be new.
-    const fits = !editsCopies || growth <= 0 || catalogue.copies < copiesMax
-    if (!fits) return await withdraw(row, catalogue, tables)
-    if (editsCopies) catalogue.copies += growth
-    const edited = await withOffer(copy, offered, taking)
+    const growthWith = (one: OfferedItem): number =>
+      editsCopies ? sizeOf({ ...one, name: nameOf(one) }) - sizeOf(copy) : 0
+    // At the limit, a copy must not grow. It goes without details and new keywords, or is withdrawn.
+    const taken = [offered, { ...offered, keywords: [...copy.keywords], details: {} }].find(
+      (one) => catalogue.copies < copiesMax || growthWith(one) <= 0,
+    )
+    if (taken === undefined) return await withdraw(row, catalogue, tables)
+    catalogue.copies += growthWith(taken)
+    const edited = await withOffer(copy, taken, taking)
     tables.put(items, { ...edited, version: copy.version + 1 })
     return countChange(row, catalogue.load, catalogue, tables)
   }

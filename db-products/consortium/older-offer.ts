@@ -3,7 +3,7 @@
  * characters. It cannot edit a copy: other words make a new one, which counts towards its limit for
  * good. So it gets the first words of an item, and at most once other ones.
  */
-import { createHash } from 'node:crypto'
+import { type Option, optionsText } from '../../common/listings.ts'
 import type { ItemRow, OlderOffer } from '../tables.ts'
 
 export type Words = Pick<ItemRow, 'name' | 'keywords' | 'condition'>
@@ -24,22 +24,28 @@ export function nextOlderOffer(item: ItemRow, words: Words): OlderOffer {
 
 /**
  * Undefined: it is not for sale there, because buyers would take it for something else. That is so
- * if it has another condition than they are told, or has lost more than half of the name's words.
+ * if it has another condition, other options or other numbers than they are told, or has lost more
+ * than half of the name's words.
  */
-export function olderOfferOf(now: Words, told: Words = fitted(now)): Words | undefined {
-  const present = new Set(wordsIn(now.name))
-  const known = wordsIn(told.name)
-  const kept = known.filter((word) => present.has(word))
-  return now.condition === told.condition && 2 * kept.length >= known.length ? told : undefined
+export function olderOfferOf(
+  now: Words & { readonly options?: readonly Option[] | undefined },
+  told: Words = fitted(now),
+): Words | undefined {
+  const [present, known] = [wordsIn(now.name), wordsIn(told.name)]
+  const kept = known.filter((word) => present.includes(word))
+  const isSameThing =
+    now.condition === told.condition &&
+    (!now.options?.length || told.name.endsWith(`, ${optionsText(now.options)}`)) &&
+    numbersAmong(present) === numbersAmong(known) &&
+    2 * kept.length >= known.length
+  return isSameThing ? told : undefined
 }
+
+const numbersAmong = (words: readonly string[]): string =>
+  words.filter((word) => /\p{N}/u.test(word)).join()
 
 function fitted({ name, keywords, condition }: Words): Words {
   return { name, keywords: olderKeywords(keywords), condition }
 }
 
 const wordsIn = (name: string): string[] => name.toLowerCase().split(/[ ,]+/)
-
-/** With it, a hold says which name the buyer has seen. A hundred names would not fit into one. */
-export function nameHashOf(name: string): string {
-  return createHash('sha256').update(name).digest('base64url').slice(0, 12)
-}

@@ -23,11 +23,13 @@ import {
   shortfallOf,
   type Wanted,
 } from '../apply/reservations.ts'
+import type { ItemRow } from '../tables.ts'
 import { withdrawOffers } from './catalogue.ts'
 import type { CommandOf } from './commands.ts'
-import { nameHashOf } from './older-offer.ts'
+import { olderOfferOf } from './older-offer.ts'
 import { type TradeKey, type TradeRow, trades } from './tables.ts'
 import { newTrade, putTrade, type Trade, tradeView, unitsIn } from './trades.ts'
+import { wordsHashOf } from './words-hash.ts'
 
 const REVOKED_AT_ONCE = 20
 
@@ -79,8 +81,7 @@ async function findWanted(
     const item = reference && (await findItem(reference, tables))
     // We do not pass on the items of other partners.
     if (item?.origin !== null) return { code: 'ITEM_NOT_FOUND', lines: [] }
-    const isRenamed = line.nameHash !== undefined && line.nameHash !== nameHashOf(item.name)
-    wanted.push({ line, item, isRenamed })
+    wanted.push({ line, item, isRenamed: !isAsSeen(item, line.wordsHash) })
   }
   const { code, lines: refused = [] } = shortfallOf(wanted) ?? {}
   if (code !== undefined) {
@@ -91,6 +92,13 @@ async function findWanted(
   }
   const units = (await lastNumber(heldBy(partner), tables)) + unitsIn(lines)
   return units > unitsMax ? { code: 'QUANTITY_LIMIT', lines: [] } : wanted
+}
+
+/** Without a hash, the buyer has seen what partners of version 9 are offered. */
+function isAsSeen(item: ItemRow, wordsHash: string | undefined): boolean {
+  if (wordsHash !== undefined) return wordsHash === wordsHashOf(item)
+  const now = { ...item, options: item.listing?.options }
+  return olderOfferOf(now, item.older_offer ?? undefined) !== undefined
 }
 
 /** Null: this group has never heard of the purchase, so it sells nothing. */

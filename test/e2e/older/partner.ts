@@ -121,7 +121,9 @@ export function partnerTests(consortium: () => Consortium): void {
     const { partner, release } = consortium()
     const { edit } = await offer({ name: 'Blue wool hat' })
     // Each edit arrives by itself, so that none of them is merged with the next.
-    for (let n = 1; n <= 30; n += 1) await edit({ name: `Blue wool hat ${n}`, keywords: [`k${n}`] })
+    for (let n = 1; n <= 30; n += 1) {
+      await edit({ name: `Blue wool hat ${'x'.repeat(n)}`, keywords: [`k${n}`] })
+    }
     expect((await offer({ name: 'Gloves' })).copy.name).toBe('Gloves')
     const overview: Overview = JSON.parse(release.agora(partner, ['partners', '--json']).stdout)
     expect(overview.partners).toMatchObject([{ name: 'sud', isFull: false }])

@@ -1,0 +1,7 @@
+/** With this hash, a hold says what the buyer has seen. A hundred names would not fit into one. */
+import { createHash } from 'node:crypto'
+import type { ItemRow } from '../tables.ts'
+
+export function wordsHashOf({ name, condition }: Pick<ItemRow, 'name' | 'condition'>): string {
+  return createHash('sha256').update(`${condition} ${name}`).digest('base64url').slice(0, 12)
+}
