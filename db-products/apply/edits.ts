@@ -14,13 +14,10 @@ import type {
 import { tellTills, withUnits } from '../stores/units.ts'
 import { type ItemRow, items } from '../tables.ts'
 import { belongsTo, findItem, itemNotFound } from './items.ts'
-import { itemsOfListing } from './listings.ts'
+import { itemsOfListing, LISTED_MAX, serialsOfListings } from './listings.ts'
 import { type ItemView, itemView, type Refused, refusedAt } from './outcomes.ts'
 import { exchangePictures, storePicture } from './pictures.ts'
-import { revise } from './revise.ts'
-
-/** Bounds the work of one command: an edit of what a listing shares rewrites all its items. */
-const REWRITTEN_MAX = 1_000
+import { concernsListing, revise } from './revise.ts'
 
 /** ITEM_NOT_FOUND, VERSION_MISMATCH, and the refusals of revise(). */
 export async function editItem(
@@ -39,6 +36,8 @@ export async function editItems(
   command: EditItems,
   tables: TableSession,
 ): Promise<Outcome<{ refused: Refused[] }>> {
+  const listed = await serialsOfListings(command.sellerId, await handlesIn(command, tables), tables)
+  if (!listed.ok) return listed
   const refused: Refused[] = []
   let rewritten = 0
   for (const [place, edit] of command.edits.entries()) {
@@ -52,11 +51,23 @@ export async function editItems(
       },
     )
     if (!result.ok) refused.push(refusedAt(place, result))
-    if (rewritten <= REWRITTEN_MAX) continue
-    const message = `These edits change more than ${REWRITTEN_MAX} items. Send fewer at once`
+    if (rewritten <= LISTED_MAX) continue
+    const message = `These edits change more than ${LISTED_MAX} items. Send fewer at once`
     return refuse('QUANTITY_LIMIT', { message })
   }
   return succeed({ refused })
+}
+
+/** Of the listings whose items these edits have to read. */
+async function handlesIn(
+  { edits }: EditItems,
+  tables: TableSession,
+): Promise<(string | undefined)[]> {
+  const handles: (string | undefined)[] = []
+  for (const { item, handle } of edits.filter(concernsListing)) {
+    handles.push(handle, (await findItem(item, tables))?.listing?.handle)
+  }
+  return handles
 }
 
 /** ITEM_NOT_FOUND, VERSION_MISMATCH. */

@@ -7,6 +7,7 @@ import { MemoryTables } from '../../replication/state-machine/memory-tables.fixt
 import { apply } from '../application.ts'
 import type { Edit, NewItem, ProductsCommand } from '../commands/command.ts'
 import { olderOfferOf } from '../consortium/older-offer.ts'
+import { wordsHashOf } from '../consortium/words-hash.ts'
 import { type ItemRow, items, listings, pictures, pictureUses, sellers, skus } from '../tables.ts'
 import { sharedBy } from './listings.ts'
 
@@ -88,6 +89,58 @@ it('a count of the warehouse includes the units that are held, and not those in 
   expect(await edit(1, { count: { id: 'b', units: 0 } })).toMatchObject({ value: { quantity: 1 } })
 })
 
+it('a count below the held units is refused, and can be made again later [I20]', async () => {
+  const { put, edit, tables } = shop()
+  await put({ quantity: 10 })
+  const [item] = tables.all(items) as [ItemRow]
+  const count = { id: '0', units: 0 }
+  tables.put(items, { ...item, quantity: 7, held: 3 })
+  expect(await edit(1, { count })).toMatchObject({ code: 'TOO_FEW_UNITS' })
+  tables.put(items, { ...(tables.all(items)[0] as ItemRow), quantity: 10, held: 0 })
+  expect(await edit(1, { count })).toMatchObject({ value: { quantity: 0 } })
+})
+
+it('a batch reads at most 1,000 items of listings, and a new price needs none of them', async () => {
+  const { put, run } = shop()
+  const handles = Array.from({ length: 11 }, (_, n) => `h${n}`)
+  for (const handle of handles) {
+    await put(...Array.from({ length: 99 }, (_, n) => ({ handle, options: size(`${n}`) })))
+  }
+  const editAll = (change: Omit<Edit, 'item'>) => {
+    const edits = handles.map((_, n) => ({ ...change, item: at(1 + 99 * n) }))
+    return run({ type: 'editItems', ...seller, edits })
+  }
+  const tooMany = { code: 'QUANTITY_LIMIT' }
+  expect(await editAll({ options: size('XS') })).toMatchObject(tooMany)
+  expect(await put(...handles.map((handle) => ({ handle, options: size('XS') })))).toMatchObject(
+    tooMany,
+  )
+  expect(await editAll({ price: 5, details: { barcode: '1' } })).toEqual({
+    ok: true,
+    value: { refused: [] },
+  })
+})
+
+it('a hold is refused if the name or the condition is not what its buyer has seen [C14]', async () => {
+  const { put, edit, run } = shop()
+  await put({ name: 'Shrit', handle: 'a', options: size('M') })
+  let purchases = 0
+  const hold = async (seen?: Pick<ItemRow, 'name' | 'condition'>) => {
+    purchases += 1
+    const line = { itemId: '2-1', quantity: 1, ceiling: 100, wordsHash: seen && wordsHashOf(seen) }
+    const terms = { partner: 'nord', purchaseId: `${purchases}`, month: '2026-01', unitsMax: 9 }
+    const outcome = await run({ type: 'holdUnits', ...terms, lines: [line] } as ProductsCommand)
+    return outcome.ok && (outcome.value as { state: string }).state
+  }
+  await edit(1, { name: 'Shirt' })
+  const seen = { name: 'Shirt, M', condition: 'new' } as const
+  expect([await hold(seen), await hold()]).toEqual(['held', 'held'])
+  await edit(1, { condition: 'used' })
+  expect([await hold(seen), await hold()]).toEqual(['released', 'released'])
+  await edit(1, { condition: 'new', options: size('XL') })
+  expect([await hold(seen), await hold()]).toEqual(['released', 'released'])
+})
+
 it('partners of version 9 are told other words at most once, and never those of another thing', async () => {
   const { put, edit, tables } = shop()
   await put({ name: 'Lmap', keywords: ['waterproof', ...'abcdef'] })
@@ -102,6 +155,7 @@ it('partners of version 9 are told other words at most once, and never those of 
   expect(await told({ name: 'Desk lamp' })).toBe('Desk lamp light')
   expect(await told({ name: 'Brass lamp', keywords: [] })).toBe('Desk lamp light')
   expect(await told({ name: 'Bulb' })).toBeUndefined()
+  expect(await told({ name: 'Desk lamp 40W' })).toBeUndefined()
   expect(await told({ name: 'Desk lamp', condition: 'used' })).toBeUndefined()
 })
 

@@ -3,7 +3,7 @@
  * keywords, pictures and some details. Each of their rows has all of that.
  */
 import { assert } from '../../common/assert.ts'
-import { type Outcome, succeed } from '../../common/errors.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type Details, detailsIn } from '../../common/item-details.ts'
 import {
   haveSameValues,
@@ -80,6 +80,25 @@ export async function itemsOfListing(key: ListingKey, tables: TableSession): Pro
     found.push(item)
   }
   return found
+}
+
+/** Bounds the work and the memory of one command. Each row may have a long description. */
+export const LISTED_MAX = 1_000
+
+/** The items of these listings, without reading them. QUANTITY_LIMIT if they are too many. */
+export async function serialsOfListings(
+  seller_id: number,
+  handles: readonly (string | undefined)[],
+  tables: TableSession,
+): Promise<Outcome<number[]>> {
+  const serials: number[] = []
+  for (const handle of new Set(handles)) {
+    if (handle)
+      serials.push(...((await tables.get(listings, { seller_id, handle }))?.serials ?? []))
+  }
+  if (serials.length <= LISTED_MAX) return succeed(serials)
+  const message = `The listings of this batch have more than ${LISTED_MAX} items. Send fewer at once`
+  return refuse('QUANTITY_LIMIT', { message })
 }
 
 type Place = { readonly handle: string; readonly options: readonly Option[] }

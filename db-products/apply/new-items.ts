@@ -13,6 +13,7 @@ import {
   joinListing,
   nameProblem,
   placeAmong,
+  serialsOfListings,
   sharedBy,
   withShared,
 } from './listings.ts'
@@ -39,13 +40,16 @@ export async function createItem(
 
 /**
  * Puts up the items that the seller does not have yet. One that does not fit into its listing is
- * left out. QUANTITY_LIMIT when the seller would have too many.
+ * left out. QUANTITY_LIMIT when the seller would have too many, or these listings have.
  */
 export async function createItems(
   command: CreateItems,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<CreatedItems>> {
+  const handles = command.items.map(({ handle }) => handle)
+  const listed = await serialsOfListings(command.sellerId, handles, tables)
+  if (!listed.ok) return listed
   const ids: string[] = []
   const existing: number[] = []
   const refused: Refused[] = []

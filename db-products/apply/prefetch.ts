@@ -12,6 +12,7 @@ import { skuOf } from '../partners/products.ts'
 import { clients, orders } from '../partners/tables.ts'
 import { shelves, stores } from '../stores/tables.ts'
 import { bought, items, listings, reservations, sellers, skus } from '../tables.ts'
+import { serialsOfListings } from './listings.ts'
 
 export const prefetch = prefetchWith<ProductsCommand>({ addNamed, addFound })
 
@@ -91,10 +92,9 @@ async function addFound(
       const reference = parseItemId(known?.item_id ?? '')
       if (reference !== undefined) keys.add(items, { serial: reference.serial })
     }
-    for (const key of listingKeysOf(command)) {
-      const serials = (await tables.get(listings, key))?.serials ?? []
-      keys.add(items, ...serials.map((serial) => ({ serial })))
-    }
+    const handles = command.items.map(({ handle }) => handle)
+    const listed = await serialsOfListings(command.sellerId, handles, tables)
+    if (listed.ok) keys.add(items, ...listed.value.map((serial) => ({ serial })))
   }
   if (command.type === 'editItems') {
     for (const { item: reference, handle, sku } of command.edits) {

@@ -76,7 +76,21 @@ export async function revise(
 function afterCount(item: ItemRow, count: Edit['count']): Outcome<ItemRow> {
   if (count === undefined || count.id === item.count_id) return succeed(item)
   const more = count.units === undefined ? 0 : count.units - warehouseOf(item)
-  return withUnits({ ...item, count_id: count.id }, Math.max(0, item.quantity + more))
+  if (item.quantity + more < 0) {
+    // If it were taken, units that are not there would be for sale once these purchases fail.
+    const least = warehouseOf(item) - item.quantity
+    const message = `Open purchases and orders hold ${least} units. Count again when they have ended`
+    return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
+  }
+  return withUnits({ ...item, count_id: count.id }, item.quantity + more)
+}
+
+/** Whether the other items of a listing may change, or have a say. Otherwise they are not read. */
+export function concernsListing(edit: Edit): boolean {
+  const { name, category, keywords, pictures, handle, options } = edit
+  const sharedDetails = Object.values(detailsIn(edit.details, ({ isShared }) => isShared === true))
+  const given = [name, category, keywords, pictures, handle, options, ...sharedDetails]
+  return given.some((value) => value !== undefined)
 }
 
 async function destinationOf(
@@ -86,7 +100,7 @@ async function destinationOf(
 ): Promise<Outcome<Destination>> {
   const handle = edit.handle ?? listing?.handle ?? ''
   const isMoving = handle !== (listing?.handle ?? '')
-  const listed = await itemsOfListing({ seller_id, handle }, tables)
+  const listed = concernsListing(edit) ? await itemsOfListing({ seller_id, handle }, tables) : []
   const others = listed.filter((other) => other.serial !== serial)
   const wanted = edit.options ?? (handle === '' ? [] : (listing?.options ?? []))
   const options = placeAmong(others, { handle, options: wanted, isJoining: isMoving })

@@ -5,7 +5,7 @@ import type { ItemRequest, SellerClient } from '../api.ts'
 import type { BatchResult, EditResult } from '../bodies.ts'
 import type { PlannedEdit } from './plan/plan.ts'
 
-type Entry = { readonly item: ItemRequest }
+type Entry = { readonly item: ItemRequest; readonly reach?: number }
 
 /** One batch at a time: the items keep their order, and other people's writes get in between. */
 export async function sendItems<Sent extends Entry>(
@@ -15,7 +15,7 @@ export async function sendItems<Sent extends Entry>(
 ): Promise<void> {
   const bodyOf = ({ item }: Sent, before: Sent | undefined): ItemRequest =>
     item.handle && item.handle === before?.item.handle ? { ...item, ...withoutShared } : item
-  for (const { sent, bodies } of batchesOf(entries, bodyOf, () => 1)) {
+  for (const { sent, bodies } of batchesOf(entries, bodyOf, ({ reach = 1 }) => reach)) {
     const results = await client.createItems(bodies)
     for (const [place, result] of results.entries()) onResult(result, sent[place] as Sent)
   }
@@ -44,7 +44,7 @@ export async function sendEdits(
 
 type Batch<Sent, Body> = { sent: Sent[]; bodies: Body[]; sizeBytes: number; reach: number }
 
-/** `bodyOf` also gets the entry before it in the batch. `reachOf`: how many items it changes. */
+/** `bodyOf` also gets the entry before it in the batch. `reachOf`: how many items it concerns. */
 function* batchesOf<Sent, Body>(
   entries: Iterable<Sent>,
   bodyOf: (entry: Sent, before: Sent | undefined) => Body,

@@ -20,10 +20,12 @@ const sizeLimit = `${batchLimits.items} items in at most ${batchLimits.bytes / 1
 const aboutBatches = `Takes up to ${sizeLimit}. Invalid items are left out, and the others are put up.
 
 An item is left out as \`existing\` if you have one with its \`sku\`, or one with its \`handle\` and \
-\`options\`. That item stays as it is. So you can repeat a batch at any time.`
+\`options\`. That item stays as it is. So you can repeat a batch at any time. The \
+listings that a batch adds to may have 1,000 items together.`
 
 const aboutEdits = `Edits up to ${sizeLimit}. Invalid edits are left out, and the others take effect \
-together. With the other variants of their listings, they may change 1,000 items.`
+together. With the other variants of their listings, they may concern 1,000 items. An edit of \
+nothing but price, count, condition, SKU or barcode concerns no other variant.`
 
 export function addBatches(api: Api, options: SellerOptions): void {
   addCreation(api, options)

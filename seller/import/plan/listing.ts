@@ -58,7 +58,8 @@ function planChanges(lines: Lines, anchor: OwnItem, size: number, context: Conte
   const edits = new Map<OwnItem, PlannedEdit>()
   const addEdit = ({ line }: Line, item: OwnItem, fields: ItemEdit, reach: number): void => {
     const earlier = edits.get(item) ?? { line, reach, edit: { id: item.id } }
-    edits.set(item, { ...earlier, edit: { ...earlier.edit, ...fields } })
+    const edit = { ...earlier.edit, ...fields }
+    edits.set(item, { ...earlier, edit, reach: Math.max(reach, earlier.reach) })
   }
   const add = (from: Line, item: OwnItem, name: string, changes: Change[], reach = 1): void => {
     for (const { edit, ...difference } of changes) {
@@ -71,7 +72,10 @@ function planChanges(lines: Lines, anchor: OwnItem, size: number, context: Conte
     const item = itemOf.get(line)
     if (item === undefined) continue
     plan.knownIds.push(item.id)
-    add(line, item, item.name, ownChanges(line, item, options))
+    const own = ownChanges(line, item, options)
+    const isPlacedAnew = own.some(({ edit }) => edit.handle !== undefined || edit.options)
+    const leaving = context.listings.get(item.handle ?? '')?.length ?? 0
+    add(line, item, item.name, own, isPlacedAnew ? size + leaving : 1)
     const keep = (message: string, value: string) =>
       plan.notes.push({ kind: 'kept', line: line.line, message, value: excerpt(value) })
     if (ignoresListing(line, item) && ![item.name, listingNameOf(item)].includes(line.name)) {
@@ -103,7 +107,9 @@ function planNewItems(lines: Lines, present: readonly OwnItem[], context: Contex
     const message =
       whyAmbiguous(ambiguous.get(line)) ??
       whyNoVariant(line, optionNames, present.length + added.length)
-    if (message === undefined) added.push({ line: line.line, item: requestOf(line, context) })
+    const reach = added.length === 0 ? 1 + present.length : 1
+    if (message === undefined)
+      added.push({ line: line.line, item: requestOf(line, context), reach })
     else plan.problems.push({ line: line.line, message })
   }
   plan.newItems.push(...added)

@@ -27,11 +27,16 @@ export type Difference = {
 /** `kept`: something of the seller's stays, although the file suggests otherwise. */
 export type Remark = Omit<Note, 'kind'> & { readonly kind: Note['kind'] | 'kept' }
 
-export type NewItem = { readonly line: number; readonly item: ItemRequest }
+export type NewItem = {
+  readonly line: number
+  readonly item: ItemRequest
+  /** How many items the servers read for it: the first of a listing stands for those that are there. */
+  readonly reach: number
+}
 export type PlannedEdit = {
   readonly line: number
   readonly edit: BatchEdit
-  /** How many items it changes at most, with the other variants of its listing. */
+  /** How many items it concerns at most, with the other variants of its listing. */
   readonly reach: number
 }
 
