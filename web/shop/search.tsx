@@ -126,6 +126,11 @@ export function SearchPage() {
                     Very many items match. Add a word to find better ones.
                   </Notice>
                 )}
+                {words && items.length > 0 && (query.sort ?? 'best') !== 'best' && (
+                  <Notice tone="plain">
+                    These are the closest matches. Sort by “Best match” to see all.
+                  </Notice>
+                )}
                 {first.incomplete && (
                   <Notice tone="warning">
                     Some items cannot be reached right now, and are missing here.
