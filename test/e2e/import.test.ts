@@ -45,7 +45,7 @@ async function sell(item: CatalogueItem | undefined, units: number): Promise<voi
 }
 
 it('names each line with a problem, and goes on where it has stopped [I13]', async () => {
-  const seller = await logIn()
+  await logIn()
   const bolts = Array.from({ length: 600 }, (_, n) => `Bolt ${n},77,0.20,0`)
   const table = (...lines: string[]) => ['name,category,price,quantity', ...lines].join('\n')
   const input = table('Nut,77,1,many', 'Nail,77,cheap,0', ...bolts)
@@ -54,15 +54,14 @@ it('names each line with a problem, and goes on where it has stopped [I13]', asy
   expect(first).toMatchObject({ status: 2, stdout })
   expect(first.stderr).toMatch(/-:2: quantity .*\n-:3: price /)
 
-  const ids = (await listOwnItems(seller)).map(({ id }) => id)
-  await seller.removeItems(ids.slice(0, 500))
-  const screws = table(...bolts.map((line) => line.replace('Bolt', 'Screw')), 'Nut,77,1,0')
-  const full = await run(screws)
-  expect(full.stderr).toMatch(/Stopped after 500 of 601 items.*at most 700 items/s)
-  await seller.removeItems(ids.slice(500))
-  const both = await Promise.all([run(screws, '--json'), run(screws, '--json')])
-  const [one, other] = both.map(({ stdout }) => JSON.parse(stdout))
-  expect([one.created + other.created, one.existing + other.existing]).toEqual([101, 1_101])
+  const screws = bolts.map((line) => line.replace('Bolt', 'Screw'))
+  const other = await logIn()
+  const full = await run(table(...bolts, ...screws))
+  expect(full.stderr).toMatch(/Stopped after 500 of 1200 items.*at most 700 items/s)
+  const both = await Promise.all([1, 2].map(() => run(table(...bolts), '--json')))
+  const [one, two] = both.map(({ stdout }) => JSON.parse(stdout))
+  expect([one.created + two.created, one.existing + two.existing]).toEqual([100, 1_100])
+  expect(await listOwnItems(other)).toHaveLength(600)
   expect(one).toMatchObject({ invalid: 0, problems: [] })
 })
 
