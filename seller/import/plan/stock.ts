@@ -25,10 +25,33 @@ export function readMark(
   return { version: Number(version), quantity: Number(quantity) }
 }
 
+/**
+ * What an item remembers in its `countId`, such as `10 v3>5`. A seller may use both kinds of file in
+ * turn, and neither may make the other's count look new.
+ */
+type Counts = {
+  /** The latest quantity from a file without marks, or the one that the item was put up with. */
+  readonly plain?: number | undefined
+  /** The latest quantity that was edited in an export, and the item's version in that export. */
+  readonly edited?: { readonly version: number; readonly quantity: number } | undefined
+}
+
+/** Items of data version 9 have no id, and programs may have given any. Then nothing is known. */
+function countsOf({ countId = '' }: OwnItem): Counts {
+  const [, plain, version, quantity] = /^(\d+)? ?(?:v(\d+)>(\d+))?$/.exec(countId) ?? []
+  return {
+    plain: plain === undefined ? undefined : Number(plain),
+    edited: version ? { version: Number(version), quantity: Number(quantity) } : undefined,
+  }
+}
+
+const idOf = ({ plain, edited }: Counts): string =>
+  `${plain ?? ''} ${edited ? `v${edited.version}>${edited.quantity}` : ''}`.trim()
+
 export type Recount = {
   /** Without `units`, the stock stays, and the item only remembers that it has seen this count. */
-  readonly count: NonNullable<ItemEdit['count']>
-  /** The quantity may be the one that the item was put up with, before units were sold. */
+  readonly count?: NonNullable<ItemEdit['count']>
+  /** The quantity is not taken: it may have had its effect already, before units were sold. */
   readonly isDoubtful?: true
 }
 
@@ -38,14 +61,17 @@ export function recountOf({ quantity, exported }: Line, item: OwnItem): Recount 
   const counted = (id: string): Recount => ({
     count: quantity === item.warehouse ? { id } : { id, units: quantity },
   })
+  const { plain, edited } = countsOf(item)
+  const raises = quantity > item.warehouse
   const mark = readMark(exported, item)
-  if (typeof mark === 'object') {
-    const id = `v${mark.version} q${mark.quantity}>${quantity}`
-    return quantity === mark.quantity || id === item.countId ? undefined : counted(id)
+  if (typeof mark !== 'object') {
+    if (quantity === plain || quantity === edited?.quantity) return undefined
+    const id = idOf({ plain: quantity, edited })
+    return plain === undefined && raises ? { count: { id }, isDoubtful: true } : counted(id)
   }
-  const id = String(quantity)
-  if (item.countId === id || item.countId?.endsWith(`>${id}`)) return undefined
-  // Items of data version 9 do not know what they were put up with.
-  const isDoubtful = item.countId === undefined && quantity > item.warehouse
-  return isDoubtful ? { count: { id }, isDoubtful } : counted(id)
+  const { version } = mark
+  if (quantity === mark.quantity) return undefined
+  if (version === edited?.version && quantity === edited.quantity) return undefined
+  if (raises && version < (edited?.version ?? 0)) return { isDoubtful: true }
+  return counted(idOf({ plain, edited: { version, quantity } }))
 }
