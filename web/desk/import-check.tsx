@@ -65,7 +65,7 @@ type PreviewProps = Props & Pick<Prepared, 'catalogue' | 'own'> & { readonly isO
 function Preview({ file, catalogue, own, isOld, onDone }: PreviewProps) {
   const [update, setUpdate] = useState(false)
   const [defaultCategory, setDefaultCategory] = useState(DEFAULT_CATEGORY)
-  const [pictures, setPictures] = useState(() => pictureFiles([]))
+  const [pictures, setPictures] = useState(() => pictureFiles([], []))
   const { plan, outcome } = useMemo(() => {
     const plan = planImport(catalogue, own, { ...settings, update, defaultCategory })
     return { plan, outcome: new ImportRun(catalogue, plan).pretend() }

@@ -55,7 +55,7 @@ export function ColumnChoice({ columns, sheets, isNeeded, reading, onChange }: P
           </div>
         ))}
         <Select
-          label="Before the cents"
+          label="How are prices written?"
           value={reading.decimalMark ?? ''}
           options={marks}
           onChange={chooseMark}

@@ -1,19 +1,19 @@
 /** The page for import and export: drop a file, see what it would do, do it, undo it. */
 import { signal } from '@preact/signals'
 import { FileUp, Undo2 } from 'lucide-preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import { FILE_BYTES_MAX } from '../../seller/import/read/catalogue.ts'
 import type { Outcome } from '../../seller/import/run.ts'
 import { newKey } from '../kit/client-runtime.ts'
-import { Button, Notice } from '../kit/components.tsx'
+import { Button, Dialog, Notice } from '../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { amountText, categories, categoryName } from '../kit/market.ts'
 import { counted, listed } from '../kit/words.ts'
 import { Export } from './export.tsx'
 import { Check } from './import-check.tsx'
-import { lastImport, undoImport } from './import-run.ts'
+import { type Import, lastImport, undoImport } from './import-run.ts'
 import { Problems } from './import-summary.tsx'
 import { session } from './seller.ts'
 import './import.css'
@@ -143,26 +143,43 @@ function Result({ created, existing, updated, invalid, problems, pictures }: Out
 }
 
 function LastImport() {
-  const { isBusy, run } = useAction(toastProblem)
+  const [isAsking, setIsAsking] = useState(false)
   const last = lastImport.value
   if (last === undefined) return null
+  const ask = (
+    <Button icon={Undo2} onClick={() => setIsAsking(true)}>
+      Undo
+    </Button>
+  )
+  return (
+    <>
+      <Notice tone="plain" action={ask}>
+        Undo removes the {counted(last.ids.length, 'item')} that <bdi>{last.fileName}</bdi> has put
+        up.
+      </Notice>
+      {isAsking && <Undoing last={last} onClose={() => setIsAsking(false)} />}
+    </>
+  )
+}
+
+function Undoing({ last, onClose }: { readonly last: Import; onClose(): void }) {
+  const { isBusy, run } = useAction(toastProblem)
+  const items = counted(last.ids.length, 'item')
   const undo = () =>
     run(async () => {
-      await undoImport(last)
+      await undoImport(last).finally(onClose)
       ended.value = undefined
-      toast(`The import is undone: ${counted(last.ids.length, 'item')} removed.`)
+      toast(`The import is undone: ${items} removed.`)
     })
   return (
-    <Notice
-      tone="plain"
-      action={
-        <Button icon={Undo2} isBusy={isBusy} onClick={undo}>
-          Undo
+    <Dialog title="Undo this import?" onClose={onClose}>
+      <p>This removes {items} for good, with what you have edited since. Their sales stay.</p>
+      <div class="row">
+        <Button look="danger" isBusy={isBusy} onClick={undo}>
+          Remove them
         </Button>
-      }
-    >
-      Undo removes the {counted(last.ids.length, 'item')} that <bdi>{last.fileName}</bdi> has put
-      up.
-    </Notice>
+        <Button onClick={onClose}>Keep them</Button>
+      </div>
+    </Dialog>
   )
 }

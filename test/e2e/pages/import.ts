@@ -61,6 +61,15 @@ export function importTests(visit: () => Visit): void {
     expect(await items()).toMatchObject([{ price: { amount: 1_400 }, version: 2 }])
   })
 
+  it('gives no item a picture whose file name another one has, too', async () => {
+    const { desk } = await openDesk(visit())
+    await drop(desk, 'name,price,image\nMug,5,mug/1.png\nTray,9,tray/1.png\nJug,7,jug.png')
+    const buffer = await plainPicture('teal')
+    const files = ['1.png', 'jug.png'].map((name) => ({ name, mimeType: 'image/png', buffer }))
+    await desk.getByLabel('Picture files').setInputFiles(files)
+    await see(desk, /you have chosen 1 of them.*cannot tell apart.*1\.png/)
+  })
+
   it('undoes a whole import that was interrupted, but no earlier one [I13]', async () => {
     const { desk, items } = await openDesk(visit())
     await drop(desk, 'name,price\nRake,12')
@@ -82,6 +91,7 @@ export function importTests(visit: () => Visit): void {
     await see(desk, '100 items put up.')
     await desk.reload()
     await press(desk, 'Undo')
+    await press(desk, 'Remove them')
     await see(desk, 'The import is undone: 600 items removed.')
     expect(await items()).toMatchObject([{ name: 'Rake' }])
   })
