@@ -60,6 +60,14 @@ it('single items become a listing, and one that leaves it keeps its whole name',
   expect(tables.all(items)[1]).toMatchObject({ listing: null, details: { description: 'Linen' } })
 })
 
+it('while the options of a listing differ, a new variant may have those of any item', async () => {
+  const { put, edit, names } = shop()
+  await put({ handle: 'a', options: size('S') }, { handle: 'a', options: size('L') })
+  await edit(1, { options: [{ name: 'Fit', value: 'Slim' }] })
+  await put({ handle: 'a', options: size('XL') }, { handle: 'a' })
+  expect(names()).toEqual(['Shirt, Slim', 'Shirt, L', 'Shirt, XL'])
+})
+
 it('a name must fit with the options of every variant', async () => {
   const { put, edit } = shop()
   await put({ handle: 'a', options: size('S') }, { handle: 'a', options: size('XXL') })

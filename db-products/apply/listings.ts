@@ -117,19 +117,24 @@ export function placeAmong(
     return refuseField('handle', `has ${VARIANTS_MAX} variants already, which is the limit`)
   }
   const taken = others.map(({ listing }) => listing?.options ?? [])
+  const ordered = taken.map((model) => inOrderOf(model, options)).find(Boolean)
   const names = taken.find(({ length }) => length > 0)?.map(({ name }) => name) ?? []
-  const ordered = names.flatMap((name) => options.filter((option) => option.name === name))
-  const fits = ordered.length === names.length && ordered.length === options.length
-  if (isJoining && names.length > 0 && !fits) {
+  if (isJoining && names.length > 0 && ordered === undefined) {
     return refuseField('options', `must be those of the listing: ${names.join(', ')}`)
   }
-  const own = fits ? ordered : options
+  const own = ordered ?? options
   if (
     taken.some((other) => haveSameValues(other, own) || optionsText(other) === optionsText(own))
   ) {
     return refuseField('options', 'are those of another item of the listing')
   }
   return succeed(own)
+}
+
+/** Undefined if the two have different names. */
+function inOrderOf(model: readonly Option[], options: readonly Option[]): Option[] | undefined {
+  const ordered = model.flatMap(({ name }) => options.filter((option) => option.name === name))
+  return ordered.length === model.length && ordered.length === options.length ? ordered : undefined
 }
 
 /** INVALID_ARGUMENT if the name is too long with these options. */

@@ -61,7 +61,7 @@ function countsText(outcome: Outcome, { dryRun, update }: Circumstances): string
 function* advice(outcome: Outcome, { update, picturesLeft }: Circumstances): Generator<string> {
   if (!update && outcome.differences.length > 0) yield 'To take the differences over, add --update.'
   if (picturesLeft > 0) {
-    yield `The file names ${counted(picturesLeft, 'picture')}. To load them, add --pictures.`
+    yield `The file names ${counted(picturesLeft, 'picture')}. To load those that are missing, add --pictures.`
   }
   if (outcome.invalid > 0 || outcome.pictures?.problems.length) {
     yield 'Mend these lines and import the file again. Nothing is put up twice.'

@@ -43,8 +43,8 @@ export function sectionsOf(outcome: Outcome, update: boolean): Section[] {
     if (kind === 'ignored column') return { title, findings: allValues(notes) }
     return { title, findings: [...groupBy(notes, ({ message }) => message).values()].map(ofCause) }
   })
-  const taken = outcome.columns.flatMap(({ name, field }) => {
-    if (field === undefined) return []
+  const taken = outcome.columns.flatMap(({ name, field, sample }) => {
+    if (field === undefined || sample === '') return []
     return name.toLowerCase() === field ? name : `${name} as ${field}`
   })
   const differences = [...groupBy(outcome.differences, ({ field }) => field).values()].map(ofField)

@@ -99,8 +99,8 @@ function planNewItems(lines: Lines, present: readonly OwnItem[], context: Contex
   const { itemOf, lineOf, ambiguous, options } = context
   const optionNames = present
     .map((item) => (options.update && lineOf.get(item)?.options) || item.options || [])
-    .find(({ length }) => length > 0)
-    ?.map(({ name }) => name)
+    .filter(({ length }) => length > 0)
+    .map((all) => all.map(({ name }) => name))
   const added: NewItem[] = []
   for (const line of lines) {
     if (itemOf.has(line)) continue
@@ -124,10 +124,12 @@ function whyAmbiguous(items: readonly OwnItem[] | undefined): string | undefined
 }
 
 /** The server checks the same. It is checked here for the dry run. */
-function whyNoVariant({ options }: Line, names: readonly string[] | undefined, size: number) {
+function whyNoVariant({ options }: Line, taken: readonly string[][], size: number) {
   if (size >= VARIANTS_MAX) return `handle has ${VARIANTS_MAX} variants already, which is the limit`
-  const fits = names?.length === options.length && options.every(({ name }) => names.includes(name))
-  return names === undefined || fits
+  const fits = (some: readonly string[]): boolean =>
+    some.length === options.length && options.every(({ name }) => some.includes(name))
+  const [names] = taken
+  return names === undefined || taken.some(fits)
     ? undefined
     : `options must be those of the listing: ${names.join(', ')}`
 }

@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { groupBy } from '../../../common/group-by.ts'
-import { HANDLE_LENGTH_MAX, haveSameValues } from '../../../common/listings.ts'
+import { HANDLE_LENGTH_MAX, haveSameValues, type Option } from '../../../common/listings.ts'
 import type { CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line } from '../read/catalogue.ts'
 import { slugOf } from '../read/listings/naming.ts'
@@ -63,11 +63,22 @@ function finders(own: readonly OwnItem[], listings: Matches['listings']) {
     },
     ({ sku }) => (sku ? bySku.get(sku) : undefined),
     (line) => (line.handle ? listed(line.handle, line) : undefined),
+    // The listing gets one more option. Its items are the first lines with their values.
+    ({ handle = '', options, id }) =>
+      listings
+        .get(id ? '' : handle)
+        ?.find(({ options: fewer = [] }) => fewer.length > 0 && isAmong(fewer, options)),
     (line) => (lacksIdentity(line) ? listed(derivedHandle(line), line) : undefined),
     (line) => (line.sku || line.options.length > 0 ? undefined : bySku.get(derivedSku(line))),
   ]
   return ways
 }
+
+const isAmong = (some: readonly Option[], all: readonly Option[]): boolean =>
+  haveSameValues(
+    some,
+    all.filter(({ name }) => some.some((one) => one.name === name)),
+  )
 
 export const lacksIdentity = ({ sku, handle }: Line): boolean => !sku && !handle
 

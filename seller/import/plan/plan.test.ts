@@ -133,6 +133,46 @@ describe('an item that the seller has', () => {
   })
 })
 
+describe('a table with sizes and no SKUs', () => {
+  const aprons = [apron(1, 'S'), apron(2, 'L')]
+
+  it('may have one size of a listing, known or new', async () => {
+    const known = await plan('name,price,size\nApron,28,L', aprons)
+    expect(known).toMatchObject({ added: [], changes: [{ id: '3-2', price: usd(2_800) }] })
+    expect(known.notes.filter(({ field }) => field === 'option')).toEqual([])
+    expect((await plan('name,price,size\nApron,28,XL', aprons)).added).toMatchObject([
+      { handle: 'apron', options: [{ name: 'Size', value: 'XL' }] },
+    ])
+  })
+
+  it('may give a listing a second colour', async () => {
+    const text = 'name,price,size,colour\nApron,12,S,Red\nApron,12,L,Red\nApron,12,S,Blue'
+    const colour = (value: string) => ({ options: [{ name: 'Size' }, { name: 'Colour', value }] })
+    expect(await plan(text, aprons)).toMatchObject({
+      problems: [],
+      changes: [
+        { id: '3-1', ...colour('Red') },
+        { id: '3-2', ...colour('Red') },
+      ],
+      added: [colour('Blue')],
+    })
+  })
+})
+
+it('a row that was copied in an export does not change its original', async () => {
+  const mug = own(1, 'Big Mug', { handle: 'big-mug-1' })
+  const text = exported([mug])
+  const copy = text
+    .split('\n')[1]
+    ?.replace(/^[^,]*/, '')
+    .replace(/v1 .*/, '')
+    .replace('Big Mug', 'Big Bowl')
+  const problems = [{ line: 3, message: expect.stringContaining('empty its handle') }]
+  expect(await plan(text + copy, [mug])).toMatchObject({ edits: [], added: [], problems })
+  const { added } = await plan(text + copy?.replace('big-mug-1', ''), [mug])
+  expect(added).toMatchObject([{ name: 'Big Bowl' }])
+})
+
 describe('a quantity', () => {
   const sold = own(1, 'Mug', { sku: 'M', warehouse: 7, quantity: 7 })
   const file = (quantity: number) => `name,price,sku,quantity\nMug,12,M,${quantity}`
@@ -161,6 +201,20 @@ describe('a quantity', () => {
     }
   })
 
+  it('of a first file is not new again after an edited export, nor the other way round', async () => {
+    const edited = exported([sold]).replace('USD,7,', 'USD,5,')
+    const counted = async (text: string, item: OwnItem): Promise<OwnItem> => {
+      const { id = '' } = (await countOf(text, item)) ?? {}
+      return { ...item, countId: id, warehouse: 3, version: item.version + 1 }
+    }
+    const once = await counted(edited, sold)
+    expect(await countOf(file(10), once)).toBeUndefined()
+    const twice = await counted(file(12), once)
+    for (const again of [edited, file(12)]) expect(await countOf(again, twice)).toBeUndefined()
+    const thrice = await counted(exported([twice]).replace('USD,3,', 'USD,4,'), twice)
+    expect(await plan(edited, [thrice])).toMatchObject({ edits: [], notes: [{ kind: 'kept' }] })
+  })
+
   it('does not raise the stock of an item that was never counted, and says so', async () => {
     const { countId: _, ...old } = sold
     expect(await countOf(file(4), old)).toEqual({ id: '4', units: 4 })
@@ -178,6 +232,7 @@ it('an export differs from its items in nothing', async () => {
     own(4, 'Twin'),
     own(5, 'Twin'),
     own(6, 'Cap', { handle: 'cap' }),
+    apron(7, 'Slim', { options: [{ name: 'Fit', value: 'Slim' }] }),
   ]
   const nothing = { added: [], edits: [], differences: [], problems: [] }
   expect(await plan(exported(items), items)).toMatchObject(nothing)

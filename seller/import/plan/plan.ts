@@ -3,7 +3,9 @@ import { groupBy } from '../../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
 import type { BatchEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
 import type { Catalogue, CatalogueItem as Line, Note, Problem } from '../read/catalogue.ts'
+import { ATTRIBUTES_DROPPED } from '../read/listings/items.ts'
 import { categoryText, listingNameOf, type Market } from './compare.ts'
+import { withKnownOptions } from './known-options.ts'
 import { planListing } from './listing.ts'
 import { folded, matchLines } from './match.ts'
 
@@ -62,7 +64,8 @@ export type Plan = {
   readonly notes: Remark[]
 }
 
-export function planImport(file: Catalogue, own: readonly OwnItem[], options: PlanOptions): Plan {
+export function planImport(read: Catalogue, own: readonly OwnItem[], options: PlanOptions): Plan {
+  const file = completed(read, own)
   const matches = matchLines(file.items, own)
   const plan: Plan = {
     ...{ newItems: [], edits: [], knownIds: [], galleries: [], differences: [], notes: [] },
@@ -84,6 +87,14 @@ export function planImport(file: Catalogue, own: readonly OwnItem[], options: Pl
   }
   const notes = [...notesOfFile(file, plan, context.options), ...plan.notes]
   return { ...plan, notes }
+}
+
+function completed(file: Catalogue, own: readonly OwnItem[]): Catalogue {
+  const items = withKnownOptions(file.items, own)
+  const changed = new Set(items.flatMap((item, at) => (item === file.items[at] ? [] : item.line)))
+  const isOutdated = ({ line = 0, message }: Note) =>
+    message === ATTRIBUTES_DROPPED && changed.has(line)
+  return { ...file, items, notes: file.notes.filter((note) => !isOutdated(note)) }
 }
 
 /** Defaults are only for new items. The notes about them say so, and name the value. */

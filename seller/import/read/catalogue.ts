@@ -79,6 +79,8 @@ export type CatalogueItem = {
   /** Of the listing, without the options. */
   readonly name: string
   readonly options: readonly Option[]
+  /** Such as a size that all rows of the listing have, so that the file alone makes it no option. */
+  readonly attributes?: readonly Option[] | undefined
   /** All variants of a listing have the same. It stays the same in the shop's next export. */
   readonly handle?: string | undefined
   readonly sku?: string | undefined

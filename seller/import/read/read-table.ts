@@ -58,11 +58,7 @@ function begin(
   }
   for (const name of Object.keys(map)) {
     if (header.names.some((one, place) => isSameName(labelOf(one, place), name))) continue
-    report.note({
-      kind: 'file',
-      message: 'a column that was mapped is not in the file',
-      value: name,
-    })
+    throw new UnreadableFile(`The file has no column "${excerpt(name)}" to map.`)
   }
   for (const { line, cells } of above) {
     report.leaveOut(line, 'above the names of the columns', cells.join(' '))

@@ -47,7 +47,6 @@ describe('columns', () => {
       Preis: 'price',
       Qty: null,
       Größe: 'option',
-      Typo: 'sku',
     } as const
     const file = await read(
       lines('Artikel;Preis;Qty;Größe;Title', 'Hut;7,50;4;S;x', 'Hut;8;4;L;y'),
@@ -58,7 +57,8 @@ describe('columns', () => {
       ['Hut, L', 800, undefined],
     ])
     expect(notes(file, 'ignored column')).toEqual(['Qty', 'Title'])
-    expect(notes(file, 'file')).toEqual(['a column that was mapped is not in the file'])
+    const mistyped = read('name,price,Bestand\nHut,8,4', { map: { Bestnd: 'quantity' } })
+    await expect(mistyped).rejects.toThrow('no column "Bestnd"')
   })
 
   it('must not be there twice', async () => {
@@ -209,4 +209,19 @@ it('an SKU stays with its first item', async () => {
     '4: SKU dropped: it must be 1 to 64 ASCII characters',
     '5: SKU looks like a number that a spreadsheet has rounded',
   ])
+})
+
+it('takes no cost for the price, and does not choose between two prices that fit alike', async () => {
+  const { items } = await read(lines('Name,Price (cost),Price (retail)', 'Cup,2,5'))
+  expect(items).toMatchObject([{ price: 500 }])
+  for (const header of ['Name,Price (net),Price (gross)', 'Name,Price (cost),Notes']) {
+    await expect(read(lines(header, 'Cup,2,5'))).rejects.toMatchObject({ missing: ['price'] })
+  }
+})
+
+it('takes what was never worn for new, and names each condition that it has translated', async () => {
+  const rows = ['Never worn', 'not used', 'Open box', 'worn'].map((word) => `${word},5,${word}`)
+  const { items, notes } = await read(lines('name,price,condition', ...rows))
+  expect(items.map(({ condition }) => condition)).toEqual(['new', 'new', 'new', 'used'])
+  expect(notes.filter(({ field }) => field === 'condition')).toHaveLength(4)
 })

@@ -72,7 +72,8 @@ export function headerOf(cells: readonly string[], options: HeaderOptions): Head
     ({ field }) => listFields.includes(field) || !isMapped(overriddenBy(field)),
   )
   const inCurrency = withPricesIn(options.currency, found)
-  const chosen = layout === tableLayout ? bestOfEach(inCurrency) : inCurrency
+  const chosen =
+    layout === tableLayout ? bestOfEach(withoutTiedPrices(inCurrency, headings)) : inCurrency
   const sources = [...mapped, ...chosen].map(
     (source): Source =>
       source.field === 'price in cents' ? { ...source, field: 'price', isInCents: true } : source,
@@ -97,8 +98,9 @@ const wantedKey = (name: string): string =>
 function headingOf(name: string, place: number): Heading {
   const text = name.length > HEADING_LENGTH_MAX ? '' : name
   const { currency, rest } = currencyInHeader(text)
-  // `Price (cents)` is not a price as we read it, whereas `Price (each)` is.
-  const bare = /\b(cents?|pence|minor)\b/i.test(rest) ? rest : rest.replace(/[([].*[)\]]/s, '')
+  // `Price (cents)` and `Price (cost)` are not prices as we read them, whereas `Price (each)` is.
+  const isTelling = /\b(cents?|pence|minor|costs?|wholesale|purchase|supplier)\b/i.test(rest)
+  const bare = isTelling ? rest : rest.replace(/[([].*[)\]]/s, '')
   const number = /\d+/.exec(text)?.[0] ?? ''
   return {
     name,
@@ -203,6 +205,22 @@ function withPricesIn(currency: string, sources: readonly Source[]): readonly So
   const isForeign = (one: Source) => one.currency !== undefined && !isOurs(one.currency, currency)
   const hasOurs = sources.some((one) => isPrice(one) && !isForeign(one))
   return hasOurs ? sources.filter((one) => !(isPrice(one) && isForeign(one))) : sources
+}
+
+/** Only the seller can choose between `Price (net)` and `Price (gross)`. */
+function withoutTiedPrices(
+  sources: readonly Source[],
+  headings: readonly Heading[],
+): readonly Source[] {
+  const [best, next] = sources.flatMap(
+    ({ field, place }) => (field === 'price' && headings[place]) || [],
+  )
+  const isTied =
+    best !== undefined &&
+    best.exact !== best.loose &&
+    best.loose === next?.loose &&
+    best.currency === next.currency
+  return isTied ? sources.filter(({ field }) => field !== 'price') : sources
 }
 
 function bestOfEach(sources: readonly Source[]): Source[] {

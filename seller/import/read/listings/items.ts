@@ -1,5 +1,10 @@
 /** Turns the products of a table into items that the server accepts. */
-import { optionsText, VARIANTS_MAX } from '../../../../common/listings.ts'
+import {
+  OPTION_LENGTH_MAX,
+  type Option,
+  optionsText,
+  VARIANTS_MAX,
+} from '../../../../common/listings.ts'
 import { type CatalogueItem, type ReadOptions, ROWS_MAX, UnreadableFile } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Report, type Tell } from '../report.ts'
 import { cellAt, type Row, type Table } from '../table.ts'
@@ -25,6 +30,7 @@ type Context = {
 type ForSale = Variant & { readonly offer: Offer }
 
 const NAME_KEPT_LENGTH = 64
+export const ATTRIBUTES_DROPPED = 'attributes that tell no variants apart are dropped'
 
 export function itemsOf(table: Table, options: ReadOptions, report: Report): CatalogueItem[] {
   const context: Context = {
@@ -58,8 +64,12 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
   }))
   // The name gives way to the options, down to a length that still says what the thing is.
   const nameMin = Math.min(lengthOf(fullName), table.isOwn ? 1 : nameMax >> 1, NAME_KEPT_LENGTH)
-  const options = fitOptions(raw, nameMax - 2 - nameMin)
-  noteAttributes(product, table, tell)
+  const room = nameMax - 2 - nameMin
+  // In Agora, the variants of a listing may have different options.
+  const options = table.isOwn
+    ? raw.flatMap((one) => fitOptions([one], room))
+    : fitOptions(raw, room)
+  const attributes = droppedAttributes(product, table, tell)
   const longest = options.reduce((most, one) => Math.max(most, lengthOf(optionsText(one))), 0)
   const name = fitLine(fullName, longest === 0 ? nameMax : nameMax - 2 - longest, 'name', tell)
   const shared = context.shared.read(product)
@@ -74,6 +84,7 @@ function itemsOfProduct(product: Product, context: Context): CatalogueItem[] {
       line: row.line,
       name,
       options: options[at] ?? [],
+      attributes,
       handle,
       id: table.cell(row, 'id') || undefined,
       exported: table.cell(row, 'exported') || undefined,
@@ -104,9 +115,12 @@ function variantsForSale(product: Product, { table, report, offers }: Context): 
       if (cleanLine(name, 'name', () => undefined) === '') throw noName(table.cell(head, 'handle'))
       const offer = offers.read(variant, product, tell)
       if (variants.length === 1) return offer
-      const key = JSON.stringify([options, offer.sku, table.cell(row, 'name') || name])
+      const labels = table.isOwn ? [] : [offer.sku, table.cell(row, 'name') || name]
+      const key = JSON.stringify([options, ...labels])
       const earlier = lines.get(key)
-      if (earlier !== undefined) throw new RefusedRow(`is the same variant as line ${earlier}`)
+      const advice = table.isOwn ? '. To put up another item, empty its handle' : ''
+      if (earlier !== undefined)
+        throw new RefusedRow(`is the same variant as line ${earlier}${advice}`)
       lines.set(key, row.line)
       return offer
     }
@@ -138,15 +152,21 @@ function whyLeftOut(row: Row, head: Row, table: Table, report: Report): string |
 }
 
 /** A colour that all variants have, or that a single item has, is no option. */
-function noteAttributes({ head, variants }: Product, table: Table, tell: Tell): void {
+function droppedAttributes(
+  { head, variants }: Product,
+  table: Table,
+  tell: Tell,
+): Option[] | undefined {
   const { options = [] } = variants[0] ?? {}
   const named = options.length === 0 ? namedOptions(table, head, head) : []
   const ofColumns = table
     .slots('option')
     .filter((slot) => !options.some(({ name }) => name === titleOf(slot.name)))
-    .map((slot) => ({ name: slot.name, value: cellAt(head, slot) }))
+    .map((slot) => ({ name: titleOf(slot.name), value: cellAt(head, slot) }))
   const dropped = [...named, ...ofColumns].filter(({ value }) => value !== '')
-  if (dropped.length === 0) return
+  if (dropped.length === 0) return undefined
   const text = dropped.map(({ name, value }) => `${name}: ${value}`).join(', ')
-  tell('changed', 'option', 'attributes that tell no variants apart are dropped', text)
+  tell('changed', 'option', ATTRIBUTES_DROPPED, text)
+  const fitted = (one: string): string => fitLine(one, OPTION_LENGTH_MAX, 'option', () => undefined)
+  return dropped.map(({ name, value }) => ({ name: fitted(name), value: fitted(value) }))
 }

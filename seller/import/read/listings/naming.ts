@@ -17,7 +17,8 @@ export function listingName({ head, variants }: Product, table: Table, tell: Tel
     .filter((word) => others.every((words) => words.has(word.trim())))
     .join('')
     .replace(/(\s*[,/|–-])+(?=\s*[,/|–-])|^[\s,/|–-]+|([\s,/|(:–-]|\b(size|in)$)+$/gi, '')
-  const isDerived = table.cell(head, 'option value') === '' && /\p{L}{2}/u.test(common)
+  const isDerived =
+    !table.isOwn && table.cell(head, 'option value') === '' && /\p{L}{2}/u.test(common)
   const chosen = isDerived ? common : name
   tell('changed', 'name', 'variants have different names, so their listing gets one', chosen)
   return chosen

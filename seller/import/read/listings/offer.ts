@@ -114,8 +114,8 @@ export class Offers {
     // A default would sell as new what may be broken.
     if (!condition)
       throw new RefusedRow(`condition must be "new" or "used", not "${excerpt(cell)}"`)
-    if (condition === 'used' && cell.toLowerCase() !== condition) {
-      tell('changed', 'condition', 'condition taken as "used"', cell)
+    if (cell.toLowerCase() !== condition) {
+      tell('changed', 'condition', `condition taken as "${condition}"`, cell)
     }
     return condition
   }

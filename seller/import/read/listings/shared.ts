@@ -51,6 +51,10 @@ export class SharedFields {
     const table = this.#table
     const [first, ...others] = rows.filter((row) => table.filled(row, field) !== undefined)
     if (first === undefined) return []
+    if (table.isOwn && first !== rows[0]) {
+      const message = `${field} taken from a later row. To remove it, empty all rows of the listing`
+      this.#report.tellAbout(first.line)('changed', field, message, table.cell(first, field))
+    }
     for (const row of others) {
       const cell = table.cell(row, field)
       if (cell === table.cell(first, field)) continue

@@ -37,6 +37,7 @@ export function conditionOf(cell: string, layout: Layout): 'new' | 'used' | unde
   if (layout.conditionCodes?.new.test(cell)) return 'new'
   if (layout.conditionCodes?.used.test(cell)) return 'used'
   if (/^((brand.?)?new|unused|nwo?t|neu|neuf|nuevo|open box)(\b|_)/i.test(cell)) return 'new'
+  if (/^((never|not) |un)(worn|used|opened)\b/i.test(cell)) return 'new'
   return used.test(cell) ? 'used' : undefined
 }
 
