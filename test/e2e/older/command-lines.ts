@@ -57,7 +57,7 @@ export function commandLineTests(setting: () => Setting): void {
     const refused = buy()
     expect(refused.status).toBe(5)
     expect(refused.stderr).toContain('has another name')
-    expect(run('buyer cart').stdout).toContain('Brass lamp is now called Lampshade.')
+    expect(run('buyer cart').stderr).toContain('Brass lamp is now called Lampshade.')
     expect((await seller.getItem(id)).item.quantity).toBe(lamp.quantity)
     expect(run('buyer accept-prices').status).toBe(0)
     expect(buy()).toMatchObject({ status: 0, stdout: expect.stringContaining('for 40.00 USD') })
