@@ -4,6 +4,7 @@ import { customersGroupConfig } from '../db-customers/config.ts'
 import { productsGroupConfig } from '../db-products/config.ts'
 import { currencyConfig, type ProcessConfig, secretConfig } from '../platform/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
+import { readCategoryNames } from '../shop/config.ts'
 
 export type PortalKind = 'admin' | 'order'
 export type PartnersConfig = ProcessConfig & ReturnType<typeof partnersConfig>
@@ -16,6 +17,7 @@ export function partnersConfig(read: ConfigReader) {
     ...currencyConfig(read),
     ...customersGroupConfig(read),
     ...productsGroupConfig(read),
+    categoryNames: readCategoryNames(read),
     portals: { admin: portals(read, 'admin'), order: portals(read, 'order') },
     /** For the portals and their brokers. */
     partnerKeys: keys(read, 'PARTNER_KEYS'),

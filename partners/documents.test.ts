@@ -4,6 +4,7 @@ import { readClient, readOrder, readProduct } from './documents.ts'
 const product = (fields: object, currency = 'USD') =>
   readProduct(JSON.stringify({ name: 'Pen', price: 1, quantity: 1, ...fields }), {
     currency,
+    categoryNames: { 5: 'Garden' },
     isNew: true,
   })
 
@@ -42,6 +43,7 @@ it('stores other fields as they are, and takes a category only if it is one of o
     category: 7,
     fields: '{"category":"7"}',
   })
+  expect(product({ category: 'garden' })).toMatchObject({ category: 5 })
   expect(product({ category: 'fruit' })).toMatchObject({
     category: 0,
     fields: '{"category":"fruit"}',

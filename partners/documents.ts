@@ -41,11 +41,14 @@ export function readClient(data: string) {
 }
 
 /** An update may leave out `quantity`. */
-export function readProduct(data: string, { currency, isNew }: ProductOptions) {
+export function readProduct(data: string, { currency, categoryNames, isNew }: ProductOptions) {
   const given = jsonIn(data)
   const shape = { name, price: price(currency), quantity: isNew ? units : units.optional() }
   const product = check(z.looseObject(shape, object), given)
-  const category = units.safeParse(product.category).data ?? 0
+  const typed = typeof product.category === 'string' ? tidyName(product.category).toLowerCase() : ''
+  const [named = 0] =
+    Object.entries(categoryNames).find(([, one]) => one.toLowerCase() === typed) ?? []
+  const category = units.safeParse(product.category).data ?? Number(named)
   return {
     name: tidyName(product.name),
     price: product.price,
@@ -55,7 +58,11 @@ export function readProduct(data: string, { currency, isNew }: ProductOptions) {
   }
 }
 
-type ProductOptions = { readonly currency: string; readonly isNew: boolean }
+type ProductOptions = {
+  readonly currency: string
+  readonly categoryNames: Readonly<Record<number, string>>
+  readonly isNew: boolean
+}
 
 const productId = z.union([z.string(), z.int().transform(String)], { error: 'must be text' })
 

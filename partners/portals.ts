@@ -22,10 +22,11 @@ export type PortalOptions = {
   readonly calls: Calls
   readonly admit: Admit
   readonly currency: string
+  readonly categoryNames: Readonly<Record<number, string>>
 }
 
 export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
-  const { group, calls, admit, currency } = portal
+  const { group, calls, admit, currency, categoryNames } = portal
   const putClient = (isNew: boolean) =>
     calls.write(admit, ({ CID, data }: Client__Output, context, options) => {
       const client = { id: checked('CID', CID), ...documents.readClient(data) }
@@ -35,7 +36,7 @@ export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
     calls.write(admit, ({ PID, data }: Product__Output, context, options) => {
       const product = {
         id: checked('PID', PID),
-        ...documents.readProduct(data, { currency, isNew }),
+        ...documents.readProduct(data, { currency, categoryNames, isNew }),
       }
       return group.putProduct({ ...product, isNew, context }, options)
     })

@@ -96,7 +96,8 @@ async function serveCalls(): Promise<() => Promise<void>> {
     'grpc.keepalive_time_ms': 60_000,
   })
   const calls = new Calls(requestLog, metrics, stopping.signal)
-  const portal = { group, calls, admit, currency: config.currency }
+  const { currency, categoryNames } = config
+  const portal = { group, calls, admit, currency, categoryNames }
   for (const one of protos.underAllPaths(protos.adminPortal())) {
     server.addService(one, adminHandlers(portal))
   }

@@ -72,7 +72,7 @@ function readSiteUrls(read: ConfigReader, variable: string): string[] {
 /** Those of the demo items. */
 const usualCategories = '1=Books,2=Clothing,3=Kitchen,4=Electronics,5=Garden,6=Vintage,7=Everyday'
 
-function readCategoryNames(read: ConfigReader): Record<number, string> {
+export function readCategoryNames(read: ConfigReader): Record<number, string> {
   const names: Record<number, string> = { [DEFAULT_CATEGORY]: 'Other' }
   for (const entry of (read.optional('CATEGORY_NAMES') ?? usualCategories).split(',')) {
     const [, number, name] = /^\s*(\d\d?)\s*=\s*(\S.*)$/.exec(entry) ?? []
