@@ -6,8 +6,8 @@ import {
   MissingColumns,
   type ReadOptions,
 } from '../../seller/import/read/catalogue.ts'
-import { readCatalogue } from '../../seller/import/read/read.ts'
 import { settings } from '../kit/market.ts'
+import { loadFormats } from './load-formats.ts'
 
 /** What the seller can say about how a file is read. */
 export type Reading = Pick<ReadOptions, 'map' | 'sheet' | 'decimalMark'>
@@ -20,6 +20,7 @@ export type CheckedFile =
 /** Rejects if nothing of the file can be read. */
 export async function checkFile(file: File, reading: Reading): Promise<CheckedFile> {
   const { currency, categoryNames, itemLimits: limits = itemLimits } = settings
+  const { readCatalogue } = await loadFormats()
   try {
     return await readCatalogue(file, { ...reading, currency, categoryNames, limits })
   } catch (error) {

@@ -1,17 +1,18 @@
 /** Downloads all items of the seller, as the file that `./agora seller export` writes. */
 import { Download } from 'lucide-preact'
-import { exportParts } from '../../seller/import/export.ts'
 import { Button } from '../kit/components.tsx'
 import { toast, toastProblem } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { serverInUse, settings } from '../kit/market.ts'
 import { counted } from '../kit/words.ts'
 import { loadOwnItems } from './import-run.ts'
+import { loadFormats } from './load-formats.ts'
 
 /** A browser may ask where to save the file before it reads it. */
 const keptForMs = 10 * 60_000
 
 async function download(): Promise<void> {
+  const { exportParts } = await loadFormats()
   const own = await loadOwnItems()
   const parts = exportParts(own, { ...settings, server: serverInUse.value })
   const href = URL.createObjectURL(new Blob([...parts], { type: 'text/csv' }))

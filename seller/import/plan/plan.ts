@@ -2,8 +2,13 @@
 import { groupBy } from '../../../common/group-by.ts'
 import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
 import type { BatchEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
-import type { Catalogue, CatalogueItem as Line, Note, Problem } from '../read/catalogue.ts'
-import { ATTRIBUTES_DROPPED } from '../read/listings/items.ts'
+import {
+  ATTRIBUTES_DROPPED,
+  type Catalogue,
+  type CatalogueItem as Line,
+  type Note,
+  type Problem,
+} from '../read/catalogue.ts'
 import { categoryText, listingNameOf, type Market } from './compare.ts'
 import { withKnownOptions } from './known-options.ts'
 import { planListing } from './listing.ts'

@@ -121,6 +121,9 @@ export type Note = {
   readonly value?: string | undefined
 }
 
+/** The message of the note about an item's `attributes`. */
+export const ATTRIBUTES_DROPPED = 'attributes that tell no variants apart are dropped'
+
 export type Catalogue = {
   /** `Shopify`, `Agora`, or `table` for a file of no known platform. */
   readonly layout: string

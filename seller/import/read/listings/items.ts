@@ -5,7 +5,13 @@ import {
   optionsText,
   VARIANTS_MAX,
 } from '../../../../common/listings.ts'
-import { type CatalogueItem, type ReadOptions, ROWS_MAX, UnreadableFile } from '../catalogue.ts'
+import {
+  ATTRIBUTES_DROPPED,
+  type CatalogueItem,
+  type ReadOptions,
+  ROWS_MAX,
+  UnreadableFile,
+} from '../catalogue.ts'
 import { excerpt, RefusedRow, type Report, type Tell } from '../report.ts'
 import { cellAt, type Row, type Table } from '../table.ts'
 import { cleanLine, fitLine, lengthOf } from '../values/text.ts'
@@ -30,7 +36,6 @@ type Context = {
 type ForSale = Variant & { readonly offer: Offer }
 
 const NAME_KEPT_LENGTH = 64
-export const ATTRIBUTES_DROPPED = 'attributes that tell no variants apart are dropped'
 
 export function itemsOf(table: Table, options: ReadOptions, report: Report): CatalogueItem[] {
   const context: Context = {
