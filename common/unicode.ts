@@ -16,14 +16,18 @@ export function nfc(text: string): string {
  * follows 30 of them, as in Unicode's Stream-Safe Text Format (UAX #15).
  */
 export function normalized(text: string, form: 'NFC' | 'NFD' | 'NFKC'): string {
-  return text.replace(manyAccents, '$&\u034f').normalize(form)
+  return plainAscii.test(text) ? text : text.replace(manyAccents, '$&\u034f').normalize(form)
 }
+
+/** Such text needs none of the costly steps. */
+const plainAscii = /^[ -~]*$/
 
 /** With the marks of half-width katakana, which become accents. */
 const manyAccents = /[\p{M}\uff9e\uff9f]{30}(?=[\p{M}\uff9e\uff9f])/gu
 
 /** The length that limits refer to: code points of the text in form C. */
 export function codePointLength(text: string): number {
+  if (plainAscii.test(text)) return text.length
   let length = 0
   for (const _ of nfc(text)) length += 1
   return length
@@ -39,12 +43,12 @@ export function isPlainText(text: string): boolean {
 
 /** Form C, without blanks at the ends. All others, such as U+00A0 or a tab, become spaces. */
 export function withPlainSpaces(text: string): string {
-  return nfc(text.trim().replace(/[\t\p{Zs}]/gu, ' '))
+  return nfc(text.trim().replace(/(?! )[\t\p{Zs}]/gu, ' '))
 }
 
 /** The same with one space between words: how names are stored. */
 export function tidyName(text: string): string {
-  return withPlainSpaces(text).replace(/ +/g, ' ')
+  return withPlainSpaces(text).replace(/ {2,}/g, ' ')
 }
 
 /**
@@ -59,7 +63,7 @@ export function textProblem(
   const length = codePointLength(text)
   if (length < lengthMin || length > lengthMax)
     return `must be ${lengthMin} to ${lengthMax} characters`
-  const [hidden] = text.match(hiddenCharacter) ?? []
+  const [hidden] = plainAscii.test(text) ? [] : (text.match(hiddenCharacter) ?? [])
   if (hidden === undefined) return undefined
   const name = `U+${(hidden.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`
   return isAccent.test(hidden)

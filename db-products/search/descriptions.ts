@@ -2,21 +2,24 @@
  * The terms of descriptions, within limits for each description and for each seller. They stay out of
  * the vocabulary, so a term costs 2 bytes, and 12 more if no other item of its segment has it.
  */
-import { hashOf, inDescription } from './postings.ts'
+import { HashTable } from './hash-table.ts'
+import { hashOf, hashOfLetters, inDescription } from './postings.ts'
 import { TermShare } from './term-share.ts'
-import { isSmallWord, termsOfText } from './terms.ts'
+import { smallWords, termLengthMax, termsOfText } from './terms.ts'
 
 /** 10,000 characters of English have about 700 different words. */
 const termsMax = 1_000
 
-/** Most words need no folding: a to z, perhaps with punctuation at the end. */
-const plainWord = /^[A-Za-z]{1,64}(?=[.,;:!?)]*$)/
+const smallHashes = [...smallWords].map(hashOf)
+/** The rest of a piece of text. After a number, the next piece may be its unit. */
+const piece = /(\S+)(?:(?<=\p{N})\s\S*)?/uy
 /** V8 keeps a longer piece as a view of the whole description, which would then stay in memory. */
 const rememberedLengthMax = 12
 const rememberedMax = 20_000
 
 export class Descriptions {
   readonly #share = new TermShare()
+  readonly #seen = new HashTable()
   /** Folding is slow, and in any language most words are frequent ones. */
   readonly #remembered = new Map<string, readonly number[]>()
   /** The variants of a listing usually come one after the other. */
@@ -29,37 +32,68 @@ export class Descriptions {
   take(
     text: string,
     item: { sellerId: number; besides: readonly number[]; replaced: number },
-  ): number[] {
+  ): readonly number[] {
     if (text !== this.#latest.text) this.#latest = { text, hashes: this.#hashesOf(text) }
-    const named = new Set(text === '' ? [] : item.besides)
-    const terms = this.#latest.hashes.filter((hash) => !named.has(hash)).slice(0, termsMax)
-    return this.#share.take(terms, item.sellerId, item.replaced).map(inDescription)
+    const named = this.#seenOnly(text === '' ? [] : item.besides)
+    const terms: number[] = []
+    for (const hash of this.#latest.hashes) {
+      if (named.get(hash) === 0 && terms.length < termsMax) terms.push(inDescription(hash))
+    }
+    return this.#share.take(terms, item.sellerId, item.replaced)
+  }
+
+  #seenOnly(hashes: readonly number[]): HashTable {
+    this.#seen.clear()
+    for (const hash of hashes) this.#seen.swap(hash, 1)
+    return this.#seen
   }
 
   /** Each once, in the order of the text. */
   #hashesOf(text: string): number[] {
-    const hashes = new Set<number>()
-    const pieces = text.split(/\s/)
-    for (const [at, piece] of pieces.entries()) {
-      if (hashes.size >= termsMax) break
-      const word = plainWord.exec(piece)?.[0].toLowerCase()
-      if (word !== undefined) {
-        if (!isSmallWord(word)) hashes.add(hashOf(word))
+    const hashes: number[] = []
+    const seen = this.#seenOnly(smallHashes)
+    for (let at = 0; at < text.length && hashes.length < termsMax; at += 1) {
+      const end = endOfPlainWord(text, at)
+      if (end > at) {
+        const hash = hashOfLetters(text, at, end)
+        if (seen.swap(hash, 1) === 0) hashes.push(hash)
+        at = afterPunctuation(text, end)
         continue
       }
-      // The next piece may be the unit of a number.
-      const whole = /\p{N}$/u.test(piece) ? `${piece} ${pieces[at + 1] ?? ''}` : piece
-      for (const hash of this.#folded(whole)) hashes.add(hash)
+      piece.lastIndex = at
+      const [withUnit = '', own = ''] = piece.exec(text) ?? []
+      for (const hash of this.#folded(withUnit)) if (seen.swap(hash, 1) === 0) hashes.push(hash)
+      at += own.length
     }
-    return [...hashes]
-  }
-
-  #folded(piece: string): readonly number[] {
-    const remembered = this.#remembered.get(piece)
-    if (remembered !== undefined) return remembered
-    const hashes = termsOfText(piece).flatMap((term) => (isSmallWord(term) ? [] : hashOf(term)))
-    if (this.#remembered.size >= rememberedMax) this.#remembered.clear()
-    if (piece.length <= rememberedLengthMax) this.#remembered.set(piece, hashes)
     return hashes
   }
+
+  #folded(part: string): readonly number[] {
+    const remembered = this.#remembered.get(part)
+    if (remembered !== undefined) return remembered
+    const hashes = termsOfText(part).map(hashOf)
+    if (this.#remembered.size >= rememberedMax) this.#remembered.clear()
+    if (part.length <= rememberedLengthMax) this.#remembered.set(part, hashes)
+    return hashes
+  }
+}
+
+/**
+ * Most words need no folding: a to z, perhaps with punctuation before the next blank. If no such
+ * word begins at `from`, that is returned.
+ */
+function endOfPlainWord(text: string, from: number): number {
+  let end = from
+  while (end < text.length && isLetter(text.charCodeAt(end))) end += 1
+  const next = afterPunctuation(text, end)
+  const isWhole = next === text.length || text.charCodeAt(next) <= 0x20
+  return isWhole && end - from <= termLengthMax ? end : from
+}
+
+const isLetter = (code: number): boolean => (code | 0x20) >= 0x61 && (code | 0x20) <= 0x7a
+
+function afterPunctuation(text: string, from: number): number {
+  let end = from
+  while (end < text.length && text[end] !== ' ' && '.,;:!?)'.includes(text.charAt(end))) end += 1
+  return end
 }

@@ -3,6 +3,7 @@
  * which give the garbage collector nothing to do. New and edited items wait beside these arrays
  * until there are enough of them to pack everything again.
  */
+import { WaitingTerms } from './waiting-terms.ts'
 
 /** Items of one segment. The *place* of an item is its number in the segment, from 0. */
 export const segmentItems = 16_384
@@ -26,48 +27,28 @@ type Packed = {
 export const frequentMin = 128
 const rememberedMax = 512
 /** When to pack: so many items wait, or so many of their terms and a share of the packed ones. */
-const waitingMax = { items: 2_048, terms: 50_000, share: 1 / 16 }
+const waitingMax = { items: 2_048, terms: 50_000, share: 1 / 4 }
 const nowhere = new Uint16Array(0)
 
 export class Postings {
   #packed: Packed = { hashes: new Float64Array(0), starts: new Uint32Array(1), places: nowhere }
-  /** By place, the terms of the items that wait. */
-  readonly #waiting = new Map<number, readonly number[]>()
-  /** The same the other way round. */
-  readonly #waitingPlaces = new Map<number, number[]>()
-  #waitingTerms = 0
-  /** By place. 1: the item waits, so what is packed for it no longer counts. */
-  readonly #isOutdated = new Uint8Array(segmentItems)
+  /** What is packed for an item that waits no longer counts. */
+  #waiting: WaitingTerms | undefined
   readonly #remembered = new Map<number, Posting>()
 
   /** The sum of the terms of all items, with those that wait to be dropped. */
   get size(): number {
-    return this.#packed.places.length + this.#waitingTerms
+    return this.#packed.places.length + (this.#waiting?.entryCount ?? 0)
   }
 
   /** Replaces the terms of an item. Each hash is given once. */
   set(place: number, hashes: readonly number[]): void {
-    this.#stopWaiting(place)
-    for (const hash of hashes) {
-      const places = this.#waitingPlaces.get(hash)
-      if (places === undefined) this.#waitingPlaces.set(hash, [place])
-      else places.push(place)
-    }
+    this.#waiting ??= new WaitingTerms(segmentItems)
     this.#waiting.set(place, hashes)
-    this.#waitingTerms += hashes.length
-    this.#isOutdated[place] = 1
     if (this.#remembered.size > 0) this.#remembered.clear()
+    const { itemCount, entryCount } = this.#waiting
     const termsMax = Math.max(waitingMax.terms, waitingMax.share * this.#packed.places.length)
-    if (this.#waiting.size >= waitingMax.items || this.#waitingTerms >= termsMax) this.pack()
-  }
-
-  #stopWaiting(place: number): void {
-    for (const hash of this.#waiting.get(place) ?? []) {
-      const places = this.#waitingPlaces.get(hash) ?? []
-      places.splice(places.indexOf(place), 1)
-      if (places.length === 0) this.#waitingPlaces.delete(hash)
-      this.#waitingTerms -= 1
-    }
+    if (itemCount >= waitingMax.items || entryCount >= termsMax) this.pack()
   }
 
   /** Undefined: no item has the term. */
@@ -87,18 +68,19 @@ export class Postings {
     const { hashes, starts, places } = this.#packed
     const at = firstNotBelow(hashes, hash)
     const packed = hashes[at] === hash ? places.subarray(starts[at], starts[at + 1]) : nowhere
-    if (this.#waiting.size === 0) return packed
-    const waiting = this.#waitingPlaces.get(hash)
-    if (waiting === undefined && packed === nowhere) return nowhere
-    const all = new Uint16Array(packed.length + (waiting?.length ?? 0))
+    if (this.#waiting === undefined) return packed
+    const waiting = this.#waiting.placesOf(hash)
+    if (waiting.length === 0 && packed === nowhere) return nowhere
+    const all = new Uint16Array(packed.length + waiting.length)
     const kept = this.#copyValid(starts[at] as number, packed.length, all, 0)
-    return all.subarray(0, addSorted(waiting ?? [], all, 0, kept))
+    return all.subarray(0, addSorted(waiting, all, 0, kept))
   }
 
   /** Takes milliseconds. */
   pack(): void {
-    const old = this.#packed
-    const added = Float64Array.from(this.#waitingPlaces.keys()).sort()
+    const [old, waiting] = [this.#packed, this.#waiting]
+    if (waiting === undefined) return
+    const added = waiting.hashes()
     const hashes = new Float64Array(old.hashes.length + added.length)
     const starts = new Uint32Array(hashes.length + 1)
     const places = new Uint16Array(this.size)
@@ -113,7 +95,7 @@ export class Postings {
         end = this.#copyValid(from, (old.starts[inOld] as number) - from, places, start)
       }
       if (addedHash <= oldHash) {
-        end = addSorted(this.#waitingPlaces.get(addedHash) ?? [], places, start, end)
+        end = addSorted(waiting.placesOf(addedHash), places, start, end)
         inAdded += 1
       }
       if (end === start) continue
@@ -126,19 +108,18 @@ export class Postings {
       starts: starts.slice(0, count + 1),
       places: end === places.length ? places : places.slice(0, end),
     }
-    for (const map of [this.#waiting, this.#waitingPlaces, this.#remembered]) map.clear()
-    this.#waitingTerms = 0
-    this.#isOutdated.fill(0)
+    this.#waiting = undefined
+    this.#remembered.clear()
   }
 
   /** Copies those of `count` packed places that still count. Returns their end in `target`. */
   #copyValid(from: number, count: number, target: Uint16Array, start: number): number {
     const { places } = this.#packed
-    const isOutdated = this.#isOutdated
+    const firstEntries = this.#waiting?.firstEntries
     let end = start
     for (let at = from; at < from + count; at += 1) {
       const place = places[at] as number
-      if (isOutdated[place] === 0) target[end++] = place
+      if (!firstEntries?.[place]) target[end++] = place
     }
     return end
   }
@@ -186,11 +167,21 @@ export function bitmapOf(posting: Posting): Int32Array {
  * chance of about one in 400 million. It then finds some items too many.
  */
 export function hashOf(term: string): number {
+  return hashOfPart(term, 0, term.length, 0)
+}
+
+/** The same as for this part in lower case, if it has nothing but A to Z and a to z. */
+export function hashOfLetters(text: string, from: number, to: number): number {
+  return hashOfPart(text, from, to, 0x20)
+}
+
+function hashOfPart(text: string, from: number, to: number, caseBit: number): number {
   let high = 0x811c9dc5
-  let low = term.length
-  for (let at = 0; at < term.length; at += 1) {
-    high = Math.imul(high ^ (high >>> 15) ^ term.charCodeAt(at), 0x9e3779b1)
-    low = Math.imul(low ^ (low >>> 13) ^ term.charCodeAt(at), 0x85ebca6b)
+  let low = to - from
+  for (let at = from; at < to; at += 1) {
+    const code = text.charCodeAt(at) | caseBit
+    high = Math.imul(high ^ (high >>> 15) ^ code, 0x9e3779b1)
+    low = Math.imul(low ^ (low >>> 13) ^ code, 0x85ebca6b)
   }
   return (high >>> 12) * 2 ** 32 + (low >>> 0)
 }

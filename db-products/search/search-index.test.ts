@@ -159,6 +159,21 @@ describe('ranks', () => {
     expect(names('boot')).toEqual(['Boot', 'Boots', 'Wax', 'Brush'])
   })
 
+  it.each([
+    'Wool',
+    'WOOL!)',
+    'wool\nfelt',
+    '(wool)',
+    'wöol',
+    'felt/wool',
+    '3 wool',
+    'wool™',
+    'A.\n\nwool',
+  ])('a description with %j has the word, once [Q3]', (text) => {
+    const { names } = shop({ name: 'Hat', ...described(`Made ${text}, ${text}`) }, 'Cap')
+    expect([names('wool'), names('made')]).toEqual([['Hat'], ['Hat']])
+  })
+
   it('a word that only a description has is no typing error [Q4]', () => {
     const { names } = shop('Liner', { name: 'Shirt', ...described('Pure linen') })
     expect([names('linen'), names('linrr')]).toEqual([['Shirt'], ['Liner']])

@@ -16,7 +16,7 @@ import { foldCase, nfc, plainDigit } from '../../common/unicode.ts'
 /** Bounds the work of a search. Nobody describes an item in more words. */
 const askedTermsMax = 24
 /** Many names have them: `the lamp` does not mean The Quiet Forest. */
-const smallWords: ReadonlySet<string> = new Set([
+export const smallWords: ReadonlySet<string> = new Set([
   'an',
   'and',
   'by',
@@ -30,10 +30,9 @@ const smallWords: ReadonlySet<string> = new Set([
   'to',
   'with',
 ])
-export const isSmallWord = (term: string): boolean => smallWords.has(term)
 
 /** Bounds the work of comparing two words. */
-const termLengthMax = 64
+export const termLengthMax = 64
 
 /**
  * Accents, the points of Hebrew, the vowel signs and the lengthening line of Arabic, the dots below
