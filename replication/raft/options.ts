@@ -36,8 +36,9 @@ export type RaftOptions = {
   readonly uncommittedMaxBytes: number
   /** Entries delivered and not yet applied. */
   readonly deliverAheadEntriesMax: number
-  /** The log is trimmed in steps of at least this many entries. */
+  /** The log is trimmed in steps of this many entries, or of fewer that have about this size. */
   readonly trimStepEntries: number
+  readonly trimStepBytes: number
   /**
    * How much of the log is kept for members that are behind. A member that needs more gets a
    * snapshot, and until it has caught up a leader keeps `retainWhileRestoring` times as much.
@@ -78,6 +79,7 @@ export const defaultRaftOptions: RaftOptions = {
   uncommittedMaxBytes: 64 * mebibyte,
   deliverAheadEntriesMax: 4096,
   trimStepEntries: 1024,
+  trimStepBytes: 8 * mebibyte,
   retainEntriesMax: 100_000,
   retainSizeMaxBytes: 64 * mebibyte,
   retainWhileRestoring: 4,

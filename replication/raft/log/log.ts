@@ -57,6 +57,10 @@ export class RaftLog {
     return this.#durable
   }
 
+  get meanEntryBytes(): number {
+    return this.#sizeBytes / Math.max(1, this.#entries.length)
+  }
+
   /** Whether there are entries that no write has covered yet. */
   get hasUnwritten(): boolean {
     return this.#written < this.lastIndex

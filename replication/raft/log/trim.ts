@@ -15,13 +15,19 @@ import { asIndex } from '../types.ts'
 export function nextTrim(raft: Raft): LogIndex | undefined {
   if (raft.restoring?.kind === 'installing') return undefined
   const trimmable = raft.appliedDurablyIndex
+  const step = stepOf(raft)
   // Checked first because beyondRetention() can be slow.
-  if (trimmable - raft.trimmedIndex < raft.options.trimStepEntries) return undefined
+  if (trimmable - raft.trimmedIndex < step) return undefined
   const index = Math.min(Math.max(raft.heldByAllIndex, beyondRetention(raft)), trimmable)
-  if (index - raft.trimmedIndex < raft.options.trimStepEntries) return undefined
+  if (index - raft.trimmedIndex < step) return undefined
   raft.trimmedIndex = asIndex(index)
   raft.log.trimTo(raft.trimmedIndex)
   return asIndex(index - 1)
+}
+
+/** In entries. A full step of pictures or of an import's batches would hold hundreds of megabytes. */
+function stepOf({ options, log }: Raft): number {
+  return Math.min(options.trimStepEntries, Math.ceil(options.trimStepBytes / log.meanEntryBytes))
 }
 
 /** Computed once per tick, because it may have to visit every entry. */

@@ -356,6 +356,18 @@ describe('trimming', () => {
     for (const id of [0, 1, 2]) expect(group.texts(id).at(-1)).toBe('after')
   })
 
+  it.each([
+    [10, false],
+    [1_000, true],
+  ])('trims a few entries only if they are large: %i bytes each', (sizeBytes, isTrimmed) => {
+    const group = new Group({ members: 3, options: { trimStepBytes: 4_000 } })
+    group.elect(0)
+    for (let count = 0; count < 20; count += 1) group.propose(0, `${count}`.padEnd(sizeBytes))
+    group.settle()
+    for (let count = 0; count < 3; count += 1) group.heartbeat(0)
+    for (const id of [0, 1, 2]) expect(group.member(id).trimmedTo > 10).toBe(isTrimmed)
+  })
+
   it('keeps what a member that is down will need', () => {
     const group = new Group({ members: 3, options })
     group.elect(0)
