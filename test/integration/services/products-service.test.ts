@@ -416,7 +416,7 @@ describe('purchases', () => {
     const line = { itemId: id, sellerId: 50, name: 'Clock', quantity: 2, price: usd(900) }
     expect(reserved).toEqual({
       state: 'HELD',
-      lines: [{ ...line, soldBy: '', idAtPartner: '' }],
+      lines: [{ ...line, soldBy: '', idAtPartner: '', wordsHash: '' }],
       month: '',
       replayed: false,
     })
