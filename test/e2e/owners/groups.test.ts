@@ -111,12 +111,22 @@ it('an order by price, and a listing shown once, hold across groups [H3, Q12, Q1
     await sellers[n % 2]?.createItem({ ...lamp, ...variant, price: usd(amount) })
   }
   const buyer = await newBuyer(cluster.report)
-  const prices = async (query: SearchQuery) => {
+  const found = async (query: SearchQuery) => {
     const first = await buyer.search({ ...query, keywords: [name], limit: 1 })
-    return (await allPages<ItemBody>(first, buyer.nextPage)).map(({ price }) => price.amount)
+    return await allPages<ItemBody>(first, buyer.nextPage)
   }
+  const prices = async (query: SearchQuery) => (await found(query)).map(({ price }) => price.amount)
   expect(await prices({ sort: 'priceAsc' })).toEqual([100, 200, 300, 400])
-  expect(await prices({ sort: 'oldest' })).toEqual([300, 200, 100, 400])
+  // Each group has a time of its own. So the dates decide, not the order of these calls.
+  const byDate = await found({ sort: 'oldest' })
+  const dates = byDate.map(({ createdAt }) => createdAt)
+  expect(dates).toEqual(dates.toSorted())
+  const ofGroup = (group: number) =>
+    byDate.filter(({ id }) => groupOfItem(id) === group).map(({ price }) => price.amount)
+  expect([ofGroup(1), ofGroup(2)]).toEqual([
+    [300, 100],
+    [200, 400],
+  ])
   expect(await prices({ sort: 'priceDesc', variants: 'grouped' })).toEqual([400, 300])
 })
 
