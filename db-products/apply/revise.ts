@@ -77,7 +77,7 @@ function afterCount(item: ItemRow, count: Edit['count']): Outcome<ItemRow> {
   if (count === undefined || count.id === item.count_id) return succeed(item)
   const more = count.units === undefined ? 0 : count.units - warehouseOf(item)
   if (item.quantity + more < 0) {
-    // If it were taken, units that are not there would be for sale once these purchases fail.
+    // Otherwise, if these purchases fail, units that do not exist would be for sale.
     const least = warehouseOf(item) - item.quantity
     const message = `Open purchases and orders hold ${least} units. Count again when they have ended`
     return refuse('TOO_FEW_UNITS', { message, details: { available: item.quantity } })
@@ -85,7 +85,7 @@ function afterCount(item: ItemRow, count: Edit['count']): Outcome<ItemRow> {
   return withUnits({ ...item, count_id: count.id }, item.quantity + more)
 }
 
-/** Whether the other items of a listing may change, or have a say. Otherwise they are not read. */
+/** Whether the other items of a listing may change, or must be checked. If not, none is read. */
 export function concernsListing(edit: Edit): boolean {
   const { name, category, keywords, pictures, handle, options } = edit
   const sharedDetails = Object.values(detailsIn(edit.details, ({ isShared }) => isShared === true))

@@ -1,4 +1,4 @@
-/** With this hash, a hold says what the buyer has seen. A hundred names would not fit into one. */
+/** With this hash, a hold says what the buyer has seen. A hundred names would be too long. */
 import { createHash } from 'node:crypto'
 import type { ItemRow } from '../tables.ts'
 

@@ -53,7 +53,7 @@ export class SearchIndex {
 
   /**
    * `slotStart`: serials begin after it. `placesMax`: how many places one search may read. A
-   * million take some milliseconds.
+   * million take some milliseconds. `namesShare` limits the terms of names and keywords.
    */
   constructor({ slotStart = 0, placesMax = 1_000_000, namesShare = new TermShare() } = {}) {
     this.#namesShare = namesShare

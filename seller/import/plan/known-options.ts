@@ -1,12 +1,12 @@
 /**
- * The reader drops a size that all rows of a listing have. But a file with only a part of a listing
- * needs it to say which variants it means. So the seller's listing decides what is an option.
+ * If all rows of a listing have the same size, the reader does not take it for an option. But the
+ * file may have only some of the variants. So the listing in the shop decides what is an option.
  */
 import type { CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line } from '../read/catalogue.ts'
 import { slugOf } from '../read/listings/naming.ts'
 
-/** Lines that need nothing stay the same objects. */
+/** A line that does not change is returned as the same object. */
 export function withKnownOptions(lines: readonly Line[], own: readonly OwnItem[]): Line[] {
   const variants = own.filter(({ options = [] }) => options.length > 0)
   const byHandle = new Map(variants.map((item) => [item.handle, item]))

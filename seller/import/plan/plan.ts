@@ -37,7 +37,7 @@ export type Remark = Omit<Note, 'kind'> & { readonly kind: Note['kind'] | 'kept'
 export type NewItem = {
   readonly line: number
   readonly item: ItemRequest
-  /** How many items the servers read for it: the first of a listing stands for those that are there. */
+  /** How many items the servers read for it. The first of a listing counts the existing ones, too. */
   readonly reach: number
 }
 export type PlannedEdit = {
