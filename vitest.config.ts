@@ -13,17 +13,14 @@ process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'dist', '.compiled'
 const minuteMs = 60_000
 const cores = availableParallelism()
 
-/**
- * Tests wait for conditions, not for times. These limits end tests that hang, on slow machines as
- * well.
- */
-const limits = {
-  testTimeout: 20 * minuteMs,
-  hookTimeout: 20 * minuteMs,
+/** Tests wait for conditions. These limits end tests that hang, on slow machines as well. */
+const limitsOf = (minutes: number) => ({
+  testTimeout: minutes * minuteMs,
+  hookTimeout: minutes * minuteMs,
   expect: { poll: { timeout: 2 * minuteMs, interval: 10 } },
-}
+})
 
-// Three projects, so that one kind can be run alone: `npx vitest run --project unit`.
+// `npm test` runs the first three projects, and `npm run test:system` the last one.
 export default defineConfig({
   test: {
     // More than cores, because many tests wait for processes and timers. Each has ports of its
@@ -32,28 +29,25 @@ export default defineConfig({
     projects: [
       {
         test: {
-          ...limits,
+          ...limitsOf(2),
           name: 'unit',
           // Files of one worker share their modules: loading them again takes most of the time.
           isolate: false,
           include: ['**/*.test.ts'],
-          exclude: ['node_modules/**', 'dist/**', 'test/integration/**', 'test/e2e/**'],
+          exclude: ['node_modules/**', 'dist/**', 'test/{integration,e2e,system}/**'],
         },
       },
       {
         // One replica or group in a test's own process, with real PostgreSQL and real sockets.
-        test: { ...limits, name: 'integration', include: ['test/integration/**/*.test.ts'] },
+        test: { ...limitsOf(5), name: 'integration', include: ['test/integration/**/*.test.ts'] },
       },
       {
-        // Whole clusters of up to 29 processes. They run last, one for every two cores: on
-        // two cores, two clusters at once take longer than one after the other.
-        test: {
-          ...limits,
-          name: 'e2e',
-          include: ['test/e2e/**/*.test.ts'],
-          maxWorkers: Math.min(6, Math.max(1, Math.floor(cores / 2))),
-          sequence: { groupOrder: 1 },
-        },
+        // The rules of the marketplace, on whole clusters.
+        test: { ...limitsOf(5), name: 'e2e', include: ['test/e2e/**/*.test.ts'] },
+      },
+      {
+        // What takes long, or needs other programs: browser, torture, upgrades, many seeds.
+        test: { ...limitsOf(15), name: 'system', include: ['test/system/**/*.test.ts'] },
       },
     ],
   },

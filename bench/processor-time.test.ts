@@ -10,6 +10,7 @@ import {
   totalMs,
   usedBetween,
 } from './processor-time.ts'
+import { need, needs } from '../test/needs.ts'
 
 let directory: ClusterDirectory
 
@@ -41,7 +42,7 @@ test('a process that was restarted does not count backwards', () => {
   expect(totalMs(usedBetween(new Map([['buyers', 900]]), new Map([['buyers', 20]])))).toBe(0)
 })
 
-test.runIf(processorTimeIsKnown)('processes of one kind are added up', async () => {
+test('processes of one kind are added up', needs(need('/proc', processorTimeIsKnown)), async () => {
   const process1 = { host: 'localhost', port: 1, state: 'running', restarts: 0 } as const
   const { pid } = process
   directory.create()

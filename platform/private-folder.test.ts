@@ -16,6 +16,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { writeFileAtomically } from './atomic-file.ts'
 import { loadConfig } from './config.ts'
 import { makePrivateFolder } from './private-folder.ts'
+import { needs, root } from '../test/needs.ts'
 
 let shared: string
 beforeEach(() => {
@@ -47,7 +48,7 @@ it('a file is not written through a link that somebody else has put beside it', 
 })
 
 // Only root can create the files of another user.
-describe.runIf(process.getuid?.() === 0)('a data directory that another user has created', () => {
+describe('a data directory that another user has created', needs(root), () => {
   const stranger = 61_001
 
   it.each(['taken', 'taken/by/them'])('is refused: %s', (name) => {

@@ -9,6 +9,7 @@ import { deriveKey, equalSecrets, signText } from './cluster-key.ts'
 import { createLogger, logFile } from './log.ts'
 import { createMetrics } from './metrics.ts'
 import { onShutdown } from './shutdown.ts'
+import { need, needs } from '../test/needs.ts'
 
 describe('assets', () => {
   it('are in the package', () => {
@@ -59,21 +60,25 @@ describe('the log', () => {
   })
 })
 
-it.runIf(existsSync('/dev/full'))('the log survives a full disk, and is completed later', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-log-'))
-  const path = join(folder, 'log')
-  const stream = logFile('/dev/full')
-  const logger = createLogger({ name: 'seller-5000', level: 'info', stream })
-  for (const line of ['first', 'second']) logger.info(line)
-  stream.reopen(path)
-  logger.info('third')
-  expect(readFileSync(path, 'utf8').match(/first|second|third/g)).toEqual([
-    'first',
-    'second',
-    'third',
-  ])
-  rmSync(folder, { recursive: true })
-})
+it(
+  'the log survives a full disk, and is completed later',
+  needs(need('/dev/full', existsSync('/dev/full'))),
+  () => {
+    const folder = mkdtempSync(join(tmpdir(), 'agora-log-'))
+    const path = join(folder, 'log')
+    const stream = logFile('/dev/full')
+    const logger = createLogger({ name: 'seller-5000', level: 'info', stream })
+    for (const line of ['first', 'second']) logger.info(line)
+    stream.reopen(path)
+    logger.info('third')
+    expect(readFileSync(path, 'utf8').match(/first|second|third/g)).toEqual([
+      'first',
+      'second',
+      'third',
+    ])
+    rmSync(folder, { recursive: true })
+  },
+)
 
 describe('keys', () => {
   it('depend only on the purpose and the secret', () => {

@@ -7,7 +7,7 @@ import { join, relative, resolve } from 'node:path'
 const root = resolve(process.argv[2] ?? '.')
 const rulesPath = join(root, 'docs/domain.md')
 /** Where tests go through a surface: REST, the command line or SOAP of running processes. */
-const testFolders = ['test/e2e', 'test/integration']
+const testFolders = ['test/e2e', 'test/integration', 'test/system']
 
 function rulesIn(text) {
   return [...text.matchAll(/^- \*\*([A-Z]\d+)\.\*\* (.*)$/gm)].map(([, id, rule]) => ({ id, rule }))

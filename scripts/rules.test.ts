@@ -10,7 +10,7 @@ let root: string
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'agora-rules-'))
-  for (const folder of ['docs', 'test/e2e/deeper', 'test/integration']) {
+  for (const folder of ['docs', 'test/e2e/deeper', 'test/integration', 'test/system']) {
     mkdirSync(join(root, folder), { recursive: true })
   }
   write('docs/domain.md', '- **A1.** One.\n- **A2.** Two.\n')

@@ -1,6 +1,5 @@
 /** Ports for tests. Several test files run at the same time, each in a process of its own. */
 import { createServer } from 'node:net'
-import { networkInterfaces } from 'node:os'
 
 const portsEach = 2_000
 
@@ -25,11 +24,6 @@ function holdPort(port: number): Promise<boolean> {
     server.listen({ port, host: '127.0.0.1', exclusive: true }, () => resolve(true))
   })
 }
-
-/** Tests over IPv6 are skipped where the system has none. */
-export const hasIPv6 = Object.values(networkInterfaces()).some((addresses) =>
-  addresses?.some(({ address }) => address === '::1'),
-)
 
 /** A TCP port of 127.0.0.1 that nobody uses at the moment. */
 export async function freePort(): Promise<number> {

@@ -2,7 +2,7 @@
  * Runs a program on a pseudo-terminal, so that tests can type and read as a person does. The
  * terminal is that of script(1), which every Linux system has.
  */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { stripVTControlCharacters } from 'node:util'
 import { until } from './until.ts'
 
@@ -67,9 +67,4 @@ function exitOf(child: ChildProcess): Promise<number> {
     child.once('error', reject)
     child.once('exit', (code) => resolve(code ?? -1))
   })
-}
-
-/** For tests that are skipped where a program is missing. */
-export function isInstalled(program: string): boolean {
-  return spawnSync(program, ['--version']).error === undefined
 }

@@ -7,6 +7,7 @@ import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { linux, needs } from '../../test/needs.ts'
 
 /** `status-codes` has the exit codes of the next calls of `./agora status`. After those, it is 0. */
 const programs = {
@@ -58,69 +59,66 @@ function deploy(...words: string[]) {
 
 const refused = (why: string) => ({ status: 1, stderr: expect.stringContaining(why), steps: '' })
 
-describe.runIf(process.platform === 'linux')(
-  'deploy.sh, on a marketplace that it has set up',
-  () => {
-    beforeEach(() => {
-      folder = fs.mkdtempSync(join(tmpdir(), 'agora-deploy-'))
-      for (const [name, text] of Object.entries(programs)) write(name, `#!/bin/bash\n${text}\n`)
-      for (const name of ['deploy.sh', 'machines.sh']) {
-        fs.copyFileSync(new URL(name, import.meta.url), at(`project/deploy/cloudlab/${name}`))
-      }
-      commit()
-      write('hosts', hosts)
-      write('status-codes', '15\n15\n15\n')
-      expect(deploy()).toMatchObject({ status: 0, inTurn: [] })
-    })
-    afterEach(() => fs.rmSync(folder, { recursive: true }))
+describe('deploy.sh, on a marketplace that it has set up', needs(linux), () => {
+  beforeEach(() => {
+    folder = fs.mkdtempSync(join(tmpdir(), 'agora-deploy-'))
+    for (const [name, text] of Object.entries(programs)) write(name, `#!/bin/bash\n${text}\n`)
+    for (const name of ['deploy.sh', 'machines.sh']) {
+      fs.copyFileSync(new URL(name, import.meta.url), at(`project/deploy/cloudlab/${name}`))
+    }
+    commit()
+    write('hosts', hosts)
+    write('status-codes', '15\n15\n15\n')
+    expect(deploy()).toMatchObject({ status: 0, inTurn: [] })
+  })
+  afterEach(() => fs.rmSync(folder, { recursive: true }))
 
-    it('upgrades replicas first, also during an election, and removes the old version', () => {
-      commit()
-      write('status-codes', '1\n')
-      expect(deploy()).toMatchObject({ status: 0, inTurn: ['b', 'c', 'a'] })
-      expect(fs.readdirSync(at('a/versions'))).toHaveLength(1)
-      expect(fs.existsSync(at('a/project/deploy'))).toBe(true)
-    })
+  it('upgrades replicas first, also during an election, and removes the old version', () => {
+    commit()
+    write('status-codes', '1\n')
+    expect(deploy()).toMatchObject({ status: 0, inTurn: ['b', 'c', 'a'] })
+    expect(fs.readdirSync(at('a/versions'))).toHaveLength(1)
+    expect(fs.existsSync(at('a/project/deploy'))).toBe(true)
+  })
 
-    it('restarts no further machine while something does not work', () => {
-      write('status-codes', '0\n0\n0\n16\n')
-      expect(deploy()).toMatchObject({ status: 1, inTurn: ['b'] })
-    })
+  it('restarts no further machine while something does not work', () => {
+    write('status-codes', '0\n0\n0\n16\n')
+    expect(deploy()).toMatchObject({ status: 1, inTurn: ['b'] })
+  })
 
-    it('restarts nothing if it cannot find out what works', () => {
-      write('bin/agora', '#!/bin/sh\nexit 1\n')
-      expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
-    })
+  it('restarts nothing if it cannot find out what works', () => {
+    write('bin/agora', '#!/bin/sh\nexit 1\n')
+    expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
+  })
 
-    it('keeps the old version where the new one cannot be built', () => {
-      const before = fs.realpathSync(at('b/project'))
-      commit()
-      write('b/offline', '')
-      const stderr = expect.stringContaining('It failed on customers-0 (b).')
-      expect(deploy()).toMatchObject({ status: 1, stderr, inTurn: [] })
-      expect(fs.realpathSync(at('b/project'))).toBe(before)
-    })
+  it('keeps the old version where the new one cannot be built', () => {
+    const before = fs.realpathSync(at('b/project'))
+    commit()
+    write('b/offline', '')
+    const stderr = expect.stringContaining('It failed on customers-0 (b).')
+    expect(deploy()).toMatchObject({ status: 1, stderr, inTurn: [] })
+    expect(fs.realpathSync(at('b/project'))).toBe(before)
+  })
 
-    it('gives a new machine the secret of the others, and lets no other user read it', () => {
-      for (const machine of 'abc') write(`${machine}/data/cluster-secret`, 'made by CloudLab')
-      write('hosts', `${hosts}10.0.0.4 buyer-1 d\r\n`)
-      expect(deploy().status).toBe(0)
-      expect(read('d/data/cluster-secret')).toBe('made by CloudLab')
-      for (const name of ['d/data/cluster-secret', 'd/hosts']) {
-        expect(fs.statSync(at(name)).mode & 0o077).toBe(0)
-      }
-    })
+  it('gives a new machine the secret of the others, and lets no other user read it', () => {
+    for (const machine of 'abc') write(`${machine}/data/cluster-secret`, 'made by CloudLab')
+    write('hosts', `${hosts}10.0.0.4 buyer-1 d\r\n`)
+    expect(deploy().status).toBe(0)
+    expect(read('d/data/cluster-secret')).toBe('made by CloudLab')
+    for (const name of ['d/data/cluster-secret', 'd/hosts']) {
+      expect(fs.statSync(at(name)).mode & 0o077).toBe(0)
+    }
+  })
 
-    it('changes nothing after a mistake', () => {
-      expect(deploy('stpo')).toMatchObject(refused('does not know "stpo"'))
-      write('hosts', `${hosts}dead buyer-1\n`)
-      expect(deploy()).toMatchObject(refused('It failed on buyer-1 (dead).'))
-      fs.mkdirSync(at('b/data/customers-0'))
-      write('hosts', `${hosts}d customers-1\n`)
-      expect(deploy()).toMatchObject(refused('cannot add or remove'))
-      write('d/data/cluster-secret', 'of another marketplace')
-      write('hosts', `${hosts}d buyer-1\n`)
-      expect(deploy()).toMatchObject(refused('different marketplaces'))
-    })
-  },
-)
+  it('changes nothing after a mistake', () => {
+    expect(deploy('stpo')).toMatchObject(refused('does not know "stpo"'))
+    write('hosts', `${hosts}dead buyer-1\n`)
+    expect(deploy()).toMatchObject(refused('It failed on buyer-1 (dead).'))
+    fs.mkdirSync(at('b/data/customers-0'))
+    write('hosts', `${hosts}d customers-1\n`)
+    expect(deploy()).toMatchObject(refused('cannot add or remove'))
+    write('d/data/cluster-secret', 'of another marketplace')
+    write('hosts', `${hosts}d buyer-1\n`)
+    expect(deploy()).toMatchObject(refused('different marketplaces'))
+  })
+})

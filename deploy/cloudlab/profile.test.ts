@@ -15,12 +15,12 @@ import { fileURLToPath } from 'node:url'
 import { afterAll, describe, expect, it } from 'vitest'
 import { clusterSettings, parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
+import { need, needs } from '../../test/needs.ts'
 
 const path = (name: string): string => fileURLToPath(new URL(name, import.meta.url))
 const profile = readFileSync(path('profile.py'))
 const python = '/usr/bin/python3'
 const hasGeniLib = spawnSync(python, ['-c', 'import geni.portal']).status === 0
-if (!hasGeniLib) process.stderr.write('SKIPPED: profile.py was not run: there is no geni-lib\n')
 
 /** Changes with profile.py, so that without geni-lib, too, nobody forgets to render again. */
 const origin = `<!-- Made by profile.py ${createHash('sha256').update(profile).digest('hex')} -->\n`
@@ -42,7 +42,7 @@ describe.each([
 ])('the preset $preset', ({ preset, machines }) => {
   const file = path(`rspecs/${preset}.xml`)
 
-  it.runIf(hasGeniLib)('renders its RSpec', async () => {
+  it('renders its RSpec', needs(need('geni-lib', hasGeniLib)), async () => {
     await expect(origin + run('--preset', preset).stdout).toMatchFileSnapshot(file)
   })
 
@@ -56,13 +56,13 @@ describe.each([
   })
 })
 
-it.runIf(hasGeniLib).each([
+it.each([
   ['--customers 4', '4 machines for customers are not possible'],
   ['--sellers 10', '10 machines for sellers are not possible'],
   ['--hardware c220g5', 'Only physical machines have a hardware type'],
   ['--kind physical --hardware c220g5,c220g1', 'single hardware type'],
   ['--disk 5', 'from 10 to 200 GB'],
-])('refuses %s', (flags, message) => {
+])('refuses %s', needs(need('geni-lib', hasGeniLib)), (flags, message) => {
   const { status, stderr } = run(...flags.split(' '))
   expect(status).toBeGreaterThan(100)
   expect(stderr).toContain(message)

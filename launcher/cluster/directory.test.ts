@@ -12,6 +12,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { joinedCluster } from './cluster.ts'
 import { openDirectory, ownDirectory } from './directory.ts'
+import { needs, root } from '../../test/needs.ts'
 
 let shared: string
 beforeEach(() => {
@@ -29,14 +30,14 @@ it('keeps logs for their owner only, also those of an older version', () => {
 })
 
 // Only root can create the files of another user.
-it.runIf(process.getuid?.() === 0)('is not one that another user has put there', () => {
+it('is not one that another user has put there', needs(root), () => {
   const taken = join(shared, 'taken')
   mkdirSync(taken)
   chownSync(taken, 61_001, 61_001)
   expect(() => openDirectory(taken)).toThrow(`${taken} belongs to user 61001`)
 })
 
-describe.runIf(process.getuid?.() === 0)('where everybody can create files', () => {
+describe('where everybody can create files', needs(root), () => {
   it.each(['cluster-secret', 'cluster.json', 'members.json'])('%s may be a trap', (name) => {
     const trap = join(shared, name)
     writeFileSync(trap, '{}')
@@ -54,7 +55,7 @@ describe.runIf(process.getuid?.() === 0)('where everybody can create files', () 
   })
 })
 
-it.runIf(process.getuid?.() === 0)('a cluster of root is not for the commands of others', () => {
+it('a cluster of root is not for the commands of others', needs(root), () => {
   const directory = openDirectory(join(shared, 'data'))
   directory.secret()
   expect(ownDirectory(directory.path).path).toBe(directory.path)
@@ -63,7 +64,7 @@ it.runIf(process.getuid?.() === 0)('a cluster of root is not for the commands of
   vi.restoreAllMocks()
 })
 
-describe.runIf(process.getuid?.() === 0)('in the home of another user', () => {
+describe('in the home of another user', needs(root), () => {
   const ann = 61_001
   let home: string
   beforeEach(() => {

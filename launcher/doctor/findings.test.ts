@@ -12,7 +12,6 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { isInstalled } from '../../test/terminal.ts'
 import { ClusterDirectory } from '../cluster/directory.ts'
 import type { ProcessStatus } from '../status/status.ts'
 import { checkCertificates, checkPems } from './certificates.ts'
@@ -21,6 +20,7 @@ import { describePaths, type Path } from './connections.ts'
 import { checkDataDirectory, checkSecrets, checkSpace, checkSync } from './data-directory.ts'
 import { doctorExitCode, error, formatFindings, ok, warning } from './finding.ts'
 import { checkMemory, checkNode, checkOpenFiles, checkReceiveBuffers } from './machine.ts'
+import { needs, program } from '../../test/needs.ts'
 
 const mebibyte = 2 ** 20
 let folder: string
@@ -115,7 +115,7 @@ describe('the data directory', () => {
   })
 })
 
-describe.skipIf(!isInstalled('openssl'))('certificates', () => {
+describe('certificates', needs(program('openssl')), () => {
   const openssl = (...args: string[]): void => {
     execFileSync('openssl', args, { cwd: folder, stdio: 'ignore' })
   }

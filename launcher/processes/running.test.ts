@@ -13,6 +13,7 @@ import { controlProcess } from './control.ts'
 import { down } from './down.ts'
 import { isPaused, isRunning, runningSupervisor, signalProcess } from './running.ts'
 import { up } from './up.ts'
+import { linux, needs, root as asRoot } from '../../test/needs.ts'
 
 let directory: ClusterDirectory
 let otherFolder: string
@@ -104,7 +105,7 @@ describe.each(recorded)('a process of another cluster with an id recorded by $by
 
 describe.each([true, false])('a process of this cluster (with its identity: %s)', (isKnown) => {
   // Without an identity, /proc must tell the data directory.
-  it.skipIf(!isKnown && process.platform !== 'linux')('is found and stopped', async () => {
+  it('is found and stopped', needs(isKnown ? undefined : linux), async () => {
     const [supervisor, child] = [
       await start(launcher, directory.path),
       await start(program, directory.path),
@@ -122,7 +123,7 @@ describe.each([true, false])('a process of this cluster (with its identity: %s)'
 })
 
 // Only root can write a record as another user.
-it.runIf(process.getuid?.() === 0)('nobody can let root stop the processes of others', async () => {
+it('nobody can let root stop the processes of others', needs(asRoot), async () => {
   const pid = await start(program, directory.path)
   const known = { pid, identity: processIdentity(pid) }
   record(known, known)

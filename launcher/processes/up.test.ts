@@ -16,6 +16,7 @@ import { newCluster } from '../cluster/cluster.ts'
 import { ClusterDirectory } from '../cluster/directory.ts'
 import { runUntilStopped } from './run.ts'
 import { up } from './up.ts'
+import { needs, root } from '../../test/needs.ts'
 
 let folder = ''
 beforeEach(() => {
@@ -39,21 +40,18 @@ describe('up', () => {
   })
 
   // Only root can create the files of another user.
-  it.runIf(process.getuid?.() === 0)(
-    'starts nothing if the ready file is of somebody else',
-    async () => {
-      const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-      const shared = join(folder, 'shared')
-      mkdirSync(shared)
-      chmodSync(shared, 0o1777)
-      const readyFile = join(shared, 'ready.json')
-      writeFileSync(readyFile, '{"buyers":["http://127.0.0.1:1"]}')
-      chownSync(readyFile, 61_001, 61_001)
-      const cluster = newCluster(folder, { basePort: 24_000 })
-      expect(await up(cluster, { json: false, readyFile, readyTimeoutMs: 1 })).toBe(1)
-      expect(printed.mock.calls.join('')).toContain(`${readyFile} belongs to user 61001`)
-    },
-  )
+  it('starts nothing if the ready file is of somebody else', needs(root), async () => {
+    const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    const shared = join(folder, 'shared')
+    mkdirSync(shared)
+    chmodSync(shared, 0o1777)
+    const readyFile = join(shared, 'ready.json')
+    writeFileSync(readyFile, '{"buyers":["http://127.0.0.1:1"]}')
+    chownSync(readyFile, 61_001, 61_001)
+    const cluster = newCluster(folder, { basePort: 24_000 })
+    expect(await up(cluster, { json: false, readyFile, readyTimeoutMs: 1 })).toBe(1)
+    expect(printed.mock.calls.join('')).toContain(`${readyFile} belongs to user 61001`)
+  })
 
   it('does not report a cluster as ready that is stopped during its start', async () => {
     const shape = { customers: 1, products: 1, sellers: 1, buyers: 1, basePort: firstPort }

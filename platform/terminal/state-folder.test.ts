@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { stateFolder, whyNotKept, writeState } from './state-folder.ts'
+import { needs, root } from '../../test/needs.ts'
 
 let home = ''
 beforeEach(() => {
@@ -31,7 +32,7 @@ it.each([undefined, '', 'here', '/nonexistent/home'])('is never relative: HOME=%
 })
 
 // Only root can create the files of another user.
-it.runIf(process.getuid?.() === 0)('is not one that another user has put there', () => {
+it('is not one that another user has put there', needs(root), () => {
   chmodSync(home, 0o1777)
   mkdirSync(join(home, '.local'))
   chownSync(join(home, '.local'), 61_001, 61_001)

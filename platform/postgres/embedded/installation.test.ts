@@ -14,6 +14,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { buildOnce, directoryProblem } from './installation.ts'
+import { needs, root } from '../../../test/needs.ts'
 
 let directory: string
 beforeEach(async () => {
@@ -57,7 +58,7 @@ it('leaves nothing behind when building fails, and can be repeated', async () =>
 })
 
 // Only root can create the files of another user.
-it.runIf(process.getuid?.() === 0)('refuses a place that another user can exchange', async () => {
+it('refuses a place that another user can exchange', needs(root), async () => {
   await chmod(directory, 0o1777)
   const home = join(directory, '.cache')
   await mkdir(home, { mode: 0o777 })

@@ -1,10 +1,11 @@
 /** The rules of docs/domain.md about the consortium, on three small marketplaces. */
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest'
-import { hasBrowser, Windows } from '../pages/browser.ts'
+import { browser, Windows } from '../../system/pages/browser.ts'
 import { honestyTests } from './honesty.ts'
 import { pageTests } from './pages.ts'
 import { startThree, type Three } from './three.ts'
 import { tradeTests } from './trade.ts'
+import { needs } from '../../needs.ts'
 
 let three: Three
 beforeAll(async () => {
@@ -14,7 +15,7 @@ afterAll(() => three?.remove())
 
 describe('trade', () => tradeTests(() => three))
 
-describe.skipIf(!hasBrowser)('in a browser', () => {
+describe('in a browser', needs(browser), () => {
   let windows: Windows
   beforeAll(async () => {
     windows = await Windows.start()

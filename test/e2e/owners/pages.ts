@@ -1,6 +1,13 @@
 /** The shop with the goods of partners, and the operator's page about them, in a real browser. */
 import { it } from 'vitest'
-import { createAccount, follow, look, press, see, type Windows } from '../pages/browser.ts'
+import {
+  createAccount,
+  follow,
+  look,
+  press,
+  see,
+  type Windows,
+} from '../../system/pages/browser.ts'
 import { uniqueName } from '../people.ts'
 import { type Three, whileDown } from './three.ts'
 

@@ -8,6 +8,7 @@ import { assetPath } from '../../../platform/assets.ts'
 import type { TestCluster } from '../cluster.ts'
 import { uniqueName } from '../people.ts'
 import { keys } from './portal.ts'
+import { need, needs } from '../../needs.ts'
 
 const python = '/usr/bin/python3'
 const plugin = spawnSync('sh', ['-c', 'command -v grpc_python_plugin'], {
@@ -15,13 +16,12 @@ const plugin = spawnSync('sh', ['-c', 'command -v grpc_python_plugin'], {
 }).stdout.trim()
 const hasPython =
   plugin !== '' && spawnSync(python, ['-c', 'import grpc, paho.mqtt, google.protobuf']).status === 0
-if (!hasPython)
-  console.warn('NOT TRIED: Python programs. .ci/run names the packages that they need.')
 
 export function otherPrograms(cluster: () => TestCluster): void {
   const packageLines = ['', 'package project;', 'package server;']
-  it.skipIf(!hasPython).each(packageLines)(
+  it.each(packageLines)(
     'a Python program works whose proto says "%s"',
+    needs(need('Python with grpc and paho', hasPython)),
     (line) => {
       const { adminPortals, orderPortals, brokers, dataDir } = cluster().report
       const folder = join(dataDir, uniqueName('python'))

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { serveTillPage } from '../../../stores/page-server.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../until.ts'
-import { follow, logIn, look, press, see, type Windows } from '../pages/browser.ts'
+import { follow, logIn, look, press, see, type Windows } from '../../system/pages/browser.ts'
 import { lamp, usd } from '../people.ts'
 import type { Town } from './town.ts'
 

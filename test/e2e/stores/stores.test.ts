@@ -1,10 +1,11 @@
 /** The rules of docs/domain.md about stores, on one small cluster. */
 import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest'
-import { hasBrowser, Windows } from '../pages/browser.ts'
+import { browser, Windows } from '../../system/pages/browser.ts'
 import { orderTests } from './orders.ts'
 import { pageTests } from './pages.ts'
 import { tillTests } from './tills.ts'
 import { openTown, type Town } from './town.ts'
+import { needs } from '../../needs.ts'
 
 let town: Town
 beforeAll(async () => {
@@ -15,7 +16,7 @@ afterAll(() => town?.close())
 describe('a till', () => tillTests(() => town))
 describe('an online order', () => orderTests(() => town))
 
-describe.skipIf(!hasBrowser)('in a browser', () => {
+describe('in a browser', needs(browser), () => {
   let windows: Windows
   beforeAll(async () => {
     windows = await Windows.start()

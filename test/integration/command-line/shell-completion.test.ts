@@ -5,7 +5,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import { isInstalled, openTerminal } from '../../terminal.ts'
+import { openTerminal } from '../../terminal.ts'
+import { needs, program } from '../../needs.ts'
 
 let folder = ''
 
@@ -89,13 +90,13 @@ describe('completion in a shell', () => {
     await complete(['bash', '--norc', '--noprofile', '-i'], `${bind}\nsource ./bash`)
   })
 
-  it.skipIf(!isInstalled('zsh'))('zsh', async () => {
+  it('zsh', needs(program('zsh')), async () => {
     const load = 'autoload -U compinit; compinit -u -d ./dump; source ./zsh'
     const bind = `show() { print -r -- "<$BUFFER>" }; zle -N show; bindkey -r '^X'; bindkey '^X' show`
     await complete(['zsh', '-f', '-i'], `${load}\n${bind}`)
   })
 
-  it.skipIf(!isInstalled('fish'))('fish', () => {
+  it('fish', needs(program('fish')), () => {
     // fish can complete without a terminal.
     for (const [typed, completed] of cases) {
       const script = `cd '${folder}'; source ${join(folder, 'fish')}; complete -C '${typed}'`

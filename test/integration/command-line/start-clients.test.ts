@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import { isInstalled } from '../../terminal.ts'
 import { until } from '../../until.ts'
+import { needs, program } from '../../needs.ts'
 
 let folder = ''
 let environment: NodeJS.ProcessEnv = {}
@@ -37,29 +37,26 @@ const tmux = (...words: string[]): string =>
   spawnSync('tmux', words, { env: environment, encoding: 'utf8' }).stdout
 
 describe('start-clients', () => {
-  it.skipIf(!isInstalled('tmux'))(
-    'opens prompts side by side, each with its own profile',
-    async () => {
-      const { status, stderr } = startClients('seller', '-n', '3')
-      expect({ status, stderr }).toEqual({
-        status: 0,
-        stderr: 'Opened 3 prompts. To see them: tmux attach -t agora-seller\n',
-      })
-      const target = ['-t', 'agora-seller']
-      const panes = tmux('list-panes', ...target, '-F', '#{pane_id}')
-        .trim()
-        .split('\n')
-      expect(panes).toHaveLength(3)
-      for (const pane of panes) {
-        const shown = (): string => tmux('capture-pane', '-p', '-t', pane)
-        await until(() => shown().includes('seller (not logged in)'), 'a prompt')
-      }
-      const started = tmux('list-panes', ...target, '-F', '#{pane_start_command}')
-      for (const profile of ['seller-1', 'seller-2', 'seller-3']) expect(started).toContain(profile)
+  it('opens prompts side by side, each with its own profile', needs(program('tmux')), async () => {
+    const { status, stderr } = startClients('seller', '-n', '3')
+    expect({ status, stderr }).toEqual({
+      status: 0,
+      stderr: 'Opened 3 prompts. To see them: tmux attach -t agora-seller\n',
+    })
+    const target = ['-t', 'agora-seller']
+    const panes = tmux('list-panes', ...target, '-F', '#{pane_id}')
+      .trim()
+      .split('\n')
+    expect(panes).toHaveLength(3)
+    for (const pane of panes) {
+      const shown = (): string => tmux('capture-pane', '-p', '-t', pane)
+      await until(() => shown().includes('seller (not logged in)'), 'a prompt')
+    }
+    const started = tmux('list-panes', ...target, '-F', '#{pane_start_command}')
+    for (const profile of ['seller-1', 'seller-2', 'seller-3']) expect(started).toContain(profile)
 
-      expect(startClients('seller', '-n', '1').stderr).toContain('attach -t agora-seller-2')
-    },
-  )
+    expect(startClients('seller', '-n', '1').stderr).toContain('attach -t agora-seller-2')
+  })
 
   it('says what to type when tmux is missing', () => {
     environment.PATH = folder + delimiter

@@ -26,7 +26,8 @@ import { assetPath } from '../../../platform/assets.ts'
 import { secretFor } from '../../../platform/cluster-secret.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { makeCertificates } from '../../certificates.ts'
-import { isInstalled, openTerminal } from '../../terminal.ts'
+import { openTerminal } from '../../terminal.ts'
+import { needs, program } from '../../needs.ts'
 
 const password = 'pässwörd of Zoë'
 const card = { name: 'Zoë', number: '4242424242424242', expiration: '12/39', securityCode: '123' }
@@ -156,7 +157,7 @@ describe('a client', () => {
     expect(readdirSync(join(folder, 'here'))).toEqual([])
   })
 
-  it.skipIf(!isInstalled('openssl'))('trusts an authority of its own, without a key', async () => {
+  it('trusts an authority of its own, without a key', needs(program('openssl')), async () => {
     const { caPath, certPath, keyPath } = makeCertificates(join(folder, 'tls'))
     const pair = { cert: readFileSync(certPath), key: readFileSync(keyPath) }
     const server = await listen(createTlsServer(pair, answer))

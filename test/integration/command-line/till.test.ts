@@ -11,6 +11,7 @@ import { Journal } from '../../../stores/journal.ts'
 import { lamp, stockedTill } from '../../../stores/testing.ts'
 import { mountFailingDisk } from '../../power-cut.ts'
 import { until } from '../../until.ts'
+import { need, needs } from '../../needs.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'agora-till-'))
 const disk = mountFailingDisk()
@@ -80,15 +81,19 @@ it('every printed receipt is there after kill -9, ten times in a row [T3]', asyn
   }
 })
 
-it.runIf(disk)('every printed receipt is there after a power cut', async () => {
-  const folder = stock(disk?.path ?? '', 'till', 1_000_000)
-  const { child, receipts, ended } = startSelling(folder, 50_000)
-  await until(() => receipts().length > 50, 'it sells')
-  child.kill('SIGKILL')
-  await ended
-  const after = join(disk?.cutPower() ?? '', 'till')
-  expect(salesIn(after).map(({ id }) => id)).toEqual(expect.arrayContaining(receipts()))
-  const next = startSelling(after, 1)
-  await next.ended
-  expect(next.receipts()).toHaveLength(1)
-})
+it(
+  'every printed receipt is there after a power cut',
+  needs(need('root and a loop device', disk !== undefined)),
+  async () => {
+    const folder = stock(disk?.path ?? '', 'till', 1_000_000)
+    const { child, receipts, ended } = startSelling(folder, 50_000)
+    await until(() => receipts().length > 50, 'it sells')
+    child.kill('SIGKILL')
+    await ended
+    const after = join(disk?.cutPower() ?? '', 'till')
+    expect(salesIn(after).map(({ id }) => id)).toEqual(expect.arrayContaining(receipts()))
+    const next = startSelling(after, 1)
+    await next.ended
+    expect(next.receipts()).toHaveLength(1)
+  },
+)

@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { isInstalled } from '../../terminal.ts'
 import { issueCertificate } from '../../../platform/certificates.ts'
+import { needs, program } from '../../needs.ts'
 
 const secret = 'a secret of the tests'
 const names = ['payment.agora', '127.0.0.1']
@@ -25,7 +25,7 @@ describe('a certificate', () => {
     ])
   })
 
-  it.runIf(isInstalled('openssl'))('passes the strictest check', () => {
+  it('passes the strictest check', needs(program('openssl')), () => {
     const folder = mkdtempSync(join(tmpdir(), 'agora-certificates-'))
     const { ca, certificate } = issueCertificate(secret, 'payment', names)
     const files = [join(folder, 'ca.pem'), join(folder, 'certificate.pem')] as const

@@ -17,7 +17,7 @@ import { createMetrics } from '../../../platform/metrics.ts'
 import { silent } from '../../../platform/rpc/testing/echo.ts'
 import { createApiClient } from '../../../shop/http-client.ts'
 import { makeCertificates } from '../../certificates.ts'
-import { isInstalled } from '../../terminal.ts'
+import { needs, program } from '../../needs.ts'
 
 let folder: string
 let ours: TlsFiles
@@ -36,7 +36,7 @@ afterAll(async () => {
 
 const here = { host: '127.0.0.1', port: 0 }
 
-describe.skipIf(!isInstalled('openssl'))('REST', () => {
+describe('REST', needs(program('openssl')), () => {
   it('is served to clients that trust our authority, and never without TLS', async () => {
     const app = express()
     app.get('/', (_request, response) => void response.json({ fine: true }))
@@ -73,7 +73,7 @@ describe.skipIf(!isInstalled('openssl'))('REST', () => {
   })
 })
 
-describe.skipIf(!isInstalled('openssl'))('SOAP', () => {
+describe('SOAP', needs(program('openssl')), () => {
   it('charges over TLS; a client that trusts another authority does not call it', async () => {
     const payments = await Payments.open({
       path: join(folder, 'ledger.jsonl'),

@@ -5,9 +5,9 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { type Random, seededRandom } from '../../../common/random.ts'
 import { UdpTransport } from '../../../replication/transport/udp/udp.ts'
-import { hasIPv6 } from '../../ports.ts'
 import { until } from '../../until.ts'
 import { at, closeStations, cluster, freePorts, group, secret, station } from './udp-stations.ts'
+import { ipv6, needs } from '../../needs.ts'
 
 afterEach(closeStations)
 
@@ -57,7 +57,7 @@ describe('messages between members', () => {
 describe('members with other addresses', () => {
   const everyKind = ['::1', '127.0.0.1', 'localhost', hostname()]
 
-  it.skipIf(!hasIPv6)('reach each other over IPv6, and from IPv4 to IPv6', async () => {
+  it('reach each other over IPv6, and from IPv4 to IPv6', needs(ipv6), async () => {
     const stations = await group(4, { hosts: everyKind })
     for (const { transport, id } of stations) transport.broadcast(Buffer.from([id]))
     await until(() => stations.every(({ inbox }) => inbox.length === 3))

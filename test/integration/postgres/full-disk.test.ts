@@ -20,6 +20,7 @@ import { withDatabase } from '../../e2e/databases.ts'
 import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../until.ts'
+import { need, needs } from '../../needs.ts'
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'full-disk-test', level: 'silent' })
@@ -29,7 +30,7 @@ afterAll(() => disk?.unmount())
 
 const aFullDisk = /^The disk is full: \d+ kB free in \S+\/products-0\/postgres \(.+\)\. Make room/
 
-describe.skipIf(disk === undefined)('a replica whose disk is full', () => {
+describe('a replica whose disk is full', needs(need('a small disk', disk !== undefined)), () => {
   if (disk === undefined) return
   const dataDir = join(disk.path, 'products-0')
   const client = createProductsClient({ members: [member], secret, logger })

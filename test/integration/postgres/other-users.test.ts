@@ -27,6 +27,7 @@ import { startPostmaster } from '../../../platform/postgres/embedded/postmaster.
 import { giveTo, isAlive } from '../../../platform/postgres/processes.ts'
 import { chooseServerUser } from '../../../platform/postgres/embedded/server-user.ts'
 import { kill, Places } from './postgres-fixture.ts'
+import { needs, root } from '../../needs.ts'
 
 const places = new Places()
 const children: ChildProcess[] = []
@@ -81,7 +82,7 @@ async function valueIn(postgres: Postgres, sql: string): Promise<unknown> {
   return rows[0].value
 }
 
-describe.runIf(process.getuid?.() === 0)('other users of the machine', () => {
+describe('other users of the machine', needs(root), () => {
   it.each([
     ['nobody', nobody],
     ['a user', stranger],

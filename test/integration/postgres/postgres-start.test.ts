@@ -22,6 +22,7 @@ import { isAlive, isZombie, waitFor } from '../../../platform/postgres/processes
 import { AlreadyRunning, startPostgres } from '../../../platform/postgres/postgres.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { kill, Places } from './postgres-fixture.ts'
+import { linux, needs, root } from '../../needs.ts'
 
 const places = new Places()
 afterEach(() => places.clean())
@@ -111,8 +112,9 @@ describe('a server of its own', () => {
     expect(uid === process.getuid?.()).toBe(!isRoot)
   })
 
-  it.runIf(process.platform === 'linux')(
+  it(
     'goes on after the logout of its user, when systemd deletes the files in /dev/shm',
+    needs(linux),
     async () => {
       const { serverPid } = await places.start(await places.dataDir())
       expect(await readFile(`/proc/${serverPid}/maps`, 'utf8')).not.toContain('/dev/shm')
@@ -167,20 +169,17 @@ describe('a server of its own', () => {
     }
   })
 
-  it.runIf(process.getuid?.() === 0)(
-    'is not used through a copied link, nor stopped or deleted',
-    async () => {
-      const dataDir = await places.dataDir()
-      const postgres = await places.start(dataDir)
-      const copy = await places.dataDir()
-      await symlink(await realpath(join(dataDir, 'postgres')), join(copy, 'postgres'))
-      await expect(places.start(copy)).rejects.toThrow(`only a link to the data of ${dataDir}`)
-      expect(await stopPostgresIn(copy)).toBe(false)
-      await removePostgresData(copy)
-      expect(await valueIn(postgres, 'SELECT 1')).toBe(1)
-      expect(await readdir(copy)).toEqual([])
-    },
-  )
+  it('is not used through a copied link, nor stopped or deleted', needs(root), async () => {
+    const dataDir = await places.dataDir()
+    const postgres = await places.start(dataDir)
+    const copy = await places.dataDir()
+    await symlink(await realpath(join(dataDir, 'postgres')), join(copy, 'postgres'))
+    await expect(places.start(copy)).rejects.toThrow(`only a link to the data of ${dataDir}`)
+    expect(await stopPostgresIn(copy)).toBe(false)
+    await removePostgresData(copy)
+    expect(await valueIn(postgres, 'SELECT 1')).toBe(1)
+    expect(await readdir(copy)).toEqual([])
+  })
 
   it('keeps its data when the directory is moved', async () => {
     const dataDir = await places.dataDir()

@@ -13,7 +13,7 @@ import {
   hasCommit,
   type Marketplace,
   type Release,
-} from '../../../e2e/release.ts'
+} from '../../../system/upgrade/release.ts'
 import { firstPort } from '../../../ports.ts'
 import { groups, oldFile, oldSecret } from '../old-data.ts'
 import { dumpReplica } from './dump.ts'

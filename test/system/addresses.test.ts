@@ -1,0 +1,65 @@
+/** Small clusters with unusual addresses, in an environment with a proxy that does not work. */
+import { hostname } from 'node:os'
+import { afterEach, describe, expect, it } from 'vitest'
+import { formatHostPort } from '../../common/host-port.ts'
+import { firstPort } from '../ports.ts'
+import { startCluster, type TestCluster } from '../e2e/cluster.ts'
+import { buyCart, lamp, newBuyer, newSeller, readLedger } from '../e2e/people.ts'
+import { ipv6, needs } from '../needs.ts'
+
+let cluster: TestCluster | undefined
+afterEach(async () => {
+  await cluster?.remove()
+  cluster = undefined
+})
+
+/** Nothing listens there. */
+const proxy = 'http://127.0.0.1:9'
+const proxies = Object.fromEntries(
+  ['http_proxy', 'https_proxy', 'all_proxy', 'grpc_proxy'].flatMap((name) => [
+    [name, proxy],
+    [name.toUpperCase(), proxy],
+  ]),
+)
+
+/** Three members in each group, and one server of each role. They use the hosts in turn. */
+function addressesAt(hosts: readonly string[]): Record<string, string> {
+  let count = 0
+  const next = (): string => {
+    const host = hosts[count % hosts.length] ?? ''
+    count += 1
+    return formatHostPort({ host, port: firstPort + 5 * count })
+  }
+  const members = (): string => [0, 1, 2].map((id) => `${id}-${next()}`).join(',')
+  return {
+    SELLER_SERVERS: next(),
+    BUYER_SERVERS: next(),
+    PAYMENT_URL: `http://${next()}/payment`,
+    CUSTOMER_DBS: members(),
+    PRODUCT_DBS: members(),
+  }
+}
+
+describe('a cluster is ready, healthy and sells', () => {
+  it('with IPv6 addresses', needs(ipv6), () => sellsAt(['::1']))
+
+  it('with host names', () => sellsAt(['localhost', hostname()]))
+
+  it('with all kinds of addresses', needs(ipv6), () => {
+    return sellsAt(['127.0.0.1', '::1', 'localhost', '127.0.0.2'])
+  })
+})
+
+async function sellsAt(hosts: readonly string[]): Promise<void> {
+  cluster = await startCluster({
+    addresses: addressesAt(hosts),
+    environment: { ...proxies, no_proxy: '', NO_PROXY: '', NODE_USE_ENV_PROXY: '1' },
+  })
+  expect(cluster.agora(['status'])).toMatchObject({ status: 0 })
+  const seller = await newSeller(cluster.report)
+  const { item } = await seller.createItem(lamp)
+  const buyer = await newBuyer(cluster.report)
+  await buyer.addToCart(item.id, 1)
+  expect(await buyCart(buyer)).toMatchObject({ state: 'completed' })
+  expect(await readLedger(cluster.report)).toMatchObject([{ status: 'APPROVED' }])
+}

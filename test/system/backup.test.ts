@@ -1,0 +1,176 @@
+/** A backup of a busy marketplace, restored into others of another size. */
+import { mkdtempSync, rmSync, statSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, describe, expect, it } from 'vitest'
+import { createBuyerClient } from '../../buyer/api.ts'
+import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
+import { until } from '../until.ts'
+import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
+import { begin, cardNumber, offer } from '../e2e/checkout/market.ts'
+import { startCluster, type TestCluster } from '../e2e/cluster.ts'
+import { differences } from '../e2e/databases.ts'
+import { png, goodCard, lamp, newBuyer, newSeller, password, uniqueName } from '../e2e/people.ts'
+import { startWorkload } from '../e2e/workload.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'agora-backups-'))
+const clusters: TestCluster[] = []
+afterAll(async () => {
+  for (const cluster of clusters) await cluster.remove()
+  rmSync(folder, { recursive: true })
+})
+
+async function start(customers: number, products: number): Promise<TestCluster> {
+  const sizes = ['--customers', String(customers), '--products', String(products)]
+  const cluster = await startCluster({
+    flags: [...sizes, '--sellers', '1', '--buyers', '1'],
+    // Otherwise, sessions may end between the backup and the comparison.
+    environment: { SESSION_IDLE_SECONDS: '86400' },
+  })
+  clusters.push(cluster)
+  return cluster
+}
+
+/** Stops a cluster, and deletes its data. */
+async function end(cluster: TestCluster): Promise<void> {
+  clusters.splice(clusters.indexOf(cluster), 1)
+  await cluster.remove()
+}
+
+let made = 0
+async function backUp(cluster: TestCluster): Promise<{ path: string; contents: BackupContents }> {
+  made += 1
+  const path = join(folder, `${made}.gz`)
+  const run = await cluster.agoraMeanwhile(['backup', path])
+  // It is quiet, because this is not a terminal.
+  expect(run).toEqual({ status: 0, stdout: '', stderr: '' })
+  return { path, contents: await contentsOf(path) }
+}
+
+/** Without what a restore adds, and what soon expires. */
+const lasting = ({ rows, payments }: BackupContents) => {
+  const passing = /\.(results|attempts)$/
+  return {
+    ...Object.fromEntries(Object.entries(rows).filter(([name]) => !passing.test(name))),
+    payments,
+  }
+}
+
+/**
+ * Leaves a purchase behind whose units are reserved, and whose only server died while it waited for
+ * the payment. Meanwhile a backup fails, because it needs the payment service, too.
+ */
+async function interruptPurchase(cluster: TestCluster, username: string): Promise<void> {
+  const { report } = cluster
+  const { item } = await (await newSeller(report)).createItem(lamp)
+  const buyer = await newBuyer(report, username)
+  const cart = await buyer.addToCart(item.id, 1)
+  cluster.signal('payment', 'SIGSTOP')
+  const given = new AbortController()
+  const { buyers: servers } = report
+  const client = createBuyerClient({ servers, token: buyer.token, signal: () => given.signal })
+  const buying = client.startPurchase(cart, goodCard).catch(() => undefined)
+  const stateOf = async () => (await buyer.listPurchases()).items[0]?.state
+  await until(async () => (await stateOf()) === 'reserved', 'the purchase waits for payment')
+  expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
+  given.abort()
+  await buying
+  const failed = cluster.agora(['backup', join(folder, 'failed.gz')])
+  expect([failed.status, failed.stderr]).toEqual([7, expect.stringContaining('payment service')])
+  cluster.signal('payment', 'SIGCONT')
+}
+
+/** Its row is the largest that a restore must send. */
+async function addLargestPicture({ report }: TestCluster): Promise<void> {
+  const seller = await newSeller(report)
+  await seller.setPicture((await seller.createItem(lamp)).item.id, png('red', PICTURE_MAX_BYTES))
+}
+
+/** A payment in two steps, with a refund. The usual rules review an account's eleventh card. */
+async function addReviewAndRefund(cluster: TestCluster): Promise<void> {
+  const item = await offer(await newSeller(cluster.report), { quantity: 20 })
+  const buyer = await newBuyer(cluster.report)
+  for (let n = 0; n < 10; n += 1) {
+    await begin(buyer, item.id, 1, { ...goodCard, number: cardNumber(n) }).catch(() => undefined)
+  }
+  const { id } = await begin(buyer, item.id)
+  expect((await cluster.agoraMeanwhile(['screening', 'approve', id])).status).toBe(0)
+  await until(async () => (await buyer.getPurchase(id)).state === 'completed', 'it is completed')
+  expect((await cluster.agoraMeanwhile(['refund', id])).status).toBe(0)
+  await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
+}
+
+describe('a backup of a busy marketplace', () => {
+  const username = uniqueName('b')
+  let path: string
+  let contents: BackupContents
+
+  it('has no purchase that is half there', async () => {
+    const cluster = await start(3, 3)
+    const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 8 })
+    await until(() => workload.acknowledged >= 100, 'people trade')
+    await addLargestPicture(cluster)
+    const busy = await backUp(cluster)
+    await workload.stop()
+    expect(workload.failures).toEqual([])
+    expect(halfPurchases(busy.contents)).toEqual([])
+
+    await addReviewAndRefund(cluster)
+    await interruptPurchase(cluster, username)
+    const latest = await backUp(cluster)
+    expect(openPurchases(latest.contents)).toBe(1)
+    expect(halfPurchases(latest.contents)).toEqual([])
+    // What copies would be like that are made one after the other.
+    for (const [first, second] of [
+      [busy, latest],
+      [latest, busy],
+    ] as const) {
+      const customers = { 'customers.purchases': first.contents.rows['customers.purchases'] ?? [] }
+      const mixed = { ...second.contents, rows: { ...second.contents.rows, ...customers } }
+      expect(halfPurchases(mixed)).not.toEqual([])
+    }
+    expect(statSync(latest.path).mode & 0o777).toBe(0o600)
+    const again = cluster.agora(['backup', latest.path])
+    expect([again.status, again.stderr]).toEqual([2, expect.stringContaining('exists already')])
+    const onto = cluster.agora(['restore', latest.path])
+    expect([onto.status, onto.stderr]).toEqual([2, expect.stringContaining('has data already')])
+    ;({ path, contents } = latest)
+    await end(cluster)
+  })
+
+  it.each([
+    [1, 5],
+    [3, 1],
+  ])(
+    'fills a marketplace with %i replicas of customers and %i of products',
+    async (customers, products) => {
+      const cluster = await start(customers, products)
+      // It would finish the purchase that was under way.
+      expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
+      const kept = cluster.agora(['restore', '--keep-payments', path])
+      expect([kept.status, kept.stderr]).toEqual([2, expect.stringContaining('lacks payments')])
+      expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr: '' })
+      const restored = await backUp(cluster)
+      expect(lasting(restored.contents)).toEqual(lasting(contents))
+      for (const group of ['customers', 'products'] as const) {
+        expect(await differences(cluster, group)).toEqual([])
+      }
+      const again = cluster.agora(['restore', path])
+      expect([again.status, again.stderr]).toEqual([
+        2,
+        expect.stringContaining('restored here already'),
+      ])
+
+      expect(cluster.agora(['restart', 'buyer-0']).status).toBe(0)
+      const buyer = createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs: 60_000 })
+      await buyer.login({ username, password })
+      const stateOf = async () => (await buyer.listPurchases()).items[0]?.state
+      await until(async () => /completed|failed/.test((await stateOf()) ?? ''), 'it is settled')
+      const settled = await backUp(cluster)
+      expect([openPurchases(settled.contents), halfPurchases(settled.contents)]).toEqual([0, []])
+      const found = await buyer.search({ keywords: ['lamp'] })
+      expect(found.items.length).toBeGreaterThan(0)
+      await end(cluster)
+    },
+  )
+})

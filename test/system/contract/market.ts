@@ -1,0 +1,146 @@
+/**
+ * Shared by the tests of the contract: callers of both roles, and a correct call of every
+ * operation.
+ */
+import { randomUUID } from 'node:crypto'
+import {
+  type Answer,
+  type Caller,
+  type CallOptions,
+  createCaller,
+  newSession,
+  password,
+} from '../../rest/caller.ts'
+import { readContract } from '../../rest/contract.ts'
+import type { TestCluster } from '../../e2e/cluster.ts'
+import { png, goodCard, lamp, usd } from '../../e2e/people.ts'
+
+/** Low limits. Every call comes from another address, so only tests that want to reach them do. */
+export const limits = { accounts: 3, failedLogins: 3, perSecond: 1, requests: 100 }
+
+/** Idle sessions expire after this time, or up to 10 s later. Each test has new ones. */
+export const idleSeconds = 8
+
+export type Call = (operationId: string, options?: CallOptions) => Promise<Answer>
+
+/** An operation of one of the two roles. */
+export type Sided = { readonly call: Call; readonly id: string; readonly server: string }
+
+export type Market = Awaited<ReturnType<typeof openMarket>>
+
+export const statusOf = async (answer: Promise<Answer>): Promise<number> => (await answer).status
+/** As in `404 ITEM_NOT_FOUND`, or `200`. */
+export const outcomeOf = ({ status, body }: Answer): string =>
+  typeof body?.code === 'string' ? `${status} ${body.code}` : String(status)
+export const newKey = (): string => randomUUID()
+
+export async function openMarket(cluster: TestCluster) {
+  const { sellers, buyers } = cluster.report
+  const [sellerServer = '', buyerServer = ''] = [sellers[0], buyers[0]]
+  const seller = createCaller(sellers, await readContract(sellerServer))
+  const buyer = createCaller(buyers, await readContract(buyerServer))
+  const accounts = { seller: await newSession(seller), buyer: await newSession(buyer) }
+  const logIn = async (call: Caller, { username }: { readonly username: string }) =>
+    (await call('logIn', { body: { username, password } })).body.token as string
+  const present = { seller: '', buyer: '' }
+  const logInAgain = async (): Promise<void> => {
+    present.seller = await logIn(seller, accounts.seller)
+    present.buyer = await logIn(buyer, accounts.buyer)
+  }
+  await logInAgain()
+  const sell: Call = (id, options = {}) => seller(id, { token: present.seller, ...options })
+  const buy: Call = (id, options = {}) => buyer(id, { token: present.buyer, ...options })
+  const itemId: string = (await sell('createItem', { body: { ...lamp, quantity: 100 } })).body.id
+  const store = (await sell('openStore', { body: { name: 'Main Street' } })).body
+  const [params, tillKey] = [{ id: String(store.id) }, store.key as string]
+
+  /** Correct options of each operation. */
+  const good: Readonly<Record<string, () => CallOptions>> = {
+    createAccount: () => ({ body: { username: `u${newKey()}`.slice(0, 30), password } }),
+    logIn: () => ({ body: { username: 'nobody', password } }),
+    // Refused, because the other tests need the password.
+    changePassword: () => ({ body: { currentPassword: 'wrong one', newPassword: password } }),
+    endSession: () => ({ params: { id: '5f2b9c0de1a47386' } }),
+    createItem: () => ({ body: lamp }),
+    createItems: () => ({ body: { items: [lamp] } }),
+    editItems: () => ({ body: { edits: [{ id: itemId, price: usd(4_490) }] } }),
+    addPicture: () => ({ params: { id: itemId }, body: { base64: png('red') } }),
+    showItem: () => ({ params: { id: itemId } }),
+    changePrice: () => ({ params: { id: itemId }, body: { price: usd(4_490) } }),
+    changeUnits: () => ({ params: { id: itemId }, body: { change: 1 } }),
+    setPicture: () => ({ params: { id: itemId }, body: { base64: png('red') } }),
+    removePicture: () => ({ params: { id: itemId } }),
+    removeItems: () => ({ body: { ids: ['1-999999'] } }),
+    showFeedback: () => ({ params: { id: itemId } }),
+    addToCart: () => ({ body: { itemId, quantity: 1 } }),
+    removeFromCart: () => ({ params: { id: itemId } }),
+    giveFeedback: () => ({ params: { id: itemId }, body: { vote: 'up' } }),
+    showSellerRating: () => ({ params: { id: '1' } }),
+    buyCart: () => ({ body: { card: goodCard } }),
+    listBoughtTogether: () => ({ query: `item=${itemId}` }),
+    refundSale: () => ({ params: { id: '999999' }, body: { quantity: 1 } }),
+    showRefund: () => ({ params: { id: 'rAAAAAAAAAAAAAAAAAAAAAA' } }),
+    openStore: () => ({ body: { name: 'Harbour' } }),
+    // Refused, because the till needs its key.
+    replaceStoreKey: () => ({ params: { id: '999999' } }),
+    changeStore: () => ({ params, body: { waitSeconds: 60 } }),
+    setStock: () => ({ params, body: { itemId: '1-999999', own: 1 } }),
+    endOrder: () => ({ params: { id: '999999' }, body: { state: 'cancelled' } }),
+    listReceipts: () => ({ params }),
+    sendReports: () => ({ params, token: tillKey, body: { epoch: 0, position: 0, reports: [] } }),
+    showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
+  }
+  const goodOptions = (id: string): CallOptions => good[id]?.() ?? {}
+  const sides = [
+    { call: sell, caller: seller, server: sellerServer },
+    { call: buy, caller: buyer, server: buyerServer },
+  ]
+  /** All operations of both roles, or only those that need a session. */
+  const operations = (needing: 'all' | 'session' = 'all'): Sided[] =>
+    sides.flatMap(({ call, caller, server }) =>
+      caller.contract.operations
+        .filter(({ operation }) => needing === 'all' || operation.security !== undefined)
+        .map(({ id }) => ({ call, id, server })),
+    )
+  /** Calls all these operations with changed options, and returns their different outcomes. */
+  const outcomesOf = async (
+    vary: (options: CallOptions, of: Sided) => CallOptions,
+    among = operations(),
+  ): Promise<Set<string>> => {
+    const answers = await Promise.all(
+      among.map((one) => one.call(one.id, vary(goodOptions(one.id), one))),
+    )
+    return new Set(answers.map(outcomeOf))
+  }
+  /** Makes a session for each operation that needs one. Nobody uses them from now on. */
+  const leaveSessionsAlone = async () => {
+    // All at once: an expired session is kept for 30 s only.
+    const sessions = await Promise.all(
+      operations('session').map(async ({ call, id }) => {
+        const side = call === sell ? 'seller' : 'buyer'
+        return { call, id, token: await logIn(side === 'seller' ? seller : buyer, accounts[side]) }
+      }),
+    )
+    return {
+      tokens: sessions.map(({ token }) => token),
+      tokenFor: (of: Sided) =>
+        sessions.find(({ call, id }) => call === of.call && id === of.id)?.token,
+    }
+  }
+  const callers: readonly Caller[] = [seller, buyer]
+  return {
+    cluster,
+    seller,
+    buyer,
+    callers,
+    sell,
+    buy,
+    present,
+    logInAgain,
+    leaveSessionsAlone,
+    itemId,
+    goodOptions,
+    operations,
+    outcomesOf,
+  }
+}

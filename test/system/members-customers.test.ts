@@ -1,0 +1,155 @@
+/**
+ * Members of the customers group are killed, return and lose their disks while clients work. No
+ * call fails, and ./agora members customers reports what happens.
+ */
+import { readFileSync } from 'node:fs'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { existingCluster } from '../../launcher/cluster/cluster.ts'
+import { connectToCustomers, withConnection } from '../../launcher/members/group.ts'
+import type {
+  SequencerMemberStatus,
+  SequencerGroupStatus,
+} from '../../replication/operator/sequencer-status.ts'
+import { eventually, until } from '../until.ts'
+import { type AgoraRun, startCluster, type TestCluster } from '../e2e/cluster.ts'
+import { differences } from '../e2e/databases.ts'
+import { lamp, newBuyer, newSeller } from '../e2e/people.ts'
+import { startWorkload, type Workload } from '../e2e/workload.ts'
+
+let cluster: TestCluster
+let workload: Workload | undefined
+
+beforeAll(async () => {
+  const flags = ['--customers', '3', '--products', '1', '--sellers', '1', '--buyers', '2']
+  cluster = await startCluster({ flags })
+})
+afterAll(async () => {
+  await workload?.stop()
+  await cluster?.remove()
+})
+
+/** The same that `./agora members customers` shows, without starting a process. */
+async function view(): Promise<SequencerGroupStatus> {
+  const connection = connectToCustomers(existingCluster(cluster.directory.path))
+  return await withConnection(connection, ({ look }) => look())
+}
+
+async function member(id: number): Promise<SequencerMemberStatus> {
+  const found = (await view()).members[id]
+  if (found === undefined) throw new Error(`There is no member ${id}`)
+  return found
+}
+
+/** Whether exactly these members say that they are in one view. */
+async function areTheView(ids: readonly number[]): Promise<boolean> {
+  const { views } = await view()
+  return views.length === 1 && String(views[0]?.entered) === String(ids)
+}
+
+async function succeeds(...words: string[]): Promise<AgoraRun> {
+  const run = await cluster.agoraMeanwhile(words)
+  expect(run, run.stderr).toMatchObject({ status: 0 })
+  return run
+}
+
+async function moreWork(): Promise<void> {
+  const before = workload?.acknowledged ?? 0
+  await until(() => (workload?.acknowledged ?? 0) > before + 40, 'the clients go on')
+}
+
+it('members die, return and lose their disks, and no call fails', async () => {
+  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2 })
+  await moreWork()
+
+  await succeeds('kill', 'customers-2')
+  await until(() => areTheView([0, 1]), 'the others go on without it')
+  const gone = await member(2)
+  expect(gone).toMatchObject({ problem: expect.stringContaining('ECONNREFUSED') })
+  const missing = async () => (await member(2)).notHeardBy.map(({ id }) => id)
+  await until(async () => String(await missing()) === '0,1', 'neither of them hears it')
+  const shown = JSON.parse((await succeeds('members', 'customers', '--json')).stdout)
+  expect(shown).toMatchObject({ group: 'customers', writable: true, views: [{ entered: [0, 1] }] })
+  await moreWork()
+  await succeeds('restart', 'customers-2')
+  await until(() => areTheView([0, 1, 2]), 'it is in the view again')
+  await moreWork()
+
+  // A member that is held down loses its disk. It returns by itself once it is started.
+  await succeeds('kill', 'customers-2')
+  await until(() => areTheView([0, 1]), 'the others go on without it')
+  expect((await succeeds('wipe', 'customers-2')).stderr).toContain('It stays down')
+  expect(cluster.process('customers-2').state).toBe('down')
+  await moreWork()
+  await succeeds('restart', 'customers-2')
+  await until(() => areTheView([0, 1, 2]), 'it is in the view again')
+  const reasons = (await member(2)).transitions.map(({ to, reason }) => `${to}: ${reason}`)
+  expect(reasons).toContain('rebuild: the group exists, and this disk is empty')
+  expect(reasons).toContainEqual(expect.stringMatching(/^gather: the disk is restored, as of/))
+  await moreWork()
+
+  // Now a running member, which has formed the present view.
+  const wiped = await succeeds('wipe', 'customers-0')
+  expect(wiped.stderr).toMatch(/customers-0 has returned to its group after [\d.]+ s/)
+  await until(() => areTheView([0, 1, 2]), 'all are in one view')
+  await moreWork()
+
+  await workload.stop()
+  expect(workload.failures).toEqual([])
+  expect(await workload.audit()).toEqual([])
+  expect(await differences(cluster, 'customers')).toEqual([])
+})
+
+it('a lost disk counts in no quorum until it is restored', async () => {
+  const seller = await newSeller(cluster.report)
+  const buyer = await newBuyer(cluster.report)
+  const { item } = await seller.createItem(lamp)
+  await succeeds('kill', 'customers-2')
+  await until(() => areTheView([0, 1]), 'the others go on without it')
+  await succeeds('wipe', 'customers-2')
+  await buyer.addToCart(item.id, 1)
+  await succeeds('kill', 'customers-1')
+  await succeeds('restart', 'customers-2')
+  await until(async () => (await member(2)).state === 'rebuild', 'it knows that its disk was lost')
+
+  // Two of three run. But one has lost its disk, and may have forgotten acknowledged writes.
+  await eventually(async () => {
+    const lacking = await view()
+    expect(lacking).toMatchObject({ writable: false, views: [] })
+    expect(lacking.reason).toMatch(
+      /^Only 1 of 3 members are available, 2 are needed: nothing was heard from member 1.*; member 2 has lost its disk/,
+    )
+    expect(lacking.members[2]).toMatchObject({ condition: 'recovering', receivedUpTo: -1 })
+  })
+  const spare = await cluster.agoraMeanwhile(['wipe', 'customers-0'])
+  expect(spare).toMatchObject({ status: 1, stderr: expect.stringContaining('is not wiped') })
+
+  await succeeds('restart', 'customers-1')
+  await until(() => areTheView([0, 1, 2]), 'all are in one view')
+  expect((await buyer.cart()).lines[0]?.quantity).toBe(1)
+  expect((await buyer.addToCart(item.id, 1)).lines[0]?.quantity).toBe(2)
+  expect(await differences(cluster, 'customers')).toEqual([])
+})
+
+it('a new group that is not complete says so everywhere, and forms once it is complete', async () => {
+  await cluster.stop()
+  expect(cluster.agora(['down', '--purge']).status).toBe(0)
+  cluster.directory.holdDown('customers-2')
+  const started = cluster.start()
+  await until(() => cluster.said().includes('Starting'), 'the cluster has its settings')
+  const reason =
+    /This is a new group. It starts once all members are running: nothing was heard from member 2\./
+  const waits = async () => reason.test(await view().then((seen) => seen.reason, String))
+  await until(waits, 'two members wait for the third')
+  const shown = await cluster.agoraMeanwhile(['members', 'customers'])
+  expect(shown.status).toBe(1)
+  expect(shown.stdout).toContain('the group is new and forms once all 3 members run')
+  const { stdout } = await cluster.agoraMeanwhile(['status'])
+  expect(stdout).toMatch(new RegExp(`customers-0 .* NOT READY .*${reason.source}`))
+  const log = () => readFileSync(cluster.directory.logPath('customers-0'), 'utf8')
+  await until(() => reason.test(log()), 'the log says so')
+  const saidByUp = () => new RegExp(`^customers: ${reason.source}`, 'm').test(cluster.said())
+  await until(saidByUp, './agora up says so')
+  await succeeds('restart', 'customers-2')
+  await started
+  expect(await areTheView([0, 1, 2])).toBe(true)
+})

@@ -1,0 +1,111 @@
+/** Refunds, reviews, the queue and "bought together" in Chromium. Its server has one turn. */
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { until } from '../../until.ts'
+import { type Market, offer, openMarket, rule } from '../../e2e/checkout/market.ts'
+import { buyCart, goodCard, newBuyer, newSeller, usd } from '../../e2e/people.ts'
+import { browser, follow, logIn, look, press, see, Windows } from './browser.ts'
+import { atCheckout, newUsername } from './shopping.ts'
+import { needs } from '../../needs.ts'
+
+describe('in a browser', needs(browser), () => {
+  let cluster: Market
+  let windows: Windows
+  const visit = () => ({ cluster, windows })
+
+  beforeAll(async () => {
+    const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
+    cluster = await openMarket(flags, { PURCHASES_AT_ONCE: '1' })
+    windows = await Windows.start()
+  })
+  afterEach(async () => expect(await windows.closeAll()).toEqual([]))
+  afterAll(async () => {
+    await windows?.stop()
+    await cluster?.remove()
+  })
+
+  it('an item, the cart and a purchase show what was bought together [B1]', async () => {
+    const seller = await newSeller(cluster.report)
+    const [tent, mat] = [
+      await offer(seller, { name: 'Tent' }),
+      await offer(seller, { name: 'Mat' }),
+    ]
+    const camper = await newBuyer(cluster.report)
+    for (const { id } of [tent, mat]) await camper.addToCart(id, 1)
+    await buyCart(camper)
+    const page = await atCheckout(visit(), tent.id)
+    const shelf = page.getByRole('region', { name: 'Often bought together' })
+    await follow(page, 'Change')
+    await shelf.getByText('Mat').waitFor()
+    await look(page, 'shop-cart-together')
+    await follow(page, 'Check out')
+    await press(page, /^Pay/)
+    await see(page, 'Thank you')
+    await look(page, 'shop-thanks-together')
+    await shelf.getByText('Mat').click()
+    await shelf.getByText('Tent').waitFor()
+    await look(page, 'shop-item-together')
+  })
+
+  it('a seller refunds at the desk, and the buyer sees it [R4]', async () => {
+    const [sellerName, buyerName] = [newUsername(), newUsername()]
+    const seller = await newSeller(cluster.report, sellerName)
+    const item = await offer(seller, { name: 'Teapot', price: usd(2_500) })
+    const buyer = await newBuyer(cluster.report, buyerName)
+    await buyer.addToCart(item.id, 3)
+    await buyCart(buyer)
+    const desk = await windows.open(`${cluster.report.sellers[0]}/sales`)
+    await logIn(desk, sellerName)
+    await press(desk, /^Refund .Teapot/)
+    await desk.getByLabel('Units', { exact: true }).fill('4')
+    await see(desk, 'Write a number from 1 to 3.')
+    await desk.getByLabel('Units', { exact: true }).fill('2')
+    await look(desk, 'desk-refund')
+    await press(desk, 'Refund $50.00')
+    await see(desk, '2 refunded')
+    await desk.getByRole('dialog').waitFor({ state: 'detached' })
+    await look(desk, 'desk-refunded')
+    expect((await buyer.getItem(item.id)).quantity).toBe(4)
+
+    const shop = await windows.open(`${cluster.report.buyers[0]}/purchases`)
+    await logIn(shop, buyerName)
+    await see(shop, 'Partly refunded')
+    await see(shop, /\$50.00 went back to your card, for 2 × .Teapot/)
+    await look(shop, 'shop-refunded')
+  })
+
+  it('a buyer sees the place in the queue, and then the purchase [W3]', async () => {
+    const item = await offer(await newSeller(cluster.report), { name: 'Concert ticket' })
+    const page = await atCheckout(visit(), item.id)
+    const [first, second] = [await newBuyer(cluster.report), await newBuyer(cluster.report)]
+    const cart = await first.addToCart(item.id, 1)
+    await second.addToCart(item.id, 1)
+    // The first purchase takes the only turn, and cannot get its units.
+    cluster.signal('products-0', 'SIGSTOP')
+    try {
+      void first.buy(cart, goodCard).catch(() => undefined)
+      await until(async () => (await first.listPurchases()).items.length > 0, 'it has the turn')
+      await second.startPurchase(cart, goodCard)
+      await press(page, /^Pay/)
+      await see(page, 'Your place is 2.')
+      await look(page, 'shop-queue')
+    } finally {
+      cluster.signal('products-0', 'SIGCONT')
+    }
+    await see(page, 'Thank you')
+  })
+
+  it('a buyer sees that a purchase is being checked, and what became of it [G4, G6]', async () => {
+    await cluster.useRules(rule('true', 'review'))
+    const item = await offer(await newSeller(cluster.report), { name: 'Gold watch' })
+    const endings = { approve: 'Thank you', refuse: 'we cannot accept this purchase. You were not' }
+    for (const [decision, ending] of Object.entries(endings)) {
+      const page = await atCheckout(visit(), item.id)
+      await press(page, /^Pay/)
+      await see(page, 'We are checking your purchase')
+      if (decision === 'approve') await look(page, 'shop-review')
+      await cluster.agoraMeanwhile(['screening', decision, page.url().split('/').at(-1) ?? ''])
+      await see(page, ending)
+      if (decision === 'refuse') await look(page, 'shop-refused')
+    }
+  })
+})

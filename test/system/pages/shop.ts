@@ -1,0 +1,204 @@
+/** What buyers do in the shop. The first test finds it empty, and adds the demo items. */
+import { expect, it } from 'vitest'
+import { createBuyerClient } from '../../../buyer/api.ts'
+import { newBuyer, newSeller, usd } from '../../e2e/people.ts'
+import { putUp } from '../../e2e/rules/asking.ts'
+import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
+import { atCheckout, newUsername, showsPicture } from './shopping.ts'
+
+export function shopTests(visit: () => Visit): void {
+  it('says so when it is empty, and has pictures after ./agora seed', async () => {
+    const { cluster, windows } = visit()
+    const page = await windows.open(cluster.report.buyers[0] ?? '')
+    await see(page, 'Nothing is for sale yet')
+    await look(page, 'shop-front-empty')
+    expect((await cluster.agoraMeanwhile(['seed'])).status).toBe(0)
+    await page.reload()
+    await expect.poll(() => showsPicture(page)).toBe(true)
+    expect(await page.locator('.tiles .drawn').count()).toBe(0)
+    const categories = await page.locator('.categories a').allTextContents()
+    expect(categories).toHaveLength(7)
+    expect(categories).not.toContain('Other')
+  })
+
+  it('searches as one types and filters, without an account [V1]', async () => {
+    const { cluster, windows } = visit()
+    const page = await windows.open(cluster.report.buyers[0] ?? '')
+    const names = () => page.locator('.tiles .name').allTextContents()
+    await page.getByRole('searchbox').pressSequentially('kettl')
+    await expect.poll(names).toContain('Copper Kettle')
+    const kettle = page.locator('.tiles li', { hasText: 'Copper Kettle' })
+    expect(await kettle.locator('.price').textContent()).toBe('from $89.50')
+    await page.getByLabel('Price from').fill('90')
+    await expect.poll(() => kettle.locator('.price').textContent()).toBe('$96.66')
+    await page.getByLabel('Price up to').fill('99')
+    await expect.poll(names).toEqual(['Copper Kettle'])
+    await page.getByRole('searchbox').fill('copper')
+    await page.getByLabel('Category').selectOption('Books')
+    await page.getByLabel('Price from').fill('a lot')
+    await see(page, 'Nothing found')
+    await look(page, 'shop-search-empty')
+    await follow(page, 'Show all items')
+    await press(page, 'Show more')
+    await expect
+      .poll(
+        async () =>
+          new Set(await page.locator('.tiles a').evaluateAll((links) => links.map(String))).size,
+      )
+      .toBe(48)
+    await page.getByRole('searchbox').fill('travel')
+    await expect.poll(names).toContain('Night Trains')
+    await look(page, 'shop-search')
+    await page.goto(`${cluster.report.buyers[0]}/items/2-999999`)
+    await see(page, 'There is nothing at this address')
+    await look(page, 'shop-not-found')
+    await page.goto(`${cluster.report.buyers[0]}/items/%E0`)
+    await see(page, 'There is nothing at this address')
+  })
+
+  it('sells to someone who has only a keyboard', async () => {
+    const { cluster, windows } = visit()
+    const page = await windows.open(cluster.report.buyers[0] ?? '')
+    const { keyboard } = page
+    const focused =
+      '(({ ariaLabel, labels, textContent }) => ariaLabel ?? labels?.[0]?.textContent ?? textContent)(document.activeElement)'
+    const tabTo = async (name: string, key = 'Tab') => {
+      await page.getByText(name).or(page.getByLabel(name)).first().waitFor()
+      for (let left = 100; (await page.evaluate(focused)) !== name; left -= 1) {
+        expect(left, `the keyboard reaches ${name}`).toBeGreaterThan(0)
+        await keyboard.press(key)
+      }
+    }
+    const use = (name: string, key?: string) => tabTo(name, key).then(() => keyboard.press('Enter'))
+    await tabTo('Search')
+    await keyboard.type('trail shoe')
+    await see(page, /Results for “.trail shoe/)
+    await use('Trail Shoe')
+    // It chooses nothing for the buyer, but leads to the picker.
+    await use('Add to cart')
+    await see(page, /First choose: .Colour/)
+    await keyboard.press('ArrowRight')
+    await page.waitForURL('**/items/2-2')
+    await keyboard.press('ArrowLeft')
+    await page.waitForURL('**/items/2-1')
+    await expect.poll(() => page.title()).toBe('Trail Shoe, red · Agora')
+    await use('Add to cart')
+    await use('I am new here', 'Shift+Tab')
+    await tabTo('Username')
+    await keyboard.type(newUsername())
+    await tabTo('Password')
+    await keyboard.type(`${password}\n`)
+    for (const name of ['Go to cart', 'Check out', 'Pay $89.90']) await use(name)
+    await see(page, 'Thank you')
+  })
+
+  it('explains what has changed about a cart, and a card that is declined', async () => {
+    const { cluster, windows } = visit()
+    const seller = await newSeller(cluster.report)
+    const offers = [
+      { name: 'مصباح طاولة نحاسي (كبير) 40', keywords: ['lamp'], category: 6 },
+      {
+        name: 'Donaudampfschifffahrtsgesellschaftskapitänsmützenaufbewahrungsschachtel'.padEnd(
+          200,
+          'n',
+        ),
+        keywords: ['hat'],
+        category: 2,
+      },
+      { name: 'כיסא עץ אלון', keywords: ['chair'], category: 42 },
+      { name: 'Tent for two', keywords: [], category: 5 },
+    ]
+    const ids: string[] = []
+    for (const offer of offers)
+      ids.push((await putUp(seller, { ...offer, price: usd(1_000), quantity: 3 })).id)
+    const [risen = '', short = '', gone = '', fallen = ''] = ids
+    const page = await windows.open(`${cluster.report.buyers[0]}/cart`)
+    await createAccount(page, newUsername(), 'نور الهدى')
+    await see(page, 'Your cart is empty')
+    await look(page, 'shop-cart-empty')
+    await follow(page, 'Purchases')
+    await see(page, 'You have not bought anything yet')
+    await look(page, 'shop-purchases-empty')
+    for (const id of ids) {
+      await page.goto(`${cluster.report.buyers[0]}/items/${id}`)
+      await press(page, 'One more')
+      await press(page, 'Add to cart')
+      await see(page, 'You have 2 in your cart')
+      if (id === short) await look(page, 'shop-item-long-name')
+    }
+    await follow(page, 'Agora')
+    await see(page, 'What sells')
+    await look(page, 'shop-front')
+    await seller.changePrice(risen, usd(1_200))
+    await seller.changeUnits(short, -2)
+    await seller.removeItems([gone])
+    await seller.changePrice(fallen, usd(800))
+    await follow(page, 'Cart')
+    await see(page, 'The price has risen from $10.00 to $12.00.')
+    await see(page, 'The price has fallen from $10.00 to $8.00.')
+    await look(page, 'shop-cart-problems')
+    for (const way of ['Accept the new price', 'Take 1', 'Take it out']) await press(page, way)
+    await follow(page, 'Check out')
+    await page.getByLabel('Test card').selectOption('4000 0000 0000 9995')
+    await press(page, 'Pay $50.00')
+    await see(page, 'You were not charged.')
+    await look(page, 'shop-checkout-declined')
+    await page.getByLabel('Test card').selectOption({ index: 0 })
+    await press(page, 'Pay $50.00')
+    await see(page, 'Thank you')
+    await follow(page, 'All your purchases')
+    await see(page, 'Not bought')
+    await look(page, 'shop-purchases')
+  })
+
+  it('keeps the cart when the session ends, and goes on after a login', async () => {
+    const { cluster } = visit()
+    const username = newUsername()
+    const page = await atCheckout(visit(), '2-2', username)
+    await look(page, 'shop-checkout')
+    const elsewhere = createBuyerClient({ servers: cluster.report.buyers })
+    await elsewhere.login({ username, password })
+    await elsewhere.endOtherSessions()
+    await press(page, /^Pay/)
+    await see(page, 'Your session has ended')
+    await look(page, 'shop-login')
+    await logIn(page, username)
+    await see(page, 'Thank you')
+    expect((await elsewhere.listPurchases()).items).toHaveLength(1)
+  })
+
+  it('does not pay for somebody else who logs in at the checkout', async () => {
+    const { report } = visit().cluster
+    const [first, second] = [newUsername(), newUsername()]
+    const other = await newBuyer(report, second)
+    await other.addToCart('2-2', 1)
+    await other.saveCart()
+    const page = await atCheckout(visit(), '2-2', first)
+    const elsewhere = createBuyerClient({ servers: report.buyers })
+    await elsewhere.login({ username: first, password })
+    await elsewhere.endOtherSessions()
+    await press(page, /^Pay/)
+    await see(page, 'Your session has ended')
+    const sent: string[] = []
+    page.on('request', (request) => sent.push(`${request.method()} ${request.url()}`))
+    await logIn(page, second)
+    await page.getByRole('button', { name: /^Pay \$/ }).waitFor()
+    expect(sent.filter((request) => /^POST .*purchases$/.test(request))).toEqual([])
+    expect((await other.listPurchases()).items).toEqual([])
+  })
+
+  it('sells the last unit once, when it is bought in two windows at once [P2, P9]', async () => {
+    const seller = await newSeller(visit().cluster.report)
+    const { id } = await putUp(seller, { name: 'The last lamp', quantity: 1 })
+    const pages = [await atCheckout(visit(), id), await atCheckout(visit(), id)]
+    await Promise.all(pages.map((page) => press(page, /^Pay/)))
+    const outcomes = pages.map((page) =>
+      page.getByText(/Thank you|Somebody else was faster/).textContent(),
+    )
+    expect((await Promise.all(outcomes)).sort()).toEqual([
+      'Somebody else was faster, and there are not enough units left. You were not charged.',
+      'Thank you. It is yours.',
+    ])
+    expect((await seller.listSales()).items).toHaveLength(1)
+  })
+}

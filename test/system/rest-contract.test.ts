@@ -1,0 +1,103 @@
+/**
+ * The servers keep to their OpenAPI documents: every operation gives every documented status and
+ * problem code, with the documented headers and body, and no other.
+ */
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { startCluster, type TestCluster } from '../e2e/cluster.ts'
+import { accountContract } from './contract/accounts.ts'
+import { everyOperationContract } from './contract/every.ts'
+import { itemContract } from './contract/items.ts'
+import { idleSeconds, limits, type Market, openMarket } from './contract/market.ts'
+import { needNoGroup, outageContract } from './contract/outages.ts'
+import { purchaseContract } from './contract/purchases.ts'
+import { repeatContract } from './contract/repeats.ts'
+import { storeContract } from './contract/stores.ts'
+import { linesAboutCalls, readLogs } from './request-lines.ts'
+
+let cluster: TestCluster
+let market: Market
+
+beforeAll(async () => {
+  cluster = await startCluster({
+    flags: ['--customers', '3', '--products', '3'],
+    environment: {
+      RATE_LIMIT_ACCOUNTS: String(limits.accounts),
+      RATE_LIMIT_FAILED_LOGINS: String(limits.failedLogins),
+      RATE_LIMIT_PER_SECOND: String(limits.perSecond),
+      SESSION_IDLE_SECONDS: String(idleSeconds),
+      REQUESTS_MAX: String(limits.requests),
+      ARGON2_MEMORY_KIB: '1024',
+    },
+  })
+  market = await openMarket(cluster)
+})
+afterAll(async () => {
+  await cluster?.remove()
+})
+
+const here = (): Market => market
+
+describe('the contract of', () => {
+  beforeEach(() => market.logInAgain())
+  describe('every operation', () => everyOperationContract(here))
+  describe('accounts and sessions', () => accountContract(here))
+  describe('items', () => itemContract(here))
+  describe('a request repeated under its key', () => repeatContract(here))
+  describe('a purchase', () => purchaseContract(here))
+  describe('stores', () => storeContract(here))
+  describe('outages', () => outageContract(here))
+})
+
+/** Documented outcomes that do not occur here, and why. */
+const notHere = [
+  // Only after CURRENCY was changed while carts were open.
+  'addToCart 400 CURRENCY_MISMATCH',
+  'buyCart 400 CURRENCY_MISMATCH',
+  // Only after a server died in a purchase: see the rules of purchases (P12).
+  'buyCart 409 PURCHASE_ABANDONED',
+  // Only for a buyer with many cards: see the rules of screening (G7).
+  'buyCart 402 PURCHASE_REFUSED',
+  // Only with partners: see the rules of the consortium (U2).
+  'addToCart 409 PARTNER_UNAVAILABLE',
+  'buyCart 409 PARTNER_UNAVAILABLE',
+  // Only for a seller with thousands of items: see the limits (I11).
+  'createItem 409 QUANTITY_LIMIT',
+  'createItems 409 QUANTITY_LIMIT',
+  // Only for a seller with many pictures: see the rules of pictures (I15).
+  'setPicture 409 QUANTITY_LIMIT',
+  'changePrice 409 QUANTITY_LIMIT',
+  // Only for large listings, and for items in stores: see db-products/apply/listings.test.ts.
+  'editItems 409 QUANTITY_LIMIT',
+  'changePrice 409 TOO_FEW_UNITS',
+  // Not for these, which ask no database. Both roles have the first.
+  ...['listCategories', ...needNoGroup].flatMap((id) => [
+    `${id} 503 UNAVAILABLE`,
+    `${id} 504 DEADLINE_EXCEEDED`,
+  ]),
+  // Only for a store with 5,000 different items.
+  'setStock 409 QUANTITY_LIMIT',
+]
+
+describe('the documents', () => {
+  it('promise no outcome that did not occur above', () => {
+    const unseen = market.callers.flatMap(({ contract }) => contract.unseen())
+    expect(unseen.sort()).toEqual(notHere.toSorted())
+  })
+})
+
+describe('the log', () => {
+  it('has a line for each failure of a server, with the id of the request', () => {
+    const logs = readLogs(cluster)
+    expect(linesAboutCalls(logs).withoutId).toEqual([])
+    const logged = new Set(
+      logs.flatMap(({ group, lines }) =>
+        group === 'sellers' || group === 'buyers'
+          ? lines.map(({ requestId, status }) => `${requestId} ${status}`)
+          : [],
+      ),
+    )
+    const failures = market.callers.flatMap((caller) => caller.failures)
+    expect(failures.length).toBeGreaterThan(60)
+    expect(failures.filter((failure) => !logged.has(failure))).toEqual([])
+  })
+})

@@ -1,0 +1,190 @@
+/** A marketplace that goes on with the data, or the backup, of an older version. */
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
+import { startPostgres } from '../../../platform/postgres/postgres.ts'
+import { oldestRestorable } from '../../../replication/state-machine/restore.ts'
+import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
+import { createApiClient } from '../../../shop/http-client.ts'
+import {
+  groups,
+  loadOldData,
+  oldAnswers,
+  oldFile,
+  oldPeople,
+  oldSecret,
+} from '../../integration/upgrade/old-data.ts'
+import { until } from '../../until.ts'
+import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
+import { goodCard, png, readLedger, usd } from '../../e2e/people.ts'
+
+const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
+
+async function loadGroups(dataDir: string, version: number): Promise<void> {
+  for (const group of groups) {
+    const options = { dataDir: join(dataDir, `${group}-0`), runtimeName: 'restore' }
+    const postgres = await startPostgres(options)
+    const client = await postgres.connect('restore')
+    await loadOldData(client, group, version)
+    await client.end()
+    await postgres.stop()
+  }
+}
+
+function copyInto(folder: string, source: string, name: string): void {
+  mkdirSync(folder, { recursive: true, mode: 0o700 })
+  copyFileSync(source, join(folder, name))
+}
+
+async function useOldSecret(dataDir: string): Promise<void> {
+  writeFileSync(join(dataDir, 'cluster-secret'), oldSecret, { mode: 0o600 })
+}
+
+describe('the data of version 2', () => {
+  let cluster: TestCluster
+  beforeAll(async () => {
+    cluster = await startCluster({ flags, prepare: (dataDir) => loadGroups(dataDir, 2) })
+  })
+  afterAll(() => cluster?.remove())
+
+  it('lets a buyer log in, find earlier purchases, and buy again', async () => {
+    const buyer = createBuyerClient({ servers: cluster.report.buyers })
+    await buyer.login({ username: oldPeople.buyer, password: oldPeople.password })
+    const { items: purchases } = await buyer.listPurchases()
+    expect(purchases.map(({ state }) => state)).toEqual(['failed', 'completed'])
+    const { items } = await buyer.search({ keywords: ['shoe'] })
+    expect(items.map(({ name, quantity }) => [name, quantity])).toEqual([['Red shoe', 3]])
+    // The saved cart has the phone case of the declined purchase.
+    expect((await buyer.cart()).lines.map(({ name }) => name)).toEqual(['华为手机壳'])
+    const cart = await buyer.addToCart(items[0]?.id ?? '', 1)
+    expect((await buyer.buy(cart, goodCard)).state).toBe('completed')
+    expect((await buyer.me()).itemsPurchased).toBe(5)
+  })
+})
+
+// The integration tests have the versions in between. store/trade.ts there has made this data.
+const version = oldestRestorable
+
+const ways = {
+  data: () =>
+    startCluster({
+      flags,
+      async prepare(dataDir) {
+        await useOldSecret(dataDir)
+        await loadGroups(dataDir, version)
+        copyInto(join(dataDir, 'payment'), oldFile(version, 'ledger.jsonl'), 'ledger.jsonl')
+      },
+    }),
+  backup: () => startCluster({ flags, prepare: useOldSecret }),
+}
+
+describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way) => {
+  let cluster: TestCluster
+  let seller: SellerClient
+  let buyer: BuyerClient
+  beforeAll(async () => {
+    cluster = await ways[way]()
+    if (way === 'backup') {
+      const run = cluster.agora(['restore', oldFile(version, 'backup.gz')])
+      expect(run).toEqual({ status: 0, stdout: '', stderr: '' })
+    }
+    seller = createSellerClient({ servers: cluster.report.sellers, giveUpAfterMs: 60_000 })
+    buyer = createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs: 60_000 })
+    await seller.login({ username: oldPeople.seller, password: oldPeople.password })
+    await buyer.login({ username: oldPeople.buyer, password: oldPeople.password })
+  })
+  afterAll(() => cluster?.remove())
+
+  // First, because results are kept only for some minutes after such a long outage.
+  it('gives a repeated request its first answer, and shows what that version has shown', async () => {
+    const tokens = { seller: seller.token, buyer: buyer.token }
+    for (const { role, request, body } of oldAnswers(version)) {
+      const servers = cluster.report[`${role}s`]
+      const api = createApiClient({ servers, token: tokens[role], giveUpAfterMs: 60_000 })
+      const answer = await api.request(request).finally(api.close)
+      const isReplayed = request.method !== 'get'
+      expect(answer, `${request.method} ${request.path}`).toMatchObject({ body, isReplayed })
+    }
+  })
+
+  it('shows the seller each SKU, and knows which ones are in use', async () => {
+    const { items } = await seller.listItems()
+    expect(Object.fromEntries(items.map(({ name, sku }) => [name, sku]))).toMatchObject({
+      'Red shoe': undefined,
+      'Mug "Tab\\le"': 'MUG 1',
+      'New lamp': 'LAMP',
+      'Blue kettle': 'KET-1',
+    })
+    expect(await buyer.getItem('5-8')).not.toHaveProperty('sku')
+    const vase = {
+      name: 'Vase',
+      category: 3,
+      condition: 'new',
+      price: usd(9),
+      quantity: 1,
+    } as const
+    const again = ['LAMP', 'VASE'].map((sku) => ({ ...vase, keywords: [], sku }))
+    expect(await seller.createItems(again)).toMatchObject([
+      { status: 'existing', id: '4-7' },
+      { status: 'created' },
+    ])
+  })
+
+  it('keeps a picture that two items share until neither has it', async () => {
+    const { picture, pictures } = (await seller.getItem('2-1')).item
+    expect(pictures).toEqual([picture])
+    await seller.setPicture('5-3', undefined)
+    const answer = await fetch(`${cluster.report.buyers[0]}${picture}`)
+    expect(Buffer.from(await answer.arrayBuffer()).toString('base64')).toBe(png('shared', 40))
+  })
+
+  it('has the saved cart, which is bought once its new price is accepted', async () => {
+    const cart = await buyer.cart()
+    expect(cart.lines.map(({ itemId, quantity }) => `${quantity} of ${itemId}`).sort()).toEqual([
+      '1 of 7-2',
+      '2 of 5-3',
+    ])
+    expect(cart.problems).toMatchObject([{ itemId: '7-2', code: 'PRICE_ROSE' }])
+    expect((await buyer.buy(await buyer.acceptPrices(cart), goodCard)).total).toEqual(usd(2_590))
+  })
+
+  it('has the payments, so that a purchase of that time can be refunded', async () => {
+    const payments = async () =>
+      (await readLedger(cluster.report)).map((one) => [one.status, one.amount, one.refunded ?? 0])
+    const sale = (await seller.listSales()).items.find(({ refunded }) => refunded === 1)
+    const { id } = await seller.refund(sale?.id ?? '', { quantity: 1 })
+    await until(async () => (await seller.getRefund(id)).state === 'completed', 'it is refunded')
+    expect((await payments()).slice(0, 4)).toEqual([
+      ['APPROVED', 3_690, 0],
+      ['APPROVED', 5_950, 5_000],
+      ['DECLINED', 1_200, 0],
+      ['APPROVED', 10_400, 0],
+    ])
+  })
+
+  it('counts the offline sales in the journal of its till once', async () => {
+    const folder = join(cluster.report.dataDir, 'till')
+    const till = (words: string, input = '') =>
+      cluster.agora(['till', '1', '--dir', folder, ...words.split(' ')], { input })
+    const key = readFileSync(oldFile(version, 'till-key'), 'utf8')
+    // The second time, the till has not heard that its reports have arrived.
+    for (let time = 0; time < 2; time += 1) {
+      copyInto(folder, oldFile(version, 'till-journal'), 'journal')
+      // The servers have other ports now.
+      expect(till('connect --key-file -', key).status).toBe(0)
+      expect(till('online').status).toBe(0)
+      const [stock] = (await seller.listStock()).items
+      expect(stock?.shelves).toMatchObject([{ own: 2, online: 2, promised: 2, sold: 4 }])
+    }
+    expect(till('hand-over 1').status).toBe(0)
+    expect((await seller.listStoreOrders()).items).toMatchObject([{ state: 'delivered' }])
+  })
+
+  it('lets the seller edit an item of that time', async () => {
+    const edit = { name: 'Crimson shoe', description: 'Waterproof leather.' }
+    await seller.editItem('2-1', edit)
+    expect(await buyer.getItem('2-1')).toMatchObject({ ...edit, feedback: { up: 1, down: 0 } })
+    expect((await buyer.search({ keywords: ['crimson'] })).items).toMatchObject([{ id: '2-1' }])
+  })
+})
