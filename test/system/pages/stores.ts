@@ -3,9 +3,9 @@ import { expect, it } from 'vitest'
 import { serveTillPage } from '../../../stores/page-server.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../until.ts'
-import { follow, logIn, look, press, see, type Windows } from '../../system/pages/browser.ts'
-import { lamp, usd } from '../people.ts'
-import type { Town } from './town.ts'
+import { follow, logIn, look, press, see, type Windows } from './browser.ts'
+import { lamp, usd } from '../../e2e/people.ts'
+import type { Town } from '../../e2e/stores/town.ts'
 
 /** No process of a cluster with so few has this port. */
 const address = { host: '127.0.0.1', port: firstPort + 15 }

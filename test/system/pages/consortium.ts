@@ -1,15 +1,8 @@
 /** The shop with the goods of partners, and the operator's page about them, in a real browser. */
 import { it } from 'vitest'
-import {
-  createAccount,
-  follow,
-  look,
-  press,
-  see,
-  type Windows,
-} from '../../system/pages/browser.ts'
-import { uniqueName } from '../people.ts'
-import { type Three, whileDown } from './three.ts'
+import { createAccount, follow, look, press, see, type Windows } from './browser.ts'
+import { uniqueName } from '../../e2e/people.ts'
+import { type Three, whileDown } from '../../e2e/owners/three.ts'
 
 export function pageTests(visit: () => Three & { readonly windows: Windows }): void {
   it('the shop says whose goods they are, from the search to the receipt [U1]', async () => {
