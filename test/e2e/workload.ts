@@ -2,6 +2,7 @@
  * Sellers and buyers that work until they are stopped. They remember everything that was
  * acknowledged, and an audit compares it with what the marketplace says afterwards.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
 import type { ReadyReport } from '../../launcher/processes/up.ts'
 import type { SaleBody, SellerClient } from '../../seller/api.ts'
@@ -34,9 +35,16 @@ const normalRefusals: ReadonlySet<string> = new Set([
   'CART_CHANGED',
 ])
 
+type WorkloadOptions = {
+  readonly sellers: number
+  readonly buyers: number
+  /** How long each client rests after a call. Without it, they take all the processor time. */
+  readonly restMs?: number
+}
+
 export async function startWorkload(
   report: ReadyReport,
-  { sellers: sellerCount, buyers: buyerCount }: { sellers: number; buyers: number },
+  { sellers: sellerCount, buyers: buyerCount, restMs }: WorkloadOptions,
 ): Promise<Workload> {
   const many = <T>(count: number, make: () => Promise<T>): Promise<T[]> =>
     Promise.all(Array.from({ length: count }, make))
@@ -64,6 +72,8 @@ export async function startWorkload(
       if (!normalRefusals.has(error.code))
         failures.push({ what, code: error.code, detail: error.detail })
       return undefined
+    } finally {
+      if (restMs !== undefined) await sleep(restMs)
     }
   }
 
