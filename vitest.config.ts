@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
+import { SkipReporter } from './test/runner/reporter.ts'
 
 // Tests call servers on this machine, which no proxy reaches. The workers inherit this.
 for (const name of Object.keys(process.env)) {
@@ -26,6 +27,7 @@ export default defineConfig({
     // More than cores, because many tests wait for processes and timers. Each has ports of its
     // own.
     maxWorkers: Math.min(10, cores + 1),
+    reporters: ['default', new SkipReporter()],
     projects: [
       {
         test: {
@@ -33,6 +35,8 @@ export default defineConfig({
           name: 'unit',
           // Files of one worker share their modules: loading them again takes most of the time.
           isolate: false,
+          setupFiles: ['test/runner/watchdog.ts'],
+          provide: { blockedMaxMs: 2 * minuteMs },
           include: ['**/*.test.ts'],
           exclude: ['node_modules/**', 'dist/**', 'test/{integration,e2e,system}/**'],
         },

@@ -1,9 +1,30 @@
-// Prints how many tests ran, from Vitest's JSON report: the last line of a CI run.
+// Ends a CI run with the slowest files and the number of tests, from what test/runner/reporter.ts has
+// written. With --strict, it fails if a test was skipped for something that CI should have installed.
 import { readFileSync } from 'node:fs'
-import process from 'node:process'
+import { parseArgs } from 'node:util'
 
-const report = JSON.parse(readFileSync(process.argv[2], 'utf8'))
-const { numPassedTests, numFailedTests, numPendingTests, numTodoTests } = report
-const skipped = numPendingTests + numTodoTests
-console.log(`${numPassedTests} passed, ${numFailedTests} failed, ${skipped} skipped`)
-if (numPassedTests === 0) process.exitCode = 1
+/** What no package of Debian brings: CloudLab's library, and what the kernel must offer. */
+const excused = ['needs geni-lib', 'needs IPv6', 'needs multicast on loopback']
+
+const { values, positionals } = parseArgs({
+  options: { strict: { type: 'boolean' } },
+  allowPositionals: true,
+})
+const lines = readFileSync(positionals[0], 'utf8').split('\n')
+const files = lines.filter((line) => line !== '').map((line) => JSON.parse(line))
+const sum = (count) => files.reduce((total, file) => total + count(file), 0)
+
+console.log('The slowest files:')
+for (const { file, durationMs } of files.sort((a, b) => b.durationMs - a.durationMs).slice(0, 10)) {
+  console.log(`${(durationMs / 1000).toFixed(0).padStart(5)} s  ${file}`)
+}
+
+const unexcused = files.flatMap(({ file, skips }) =>
+  [...new Set(skips)].filter((one) => !excused.includes(one)).map((one) => `${file}: ${one}`),
+)
+for (const skip of unexcused) console.log(`${values.strict ? 'MUST RUN' : 'Skipped'}: ${skip}`)
+for (const { file, failed } of files) if (failed > 0) console.log(`FAILED: ${file}`)
+
+const [passed, failed] = [sum((file) => file.passed), sum((file) => file.failed)]
+console.log(`${passed} passed, ${failed} failed, ${sum((file) => file.skips.length)} skipped`)
+if (passed === 0 || failed > 0 || (values.strict && unexcused.length > 0)) process.exitCode = 1

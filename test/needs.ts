@@ -8,7 +8,7 @@ import type { TestOptions } from 'vitest'
 
 declare module 'vitest' {
   interface TaskMeta {
-    /** Why the test is skipped. test/runner/summary.ts prints it. */
+    /** Why the test is skipped. test/runner/reporter.ts prints it. */
     lacks?: string
   }
 }

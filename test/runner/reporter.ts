@@ -1,0 +1,60 @@
+/**
+ * Ends a run with what was skipped, and why. A skip without a reason fails the run. With
+ * TEST_RESULTS=file it also appends a line for each test file, for scripts/summarise-tests.mjs.
+ */
+import { appendFileSync } from 'node:fs'
+import type { Reporter, TestCase, TestModule, Vitest } from 'vitest/node'
+
+type FileResult = {
+  readonly file: string
+  /** With imports and hooks. */
+  readonly durationMs: number
+  readonly passed: number
+  /** A file that fails outside of its tests counts as one. */
+  readonly failed: number
+  /** The reason of each skipped test. */
+  readonly skips: readonly string[]
+}
+
+const noReason = 'no reason is given (see test/needs.ts)'
+
+export class SkipReporter implements Reporter {
+  #isFiltered = false
+
+  onInit({ config }: Vitest): void {
+    this.#isFiltered = config.testNamePattern !== undefined
+  }
+
+  onTestRunEnd(modules: readonly TestModule[]): void {
+    const results = modules.map((module) => this.#resultOf(module))
+    const path = process.env.TEST_RESULTS
+    if (path) appendFileSync(path, results.map((one) => `${JSON.stringify(one)}\n`).join(''))
+    for (const { file, skips } of results) {
+      for (const reason of new Set(skips)) {
+        const count = skips.filter((one) => one === reason).length
+        console.log(`Skipped ${count} in ${file}: ${reason}`)
+        if (reason === noReason) process.exitCode = 1
+      }
+    }
+  }
+
+  #resultOf(module: TestModule): FileResult {
+    const count = (state: 'passed' | 'failed') => [...module.children.allTests(state)].length
+    const { collectDuration, duration } = module.diagnostic()
+    const hasFailed = module.state() === 'failed'
+    // Vitest also skips the tests that -t leaves out, and those whose beforeAll has failed.
+    const otherwise = this.#isFiltered || hasFailed ? [] : noReason
+    return {
+      file: module.relativeModuleId,
+      durationMs: Math.round(collectDuration + duration),
+      passed: count('passed'),
+      failed: Math.max(count('failed'), Number(hasFailed)),
+      skips: [...module.children.allTests('skipped')].flatMap((one) => reasonOf(one) ?? otherwise),
+    }
+  }
+}
+
+function reasonOf(test: TestCase): string | undefined {
+  const result = test.result()
+  return test.meta().lacks ?? (result.state === 'skipped' ? result.note : undefined)
+}

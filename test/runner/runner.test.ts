@@ -1,0 +1,75 @@
+/** Runs Vitest on made-up tests, with our reporter and watchdog, and then the summary of CI. */
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { assetPath } from '../../platform/assets.ts'
+
+let folder: string
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'agora-runner-'))
+})
+afterEach(() => rmSync(folder, { recursive: true }))
+
+function node(...args: string[]) {
+  const env = { ...process.env, NO_COLOR: '1', TEST_RESULTS: join(folder, 'results') }
+  const run = spawnSync(process.execPath, args, { cwd: folder, env, encoding: 'utf8' })
+  return { status: run.status, said: run.stdout + run.stderr }
+}
+
+function vitest(tests: string, options: object = {}) {
+  const imported = (path: string) => JSON.stringify(assetPath(path))
+  symlinkSync(assetPath('node_modules'), join(folder, 'node_modules'))
+  writeFileSync(
+    join(folder, 'vitest.config.mjs'),
+    `import { SkipReporter } from ${imported('test/runner/reporter.ts')}
+     const own = { globals: true, cache: false, reporters: ['default', new SkipReporter()] }
+     export default { test: { ...own, ...${JSON.stringify(options)} } }`,
+  )
+  const header = `import { need, needs, program } from ${imported('test/needs.ts')}\n`
+  writeFileSync(join(folder, 'a.test.ts'), header + tests)
+  return node(assetPath('node_modules/vitest/vitest.mjs'), 'run', '--configLoader', 'runner')
+}
+
+const summary = (...flags: string[]) =>
+  node(assetPath('scripts/summarise-tests.mjs'), 'results', ...flags)
+
+it('a test that lacks something is skipped with its reason; CI excuses only a few reasons', () => {
+  const run = vitest(`
+    it('runs', needs(need('nothing', true)), () => {})
+    describe('a suite', needs(program('no-such-program')), () => {
+      beforeAll(() => { throw new Error('not for skipped tests') })
+      it.each([1, 2])('of %s', () => {})
+    })
+    it('finds out late', ({ skip }) => skip('needs IPv6'))`)
+  expect(run.said).toContain('Skipped 2 in a.test.ts: needs no-such-program\n')
+  expect(run.said).toContain('Skipped 1 in a.test.ts: needs IPv6\n')
+  expect(run.status).toBe(0)
+  expect(summary().status).toBe(0)
+  const strict = summary('--strict')
+  expect(strict.status).toBe(1)
+  expect(strict.said.split('\n')).toEqual([
+    'The slowest files:',
+    expect.stringMatching(/^ +\d+ s {2}a\.test\.ts$/),
+    'MUST RUN: a.test.ts: needs no-such-program',
+    '1 passed, 0 failed, 3 skipped',
+    '',
+  ])
+})
+
+it('a skip without a reason fails the run', () => {
+  const run = vitest(`it('runs', () => {}); it.skipIf(true)('does not', () => {})`)
+  expect(run.said).toContain('Skipped 1 in a.test.ts: no reason is given')
+  expect(run.status).toBe(1)
+})
+
+it('an endless loop is ended and named', () => {
+  const setupFiles = [assetPath('test/runner/watchdog.ts')]
+  const run = vitest(`it('loops', () => { for (;;); })`, {
+    setupFiles,
+    provide: { blockedMaxMs: 2_000 },
+  })
+  expect(run.said).toContain('a.test.ts > loops has blocked its thread for 2000 ms')
+  expect(run.status).toBe(1)
+})
