@@ -1,13 +1,13 @@
-// Compares the tests with docs/domain.md. Lists rules that no test of the running system cites and
-// citations of rules that do not exist. Exits with 1 if there are any. Tests cite rules in their
-// titles: [P3, P7].
+// Compares the tests with docs/domain.md. Lists rules that `npm test` does not show on the running
+// system, and citations of rules that do not exist. Exits with 1 if there are any. Tests cite rules
+// in their titles: [P3, P7].
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 
 const root = resolve(process.argv[2] ?? '.')
 const rulesPath = join(root, 'docs/domain.md')
 /** Where tests go through a surface: REST, the command line or SOAP of running processes. */
-const testFolders = ['test/e2e', 'test/integration', 'test/system']
+const testFolders = ['test/e2e', 'test/integration']
 
 function rulesIn(text) {
   return [...text.matchAll(/^- \*\*([A-Z]\d+)\.\*\* (.*)$/gm)].map(([, id, rule]) => ({ id, rule }))
@@ -22,7 +22,9 @@ function citationsIn(path) {
     if (call === undefined || call[1] === 'describe') return []
     if (/\.(?:skip|todo|skipIf|runIf|fails)\b/.test(call[2])) return []
     const line = text.slice(0, title.index).split('\n').length
-    return title[1].split(', ').map((id) => ({ id, where: `${relative(root, path)}:${line}` }))
+    const where = `${relative(root, path)}:${line}`
+    const hasNeeds = /^\s*needs\(/.test(text.slice(title.index + title[0].length))
+    return title[1].split(', ').map((id) => ({ id, where, hasNeeds }))
   })
 }
 
@@ -34,8 +36,9 @@ function filesUnder(folder) {
 
 const rules = rulesIn(readFileSync(rulesPath, 'utf8'))
 const known = new Set(rules.map(({ id }) => id))
-const citations = testFolders.flatMap(filesUnder).flatMap(citationsIn)
-const cited = new Set(citations.map(({ id }) => id))
+const ofNpmTest = testFolders.flatMap(filesUnder).flatMap(citationsIn)
+const cited = new Set(ofNpmTest.filter(({ hasNeeds }) => !hasNeeds).map(({ id }) => id))
+const citations = [...ofNpmTest, ...filesUnder('test/system').flatMap(citationsIn)]
 
 const complaints = [
   ...(rules.length === 0 ? ['docs/domain.md has no rules'] : []),

@@ -39,6 +39,16 @@ it('lists rules that no test cites; comments, describe and skipped tests do not 
   expect(run()).toEqual({ status: 1, complaints: ['no test cites A2: Two.'] })
 })
 
+it('a rule needs a test that `npm test` runs on every machine', () => {
+  write('test/e2e/a.test.ts', `it('one [A1]', needs(root), () => {})`)
+  write('test/system/b.test.ts', `it('two [A2, B7]', () => {})`)
+  expect(run().complaints).toEqual([
+    'no test cites A1: One.',
+    'no test cites A2: Two.',
+    'test/system/b.test.ts:1 cites B7, which docs/domain.md does not have',
+  ])
+})
+
 it('lists citations of unknown rules, and rules that are defined twice', () => {
   write('docs/domain.md', '- **A1.** One.\n- **A1.** One again.\n')
   write('test/e2e/a.test.ts', `\nit('one [A1, B7]', () => {})`)
