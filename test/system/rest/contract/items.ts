@@ -1,7 +1,7 @@
 /** Items and their lists, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
-import { newSession } from '../../rest/caller.ts'
-import { png, goodCard, lamp, usd } from '../../e2e/people.ts'
+import { newSession } from '../../../rest/caller.ts'
+import { png, goodCard, lamp, usd } from '../../../e2e/people.ts'
 import { type Market, statusOf } from './market.ts'
 
 export function itemContract(market: () => Market): void {

@@ -10,10 +10,10 @@ import {
   createCaller,
   newSession,
   password,
-} from '../../rest/caller.ts'
-import { readContract } from '../../rest/contract.ts'
-import type { TestCluster } from '../../e2e/cluster.ts'
-import { png, goodCard, lamp, usd } from '../../e2e/people.ts'
+} from '../../../rest/caller.ts'
+import { readContract } from '../../../rest/contract.ts'
+import type { TestCluster } from '../../../e2e/cluster.ts'
+import { png, goodCard, lamp, usd } from '../../../e2e/people.ts'
 
 /** Low limits. Every call comes from another address, so only tests that want to reach them do. */
 export const limits = { accounts: 3, failedLogins: 3, perSecond: 1, requests: 100 }

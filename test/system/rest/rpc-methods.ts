@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { loadSync } from '@grpc/proto-loader'
-import { assetPath } from '../../platform/assets.ts'
-import { callsDefinition } from '../../platform/rpc/proto.ts'
+import { assetPath } from '../../../platform/assets.ts'
+import { callsDefinition } from '../../../platform/rpc/proto.ts'
 
 /** `/agora.customers.v1.Customers/GetCart`, … */
 export function methodPaths(group: 'customers' | 'products'): string[] {

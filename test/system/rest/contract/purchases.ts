@@ -1,8 +1,8 @@
 /** Purchases, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
-import { AMOUNT_MAX } from '../../../common/money.ts'
-import { type CallOptions, newSession } from '../../rest/caller.ts'
-import { decliningCard, lamp, usd } from '../../e2e/people.ts'
+import { AMOUNT_MAX } from '../../../../common/money.ts'
+import { type CallOptions, newSession } from '../../../rest/caller.ts'
+import { decliningCard, lamp, usd } from '../../../e2e/people.ts'
 import { type Market, newKey, outcomeOf, statusOf } from './market.ts'
 
 export function purchaseContract(market: () => Market): void {

@@ -1,6 +1,6 @@
 /** Accounts, sessions and their limits, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
-import { type CallOptions, newSession, password } from '../../rest/caller.ts'
+import { type CallOptions, newSession, password } from '../../../rest/caller.ts'
 import { type Market, newKey, outcomeOf, statusOf } from './market.ts'
 
 export function accountContract(market: () => Market): void {
