@@ -2,12 +2,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RaftGroupStatus, RaftMemberStatus } from '../../replication/operator/raft-status.ts'
-import { firstPort } from '../ports.ts'
-import { until } from '../until.ts'
-import { startCluster, type TestCluster } from '../e2e/cluster.ts'
-import { differences } from '../e2e/databases.ts'
-import { startWorkload, type Workload } from '../e2e/workload.ts'
+import type { RaftGroupStatus, RaftMemberStatus } from '../../../replication/operator/raft-status.ts'
+import { firstPort } from '../../ports.ts'
+import { until } from '../../until.ts'
+import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
+import { differences } from '../../e2e/databases.ts'
+import { startWorkload, type Workload } from '../../e2e/workload.ts'
 
 const addedAddress = `127.0.0.1:${firstPort + 1_500}`
 

@@ -4,17 +4,17 @@
  */
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { existingCluster } from '../../launcher/cluster/cluster.ts'
-import { connectToCustomers, withConnection } from '../../launcher/members/group.ts'
+import { existingCluster } from '../../../launcher/cluster/cluster.ts'
+import { connectToCustomers, withConnection } from '../../../launcher/members/group.ts'
 import type {
   SequencerMemberStatus,
   SequencerGroupStatus,
-} from '../../replication/operator/sequencer-status.ts'
-import { eventually, until } from '../until.ts'
-import { type AgoraRun, startCluster, type TestCluster } from '../e2e/cluster.ts'
-import { differences } from '../e2e/databases.ts'
-import { lamp, newBuyer, newSeller } from '../e2e/people.ts'
-import { startWorkload, type Workload } from '../e2e/workload.ts'
+} from '../../../replication/operator/sequencer-status.ts'
+import { eventually, until } from '../../until.ts'
+import { type AgoraRun, startCluster, type TestCluster } from '../../e2e/cluster.ts'
+import { differences } from '../../e2e/databases.ts'
+import { lamp, newBuyer, newSeller } from '../../e2e/people.ts'
+import { startWorkload, type Workload } from '../../e2e/workload.ts'
 
 let cluster: TestCluster
 let workload: Workload | undefined

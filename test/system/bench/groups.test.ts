@@ -4,11 +4,11 @@ import { chmodSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync }
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import type { DoneDrill } from '../../bench/drills/report.ts'
-import type { MeasuredLoad } from '../../bench/group/load.ts'
-import { assetPath } from '../../platform/assets.ts'
-import { firstPort } from '../ports.ts'
-import { until } from '../until.ts'
+import type { DoneDrill } from '../../../bench/drills/report.ts'
+import type { MeasuredLoad } from '../../../bench/group/load.ts'
+import { assetPath } from '../../../platform/assets.ts'
+import { firstPort } from '../../ports.ts'
+import { until } from '../../until.ts'
 
 const launcher = assetPath('dist/launcher/main.js')
 

@@ -1,8 +1,8 @@
 /** A short `./agora torture --patroni`. */
 import { expect, it } from 'vitest'
-import { whyNoPatroni } from '../torture/cluster/patroni.ts'
-import { torture } from '../torture/for-tests.ts'
-import { needs } from '../needs.ts'
+import { whyNoPatroni } from '../../torture/cluster/patroni.ts'
+import { torture } from '../../torture/for-tests.ts'
+import { needs } from '../../needs.ts'
 
 it(
   'a marketplace on a highly available PostgreSQL loses and doubles nothing when the primary dies',

@@ -4,8 +4,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { assetPath } from '../../platform/assets.ts'
-import type { FeedDrillReport } from '../feed-drill/main.ts'
+import { assetPath } from '../../../platform/assets.ts'
+import type { FeedDrillReport } from '../../feed-drill/main.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'agora-drill-report-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))

@@ -1,10 +1,10 @@
 /** Reads backups, and checks that their parts are of the same moment. */
-import type { PurchaseState } from '../../common/purchase-states.ts'
-import type { PurchaseRow } from '../../db-customers/tables.ts'
-import type { ReservationRow } from '../../db-products/tables.ts'
-import { readBackup, type Row } from '../../launcher/backup/file.ts'
-import type { DatabaseGroup } from '../../launcher/cluster/plan.ts'
-import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
+import type { PurchaseState } from '../../../common/purchase-states.ts'
+import type { PurchaseRow } from '../../../db-customers/tables.ts'
+import type { ReservationRow } from '../../../db-products/tables.ts'
+import { readBackup, type Row } from '../../../launcher/backup/file.ts'
+import type { DatabaseGroup } from '../../../launcher/cluster/plan.ts'
+import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 
 export type BackupContents = {
   /** By `group.table`, sorted. The values are text. */

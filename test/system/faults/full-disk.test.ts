@@ -15,23 +15,23 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
-import { memberId } from '../../common/member.ts'
-import { createProductsClient, type ProductsClient } from '../../db-products/api.ts'
-import { clusterConfig } from '../../launcher/cluster/config.ts'
-import { ClusterDirectory } from '../../launcher/cluster/directory.ts'
-import { type PlannedProcess, planCluster } from '../../launcher/cluster/plan.ts'
-import { probe } from '../../launcher/processes/readiness.ts'
-import { Supervisor } from '../../launcher/processes/supervisor.ts'
-import { loadConfig } from '../../platform/config.ts'
-import { createLogger } from '../../platform/log.ts'
-import { removePostgresData } from '../../platform/postgres/embedded/embedded-server.ts'
-import { GroupAdmin } from '../../replication/operator/client.ts'
-import { stateHash } from '../../replication/state-machine/state-hash.ts'
-import { mountSmallDisk, testInNamespace } from '../small-disk.ts'
-import { firstPort } from '../ports.ts'
-import { until } from '../until.ts'
-import { withDatabase } from '../e2e/databases.ts'
-import { need, needs } from '../needs.ts'
+import { memberId } from '../../../common/member.ts'
+import { createProductsClient, type ProductsClient } from '../../../db-products/api.ts'
+import { clusterConfig } from '../../../launcher/cluster/config.ts'
+import { ClusterDirectory } from '../../../launcher/cluster/directory.ts'
+import { type PlannedProcess, planCluster } from '../../../launcher/cluster/plan.ts'
+import { probe } from '../../../launcher/processes/readiness.ts'
+import { Supervisor } from '../../../launcher/processes/supervisor.ts'
+import { loadConfig } from '../../../platform/config.ts'
+import { createLogger } from '../../../platform/log.ts'
+import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
+import { GroupAdmin } from '../../../replication/operator/client.ts'
+import { stateHash } from '../../../replication/state-machine/state-hash.ts'
+import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
+import { firstPort } from '../../ports.ts'
+import { until } from '../../until.ts'
+import { withDatabase } from '../../e2e/databases.ts'
+import { need, needs } from '../../needs.ts'
 
 const victim = 1
 const secret = 'a secret for this test only'
@@ -201,4 +201,4 @@ describe(
   },
 )
 
-testInNamespace(disk, 'system', 'test/system/full-disk.test.ts')
+testInNamespace(disk, 'system', 'test/system/faults/full-disk.test.ts')

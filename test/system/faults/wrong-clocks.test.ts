@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { WrongClock } from '../torture/cluster/settings.ts'
-import { until } from '../until.ts'
-import { startCluster, type TestCluster } from '../e2e/cluster.ts'
-import { goodCard, lamp, newBuyer, newSeller, password, uniqueName } from '../e2e/people.ts'
+import { WrongClock } from '../../torture/cluster/settings.ts'
+import { until } from '../../until.ts'
+import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
+import { goodCard, lamp, newBuyer, newSeller, password, uniqueName } from '../../e2e/people.ts'
 
 const hourMs = 3_600_000
 const folder = mkdtempSync(join(tmpdir(), 'agora-clock-'))

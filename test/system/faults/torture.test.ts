@@ -1,9 +1,9 @@
 /** Five minutes of `./agora torture` with a new seed. As root, on machines made of namespaces. */
 import { randomInt } from 'node:crypto'
 import { expect, it } from 'vitest'
-import { whyNoHosts } from '../torture/cluster/namespaces.ts'
-import { kindNames, kindsAnywhere } from '../torture/faults/kinds.ts'
-import { torture } from '../torture/for-tests.ts'
+import { whyNoHosts } from '../../torture/cluster/namespaces.ts'
+import { kindNames, kindsAnywhere } from '../../torture/faults/kinds.ts'
+import { torture } from '../../torture/for-tests.ts'
 
 it(
   'five minutes of torture find nothing [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9, K1, S4, R3, O11, U3, U11]',
