@@ -1,14 +1,17 @@
 /** Waiting in tests. */
 import { setTimeout as sleep } from 'node:timers/promises'
 
-const pollMs = 10
 /** Far more than anything takes, so that a slow machine fails no test. */
 const patienceMs = 120_000
+
+/** For conditions that take seconds, and that cost other processes work each time they are asked. */
+export const seldom = { pollMs: 200 }
 
 /** Polls until `condition` holds. Throws when it does not hold after two minutes. */
 export async function until(
   condition: () => boolean | Promise<boolean>,
   what = String(condition),
+  { pollMs = 10 } = {},
 ): Promise<void> {
   const giveUpAtMs = performance.now() + patienceMs
   while (!(await condition())) {
