@@ -3,6 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import type { TestContext } from 'vitest'
 
 export type FailingDisk = {
   readonly path: string
@@ -12,6 +13,14 @@ export type FailingDisk = {
 }
 
 const sizeBytes = 64 * 2 ** 20
+
+/** A disk until the end of the test, which is skipped where none can be mounted. */
+export function failingDiskFor({ skip, onTestFinished }: TestContext): FailingDisk {
+  const disk = mountFailingDisk()
+  if (disk === undefined) return skip('needs root and a loop device')
+  onTestFinished(disk.unmount)
+  return disk
+}
 
 /** Undefined where this process cannot mount one. */
 export function mountFailingDisk(): FailingDisk | undefined {

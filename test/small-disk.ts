@@ -3,6 +3,7 @@
  * file runs again in a namespace where it may mount one.
  */
 import { spawn, spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import {
   chmodSync,
   mkdirSync,
@@ -15,7 +16,9 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
 import { expect, it } from 'vitest'
+import { need, needs } from './needs.ts'
 
 export type SmallDisk = {
   readonly path: string
@@ -78,61 +81,33 @@ function smallDisk(path: string, unmount: () => void): SmallDisk {
   }
 }
 
-type NamespaceRun =
-  | { readonly kind: 'ran'; readonly exitCode: number; readonly output: string }
-  | { readonly kind: 'impossible'; readonly reason: string }
-
 /** Adds a test that runs the whole file again in a namespace, if there is no disk here. */
 export function testInNamespace(disk: SmallDisk | undefined, project: string, file: string): void {
-  it.runIf(disk === undefined && process.platform === 'linux')(
-    'the same in a namespace with a small disk',
-    async (context) => {
-      const run = await runInNamespace(project, file)
-      if (run.kind === 'impossible') {
-        const what = 'NOT TESTED: a full disk. No small disk can be mounted here'
-        console.warn(`${what} (${run.reason}). Run the tests as root, or allow user namespaces.`)
-        return context.skip(`${what}: ${run.reason}`)
-      }
-      expect(run.exitCode, run.output).toBe(0)
-    },
-  )
-}
-
-/**
- * Runs `file` of a Vitest project where the disk is mounted. The root of a first namespace mounts
- * it; a second namespace inside has the present user again.
- */
-async function runInNamespace(project: string, file: string): Promise<NamespaceRun> {
-  const root = newRoot()
-  const path = join(root, 'disk')
-  mkdirSync(path)
-  const [uid, gid] = [process.getuid?.() ?? -1, process.getgid?.() ?? -1]
-  const mount = `mount -t tmpfs -o size=${sizeMb}m,mode=755 tmpfs ${path}`
-  const again = `exec unshare -U --map-user=${uid} --map-group=${gid} "$@"`
-  const inside = (command: readonly string[]): string[] => {
-    return ['-rm', 'sh', '-c', `${mount} && ${again}`, 'sh', ...command]
-  }
-  try {
-    const trial = spawnSync('unshare', inside(['true']), { encoding: 'utf8' })
-    if (trial.status !== 0) {
-      return { kind: 'impossible', reason: trial.error?.message ?? trial.stderr.trim() }
-    }
+  if (disk !== undefined) return
+  // The mount covers this folder only in the namespace.
+  const isPossible = spawnSync('unshare', inNamespace(tmpdir(), ['true'])).status === 0
+  const needed = needs(need('root or user namespaces', isPossible))
+  it('the same in a namespace with a small disk', needed, async ({ onTestFinished }) => {
+    const path = newRoot()
+    onTestFinished(() => rmSync(path, { recursive: true, force: true }))
     const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '--project', project]
-    const child = spawn('unshare', inside([...vitest, file]), {
+    const child = spawn('unshare', inNamespace(path, [...vitest, file]), {
       env: { ...process.env, [mountedAt]: path },
       stdio: ['ignore', 'pipe', 'pipe'],
     })
-    let output = ''
-    for (const stream of [child.stdout, child.stderr]) {
-      stream.setEncoding('utf8').on('data', (text: string) => {
-        output += text
-      })
-    }
-    const exitCode = await new Promise<number>((resolve) => {
-      child.once('close', (code) => resolve(code ?? -1))
-    })
-    return { kind: 'ran', exitCode, output }
-  } finally {
-    rmSync(root, { recursive: true, force: true })
-  }
+    const [stdout, stderr] = [text(child.stdout), text(child.stderr)]
+    const [exitCode] = await once(child, 'close')
+    expect(exitCode, (await stdout) + (await stderr)).toBe(0)
+  })
+}
+
+/**
+ * The arguments of unshare(1) that run `command` with a small disk at `path`. The root of a first
+ * namespace mounts it; a second namespace inside has the present user again.
+ */
+function inNamespace(path: string, command: readonly string[]): string[] {
+  const [uid, gid] = [process.getuid?.() ?? -1, process.getgid?.() ?? -1]
+  const mount = `mount -t tmpfs -o size=${sizeMb}m,mode=755 tmpfs "$0"`
+  const again = `exec unshare -U --map-user=${uid} --map-group=${gid} "$@"`
+  return ['-rm', 'sh', '-c', `${mount} && ${again}`, path, ...command]
 }

@@ -1,10 +1,17 @@
 /**
  * Runs a program on a pseudo-terminal, so that tests can type and read as a person does. The
- * terminal is that of script(1), which every Linux system has.
+ * terminal is that of script(1) from util-linux.
  */
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { stripVTControlCharacters } from 'node:util'
+import { type Lack, need } from './needs.ts'
 import { until } from './until.ts'
+
+/** Other systems have a script(1) with other flags. */
+export const pseudoTerminal: Lack = need(
+  'script of util-linux',
+  String(spawnSync('script', ['--version']).stdout).includes('util-linux'),
+)
 
 export type Terminal = {
   /** `\t` is Tab, `\r` is Enter, `\u0003` is Ctrl-C. */

@@ -1,6 +1,8 @@
 /** Waiting in tests. */
 import { setTimeout as sleep } from 'node:timers/promises'
 
+/** The pauses grow with the wait: a short one ends soon, and a long one costs little. */
+const pauseAfter = (waitedMs: number): number => Math.min(100, 2 + waitedMs / 8)
 /** Far more than anything takes, so that a slow machine fails no test. */
 const patienceMs = 120_000
 
@@ -11,12 +13,13 @@ export const seldom = { pollMs: 200 }
 export async function until(
   condition: () => boolean | Promise<boolean>,
   what = String(condition),
-  { pollMs = 10 } = {},
+  { pollMs }: { readonly pollMs?: number } = {},
 ): Promise<void> {
-  const giveUpAtMs = performance.now() + patienceMs
+  const startedAtMs = performance.now()
   while (!(await condition())) {
-    if (performance.now() > giveUpAtMs) throw new Error(`Waited in vain until: ${what}`)
-    await sleep(pollMs)
+    const waitedMs = performance.now() - startedAtMs
+    if (waitedMs > patienceMs) throw new Error(`Waited in vain until: ${what}`)
+    await sleep(pollMs ?? pauseAfter(waitedMs))
   }
 }
 

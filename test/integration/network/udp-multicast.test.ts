@@ -1,7 +1,8 @@
 /** IP multicast between members on this machine, over loopback. */
 import { createSocket } from 'node:dgram'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
+import { need, needs } from '../../needs.ts'
 import { until } from '../../until.ts'
 import {
   at,
@@ -18,17 +19,10 @@ import {
 /** Test runs at the same time use different ports, so they do not hear each other. */
 const address = '239.255.77.1'
 
-let refusal: string | undefined
-beforeAll(async () => {
-  refusal = await refusalOfMulticast()
-  if (refusal !== undefined) {
-    console.error(`NOT TESTED: this system carries no multicast on loopback (${refusal})`)
-  }
-})
 afterEach(closeStations)
 
-/** Undefined if the system delivers multicast on loopback. Uses none of Agora's code. */
-async function refusalOfMulticast(): Promise<string | undefined> {
+/** Whether the system delivers multicast on loopback. Uses none of Agora's code. */
+async function hasMulticast(): Promise<boolean> {
   const [port = 0] = await freePorts(1)
   const receiver = createSocket({ type: 'udp4', reuseAddr: true })
   const sender = await boundSocket()
@@ -47,9 +41,9 @@ async function refusalOfMulticast(): Promise<string | undefined> {
       sender.send('does this arrive?', port, address, () => undefined)
       await sleep(100)
     }
-    return arrived ? undefined : 'no datagram has arrived'
-  } catch (error) {
-    return error instanceof Error ? error.message : String(error)
+    return arrived
+  } catch {
+    return false
   } finally {
     await Promise.all([closed(receiver), closed(sender)])
   }
@@ -70,9 +64,10 @@ async function untilReached(from: Station, others: readonly Station[]): Promise<
 
 const texts = ({ inbox }: Station): string[] => inbox.map(({ bytes }) => bytes.toString())
 
-describe('a multicast group', () => {
-  it('gets one datagram for all members, and each receives it once', async (context) => {
-    context.skip(refusal !== undefined, refusal)
+const multicastOnLoopback = need('multicast on loopback', await hasMulticast())
+
+describe('a multicast group', needs(multicastOnLoopback), () => {
+  it('gets one datagram for all members, and each receives it once', async () => {
     const stations = await multicastGroup(4)
     const [sender, ...others] = stations as [Station, ...Station[]]
     await untilReached(sender, others)
@@ -93,8 +88,7 @@ describe('a multicast group', () => {
     expect(stations.flatMap(({ warnings }) => warnings)).toEqual([])
   })
 
-  it('also reaches a member that has not joined it', async (context) => {
-    context.skip(refusal !== undefined, refusal)
+  it('also reaches a member that has not joined it', async () => {
     const ports = await freePorts(3)
     const [port = 0] = await freePorts(1)
     const multicast = { host: address, port }
@@ -110,8 +104,7 @@ describe('a multicast group', () => {
     await until(() => texts(alone).includes('by two ways'))
   })
 
-  it('also reaches a member that returns without joining it', async (context) => {
-    context.skip(refusal !== undefined, refusal)
+  it('also reaches a member that returns without joining it', async () => {
     const ports = await freePorts(2)
     const [port = 0] = await freePorts(1)
     const multicast = { host: address, port }
