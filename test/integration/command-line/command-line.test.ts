@@ -1,6 +1,6 @@
 /**
- * The buyer's command line as a process, with and without a terminal, against servers in this
- * file.
+ * The buyer's command line against servers in this file: as a process where its terminal or its
+ * streams matter, and else in this process, which is much quicker.
  */
 import { spawn, spawnSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
@@ -8,9 +8,12 @@ import { createServer, type IncomingMessage, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { assetPath } from '../../../platform/assets.ts'
-import { openTerminal, type Terminal } from '../../terminal.ts'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { needs } from '../../needs.ts'
+import { openTerminal, pseudoTerminal, type Terminal } from '../../terminal.ts'
+import { hurried } from '../hurried.ts'
+import { buyerHere } from './buyer-here.ts'
+import { finished, launcher, type Run } from './launcher-process.ts'
 
 const password = 'a secret that nobody writes down'
 const usd = (amount: number) => ({ amount, currency: 'USD' })
@@ -81,6 +84,7 @@ function answer(
   if (route === 'POST /v1/me/password') return [200, { sessionsEnded: 2 }]
   if (route === 'POST /v1/cart/items') units += 2
   if (route === 'GET /v1/items') return [200, { items: [item], next: null }]
+  if (route === 'GET /v1/bought-together') return [200, { items: [] }]
   if (route === 'GET /v1/categories') return [200, { items: [{ id: 2, name: 'Clothing' }] }]
   if (url === `/v1/items/${hostileItem.id}`) return [200, hostileItem]
   const pricesVersion = `${units} at ${price.amount}`
@@ -138,7 +142,6 @@ function kill(address: string | undefined): void {
   server?.close()
 }
 
-const launcher = assetPath('dist/launcher/main.js')
 const addressShown = /127\.0\.0\.1:\d+/
 
 function buyer(...words: string[]): Terminal {
@@ -147,41 +150,16 @@ function buyer(...words: string[]): Terminal {
   return terminal
 }
 
+const run = (...words: string[]): Promise<Run> => buyerHere(words, environment)
+
 /** Not spawnSync, because the servers run in this process. */
-function run(...words: string[]): Promise<Run> {
-  return runWith('', ...words)
-}
-
-type Run = { readonly code: number | null; readonly stdout: string; readonly stderr: string }
-
-function runWith(input: string, ...words: string[]): Promise<Run> {
-  return runIn(environment, input, words)
-}
-
-function runIn(
-  surroundings: Readonly<Record<string, string>>,
-  input: string,
-  words: readonly string[],
-): Promise<Run> {
-  const argv = [launcher, 'buyer', ...words]
+function runProcess(words: readonly string[], input = ''): Promise<Run> {
   // The test runner sets FORCE_COLOR for itself, not for the program.
   const { FORCE_COLOR: _, ...inherited } = process.env
-  const child = spawn(process.execPath, argv, { env: { ...inherited, ...surroundings } })
-  let [stdout, stderr] = ['', '']
-  child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text))
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text))
-  child.stdin.end(input)
-  return new Promise((resolve) => child.once('close', (code) => resolve({ code, stdout, stderr })))
+  const env = { ...inherited, ...environment }
+  return finished(spawn(process.execPath, [launcher, 'buyer', ...words], { env }), input)
 }
 
-/** Gives up after 20 s, so it runs beside the other tests. */
-let withoutServers: Promise<Run> | undefined
-beforeAll(() => {
-  const nowhere = join(tmpdir(), 'agora-cli-nowhere')
-  const addresses = { BUYER_SERVERS: '127.0.0.1:1,127.0.0.1:2', SELLER_SERVERS: '127.0.0.1:3' }
-  const surroundings = { DATA_DIR: nowhere, XDG_STATE_HOME: nowhere, ...addresses }
-  withoutServers = runIn(surroundings, '', ['item', '2-17', '--json'])
-})
 beforeEach(async () => {
   ;[units, buying, isOpen, haveSessionsEnded, price] = [0, 'at once', false, false, item.price]
   ;[accepted, isUpgrading] = [item.price, false]
@@ -209,7 +187,7 @@ afterEach(async () => {
 const stateFiles = (): string[] => readdirSync(join(folder, 'state', 'agora')).toSorted()
 const stateFile = (name: string): string => join(folder, 'state', 'agora', name)
 
-describe('the prompt', () => {
+describe('the prompt', needs(pseudoTerminal), () => {
   it('shows the user, the cart and the server; completes ids; keeps a history without secrets', async () => {
     const first = buyer()
     await first.see(/buyer \(not logged in\) · 127\.0\.0\.1:\d+> /)
@@ -247,6 +225,7 @@ describe('the prompt', () => {
     expect(readFileSync(stateFile('buyer-default.history'), 'utf8')).toBe(
       'help add\nlogin bob\nsearch shoe\nadd 2-17 2\n',
     )
+    expect(stateFiles().length).toBeGreaterThan(1)
     for (const name of stateFiles()) {
       expect(statSync(stateFile(name)).mode & 0o777, name).toBe(0o600)
       expect(readFileSync(stateFile(name), 'utf8')).not.toContain(password)
@@ -326,7 +305,7 @@ describe('the prompt', () => {
 
 describe('one command', () => {
   it('prints only JSON on stdout, and exits as documented', async () => {
-    const shown = await run('search', 'shoe', '--json')
+    const shown = await runProcess(['search', 'shoe', '--json'])
     expect(shown.code).toBe(3)
     expect(JSON.parse(shown.stdout)).toMatchObject({ code: 'UNAUTHENTICATED' })
     expect(shown.stderr).toContain('./agora buyer login NAME')
@@ -357,14 +336,14 @@ describe('one command', () => {
     const unseen = await buy()
     expect(unseen.stderr).toContain('Buying 1 unit for 89.90 USD.')
     expect(unseen.code).toBe(6)
-    await run('cart')
+    expect((await run('cart')).code).toBe(0)
     // In another window.
     units = 3
     const refused = await buy()
     expect(refused.stderr).toMatch(/CART_CHANGED[\s\S]*\.\/agora buyer cart/)
     expect(refused.code).toBe(5)
-    expect((await runWith('', 'buy')).code).toBe(5)
-    await run('cart')
+    expect((await run('buy')).code).toBe(5)
+    expect((await run('cart')).code).toBe(0)
     expect((await buy()).code).toBe(6)
   })
 
@@ -374,10 +353,10 @@ describe('one command', () => {
     ;[units, price] = [1, usd(1_000)]
     expect((await run('cart')).stderr).toContain('Now it costs 1000.')
     price = usd(8_900)
-    const refused = await buy()
+    const refused = await runProcess(['buy', '--card-file', join(folder, 'card.json')])
     expect(refused.stderr).toContain('CART_CHANGED')
     expect(refused.code).toBe(5)
-    await run('cart')
+    expect((await run('cart')).code).toBe(0)
     price = usd(8_950)
     isUpgrading = true
     expect((await buy()).stderr).toContain('CART_CHANGED')
@@ -405,16 +384,16 @@ describe('one command', () => {
       environment.BUYER_SERVERS = addresses
       expect([addresses, (await run('search')).code]).toEqual([addresses, 0])
     }
-    expect((await run('--server', first, 'search')).code).toBe(0)
+    expect((await runProcess(['--server', first, 'search'])).code).toBe(0)
     // This server would accept the session, but it may be of another marketplace.
     expect((await run('--server', added, 'search')).code).toBe(3)
   })
 
   it('reads a secret or a whole script from standard input', async () => {
-    const login = await runWith(`${password}\n`, 'login', 'bob', '--password-file', '-')
+    const login = await runProcess(['login', 'bob', '--password-file', '-'], `${password}\n`)
     expect(login).toMatchObject({ code: 0 })
     const script = 'search --json\n# a remark\nadd 2-17 2 --json\nbuy --card-file -\n'
-    const { code, stdout, stderr } = await runWith(script)
+    const { code, stdout, stderr } = await runProcess([], script)
     expect(
       stdout
         .trim()
@@ -430,8 +409,9 @@ describe('one command', () => {
     await run('login', 'bob', '--password-file', join(folder, 'password'))
     kill(environment.BUYER_SERVERS?.split(',')[0])
     // Each run begins with a server drawn at random.
-    const runs = await Promise.all(Array.from({ length: 4 }, () => run('search', '--json')))
-    for (const { code, stderr } of runs) expect({ code, stderr }).toEqual({ code: 0, stderr: '' })
+    for (let runs = 0; runs < 20; runs += 1) {
+      expect(await run('search', '--json')).toMatchObject({ code: 0, stderr: '' })
+    }
   })
 
   it('has an exit code for each kind of error', async () => {
@@ -446,13 +426,13 @@ describe('one command', () => {
       'feedback 5-1 up': 5,
       'item 7-1': 7,
     }
-    const exits = await Promise.all(
-      Object.keys(commands).map(async (line) => [line, (await run(...line.split(' '))).code]),
-    )
-    expect(Object.fromEntries(exits)).toEqual(commands)
-    const { code, stdout, stderr } = (await withoutServers) ?? {}
+    for (const [line, code] of Object.entries(commands)) {
+      expect([line, (await run(...line.split(' '))).code]).toEqual([line, code])
+    }
+    for (const address of environment.BUYER_SERVERS?.split(',') ?? []) kill(address)
+    const { code, stdout, stderr } = await hurried(() => run('item', '2-17', '--json'))
     expect(code).toBe(7)
-    expect(JSON.parse(stdout ?? '')).toMatchObject({ code: 'UNAVAILABLE' })
+    expect(JSON.parse(stdout)).toMatchObject({ code: 'UNAVAILABLE' })
     expect(stderr).toContain('npm start')
   })
 
@@ -463,24 +443,28 @@ describe('one command', () => {
 
   it('uses no colours in a pipe, unless FORCE_COLOR is set', async () => {
     await run('login', 'bob', '--password-file', join(folder, 'password'))
-    expect((await run('search')).stdout).not.toContain('\u001b')
+    const { stdout } = await runProcess(['search'])
+    expect(stdout).toContain('ITEM')
+    expect(stdout).not.toContain('\u001b')
     environment.FORCE_COLOR = '1'
-    expect((await run('search')).stdout).toContain('\u001b[1mITEM')
+    expect((await runProcess(['search'])).stdout).toContain('\u001b[1mITEM')
   })
 
   it('shows what would control the terminal or turn text round as \\u202e [A7]', async () => {
     await run('login', 'bob', '--password-file', join(folder, 'password'))
     environment.FORCE_COLOR = '1'
     const shown = String.raw`Shoe\u001b[2J\u009b31m \u202e00.1\u000d`
-    const item = await run('item', hostileItem.id)
+    const item = await runProcess(['item', hostileItem.id])
     expect(item.stdout).toContain(`\u001b[1mname     \u001b[22m  ${shown}\\u000a+\n`)
-    expect((await run('item', '6-1')).stderr).toContain(`ITEM_NOT_FOUND\u001b[39m: No ${shown}\n`)
+    expect((await runProcess(['item', '6-1'])).stderr).toContain(
+      `ITEM_NOT_FOUND\u001b[39m: No ${shown}\n`,
+    )
     const json = await run('item', hostileItem.id, '--json')
     expect(json.stdout).toContain(shown.replace('\\u000d', '\\r'))
     expect(JSON.parse(json.stdout)).toEqual(hostileItem)
   })
 
-  it('says on a terminal what it waits for, and what to do', async () => {
+  it('says on a terminal what it waits for, and what to do', needs(pseudoTerminal), async () => {
     for (const address of environment.BUYER_SERVERS?.split(',') ?? []) kill(address)
     const terminal = buyer('whoami')
     await terminal.see(
@@ -494,9 +478,10 @@ describe('one command', () => {
 it('help shows how to find every command', () => {
   const help = (...words: string[]): string =>
     spawnSync(process.execPath, [launcher, ...words], { encoding: 'utf8' }).stdout
-  for (const word of ['First steps', './agora buyer search red shoe', 'purchases', '--json']) {
-    expect(help('buyer', 'help')).toContain(word)
-    expect(help('help', 'buyer')).toContain(word)
+  for (const shown of [help('buyer', 'help'), help('help', 'buyer')]) {
+    for (const word of ['First steps', './agora buyer search red shoe', 'purchases', '--json']) {
+      expect(shown).toContain(word)
+    }
   }
   expect(help('help', 'bench', 'raft')).toContain('--outstanding')
   expect(help('help', 'members', 'products')).toContain('transfer-leadership')

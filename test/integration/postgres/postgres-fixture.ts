@@ -46,6 +46,16 @@ export class Places {
     return postgres
   }
 
+  /** A server that no test kills, so it need not wait for its disk. */
+  async scratch(options: { maxConnections?: number } = {}): Promise<Postgres> {
+    const postgres = await this.start(await this.dataDir(), options)
+    const admin = await postgres.connect('admin')
+    await admin.query('ALTER SYSTEM SET fsync = off')
+    await admin.query('SELECT pg_reload_conf()')
+    await admin.end()
+    return postgres
+  }
+
   /** Starts postgres-holder.ts as a process. Resolves with its first line. */
   async hold(
     dataDir: string,
@@ -58,6 +68,16 @@ export class Places {
       return { child, held: JSON.parse(line) as Held }
     }
     throw new Error('postgres-holder.js has printed nothing. Run npm run build.')
+  }
+
+  /** Like hold(), but throws unless the server runs. */
+  async holdRunning(
+    dataDir: string,
+    mode: 'idle' | 'busy' = 'idle',
+  ): Promise<{ child: ChildProcess; serverPid: number }> {
+    const { child, held } = await this.hold(dataDir, mode)
+    if (held.kind === 'failed') throw new Error(held.message)
+    return { child, serverPid: held.serverPid }
   }
 
   async clean(): Promise<void> {
@@ -88,6 +108,27 @@ export async function freshDatabase(postgres: Postgres): Promise<Client> {
   await admin.query(`CREATE DATABASE ${name}`)
   await admin.end()
   return connectTo(postgres, name)
+}
+
+/**
+ * Like freshDatabase(), but much quicker: takes the database of this name away from whoever has
+ * used it before, and drops the tables of the replica in it.
+ */
+export async function emptiedDatabase(postgres: Postgres, name: string): Promise<Client> {
+  const admin = await postgres.connect('admin')
+  const found = await admin.query('SELECT FROM pg_database WHERE datname = $1', [name])
+  if (found.rowCount === 0) await admin.query(`CREATE DATABASE ${name}`)
+  const endOthers = 'SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = $1'
+  await admin.query(endOthers, [name])
+  await admin.end()
+  const client = await connectTo(postgres, name)
+  await client.query('DROP SCHEMA IF EXISTS state, replica CASCADE')
+  return client
+}
+
+/** As DATABASE_URL names it. */
+export function urlOf({ socketDir = '' }: Postgres, database: string): string {
+  return `postgresql://agora@socket/${database}?host=${encodeURIComponent(socketDir)}`
 }
 
 export async function connectTo(postgres: Postgres, database: string): Promise<Client> {

@@ -1,4 +1,4 @@
-/** The payment service as a process: called by another SOAP client, and killed. */
+/** The payment service as a process: called over SOAP, and killed. */
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -9,16 +9,9 @@ import {
   type PaymentResult,
 } from '../../../payment-soap/client.ts'
 import { paymentConfig } from '../../../payment-soap/config.ts'
+import { PAYMENT_NAMESPACE, requestFields, SOAP_1_1 } from '../../../payment-soap/envelope.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import {
-  type PaymentProcess,
-  pythonWithZeep,
-  startPayment,
-  takeSteps,
-  type ZeepResult,
-  type ZeepStep,
-} from './payment-process.ts'
-import { need, needs } from '../../needs.ts'
+import { type PaymentProcess, startPayment } from './payment-process.ts'
 
 const apiKey = 'a key for tests only'
 /** A valid number that is not a test card, so chance decides. */
@@ -57,144 +50,91 @@ const card = {
   expiration: '12/49',
   securityCode: '737',
 }
-const charge = (reference: string, change: Record<string, string | number> = {}): ZeepStep => ({
-  operation: 'ProcessPayment',
-  arguments: { reference, ...card, amount: 1999, currency: 'USD', ...change },
+const usd = (amount: number) => ({ amount, currency: 'USD' })
+const charge = (reference: string, change: Partial<typeof card> = {}) => ({
+  reference,
+  card: { ...card, ...change },
+  amount: usd(1_999),
 })
-const lookUp = (reference: string): ZeepStep => ({
-  operation: 'GetPayment',
-  arguments: { reference },
+
+it('offers the operations of its WSDL, and refuses what that does not allow [Y1]', async () => {
+  const wsdl = await (await fetch(`${payment.url}?wsdl`)).text()
+  const offered = [...wsdl.matchAll(/operation name="(\w+)"/g)].map(([, name]) => name)
+  expect(new Set(offered)).toEqual(new Set(Object.keys(requestFields)))
+  const post = async (names: readonly string[], prolog = ''): Promise<string> => {
+    const values: Record<string, string> = { reference: 'w', amount: '1', currency: 'USD' }
+    const elements = names.map((name) => `<${name}>${values[name]}</${name}>`).join('')
+    const request = `<CapturePayment xmlns="${PAYMENT_NAMESPACE}">${elements}</CapturePayment>`
+    const body = `${prolog}<s:Envelope xmlns:s="${SOAP_1_1}"><s:Body>${request}</s:Body></s:Envelope>`
+    const headers = { 'content-type': 'text/xml', 'X-Api-Key': apiKey }
+    const response = await fetch(payment.url, { method: 'POST', headers, body })
+    return `${response.status} ${await response.text()}`
+  }
+  const right = requestFields.CapturePayment
+  expect(await post(right)).toMatch(/^200 .*CapturePaymentResponse/)
+  expect(await post([...right, 'colour'])).toMatch(/^500 .*colour is not an element/)
+  expect(await post(['reference', 'currency'])).toMatch(/^500 .*amount is missing/)
+  expect(await post(['reference', 'currency', 'amount'])).toMatch(/^500 .*amount must come before/)
+  expect(await post(right, '<!DOCTYPE a>')).toMatch(/^500 .*DOCTYPE/)
 })
-const reverse = (reference: string): ZeepStep => ({
-  operation: 'VoidPayment',
-  arguments: { reference },
+
+it('charges a reference once, and voids it for good, unless it was declined [Y4, Y5]', async () => {
+  const client = connect(payment)
+  const declined = { number: '4000000000000002' }
+  const paid = await client.processPayment(charge('paid'))
+  expect(paid).toMatchObject({ status: 'APPROVED', charged: { amount: usd(1_999), last4: '4242' } })
+  expect(await client.processPayment({ ...charge('paid', declined), amount: usd(5) })).toEqual(paid)
+  expect(await client.getPayment('unheard')).toEqual({ status: 'UNKNOWN' })
+  for (const reference of ['paid', 'unheard']) {
+    expect(await client.voidPayment(reference)).toEqual({ status: 'VOIDED' })
+    expect(await client.processPayment(charge(reference))).toEqual({ status: 'VOIDED' })
+  }
+  const refused = await client.processPayment(charge('refused', declined))
+  expect([refused.status, await client.voidPayment('refused')]).toEqual(['DECLINED', refused])
 })
-const zeep = (...steps: ZeepStep[]): ZeepResult[] =>
-  takeSteps(payment.url, steps, { 'X-Api-Key': apiKey })
-const problemsOf = ({ fault }: ZeepResult): string[] =>
-  (fault?.problems ?? []).map(([path, message]) => `${path} ${message}`)
 
-describe(
-  'zeep, which knows only the WSDL',
-  needs(need('Python with zeep', pythonWithZeep !== undefined)),
-  () => {
-    it('charges, looks up, voids, and gets the first answer to a repeat [Y1, Y4, Y5]', () => {
-      const answers = zeep(
-        charge('z1'),
-        lookUp('z1'),
-        charge('z1', { number: '4000000000000002', amount: 5 }),
-        reverse('z1'),
-        charge('z1'),
-        lookUp('z2'),
-        reverse('z2'),
-        charge('z2'),
-      )
-      const paid = {
-        reference: 'z1',
-        status: 'APPROVED',
-        reason: null,
-        authorizationId: expect.stringMatching(/^[0-9a-f]{16}$/),
-        amount: 1999,
-        currency: 'USD',
-        last4: '4242',
-        refunded: null,
-      }
-      expect(answers.slice(0, 3)).toEqual([{ answer: paid }, { answer: paid }, { answer: paid }])
-      expect(answers.slice(3).map(({ answer }) => [answer?.reference, answer?.status])).toEqual([
-        ['z1', 'VOIDED'],
-        ['z1', 'VOIDED'],
-        ['z2', 'UNKNOWN'],
-        ['z2', 'VOIDED'],
-        ['z2', 'VOIDED'],
-      ])
-    })
+it('answers each test card as documented: one slowly, one only when asked again [Y2]', async () => {
+  const client = connect(payment)
+  const pay = async (number: string): Promise<string> => {
+    const result = await client.processPayment(charge(number, { number }))
+    return result.status === 'DECLINED' ? result.reason : result.status
+  }
+  const [slowCard, silentCard] = ['4000000000001000', '4000000000002008']
+  const answered: string[] = []
+  const startedAtMs = performance.now()
+  const slow = pay(slowCard).finally(() => answered.push(slowCard))
+  void pay(silentCard).then(
+    () => answered.push(silentCard),
+    () => undefined, // The end of the tests breaks its connection.
+  )
+  const expected = {
+    '4242424242424242': 'APPROVED',
+    '5555555555554444': 'APPROVED',
+    '4000000000000002': 'CARD_DECLINED',
+    '4000000000009995': 'INSUFFICIENT_FUNDS',
+    '4000000000000069': 'EXPIRED_CARD',
+    '4000000000000127': 'INCORRECT_SECURITY_CODE',
+    '4000000000000119': 'PROCESSING_ERROR',
+  }
+  expect(await Promise.all(Object.keys(expected).map(pay))).toEqual(Object.values(expected))
+  expect(await slow).toBe('APPROVED')
+  expect(performance.now() - startedAtMs).toBeGreaterThan(2_900)
+  await expect.poll(() => client.getPayment(silentCard)).toMatchObject({ status: 'APPROVED' })
+  expect([await pay(silentCard), answered]).toEqual(['APPROVED', [slowCard]])
+})
 
-    it('gets the documented answer for each test card [Y2]', () => {
-      const expected = {
-        '4242424242424242': 'APPROVED',
-        '5555555555554444': 'APPROVED',
-        '4000000000001000': 'APPROVED',
-        '4000000000000002': 'CARD_DECLINED',
-        '4000000000009995': 'INSUFFICIENT_FUNDS',
-        '4000000000000069': 'EXPIRED_CARD',
-        '4000000000000127': 'INCORRECT_SECURITY_CODE',
-        '4000000000000119': 'PROCESSING_ERROR',
-        [ordinaryCard]: 'CARD_DECLINED',
-      }
-      const steps = Object.keys(expected).map((number) => charge(`card-${number}`, { number }))
-      const seen = zeep(...steps).map(({ answer }) => answer?.reason ?? answer?.status)
-      expect(seen).toEqual(Object.values(expected))
-    })
-
-    it('gets no answer for one card, which is charged; a repeat is answered [Y2]', () => {
-      const silent = charge('s1', { number: '4000000000002008' })
-      const [lost, found, repeat] = zeep({ ...silent, timeoutSeconds: 0.3 }, lookUp('s1'), silent)
-      expect(lost).toEqual({ noAnswer: true })
-      expect(found?.answer).toMatchObject({ status: 'APPROVED', last4: '2008' })
-      expect(repeat).toEqual(found)
-    })
-
-    it('gets a fault that names each bad field, and nothing is charged [Y1, Y6]', () => {
-      const [bad, unknown, missing, misplaced, doctype, afterwards] = zeep(
-        charge('f1', {
-          name: '',
-          number: '4242424242424241',
-          expiration: '13/49',
-          securityCode: '12',
-          amount: 0,
-          currency: 'EUR',
-        }),
-        { ...charge('f1'), append: { colour: 'red' } },
-        { ...charge('f1'), remove: ['number', 'amount'] },
-        { ...charge('f1'), remove: ['name'], append: { name: 'Ada' } },
-        { ...charge('f1'), doctype: true },
-        lookUp('f1'),
-      ) as [ZeepResult, ZeepResult, ZeepResult, ZeepResult, ZeepResult, ZeepResult]
-      expect(problemsOf(bad)).toEqual([
-        'name must be 1 to 64 characters',
-        'number is not a card number (check the digits)',
-        'expiration must be MM/YY',
-        'securityCode must be 3 or 4 digits',
-        'amount must be a whole number from 1 to 1000000000000',
-        'currency must be USD',
-      ])
-      expect(bad.fault).toMatchObject({
-        code: 'soap:Client',
-        httpStatus: 500,
-        text: problemsOf(bad).join('; '),
-      })
-      expect(problemsOf(unknown)).toEqual(['colour is not an element of ProcessPayment'])
-      expect(problemsOf(missing)).toEqual(['number is missing', 'amount is missing'])
-      expect(problemsOf(misplaced)).toEqual(['name must come before currency'])
-      expect(doctype.fault).toMatchObject({
-        code: 'soap:Client',
-        text: expect.stringContaining('DOCTYPE'),
-      })
-      expect(afterwards.answer?.status).toBe('UNKNOWN')
-    })
-
-    it('cannot omit an element of the WSDL, or add one [Y1]', () => {
-      const { name: _, ...withoutName } = charge('c1').arguments
-      const [missing, unknown] = zeep(
-        { operation: 'ProcessPayment', arguments: withoutName },
-        charge('c1', { colour: 'red' }),
-      )
-      expect(missing?.refusedByClient).toContain('Missing element name')
-      expect(unknown?.refusedByClient).toContain('colour')
-    })
-
-    it('gets a fault when the key is missing, or the body too large [Y7]', () => {
-      const [keyless] = takeSteps(payment.url, [lookUp('k1')])
-      expect(keyless?.fault).toMatchObject({
-        code: 'soap:Client.Authentication',
-        text: 'The header X-Api-Key needs a valid key',
-        httpStatus: 403,
-      })
-      const [large] = zeep(charge('k1', { name: 'x'.repeat(70_000) }))
-      expect(large?.fault).toMatchObject({ code: 'soap:Client', httpStatus: 413 })
-    })
-  },
-)
+it('names each bad field in a fault, and charges nothing; a decline is an answer [Y6]', async () => {
+  const client = connect(payment)
+  const bad = { name: '', number: '4242424242424241', expiration: '01/20', securityCode: '12' }
+  await expect(client.processPayment(charge('bad', bad))).rejects.toMatchObject({
+    code: 'INVALID_ARGUMENT',
+    definite: true,
+    fields: Object.keys(bad).map((path) => ({ path })),
+  })
+  expect(await client.getPayment('bad')).toEqual({ status: 'UNKNOWN' })
+  const declined = await client.processPayment(charge('bad', { number: ordinaryCard }))
+  expect(declined).toMatchObject({ status: 'DECLINED', reason: 'CARD_DECLINED' })
+})
 
 it('by default, only processes with the secret of the cluster can charge, void or read [Y7]', async () => {
   const settings = { CLUSTER_SECRET: 'a secret for this test only', PAYMENT_API_KEY: '' }
@@ -214,9 +154,13 @@ it('by default, only processes with the secret of the cluster can charge, void o
 })
 
 describe('cards that are not test cards', () => {
-  const approvals = async (name: string, settings: Record<string, string>): Promise<string[]> => {
+  const approvals = async (
+    name: string,
+    count: number,
+    settings: Record<string, string> = {},
+  ): Promise<boolean[]> => {
     const client = connect(await start(name, settings))
-    const references = Array.from({ length: 500 }, (_, n) => `r${n}`)
+    const references = Array.from({ length: count }, (_, n) => `r${n}`)
     const results = await Promise.all(
       references.map((reference) =>
         client.processPayment({
@@ -226,21 +170,21 @@ describe('cards that are not test cards', () => {
         }),
       ),
     )
-    return references.filter((_, n) => results[n]?.status === 'APPROVED')
+    return results.map(({ status }) => status === 'APPROVED')
   }
 
   it('are approved at the configured rate, 90 % by default; the same seed decides the same [Y3]', async () => {
     const [byDefault, again, other, tenth] = await Promise.all([
-      approvals('default', {}),
-      approvals('again', { PAYMENT_SEED: '1', PAYMENT_APPROVAL_RATE: '0.9' }),
-      approvals('other', { PAYMENT_SEED: '2' }),
-      approvals('tenth', { PAYMENT_APPROVAL_RATE: '0.1' }),
+      approvals('default', 500),
+      approvals('again', 60, { PAYMENT_SEED: '1', PAYMENT_APPROVAL_RATE: '0.9' }),
+      approvals('other', 60, { PAYMENT_SEED: '2' }),
+      approvals('tenth', 500, { PAYMENT_APPROVAL_RATE: '0.1' }),
     ])
     // 20 of 500 are three standard deviations.
-    expect(Math.abs(byDefault.length - 450)).toBeLessThanOrEqual(20)
-    expect(Math.abs(tenth.length - 50)).toBeLessThanOrEqual(20)
-    expect(again).toEqual(byDefault)
-    expect(other).not.toEqual(byDefault)
+    expect(Math.abs(byDefault.filter(Boolean).length - 450)).toBeLessThanOrEqual(20)
+    expect(Math.abs(tenth.filter(Boolean).length - 50)).toBeLessThanOrEqual(20)
+    expect(again).toEqual(byDefault.slice(0, 60))
+    expect(other).not.toEqual(byDefault.slice(0, 60))
   })
 })
 
@@ -278,24 +222,23 @@ describe('kill -9 while it charges', () => {
     const ledger = await fetch(new URL('/ledger', service.url), { headers })
     const { payments } = (await ledger.json()) as { payments: { reference: string }[] }
     const references = payments.map(({ reference }) => reference)
+    expect(references).toEqual(expect.arrayContaining([...answered.keys()]))
     expect(new Set(references).size).toBe(references.length)
   })
 })
 
 describe('a payment in two steps', () => {
-  const usd = (amount: number) => ({ amount, currency: 'USD' })
   const hold = (client: PaymentClient, reference: string, number = card.number) =>
     client.authorizePayment({ reference, card: { ...card, number }, amount: usd(1_000) })
 
   it('is captured once, up to what is held, also after a restart [Y10, Y5, Y8]', async () => {
-    const service = await start('two-steps')
-    const client = connect(service)
+    const client = connect(payment)
     const capture = (reference: string, amount: number) =>
       client.capturePayment({ reference, amount: usd(amount) })
     const held = await hold(client, 'a')
     expect([held.status, await hold(client, 'a')]).toEqual(['AUTHORIZED', held])
-    await service.kill()
-    await service.start()
+    await payment.kill()
+    await payment.start()
     await expect(capture('a', 1_001)).rejects.toMatchObject({ fields: [{ path: 'amount' }] })
     const taken = await capture('a', 800)
     expect(taken).toMatchObject({ status: 'APPROVED', charged: { amount: usd(800) } })
@@ -310,19 +253,18 @@ describe('a payment in two steps', () => {
   })
 
   it('is refunded in parts, each once, and no further than its amount [Y11, Y8]', async () => {
-    const service = await start('refunds')
-    const client = connect(service)
-    const refund = (reference: string, amount: number, paymentReference = 'a') =>
+    const client = connect(payment)
+    const refund = (reference: string, amount: number, paymentReference = 'b') =>
       client.refundPayment({ reference, paymentReference, amount: usd(amount) })
-    await hold(client, 'a')
+    await hold(client, 'b')
     expect(await refund('early', 1)).toBe('DECLINED')
-    await client.capturePayment({ reference: 'a', amount: usd(900) })
+    await client.capturePayment({ reference: 'b', amount: usd(900) })
     expect(await Promise.all([refund('r1', 500), refund('r1', 500)])).toEqual([
       'REFUNDED',
       'REFUNDED',
     ])
-    await service.kill()
-    await service.start()
+    await payment.kill()
+    await payment.start()
     const later = { early: 1, r1: 500, tooMuch: 401, rest: 400, more: 1 }
     const answers = []
     for (const [reference, amount] of Object.entries(later))
@@ -330,24 +272,4 @@ describe('a payment in two steps', () => {
     expect(answers).toEqual(['DECLINED', 'REFUNDED', 'DECLINED', 'REFUNDED', 'DECLINED'])
     expect(await refund('r', 1, 'unknown')).toBe('DECLINED')
   })
-
-  it(
-    'works with another client, by the WSDL alone [Y1]',
-    needs(need('Python with zeep', pythonWithZeep !== undefined)),
-    () => {
-      const money = { reference: 'z', amount: 1_500, currency: 'USD' }
-      const results = zeep(
-        { ...charge('z'), operation: 'AuthorizePayment' },
-        { operation: 'CapturePayment', arguments: money },
-        { operation: 'RefundPayment', arguments: { ...money, paymentReference: 'z', amount: 400 } },
-        lookUp('z'),
-      )
-      expect(results.map(({ answer }) => answer)).toMatchObject([
-        { status: 'AUTHORIZED', amount: 1_999 },
-        { status: 'APPROVED', amount: 1_500 },
-        { status: 'REFUNDED', amount: 400 },
-        { status: 'APPROVED', refunded: 400 },
-      ])
-    },
-  )
 })

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import { openTerminal } from '../../terminal.ts'
+import { openTerminal, pseudoTerminal } from '../../terminal.ts'
 import { needs, program } from '../../needs.ts'
 
 let folder = ''
@@ -60,7 +60,7 @@ const cases: readonly (readonly [string, string])[] = [
   ['./agora seller put x --category Ho', './agora seller put x --category Home-and-garden '],
 ]
 
-/** Types each line and Tab. Then Ctrl-X, bound by `setUp`, makes the shell print its line. */
+/** Types each line and Tab. Then Ctrl-T, bound by `setUp`, makes the shell print its line. */
 async function complete(command: readonly string[], setUp: string): Promise<void> {
   const environment = {
     DATA_DIR: join(folder, 'data'),
@@ -74,7 +74,7 @@ async function complete(command: readonly string[], setUp: string): Promise<void
     terminal.type(`cd '${folder}'; source ./setup\r`)
     await terminal.see('ready')
     for (const [typed, completed] of cases) {
-      terminal.type(`${typed}\t\u0018`)
+      terminal.type(`${typed}\t\u0014`)
       await terminal.see(`<${completed}>`)
       // Ctrl-U deletes the line.
       terminal.type('\u0015')
@@ -85,14 +85,14 @@ async function complete(command: readonly string[], setUp: string): Promise<void
 }
 
 describe('completion in a shell', () => {
-  it('bash', async () => {
-    const bind = String.raw`bind -x '"\C-x": printf "<%s>\n" "$READLINE_LINE"'`
+  it('bash', needs(pseudoTerminal, program('bash')), async () => {
+    const bind = String.raw`bind -x '"\C-t": printf "<%s>\n" "$READLINE_LINE"'`
     await complete(['bash', '--norc', '--noprofile', '-i'], `${bind}\nsource ./bash`)
   })
 
-  it('zsh', needs(program('zsh')), async () => {
+  it('zsh', needs(pseudoTerminal, program('zsh')), async () => {
     const load = 'autoload -U compinit; compinit -u -d ./dump; source ./zsh'
-    const bind = `show() { print -r -- "<$BUFFER>" }; zle -N show; bindkey -r '^X'; bindkey '^X' show`
+    const bind = `show() { print -r -- "<$BUFFER>" }; zle -N show; bindkey '^T' show`
     await complete(['zsh', '-f', '-i'], `${load}\n${bind}`)
   })
 

@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, join } from 'node:path'
+import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { until } from '../../until.ts'
@@ -56,15 +56,5 @@ describe('start-clients', () => {
     for (const profile of ['seller-1', 'seller-2', 'seller-3']) expect(started).toContain(profile)
 
     expect(startClients('seller', '-n', '1').stderr).toContain('attach -t agora-seller-2')
-  })
-
-  it('says what to type when tmux is missing', () => {
-    environment.PATH = folder + delimiter
-    const { status, stderr } = startClients('buyer', '-n', '2', '--server', 'shop:5020')
-    expect(status).toBe(1)
-    const flags = (profile: string): string => `--profile ${profile} --server shop:5020`
-    expect(stderr).toContain(
-      `./agora buyer ${flags('buyer-1')}\n  ./agora buyer ${flags('buyer-2')}`,
-    )
   })
 })

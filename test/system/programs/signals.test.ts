@@ -7,7 +7,8 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { packageRoot } from '../../../platform/assets.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { freePort } from '../../ports.ts'
-import { openTerminal } from '../../terminal.ts'
+import { needs, program } from '../../needs.ts'
+import { openTerminal, pseudoTerminal } from '../../terminal.ts'
 import { until } from '../../until.ts'
 
 let folder = ''
@@ -31,15 +32,19 @@ async function closeTerminalOf(run: (command: string) => string): Promise<number
   await until(() => read('data/logs/payment.log').includes('"msg"'))
   await terminal.close()
   await until(() => !isAlive(Number(read('shell'))))
-  return Number(read('pid'))
+  const pid = Number(read('pid'))
+  expect(pid).toBeGreaterThan(0)
+  return pid
 }
 
-it('closing the terminal stops what runs in it', async () => {
+const needsShell = needs(pseudoTerminal, program('bash'))
+
+it('closing the terminal stops what runs in it', needsShell, async () => {
   const pid = await closeTerminalOf((command) => command)
   await until(() => !isAlive(pid))
 })
 
-it('closing the terminal does not stop what nohup runs', async () => {
+it('closing the terminal does not stop what nohup runs', needsShell, async () => {
   const pid = await closeTerminalOf((command) => `nohup ${command} > log 2>&1 &`)
   // Only a supervisor that goes on starts the service again.
   const [line = ''] = read('data/logs/payment.log').split('\n')

@@ -4,11 +4,12 @@
  * time the replica gives the same reason. Once there is room, it returns with all acknowledged
  * writes.
  */
+import { randomUUID } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { createProductsClient } from '../../../db-products/api.ts'
+import { createProductsClient, type ProductsClient } from '../../../db-products/api.ts'
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
@@ -33,13 +34,14 @@ const aFullDisk = /^The disk is full: \d+ kB free in \S+\/products-0\/postgres \
 describe('a replica whose disk is full', needs(need('a small disk', disk !== undefined)), () => {
   if (disk === undefined) return
   const dataDir = join(disk.path, 'products-0')
-  const client = createProductsClient({ members: [member], secret, logger })
+  let client: ProductsClient
   let replica: Replica | undefined
   let failure: { readonly error: unknown } | undefined
   const acknowledged: string[] = []
 
   async function start(): Promise<void> {
     failure = undefined
+    client = createProductsClient({ members: [member], secret, logger })
     const environment = {
       CLUSTER_SECRET: secret,
       DATA_DIR: disk?.path,
@@ -47,6 +49,8 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
     }
     const onFatal = (error: unknown): void => {
       failure ??= { error }
+      // Its calls would be repeated until their deadline.
+      client.close()
     }
     const plan = productsReplica(loadConfig(productsReplicaConfig, environment), member)
     replica = await startReplica(plan, { logger, onFatal, clockIntervalMs: 200 })
@@ -57,27 +61,34 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
     failure?.error instanceof Error ? failure.error.message : ''
 
   async function stop(): Promise<void> {
+    client.close()
     await replica?.stop().catch(() => undefined)
     replica = undefined
   }
 
-  /** Puts up items until one fails. */
+  /** Puts up items until one fails, or the replica does. */
   async function putUpUntilItFails(most: number): Promise<void> {
-    for (let count = 0; count < most; count += 1) {
-      const context = { requestId: `${Math.random()}`, fingerprint: '', keepForADay: true }
+    for (let count = 0; count < most && failure === undefined; count += 1) {
+      const context = { requestId: randomUUID(), fingerprint: '', keepForADay: true }
       const price = { amount: 100, currency: 'USD' }
       const keywords = ['lamp', 'green']
       const item = { sellerId: 7, name: 'Lamp', category: 1, keywords, quantity: 3 }
       const request = { context, ...item, condition: 'NEW', price } as const
       try {
         const reply = await client.createItem(request, {
-          deadline: { atUnixMs: Date.now() + 5_000 },
+          deadline: { atUnixMs: Date.now() + 60_000 },
         })
         acknowledged.push(reply.item?.id ?? '')
       } catch {
         return
       }
     }
+  }
+
+  async function putUp(count: number): Promise<void> {
+    const before = acknowledged.length
+    await putUpUntilItFails(count)
+    expect(acknowledged.length).toBe(before + count)
   }
 
   async function expectAllAcknowledged(): Promise<void> {
@@ -93,11 +104,10 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
 
   async function expectItComesBack(): Promise<void> {
     disk?.free()
+    await stop()
     await start()
     await expectAllAcknowledged()
-    const before = acknowledged.length
-    await putUpUntilItFails(3)
-    expect(acknowledged.length).toBe(before + 3)
+    await putUp(3)
   }
 
   beforeEach(async () => {
@@ -109,11 +119,10 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
     await removePostgresData(dataDir)
     disk.clear()
   })
-  afterAll(() => client.close())
 
   it('stops when a table cannot grow, says why, and returns', async () => {
     await start()
-    await putUpUntilItFails(20)
+    await putUp(20)
     disk.fill(64)
     await putUpUntilItFails(5_000)
     await until(() => failure !== undefined)
@@ -126,7 +135,7 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
 
   it('stops when the write-ahead log cannot grow, says why, and returns', async () => {
     await start()
-    await putUpUntilItFails(20)
+    await putUp(20)
     await withDatabase(disk.path, 'products-0', async (connection) => {
       disk.fill(256)
       // These messages go to the write-ahead log alone.
@@ -151,7 +160,7 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
 
   it('gives the same reason when its PostgreSQL cannot recover', async () => {
     await start()
-    await putUpUntilItFails(20)
+    await putUp(20)
     await withDatabase(disk.path, 'products-0', async (connection) => {
       const { rows } = await connection.query(
         `SELECT split_part(pg_read_file('postmaster.pid'), E'\\n', 1) AS pid`,
@@ -166,4 +175,4 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
   })
 })
 
-testInNamespace(disk, 'integration', 'test/integration/postgres/full-disk.test.ts')
+testInNamespace(disk, 'system', 'test/system/disks/full-disk.test.ts')

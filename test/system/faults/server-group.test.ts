@@ -21,8 +21,8 @@ beforeEach(async () => {
     SELLER_SERVERS: `${await address()},${await address()}`,
   }
 })
-afterEach(async () => {
-  expect(await agora('down', '--purge')).toMatchObject({ code: 0 })
+afterEach(async ({ task }) => {
+  if (task.result?.state === 'fail') await agora('down')
   rmSync(dataDir, { recursive: true, force: true })
 })
 
@@ -66,6 +66,6 @@ it('a rolling restart stops no server while another one does not work', async ()
   expect(said).toMatch(/^seller-0 was not restarted, because others are missing:\n {2}seller-1: /)
   expect(code).toBe(1)
   expect(pidOf('sellers', 'seller-0')).toBe(before)
-  await agora('down')
+  expect(await agora('down', '--purge')).toMatchObject({ code: 0 })
   expect(await group).toMatchObject({ code: 0 })
 })
