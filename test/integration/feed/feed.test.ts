@@ -21,7 +21,7 @@ import type { RestoreBody } from '../../../replication/state-machine/restore.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
-import { freshDatabase, Places } from '../postgres/postgres-fixture.ts'
+import { emptiedDatabase, Places } from '../postgres/postgres-fixture.ts'
 import { command, ordered } from '../postgres/state-machine-fixture.ts'
 
 type Body = ProductsCommand | RestoreBody
@@ -31,7 +31,7 @@ const places = new Places()
 let postgres: Postgres
 const clients: Client[] = []
 beforeAll(async () => {
-  postgres = await places.start(await places.dataDir())
+  postgres = await places.scratch()
 })
 afterEach(() => Promise.all(clients.splice(0).map((client) => client.end())))
 afterAll(() => places.clean())
@@ -44,7 +44,7 @@ const newClient = (id: string) => write({ type: 'putClient', id, isNew: true, fi
 
 async function openReplica(limits: Partial<Feed['kept']> = {}) {
   const kept = { ...usuallyKept, ...limits }
-  const database = await freshDatabase(postgres)
+  const database = await emptiedDatabase(postgres, `replica_${clients.length}`)
   clients.push(database)
   const application = { ...productsApplication('USD'), feed: { ...productsFeed('USD'), kept } }
   const machine = await SqlStateMachine.open(database, application as Application<Body>)
@@ -90,7 +90,7 @@ function copyOf(changes: readonly Change[]): Map<string, unknown> {
   return copy
 }
 
-it.each([1, 2, 3, 4, 5])(
+it.each([1, 2, 3])(
   'a reader that hops between replicas while people write misses nothing, and never goes back (seed %d)',
   async (seed) => {
     const random = seededRandom(seed)
@@ -122,6 +122,7 @@ it.each([1, 2, 3, 4, 5])(
 
     const present = (await one.read('')).changes
     expect(copyOf(got)).toEqual(copyOf(present))
+    expect(new Set(got.map(({ op }) => op))).toEqual(new Set(['ADD', 'UPDATE', 'DELETE']))
     const sql = 'SELECT kind, op, key, data, number AS position FROM state.changes ORDER BY number'
     const all: Change[] = (await one.database.query(sql)).rows
     expect(copyOf(all)).toEqual(copyOf(present))

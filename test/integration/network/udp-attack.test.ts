@@ -1,5 +1,4 @@
 /** Attacks on a group's ports, and from the network between two members. */
-import { randomBytes } from 'node:crypto'
 import { afterEach, describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
@@ -12,6 +11,7 @@ import {
   freePorts,
   group,
   knowsAll,
+  noise,
   type Station,
   station,
   wiretap,
@@ -55,7 +55,7 @@ describe('datagrams of strangers', () => {
     const sizes = Array.from({ length: 1_000 }, (_, size) => size % 1_500)
     await attack(
       target,
-      [...sizes, 9_000, 65_507].map((size) => randomBytes(size)),
+      [...sizes, 9_000, 65_507].map((size) => noise(size)),
     )
     expect(target.inbox).toEqual([])
     const { foreign, forged, malformed } = target.transport.counters.refused
@@ -156,8 +156,8 @@ describe('recorded datagrams', () => {
     const pick = (): Buffer => tap.recorded[random.integer(0, tap.recorded.length - 1)] as Buffer
     const attacks = [
       () => pick(),
-      () => randomBytes(random.integer(0, 2_000)),
-      () => Buffer.concat([pick().subarray(0, 36), randomBytes(random.integer(0, 60_000))]),
+      () => noise(random.integer(0, 2_000)),
+      () => Buffer.concat([pick().subarray(0, 36), noise(random.integer(0, 60_000))]),
       () => pick().subarray(0, random.integer(0, 60)),
       () => {
         const changed = Buffer.from(pick())

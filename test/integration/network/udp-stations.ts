@@ -1,4 +1,5 @@
 /** Members with real UDP sockets on this machine, and the messages that they received. */
+import { createCipheriv } from 'node:crypto'
 import { createSocket, type Socket } from 'node:dgram'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { UdpTransport, type UdpTransportOptions } from '../../../replication/transport/udp/udp.ts'
@@ -19,6 +20,11 @@ export type Station = {
 type StationOptions = Partial<UdpTransportOptions> & { readonly hosts?: readonly string[] }
 
 const open: { close(): Promise<void> }[] = []
+
+const keyStream = createCipheriv('aes-128-ctr', Buffer.alloc(16), Buffer.alloc(16))
+
+/** Bytes that look random, and are the same in every run. */
+export const noise = (sizeBytes: number): Buffer => keyStream.update(Buffer.alloc(sizeBytes))
 
 export async function closeStations(): Promise<void> {
   await Promise.all(open.splice(0).map((one) => one.close()))

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto'
 import { hostname } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
@@ -6,7 +5,16 @@ import { memberId } from '../../../common/member.ts'
 import { type Random, seededRandom } from '../../../common/random.ts'
 import { UdpTransport } from '../../../replication/transport/udp/udp.ts'
 import { until } from '../../until.ts'
-import { at, closeStations, cluster, freePorts, group, secret, station } from './udp-stations.ts'
+import {
+  at,
+  closeStations,
+  cluster,
+  freePorts,
+  group,
+  noise,
+  secret,
+  station,
+} from './udp-stations.ts'
 import { ipv6, needs } from '../../needs.ts'
 
 afterEach(closeStations)
@@ -37,7 +45,7 @@ describe('messages between members', () => {
   it('arrive whole, also when empty or larger than a datagram', async () => {
     const stations = await group(2)
     const sizes = [0, 1, 1_362, 1_363, 5_000, 65_536, 300_000]
-    const messages = sizes.map((size) => randomBytes(size))
+    const messages = sizes.map((size) => noise(size))
     for (const message of messages) {
       at(stations, 0).transport.send(memberId(1), message)
       await until(() => at(stations, 1).inbox.some(({ bytes }) => bytes.equals(message)))

@@ -16,7 +16,7 @@ const places = new Places()
 let postgres: Postgres
 let admin: Client
 beforeAll(async () => {
-  postgres = await places.start(await places.dataDir())
+  postgres = await places.scratch()
   admin = await postgres.connect('admin')
 })
 afterAll(() => places.clean())
@@ -110,7 +110,7 @@ describe('the log in PostgreSQL', () => {
         await storage.close()
         expect(entries.filter((entry) => entry.index > model.trimmed)).toEqual(model.needed)
       }),
-      { numRuns: 25 },
+      { numRuns: 25, seed: 1 },
     )
   })
 

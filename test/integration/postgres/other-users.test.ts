@@ -83,19 +83,17 @@ async function valueIn(postgres: Postgres, sql: string): Promise<unknown> {
 }
 
 describe('other users of the machine', needs(root), () => {
-  it.each([
-    ['nobody', nobody],
-    ['a user', stranger],
-  ])('as %s, can neither use nor read nor trace nor stop a database', async (_, user) => {
+  it('can neither use nor read nor trace nor stop a database, not even as nobody', async () => {
     const postgres = await places.start(await places.dataDir())
-    expect(attemptsAs(user, postgres)).toEqual({
+    const refused = {
       list: 'EACCES',
       read: 'EACCES',
       enter: 'EACCES',
       trace: 'EACCES',
       signal: 'EPERM',
       connect: 'EACCES',
-    })
+    }
+    expect([nobody, stranger].map((user) => attemptsAs(user, postgres))).toEqual([refused, refused])
   })
 
   it('lose the access that an older version gave to nobody, while its server still runs', async () => {

@@ -1,7 +1,6 @@
-import { spawn, spawnSync } from 'node:child_process'
+import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import {
   chmod,
-  cp,
   lstat,
   readdir,
   readFile,
@@ -12,20 +11,26 @@ import {
   utimes,
   writeFile,
 } from 'node:fs/promises'
-import { dirname, join } from 'node:path'
-import { afterEach, describe, expect, it } from 'vitest'
+import { join } from 'node:path'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import {
   removePostgresData,
   stopPostgresIn,
 } from '../../../platform/postgres/embedded/embedded-server.ts'
-import { isAlive, isZombie, waitFor } from '../../../platform/postgres/processes.ts'
+import { isAlive, isZombie } from '../../../platform/postgres/processes.ts'
 import { AlreadyRunning, startPostgres } from '../../../platform/postgres/postgres.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
-import { kill, Places } from './postgres-fixture.ts'
 import { linux, needs, root } from '../../needs.ts'
+import { until } from '../../until.ts'
+import { hurried } from '../hurried.ts'
+import { kill, Places, urlOf } from './postgres-fixture.ts'
 
-const places = new Places()
-afterEach(() => places.clean())
+/** Each test has its own, so that those which wait for a time-out can do so together. */
+const it = test.extend('places', ({ task: _ }, { onCleanup }) => {
+  const places = new Places()
+  onCleanup(() => places.clean())
+  return places
+})
 
 async function valueIn(postgres: Postgres, sql: string): Promise<unknown> {
   const pool = postgres.pool('test', 1)
@@ -38,7 +43,7 @@ async function valueIn(postgres: Postgres, sql: string): Promise<unknown> {
  * The data of a killed server, its user, and a function that writes another process id into its
  * pid file.
  */
-async function killedServer() {
+async function killedServer(places: Places) {
   const dataDir = await places.dataDir()
   const postgres = await places.start(dataDir)
   const cluster = String(await valueIn(postgres, `SELECT current_setting('data_directory')`))
@@ -46,26 +51,20 @@ async function killedServer() {
   const lines = (await readFile(pidFile, 'utf8')).split('\n')
   const { uid, gid } = await stat(cluster)
   process.kill(postgres.serverPid ?? 0, 'SIGKILL')
-  await waitFor(() => !isAlive(postgres.serverPid ?? 0), { timeoutMs: 120_000 })
+  await until(() => !isAlive(postgres.serverPid ?? 0))
   const leavesProcessId = (pid: number) => writeFile(pidFile, [pid, ...lines.slice(1)].join('\n'))
   return { dataDir, owner: process.getuid?.() === 0 ? { uid, gid } : {}, leavesProcessId }
 }
 
-describe('a server of its own', () => {
-  it('keeps its data over a restart, and does not run in between', async () => {
-    const dataDir = await places.dataDir()
-    const first = await places.start(dataDir)
-    const client = await first.connect('test')
-    await client.query('CREATE TABLE kept AS SELECT 9007199254740991 AS n')
-    await first.stop()
-    expect(isAlive(first.serverPid ?? 0)).toBe(false)
-    const second = await places.start(dataDir)
-    expect(second.adopted).toBe(false)
-    expect(await valueIn(second, 'SELECT n FROM kept')).toBe(9007199254740991)
+describe('a running server', () => {
+  const places = new Places()
+  let postgres: Postgres
+  beforeAll(async () => {
+    postgres = await places.start(await places.dataDir())
   })
+  afterAll(() => places.clean())
 
   it('has the settings that the state machine relies on', async () => {
-    const postgres = await places.start(await places.dataDir())
     const settings = `SELECT jsonb_object_agg(name, setting) FROM pg_settings WHERE name IN
       ('listen_addresses', 'fsync', 'synchronous_commit', 'full_page_writes', 'data_checksums',
        'server_encoding', 'wal_level', 'TimeZone')`
@@ -88,12 +87,10 @@ describe('a server of its own', () => {
   })
 
   it('throws for numbers that JavaScript would round', async () => {
-    const postgres = await places.start(await places.dataDir())
     await expect(valueIn(postgres, 'SELECT 9007199254740993::bigint')).rejects.toThrow('too large')
   })
 
   it('can end a connection that was taken from a pool, without ending this process', async () => {
-    const postgres = await places.start(await places.dataDir())
     const taken = await postgres.pool('taken', 1).connect()
     const { pid } = (await taken.query('SELECT pg_backend_pid() AS pid')).rows[0]
     expect(() => taken.emit('error', new Error('as pg does it'))).not.toThrow()
@@ -103,7 +100,6 @@ describe('a server of its own', () => {
   })
 
   it('has its socket in a private directory', async () => {
-    const postgres = await places.start(await places.dataDir())
     const { mode, uid } = await stat(postgres.socketDir ?? '')
     expect(mode & 0o777).toBe(0o700)
     const isRoot = process.getuid?.() === 0
@@ -116,12 +112,41 @@ describe('a server of its own', () => {
     'goes on after the logout of its user, when systemd deletes the files in /dev/shm',
     needs(linux),
     async () => {
-      const { serverPid } = await places.start(await places.dataDir())
-      expect(await readFile(`/proc/${serverPid}/maps`, 'utf8')).not.toContain('/dev/shm')
+      expect(await readFile(`/proc/${postgres.serverPid}/maps`, 'utf8')).not.toContain('/dev/shm')
     },
   )
 
-  it('has a short socket path when the data directory is deep', async () => {
+  it('is used by DATABASE_URL but not stopped, with one replica per database', async () => {
+    const admin = await postgres.connect('admin')
+    await admin.query('CREATE DATABASE shared')
+    const dataDir = await places.dataDir()
+    const options = { dataDir, runtimeName: 'remote', databaseUrl: urlOf(postgres, 'shared') }
+    const first = await startPostgres(options)
+    expect(first.socketDir).toBeUndefined()
+    await expect(hurried(() => startPostgres(options))).rejects.toThrow(AlreadyRunning)
+    expect(await valueIn(first, 'SELECT current_database()')).toBe('shared')
+    await first.stop()
+    const again = await startPostgres(options)
+    await again.stop()
+    // Connections to other databases are still there.
+    expect((await admin.query('SELECT 1 AS one')).rows).toEqual([{ one: 1 }])
+  })
+})
+
+describe('a server of its own', () => {
+  it('keeps its data over a restart, and does not run in between', async ({ places }) => {
+    const dataDir = await places.dataDir()
+    const first = await places.start(dataDir)
+    const client = await first.connect('test')
+    await client.query('CREATE TABLE kept AS SELECT 9007199254740991 AS n')
+    await first.stop()
+    expect(isAlive(first.serverPid ?? 0)).toBe(false)
+    const second = await places.start(dataDir)
+    expect(second.adopted).toBe(false)
+    expect(await valueIn(second, 'SELECT n FROM kept')).toBe(9007199254740991)
+  })
+
+  it('has a short socket path when the data directory is deep', async ({ places }) => {
     const dataDir = await places.dataDir(join('d'.repeat(60), 'e'.repeat(60)), 0o755)
     const postgres = await places.start(dataDir)
     expect(Buffer.byteLength(join(postgres.socketDir ?? '', '.s.PGSQL.5432'))).toBeLessThan(104)
@@ -132,12 +157,13 @@ describe('a server of its own', () => {
     await expect(stat(postgres.socketDir ?? '')).rejects.toThrow('ENOENT')
   })
 
-  it('is removed completely, wherever its files are', async () => {
+  it('is removed completely, wherever its files are', async ({ places }) => {
     const dataDir = await places.dataDir()
     const postgres = await places.start(dataDir)
     // Root's temporary directory is private, so PostgreSQL's data is elsewhere.
     const isLink = (await lstat(join(dataDir, 'postgres'))).isSymbolicLink()
     expect(isLink).toBe(process.getuid?.() === 0)
+    await (await postgres.connect('test')).query('CREATE TABLE kept ()')
     const cluster = String(await valueIn(postgres, `SELECT current_setting('data_directory')`))
     await postgres.stop()
     await removePostgresData(dataDir)
@@ -148,7 +174,9 @@ describe('a server of its own', () => {
     expect(await valueIn(empty, `SELECT to_regclass('kept')`)).toBeNull()
   })
 
-  it('starts on a copy that has lost its owner and its mode, wherever the copy is', async () => {
+  it('starts on a copy that has lost its owner and its mode, wherever the copy is', async ({
+    places,
+  }) => {
     const dataDir = await places.dataDir('replica', 0o755)
     const original = await places.start(dataDir)
     await valueIn(original, 'SELECT 1')
@@ -158,7 +186,7 @@ describe('a server of its own', () => {
     // Root's temporary directory is private, so the second copy cannot stay where it is.
     for (const mode of [0o755, 0o700]) {
       const copy = await places.dataDir('replica', mode)
-      await cp(join(dataDir, 'postgres'), join(copy, 'postgres'), { recursive: true })
+      execFileSync('cp', ['-R', join(dataDir, 'postgres'), copy])
       await chmod(join(copy, 'postgres'), 0o755)
       await stopPostgresIn(copy)
       const postgres = await places.start(copy)
@@ -169,19 +197,23 @@ describe('a server of its own', () => {
     }
   })
 
-  it('is not used through a copied link, nor stopped or deleted', needs(root), async () => {
-    const dataDir = await places.dataDir()
-    const postgres = await places.start(dataDir)
-    const copy = await places.dataDir()
-    await symlink(await realpath(join(dataDir, 'postgres')), join(copy, 'postgres'))
-    await expect(places.start(copy)).rejects.toThrow(`only a link to the data of ${dataDir}`)
-    expect(await stopPostgresIn(copy)).toBe(false)
-    await removePostgresData(copy)
-    expect(await valueIn(postgres, 'SELECT 1')).toBe(1)
-    expect(await readdir(copy)).toEqual([])
-  })
+  it(
+    'is not used through a copied link, nor stopped or deleted',
+    needs(root),
+    async ({ places }) => {
+      const dataDir = await places.dataDir()
+      const postgres = await places.start(dataDir)
+      const copy = await places.dataDir()
+      await symlink(await realpath(join(dataDir, 'postgres')), join(copy, 'postgres'))
+      await expect(places.start(copy)).rejects.toThrow(`only a link to the data of ${dataDir}`)
+      expect(await stopPostgresIn(copy)).toBe(false)
+      await removePostgresData(copy)
+      expect(await valueIn(postgres, 'SELECT 1')).toBe(1)
+      expect(await readdir(copy)).toEqual([])
+    },
+  )
 
-  it('keeps its data when the directory is moved', async () => {
+  it('keeps its data when the directory is moved', async ({ places }) => {
     const dataDir = await places.dataDir()
     const moved = `${dataDir}-moved`
     const first = await places.start(dataDir)
@@ -197,33 +229,32 @@ describe('a server of its own', () => {
     await removePostgresData(moved)
   })
 
-  it('can start beside nine others', async () => {
-    const dataDirs = await Promise.all(Array.from({ length: 10 }, () => places.dataDir()))
+  it('can start beside three others', async ({ places }) => {
+    const dataDirs = await Promise.all(Array.from({ length: 4 }, () => places.dataDir()))
     const all = await Promise.all(dataDirs.map((dataDir) => places.start(dataDir)))
-    expect(new Set(all.map((postgres) => postgres.serverPid)).size).toBe(10)
+    expect(new Set(all.map((postgres) => postgres.serverPid)).size).toBe(4)
     expect(await Promise.all(all.map((postgres) => valueIn(postgres, 'SELECT 1')))).toEqual(
-      Array(10).fill(1),
+      Array(4).fill(1),
     )
   })
 })
 
-describe('a server that outlives its process', () => {
-  it('is used by the next process, and stopped at the end', async () => {
+describe.concurrent('a server that outlives its process', () => {
+  it('is used by the next process, and stopped at the end', async ({ places }) => {
     const dataDir = await places.dataDir()
-    const { child, held } = await places.hold(dataDir)
-    if (held.kind === 'failed') throw new Error(held.message)
+    const { child, serverPid } = await places.holdRunning(dataDir)
     await kill(child)
     const postgres = await places.start(dataDir)
     expect(postgres.adopted).toBe(true)
-    expect(postgres.serverPid).toBe(held.serverPid)
+    expect(postgres.serverPid).toBe(serverPid)
     expect(await valueIn(postgres, 'SELECT 1')).toBe(1)
     await postgres.stop()
-    expect(isAlive(held.serverPid)).toBe(false)
+    expect(isAlive(serverPid)).toBe(false)
   })
 
-  it('has no running statements when start returns', async () => {
+  it('has no running statements when start returns', async ({ places }) => {
     const dataDir = await places.dataDir()
-    const { child } = await places.hold(dataDir, 'busy')
+    const { child } = await places.holdRunning(dataDir, 'busy')
     await kill(child)
     const postgres = await places.start(dataDir)
     expect(postgres.adopted).toBe(true)
@@ -234,40 +265,39 @@ describe('a server that outlives its process', () => {
     expect(await valueIn(postgres, 'SELECT count(*) FROM late')).toBe(0)
   })
 
-  it('is restarted when settings have changed', async () => {
+  it('is restarted when settings have changed', async ({ places }) => {
     const dataDir = await places.dataDir()
-    const { child, held } = await places.hold(dataDir)
+    const { child, serverPid } = await places.holdRunning(dataDir)
     await kill(child)
     const postgres = await places.start(dataDir, { maxConnections: 30 })
     expect(postgres.adopted).toBe(false)
-    expect(held.kind === 'running' && isAlive(held.serverPid)).toBe(false)
+    expect(isAlive(serverPid)).toBe(false)
     expect(await valueIn(postgres, `SELECT current_setting('max_connections')`)).toBe('30')
   })
 
-  it('is restarted when it does not answer', async () => {
+  it('is restarted when it does not answer', async ({ places }) => {
     const dataDir = await places.dataDir()
-    const { child, held } = await places.hold(dataDir)
-    if (held.kind === 'failed') throw new Error(held.message)
+    const { child, serverPid } = await places.holdRunning(dataDir)
     await kill(child)
-    process.kill(held.serverPid, 'SIGSTOP')
+    process.kill(serverPid, 'SIGSTOP')
     const postgres = await places.start(dataDir)
     expect(postgres.adopted).toBe(false)
-    expect(isAlive(held.serverPid)).toBe(false)
+    expect(isAlive(serverPid)).toBe(false)
   })
 
-  it('can be stopped by another process', async () => {
+  it('can be stopped by another process', async ({ places }) => {
     const dataDir = await places.dataDir()
     expect(await stopPostgresIn(dataDir)).toBe(false)
-    const { child, held } = await places.hold(dataDir)
+    const { child, serverPid } = await places.holdRunning(dataDir)
     await kill(child)
     expect(await stopPostgresIn(dataDir)).toBe(true)
-    expect(held.kind === 'running' && isAlive(held.serverPid)).toBe(false)
+    expect(isAlive(serverPid)).toBe(false)
     expect(await stopPostgresIn(dataDir)).toBe(false)
   })
 })
 
-describe('a crash of the server', () => {
-  it('is noticed, and the next start recovers', async () => {
+describe.concurrent('a crash of the server', () => {
+  it('is noticed, and the next start recovers', async ({ places }) => {
     const dataDir = await places.dataDir()
     const postgres = await places.start(dataDir)
     const client = await postgres.connect('test')
@@ -279,15 +309,15 @@ describe('a crash of the server', () => {
       const result = await client.query('SELECT 1').catch(() => undefined)
       return result === undefined
     }
-    expect(await waitFor(fails, { timeoutMs: 120_000 })).toBe(true)
+    await until(fails)
     await postgres.stop()
     const next = await places.start(dataDir)
     expect(next.adopted).toBe(false)
     expect(await valueIn(next, 'SELECT n FROM kept')).toBe(1)
   })
 
-  it('may leave a process id that another process has now', async () => {
-    const { dataDir, owner, leavesProcessId } = await killedServer()
+  it('may leave a process id that another process has now', async ({ places }) => {
+    const { dataDir, owner, leavesProcessId } = await killedServer(places)
     // With the server's user, so that PostgreSQL would believe that its server still runs.
     const stranger = spawn('sleep', ['600'], owner)
     try {
@@ -301,8 +331,8 @@ describe('a crash of the server', () => {
     }
   })
 
-  it('may leave a zombie', async () => {
-    const { dataDir, owner, leavesProcessId } = await killedServer()
+  it('may leave a zombie', async ({ places }) => {
+    const { dataDir, owner, leavesProcessId } = await killedServer(places)
     // The shell is replaced by a program that never collects the ended child.
     const parent = spawn('sh', ['-c', 'sleep 1 & echo $!; exec sleep 600'], owner)
     try {
@@ -310,7 +340,7 @@ describe('a crash of the server', () => {
         parent.stdout.once('data', (text) => resolve(String(text))),
       )
       const dead = Number(said.trim())
-      expect(await waitFor(() => isZombie(dead), { timeoutMs: 120_000 })).toBe(true)
+      await until(() => isZombie(dead))
       await leavesProcessId(dead)
       const next = await places.start(dataDir)
       expect(next.adopted).toBe(false)
@@ -321,22 +351,22 @@ describe('a crash of the server', () => {
   })
 })
 
-describe('one replica, one process', () => {
-  it('refuses a second process and names the first, which goes on', async () => {
+describe.concurrent('one replica, one process', () => {
+  it('refuses a second process and names the first, which goes on', async ({ places }) => {
     const dataDir = await places.dataDir()
-    const { child, held } = await places.hold(dataDir)
+    const { child, serverPid } = await places.holdRunning(dataDir)
     const second = startPostgres({ dataDir, runtimeName: 'held' })
     await expect(second).rejects.toThrow(AlreadyRunning)
     await expect(second).rejects.toThrow(dataDir)
     await expect(second).rejects.toThrow(`lock of ${child.pid}`)
-    expect(held.kind === 'running' && isAlive(held.serverPid)).toBe(true)
+    expect(isAlive(serverPid)).toBe(true)
     // Other settings do not restart a server in use.
     const third = startPostgres({ dataDir, runtimeName: 'held', maxConnections: 30 })
     await expect(third).rejects.toThrow(`(process ${child.pid})`)
-    expect(held.kind === 'running' && isAlive(held.serverPid)).toBe(true)
+    expect(isAlive(serverPid)).toBe(true)
   })
 
-  it('does not touch a server that runs in another container', async () => {
+  it('does not touch a server that runs in another container', async ({ places }) => {
     const dataDir = await places.dataDir()
     const first = await places.start(dataDir)
     const pidFile = join(first.clusterDir ?? '', 'postmaster.pid')
@@ -345,14 +375,16 @@ describe('one replica, one process', () => {
     const { pid: unused } = spawnSync('true')
     await writeFile(pidFile, text.replace(/^\d+/, String(unused)))
     const hidden = 'a process in another container'
-    await expect(startPostgres({ dataDir, runtimeName: 'held' })).rejects.toThrow(hidden)
-    await expect(stopPostgresIn(dataDir)).rejects.toThrow(AlreadyRunning)
-    await expect(removePostgresData(dataDir)).rejects.toThrow(hidden)
+    await Promise.all([
+      expect(startPostgres({ dataDir, runtimeName: 'held' })).rejects.toThrow(hidden),
+      expect(stopPostgresIn(dataDir)).rejects.toThrow(AlreadyRunning),
+      expect(removePostgresData(dataDir)).rejects.toThrow(hidden),
+    ])
     await writeFile(pidFile, text)
     expect(await valueIn(first, 'SELECT 1')).toBe(1)
   })
 
-  it('lets only one of two processes start if both try at the same time', async () => {
+  it('lets only one of two processes start if both try at the same time', async ({ places }) => {
     const dataDir = await places.dataDir()
     const both = await Promise.all([places.hold(dataDir), places.hold(dataDir)])
     const said = both.map(({ held }) => (held.kind === 'failed' ? held.message : held.kind))
@@ -362,32 +394,12 @@ describe('one replica, one process', () => {
     ])
   })
 
-  it('refuses all connections after it has lost its lock', async () => {
+  it('refuses all connections after it has lost its lock', async ({ places }) => {
     const postgres = await places.start(await places.dataDir())
     const client = await postgres.connect('test')
     await client.query(`SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory'`)
     await postgres.lost
     await expect(postgres.connect('late')).rejects.toThrow(AlreadyRunning)
     await expect(postgres.pool('late', 1).query('SELECT 1')).rejects.toThrow(AlreadyRunning)
-  })
-})
-
-describe('an external server', () => {
-  it('is used but not stopped, with one replica per database', async () => {
-    const server = await places.start(await places.dataDir())
-    const admin = await server.connect('admin')
-    await admin.query('CREATE DATABASE shared')
-    const host = encodeURIComponent(server.socketDir ?? '')
-    const databaseUrl = `postgresql://agora@/shared?host=${host}`
-    const dataDir = dirname(await places.dataDir())
-    const options = { dataDir, runtimeName: 'remote', databaseUrl }
-    const first = await startPostgres(options)
-    expect(first.socketDir).toBeUndefined()
-    expect(await valueIn(first, 'SELECT current_database()')).toBe('shared')
-    await first.stop()
-    const again = await startPostgres(options)
-    await again.stop()
-    // Connections to other databases are still there.
-    expect((await admin.query('SELECT 1 AS one')).rows).toEqual([{ one: 1 }])
   })
 })

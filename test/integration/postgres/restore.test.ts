@@ -14,13 +14,13 @@ import { jsonCommandCodec } from '../../../replication/state-machine/command-cod
 import { endsBatch } from '../../../replication/state-machine/group-commands.ts'
 import { type RestoreBody, storedRowsId } from '../../../replication/state-machine/restore.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
-import { freshDatabase, Places } from './postgres-fixture.ts'
+import { emptiedDatabase, Places } from './postgres-fixture.ts'
 import { application, type Body, command, ordered } from './state-machine-fixture.ts'
 
 const places = new Places()
 let postgres: Postgres
 beforeAll(async () => {
-  postgres = await places.start(await places.dataDir())
+  postgres = await places.scratch()
 })
 afterAll(() => places.clean())
 
@@ -49,7 +49,7 @@ let client: Client
 let machine: SqlStateMachine<Body | RestoreBody>
 let index = 0
 beforeEach(async () => {
-  client = await freshDatabase(postgres)
+  client = await emptiedDatabase(postgres, 'restored')
   machine = await SqlStateMachine.open(client, numbered)
   index = 0
   return () => client.end()
@@ -113,7 +113,7 @@ it('refuses rows that do not fit, and goes on', async () => {
 
 it('a replica that was down finds the restored items in searches, too', async () => {
   type Any = ProductsCommand | RestoreBody
-  const database = await freshDatabase(postgres)
+  const database = await emptiedDatabase(postgres, 'products')
   const products = productsApplication('USD') as Application<Any>
   const stateMachine = await SqlStateMachine.open(database, products)
   const follower = new IndexFollower({ pool: database as never, rows: stateMachine.committedRows })

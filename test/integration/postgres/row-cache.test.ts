@@ -19,7 +19,7 @@ let client: Client
 let statements = 0
 
 beforeAll(async () => {
-  client = await freshDatabase(await places.start(await places.dataDir()))
+  client = await freshDatabase(await places.scratch())
   for (const { name } of tables) {
     await client.query(`CREATE TABLE ${name} (id integer PRIMARY KEY, n bigint)`)
   }
@@ -128,7 +128,7 @@ test('every batch sees what the database holds', async () => {
       }
     },
   )
-  await fc.assert(property, { numRuns: 100 })
+  await fc.assert(property, { numRuns: 100, seed: 1 })
 })
 
 test('a batch does not read again what an earlier batch has read or written', async () => {

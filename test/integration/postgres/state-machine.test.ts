@@ -8,14 +8,14 @@ import { type ClockBody, clockCommand } from '../../../replication/state-machine
 import { memberId } from '../../../common/member.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
-import { connectTo, freshDatabase, Places } from './postgres-fixture.ts'
+import { connectTo, emptiedDatabase, Places } from './postgres-fixture.ts'
 import { application, clock, command, ordered } from './state-machine-fixture.ts'
 import type { Body } from './state-machine-fixture.ts'
 
 const places = new Places()
 let postgres: Postgres
 beforeAll(async () => {
-  postgres = await places.start(await places.dataDir())
+  postgres = await places.scratch()
 })
 afterAll(() => places.clean())
 
@@ -36,8 +36,9 @@ class Machine {
     this.#index = index
   }
 
-  static async create(): Promise<Machine> {
-    return Machine.over(await freshDatabase(postgres))
+  /** Machines that are used at the same time need different names. */
+  static async create(name = 'one'): Promise<Machine> {
+    return Machine.over(await emptiedDatabase(postgres, name))
   }
 
   static async over(client: Client): Promise<Machine> {
@@ -303,6 +304,8 @@ describe('group time', () => {
     const copy = { ...brief, request: { ...brief.request, submittedAtMs: start + 1 } }
     expect((await one.apply(copy))[0]?.outcome).toMatchObject({ code: 'REQUEST_TOO_OLD' })
     expect((await one.apply(day))[0]).toMatchObject({ replayed: true })
+    // Otherwise each clock of the day would add a note to this account.
+    await one.apply(command({ type: 'remove', owner: 'a' }))
     await one.passTo(start + 24 * 60 * minute + 10 * minute)
     await one.passTo(start + 24 * 60 * minute + 20 * minute)
     expect(await one.rows('SELECT count(*) AS n FROM state.results')).toEqual([{ n: 0 }])
@@ -374,10 +377,11 @@ const commands: fc.Arbitrary<AnyCommand> = fc.oneof(
 
 describe('replicas', () => {
   it('are equal after the same commands, however these are divided into batches', async () => {
-    const history = fc.array(fc.tuple(commands, fc.boolean(), fc.boolean()), { maxLength: 30 })
+    const step = fc.tuple(commands, fc.boolean(), fc.boolean())
+    const history = fc.array(step, { minLength: 10, maxLength: 30 })
     await fc.assert(
       fc.asyncProperty(history, async (steps) => {
-        const [singly, cut] = [await Machine.create(), await Machine.create()]
+        const [singly, cut] = [await Machine.create(), await Machine.create('other')]
         const oneByOne: AppliedResult[] = []
         for (const [one] of steps) oneByOne.push(...(await singly.apply(one)))
         const inBatches: AppliedResult[] = []
@@ -395,12 +399,12 @@ describe('replicas', () => {
         expect(await machine.hash()).toEqual(await singly.hash())
         await Promise.all([singly.end(), cut.end()])
       }),
-      { numRuns: 15 },
+      { numRuns: 8, seed: 1 },
     )
   })
 
   it('have different hashes when their rows differ', async () => {
-    const [one, other] = [await Machine.create(), await Machine.create()]
+    const [one, other] = [await Machine.create(), await Machine.create('other')]
     const add = command({ type: 'add', owner: 'a', amount: 1 })
     await Promise.all([one.apply(add), other.apply(add)])
     const before = await one.hash()

@@ -39,7 +39,7 @@ let client: Client
 let statements: string[] = []
 
 beforeAll(async () => {
-  client = await freshDatabase(await places.start(await places.dataDir()))
+  client = await freshDatabase(await places.scratch())
   await client.query(`
     CREATE TABLE things (id text COLLATE "C", place integer, n bigint, "on" boolean NOT NULL,
                          doc jsonb, raw bytea, PRIMARY KEY (id, place));
@@ -99,7 +99,7 @@ describe('a table session', () => {
         // toEqual ignores the order of keys, but other code may depend on it.
         expect(JSON.stringify(loaded)).toBe(JSON.stringify(cached))
       }),
-      { numRuns: 150 },
+      { numRuns: 60, seed: 1 },
     )
   })
 

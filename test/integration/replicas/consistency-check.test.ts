@@ -1,7 +1,7 @@
 /** Groups of three replicas compare their rows, and find one whose rows were changed. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from 'pg'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import {
@@ -16,7 +16,7 @@ import { SqlStateMachine } from '../../../replication/state-machine/sql-state-ma
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { withDatabase } from '../../e2e/databases.ts'
 import { eventually, until } from '../../until.ts'
-import { connectTo, freshDatabase, Places } from '../postgres/postgres-fixture.ts'
+import { connectTo, emptiedDatabase, Places } from '../postgres/postgres-fixture.ts'
 import {
   application,
   type Body,
@@ -26,12 +26,6 @@ import {
 } from '../postgres/state-machine-fixture.ts'
 import { startThree, type ThreeReplicas } from './three-replicas.ts'
 
-let group: ThreeReplicas | undefined
-afterEach(async () => {
-  await group?.remove()
-  group = undefined
-})
-
 const tampering = {
   products: 'UPDATE state.items SET quantity = quantity + 1 WHERE serial = 1',
   customers: `UPDATE state.accounts SET name = 'Nobody' WHERE id = 1`,
@@ -39,13 +33,17 @@ const tampering = {
 const tampered = { products: 'state.items', customers: 'state.accounts' } as const
 
 describe.each(['products', 'customers'] as const)('replicas of %s', (name) => {
+  let three: ThreeReplicas
+  beforeAll(async () => {
+    three = await startThree(name, { GROUP_CHECK_INTERVAL_MS: '500' })
+    return () => three.remove()
+  })
+
   it('compare their rows again and again under load, and are equal', async () => {
-    const three = await startThree(name)
-    group = three
     let positions = new Set<number>()
     let writing = true
     const load = (async () => {
-      while (writing) await three.write(1)
+      while (writing) await Promise.all([three.write(1), sleep(40)])
     })()
     await until(async () => {
       const { lastCheck } = await three.status(1)
@@ -59,9 +57,8 @@ describe.each(['products', 'customers'] as const)('replicas of %s', (name) => {
     expect([...three.fatal]).toEqual([])
   })
 
+  // Last, because it leaves only two.
   it('find the one whose rows were changed; only that one stops, and does not start again', async () => {
-    const three = await startThree(name)
-    group = three
     await three.write(3)
     await until(async () => (await three.status(0)).lastCheck?.equal.length === 3)
     await withDatabase(three.dataDir, `${name}-2`, async (connection) => {
@@ -90,7 +87,7 @@ describe('the hash of a position', () => {
   const places = new Places()
   let postgres: Postgres
   beforeAll(async () => {
-    postgres = await places.start(await places.dataDir())
+    postgres = await places.scratch()
   })
   afterAll(() => places.clean())
 
@@ -127,7 +124,7 @@ describe('the hash of a position', () => {
       await machine.apply(ordered(last - 49, adds(100 * batch)), upTo)
     }
     // Another replica, which has applied only the commands up to that position.
-    const [other] = await twoConnections()
+    const other = await emptiedDatabase(postgres, 'other')
     const without = await SqlStateMachine.open(other, application)
     const upTo = { index: 51 as LogIndex, context: undefined }
     await without.apply(ordered(1, first.slice(0, 51)), upTo)
@@ -147,8 +144,6 @@ describe('the hash of a position', () => {
   })
 
   async function twoConnections(): Promise<[Client, Client]> {
-    const client = await freshDatabase(postgres)
-    const { rows } = await client.query('SELECT current_database() AS name')
-    return [client, await connectTo(postgres, rows[0].name)]
+    return [await emptiedDatabase(postgres, 'one'), await connectTo(postgres, 'one')]
   }
 })

@@ -2,7 +2,7 @@
 import { mkdtemp, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { createProductsClient, type ProductsClient } from '../../../db-products/api.ts'
 import { productsReplicaConfig } from '../../../db-products/config.ts'
@@ -24,7 +24,7 @@ let root: string
 let client: ProductsClient
 let replica: Replica | undefined
 let failures: unknown[]
-let acknowledged: string[]
+const acknowledged: string[] = []
 
 async function start(): Promise<void> {
   failures = []
@@ -37,54 +37,55 @@ async function start(): Promise<void> {
   const plan = productsReplica(loadConfig(productsReplicaConfig, environment), member)
   replica = await startReplica(plan, { logger, onFatal, clockIntervalMs: 200 })
   await replica.serving
+  client = createProductsClient({ members: [member], secret, logger })
 }
 
+/** Also ends the calls under way, which would be repeated until their deadline. */
 async function stop(): Promise<void> {
+  client.close()
   await replica?.stop().catch(() => undefined)
   replica = undefined
 }
 
-const within = (ms = 60_000) => ({ deadline: { atUnixMs: Date.now() + ms } })
+const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
 
-async function putUp(name: string, withinMs?: number): Promise<void> {
+async function putUp(name: string): Promise<void> {
   const context = { requestId: name, fingerprint: '', keepForADay: true }
   const price = { amount: 100, currency: 'USD' }
   const item = { sellerId: 7, name, category: 1, keywords: ['lamp'], quantity: 3 }
   const { item: made } = await client.createItem(
     { context, ...item, condition: 'NEW', price },
-    within(withinMs),
+    soon(),
   )
-  if (made !== null) acknowledged.push(made.id)
+  if (made === null) throw new Error('an item was put up, but not returned')
+  acknowledged.push(made.id)
 }
 
 async function expectAllAcknowledged(): Promise<void> {
   for (let at = 0; at < acknowledged.length; at += 20) {
     const ids = acknowledged.slice(at, at + 20)
-    const { items } = await client.getItems({ context: { local: false }, ids }, within())
+    const { items } = await client.getItems({ context: { local: false }, ids }, soon())
     expect(items.map(({ id }) => id).sort()).toEqual([...ids].sort())
   }
 }
 
-/** Changes the stored log while the replica is down. */
-async function tamper(sql: string): Promise<void> {
+/** Changes the stored log while the replica is down. Resolves with the number of changed rows. */
+async function tamper(sql: string): Promise<number | null> {
   const postgres = await startPostgres({ dataDir: join(root, 'products-0'), runtimeName: 'tamper' })
   try {
-    const connection = await postgres.connect('tamper')
-    expect((await connection.query(sql)).rowCount).toBeGreaterThan(0)
+    return (await (await postgres.connect('tamper')).query(sql)).rowCount
   } finally {
     await postgres.stop()
   }
 }
 
-beforeEach(async () => {
+beforeAll(async () => {
   root = await mkdtemp(join(tmpdir(), 'agora-damaged-'))
-  client = createProductsClient({ members: [member], secret, logger })
-  acknowledged = []
   await start()
   for (let at = 0; at < 5; at += 1) await putUp(`lamp-number-${at}`)
+  await stop()
 })
-afterEach(async () => {
-  client.close()
+afterAll(async () => {
   await stop()
   await removePostgresData(join(root, 'products-0'))
   await rm(root, { recursive: true, force: true })
@@ -93,6 +94,22 @@ afterEach(async () => {
 const latest = 'append_id = (SELECT max(append_id) FROM replica.log WHERE length(entries) > 20)'
 
 describe('a replica', () => {
+  beforeAll(async () => {
+    // Each start moves the journal into a row of the log.
+    for (let rows = 0; rows < 3; rows += 1) {
+      await start()
+      await stop()
+    }
+    await tamper(`CREATE TABLE whole_log AS TABLE replica.log;
+                  CREATE TABLE whole_meta AS TABLE replica.meta`)
+  })
+  afterEach(async () => {
+    await stop()
+    await tamper(`TRUNCATE replica.log, replica.meta;
+                  INSERT INTO replica.log TABLE whole_log;
+                  INSERT INTO replica.meta TABLE whole_meta`)
+  })
+
   it.each([
     [
       'with a changed byte in its log',
@@ -115,26 +132,26 @@ describe('a replica', () => {
       'UPDATE replica.meta SET bytes = set_byte(bytes, 5, 255 - get_byte(bytes, 5))',
     ],
   ])('%s does not start, and says what to do', async (_what, expected, sql) => {
-    // Each start moves the journal into a row of the log.
-    for (let rows = 0; rows < 3; rows += 1) {
-      await stop()
-      await start()
-    }
-    await stop()
-    await tamper(sql)
+    expect(await tamper(sql)).toBe(1)
     const refused = await start().catch((error: unknown) => error)
     expect(String(refused)).toMatch(expected)
     expect(String(refused)).toContain('What products-0 has stored is damaged')
     expect(String(refused)).toContain('./agora wipe products-0')
     expect(String(refused)).toContain('./agora members products replace 0')
   })
+})
+
+describe('a running replica', () => {
+  beforeEach(start)
+  afterEach(stop)
 
   it('whose connection breaks during a write stops; after a restart it has all acknowledged writes', async () => {
+    const before = acknowledged.length
     const writing = (async () => {
-      for (let at = 0; ; at += 1) await putUp(`more-number-${at}`, 10_000)
+      for (let at = 0; ; at += 1) await putUp(`more-number-${at}`)
     })()
     const ended = writing.catch(() => 'ended')
-    await until(() => acknowledged.length > 20)
+    await until(() => acknowledged.length > before + 20)
     // Nobody knows whether the last write reached the log.
     await withDatabase(root, 'products-0', async (connection) => {
       await connection.query(`SELECT pg_terminate_backend(pid) FROM pg_stat_activity
@@ -149,12 +166,13 @@ describe('a replica', () => {
   })
 
   it('whose PostgreSQL is killed under load stops; after a restart it has all acknowledged writes', async () => {
+    const before = acknowledged.length
     const writing = Promise.allSettled(
       Array.from({ length: 8 }, async (_, writer) => {
-        for (let at = 0; ; at += 1) await putUp(`burst-${writer}-${at}`, 10_000)
+        for (let at = 0; ; at += 1) await putUp(`burst-${writer}-${at}`)
       }),
     )
-    await until(() => acknowledged.length > 60)
+    await until(() => acknowledged.length > before + 60)
     const pid = await withDatabase(root, 'products-0', async (connection) => {
       const file = `split_part(pg_read_file('postmaster.pid'), E'\\n', 1)`
       return Number((await connection.query(`SELECT ${file} AS pid`)).rows[0].pid)

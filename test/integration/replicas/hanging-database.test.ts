@@ -1,12 +1,13 @@
 /** A replica whose PostgreSQL hangs, as it does when its disk does. */
-import { afterEach, expect, it } from 'vitest'
-import { createCustomersClient } from '../../../db-customers/api.ts'
-import { createProductsClient } from '../../../db-products/api.ts'
+import type { Client } from '@grpc/grpc-js'
+import { afterEach, expect, it, onTestFinished } from 'vitest'
+import { customersDefinition } from '../../../db-customers/api.ts'
+import { productsDefinition } from '../../../db-products/api.ts'
 import { createClient } from '../../../platform/rpc/channel.ts'
-import { isServing } from '../../../platform/rpc/client.ts'
+import { callUnary, isServing } from '../../../platform/rpc/client.ts'
 import { withDatabase } from '../../e2e/databases.ts'
 import { until } from '../../until.ts'
-import { type GroupName, logger, secret, startThree, type ThreeReplicas } from './three-replicas.ts'
+import { type GroupName, secret, startThree, type ThreeReplicas } from './three-replicas.ts'
 
 let group: ThreeReplicas | undefined
 let stopped: readonly number[] = []
@@ -32,25 +33,20 @@ async function databaseProcesses({ dataDir, name }: ThreeReplicas, id: number): 
   })
 }
 
-async function serves({ members, name: group }: ThreeReplicas, id: number): Promise<boolean> {
+/** A client of this replica alone, which does not repeat a call. */
+function clientOf({ members, name: group }: ThreeReplicas, id: number): Client {
   const address = { host: '127.0.0.1', port: members[id]?.port ?? 0 }
   const client = createClient(address, { secret, group })
-  return await isServing(client, 10_000).finally(() => client.close())
+  onTestFinished(() => client.close())
+  return client
 }
 
-/** Why this replica alone does not answer a read. */
-async function refusal({ members, name }: ThreeReplicas, id: number): Promise<unknown> {
-  const only = { members: members.slice(id, id + 1), secret, logger }
-  const soon = { deadline: { atUnixMs: Date.now() + 3_000 } }
-  const [customers, products] = [createCustomersClient(only), createProductsClient(only)]
-  const read =
-    name === 'customers'
-      ? customers.listStalledPurchases({ context: {}, idleMs: 86_400_000, limit: 1 }, soon)
-      : products.getSellerRating({ context: {}, sellerId: 1 }, soon)
-  const error = await read.catch((reason: unknown) => reason)
-  customers.close()
-  products.close()
-  return error
+function read(client: Client, name: GroupName): Promise<unknown> {
+  const soon = { deadline: { atUnixMs: Date.now() + 60_000 } }
+  const stalled = { context: {}, idleMs: 86_400_000, limit: 1 }
+  return name === 'customers'
+    ? callUnary(client, customersDefinition().ListStalledPurchases, stalled, soon)
+    : callUnary(client, productsDefinition().GetSellerRating, { context: {}, sellerId: 1 }, soon)
 }
 
 /** The one that matters most to its group. */
@@ -67,19 +63,22 @@ it.each<GroupName>(['customers', 'products'])(
     const three = group
     await three.write(3)
     const id = await busiest(three)
+    const client = clientOf(three, id)
+    const serves = () => isServing(client, 60_000)
+    await until(serves)
     stopped = await databaseProcesses(three, id)
     signalAll('SIGSTOP')
-    await until(async () => !(await serves(three, id)), 'it does not serve')
+    await until(async () => !(await serves()), 'it does not serve')
     const { writable, reason } = await three.status(id)
     expect([writable, reason]).toEqual([false, expect.stringMatching(/^its database has not/)])
     await three.write(5)
     // It refuses a call at once, instead of letting the caller wait.
-    expect(await refusal(three, id)).toMatchObject({
+    await expect(read(client, name)).rejects.toMatchObject({
       code: 'UNAVAILABLE',
       message: expect.stringContaining('its database has not answered'),
     })
     signalAll('SIGCONT')
-    await until(() => serves(three, id), 'it serves again')
+    await until(serves, 'it serves again')
     expect(await three.status(id)).toMatchObject({ writable: true })
     expect([...three.fatal]).toEqual([])
   },

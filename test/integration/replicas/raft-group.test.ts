@@ -74,6 +74,7 @@ class TestGroup {
   readonly #running = new Map<MemberId, Running>()
   readonly #loss: number
   readonly fatal: unknown[] = []
+  #starts = 0
 
   constructor(members: readonly Member[], loss: number) {
     this.members = members
@@ -84,6 +85,8 @@ class TestGroup {
 
   async start({ id, host, port }: Member): Promise<void> {
     const random = seededRandom(id + 1)
+    this.#starts += 1
+    const unique = this.#starts
     const transport = new GrpcPeers({
       self: id,
       members: this.members,
@@ -117,10 +120,11 @@ class TestGroup {
         new RaftCore({
           self: id,
           members: this.members,
-          newDisk: asDisk(Math.floor(Math.random() * 2 ** 48)),
-          incarnation: asIncarnation(Math.floor(Math.random() * 2 ** 48)),
+          newDisk: asDisk(unique),
+          incarnation: asIncarnation(unique),
           random,
           durable,
+          options: { leaderlessTimeoutTicks: 80 },
         }),
     })
     this.#running.set(id, { driver, server })

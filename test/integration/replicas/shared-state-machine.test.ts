@@ -10,15 +10,15 @@ import { ManualClock } from '../../../replication/driver/manual-clock.fixture.ts
 import { SharingMembers } from '../../../replication/shared-database/members.ts'
 import { SharedStateMachine } from '../../../replication/shared-database/state-machine.ts'
 import { clockCommand } from '../../../replication/state-machine/group-commands.ts'
-import { Places } from '../postgres/postgres-fixture.ts'
-import { application } from '../postgres/state-machine-fixture.ts'
+import { connectTo, Places, urlOf } from '../postgres/postgres-fixture.ts'
+import { application, command } from '../postgres/state-machine-fixture.ts'
 
 const places = new Places()
 const opened: SharedPostgres[] = []
 let server: Postgres
 
 beforeAll(async () => {
-  server = await places.start(await places.dataDir())
+  server = await places.scratch()
 })
 afterAll(async () => {
   for (const one of opened) one.close(new Error('the test is over'))
@@ -27,9 +27,8 @@ afterAll(async () => {
 
 /** `aheadMs`: how wrong the clock of its machine is. */
 async function open(database: string, id: number, clock: ManualClock, aheadMs = 0) {
-  const host = encodeURIComponent(server.socketDir ?? '')
   const postgres = await openSharedPostgres({
-    url: `postgresql://agora@socket/${database}?host=${host}`,
+    url: urlOf(server, database),
     runtimeName: `${database}-${id}`,
     signal: AbortSignal.timeout(60_000),
     prepare: async (client, isAlone) => {
@@ -47,6 +46,7 @@ async function open(database: string, id: number, clock: ManualClock, aheadMs = 
       const unixMs = clock.nowUnixMs() + aheadMs
       await stateMachine.apply([clockCommand(memberId(id), unixMs, { members: present })])
     },
+    add: () => stateMachine.apply([command({ type: 'add', owner: 'a', amount: 1 })]),
     groupTimeMs: () => stateMachine.applied.time.unixMs,
   }
 }
@@ -76,7 +76,16 @@ it('wait for each other, whatever isolation the server prefers', async () => {
   await admin.end()
   const clock = new ManualClock()
   const all = await Promise.all([0, 1, 2].map((id) => open('isolation', id, clock)))
+  const positions: number[] = []
   for (let round = 0; round < 20; round += 1) {
-    await Promise.all(all.map((one) => one.submitClock()))
+    const batches = await Promise.all(all.map((one) => one.add()))
+    positions.push(...batches.map(({ position }) => position))
   }
+  expect(positions.sort((a, b) => a - b)).toEqual(Array.from({ length: 60 }, (_, at) => at + 1))
+  const reader = await connectTo(server, 'isolation')
+  const { rows } = await reader.query(
+    `SELECT balance, current_setting('transaction_isolation') AS preferred FROM state.accounts`,
+  )
+  await reader.end()
+  expect(rows).toEqual([{ balance: 60, preferred: 'serializable' }])
 })

@@ -12,13 +12,14 @@ import {
   openSnapshot,
 } from '../../../replication/state-machine/state-hash.ts'
 import { connectTo, Places } from '../postgres/postgres-fixture.ts'
-import { fillState, TransferReplica, index, wanted } from './transfer-fixture.ts'
+import { TransferReplica, index, wanted } from './transfer-fixture.ts'
+import { fillState, productsState, smallState, type State } from './transfer-states.ts'
 import { until } from '../../until.ts'
 
 const places = new Places()
 const meta = Buffer.from('the new scalars')
 
-/** Two PostgreSQL servers. Each test gets new databases in them. */
+/** Two PostgreSQL servers. Each test gets empty databases in them. */
 let servers: readonly Postgres[]
 let addresses: Map<MemberId, HostPort>
 let source: TransferReplica
@@ -27,26 +28,24 @@ let opened: TransferReplica[]
 
 const serverOf = ({ id }: { readonly id: number }) => servers[id % servers.length] as Postgres
 
-async function open(id: number): Promise<TransferReplica> {
-  const replica = await TransferReplica.open(id, places, serverOf({ id }), addresses)
+async function open(id: number, { application } = smallState): Promise<TransferReplica> {
+  const [dataDir, server] = [await places.dataDir(), serverOf({ id })]
+  const replica = await TransferReplica.open(id, { application, dataDir, server, addresses })
   opened.push(replica)
   return replica
 }
 
 beforeAll(async () => {
-  const starts = [0, 1].map(async () =>
-    places.start(await places.dataDir(), { maxConnections: 60 }),
-  )
-  servers = await Promise.all(starts)
+  servers = await Promise.all([places.scratch(), places.scratch()])
 })
 afterAll(() => places.clean())
 
-beforeEach(async () => {
+async function prepare(state: State): Promise<void> {
   addresses = new Map()
   opened = []
-  ;[source, receiver] = await Promise.all([open(0), open(1)])
-  const sourceIsFull = fillState(source.admin, 500)
-  await fillState(receiver.admin, 20, 0.5)
+  ;[source, receiver] = await Promise.all([open(0, state), open(1, state)])
+  const sourceIsFull = fillState(source.admin, state, 400)
+  await fillState(receiver.admin, state, 60, 0.5)
   await receiver.moveTo(7, 'old')
   await sourceIsFull
   await source.moveTo(41, 'the context')
@@ -56,7 +55,7 @@ beforeEach(async () => {
     truncateFrom: undefined,
     meta: Buffer.from('old scalars'),
   })
-})
+}
 
 afterEach(async () => {
   await Promise.all(opened.map((replica) => replica.close()))
@@ -92,26 +91,29 @@ const chunksIn = async (dataDir: string, folder: 'incoming' | 'outgoing') => {
   return names.map((name) => join(directory, name))
 }
 
-describe('the state of a replica', () => {
-  it('replaces the whole state of the receiver, whatever it contains', async () => {
-    const before = await schemaOf(receiver)
-    expect(await receiver.hash()).not.toEqual(await source.hash())
-    const position = await receiver.fetch(wanted(41, 0))
-    expect(position.index).toBe(41)
-    expect(Buffer.from(position.context ?? []).toString()).toBe('the context')
-    expect(receiver.transfer.progress().stateTransfer).toMatchObject({ kind: 'fetched', index: 41 })
-    await receiver.transfer.install(meta)
-    expect(await receiverNow()).toEqual({
-      at: 41,
-      context: 'the context',
-      meta: 'the new scalars',
-      entries: [],
-      hash: await source.hash(),
-    })
-    expect(await schemaOf(receiver)).toEqual(before)
-    expect(await readdir(join(receiver.dataDir, 'incoming'))).toEqual([])
-    expect(receiver.transfer.progress()).toEqual({})
+it('the state of the products replaces that of the receiver, whatever it contains', async () => {
+  await prepare(productsState)
+  const before = await schemaOf(receiver)
+  expect(await receiver.hash()).not.toEqual(await source.hash())
+  const position = await receiver.fetch(wanted(41, 0))
+  expect(position.index).toBe(41)
+  expect(Buffer.from(position.context ?? []).toString()).toBe('the context')
+  expect(receiver.transfer.progress().stateTransfer).toMatchObject({ kind: 'fetched', index: 41 })
+  await receiver.transfer.install(meta)
+  expect(await receiverNow()).toEqual({
+    at: 41,
+    context: 'the context',
+    meta: 'the new scalars',
+    entries: [],
+    hash: await source.hash(),
   })
+  expect(await schemaOf(receiver)).toEqual(before)
+  expect(await readdir(join(receiver.dataDir, 'incoming'))).toEqual([])
+  expect(receiver.transfer.progress()).toEqual({})
+})
+
+describe('the state of a replica', () => {
+  beforeEach(() => prepare(smallState))
 
   it('can be continued: entries are written and applied as usual', async () => {
     await receiver.fetch(wanted(41, 0))
@@ -127,7 +129,7 @@ describe('the state of a replica', () => {
 
   it('is a snapshot: writes during the export do not appear in it', async () => {
     const before = await source.hash()
-    await source.reopenAndServe({ bytesPerSecond: 200_000 })
+    await source.reopenAndServe({ bytesPerSecond: 120_000 })
     const fetched = receiver.fetch(wanted(41, 0))
     await until(async () => (await chunksIn(source.dataDir, 'outgoing').catch(() => [])).length > 2)
     await source.admin.query('UPDATE state.items SET price = 1')
@@ -161,6 +163,8 @@ describe('the state of a replica', () => {
 })
 
 describe('an interrupted transfer', () => {
+  beforeEach(() => prepare(smallState))
+
   it('is continued by the next process, from the same source', async () => {
     const abort = new AbortController()
     source.beforeChunk = async (asked) => {
@@ -202,7 +206,7 @@ describe('an interrupted transfer', () => {
 
   it('continues with another source when one dies', async () => {
     const other = await open(2)
-    await fillState(other.admin, 300, 0.25)
+    await fillState(other.admin, smallState, 100, 0.25)
     await other.moveTo(43)
     await other.serve()
     source.beforeChunk = async (asked) => {
@@ -216,7 +220,7 @@ describe('an interrupted transfer', () => {
 
   it('continues with another source when one is paused, at its beginning or later', async () => {
     const other = await open(2)
-    await fillState(other.admin, 300, 0.25)
+    await fillState(other.admin, smallState, 100, 0.25)
     await other.moveTo(43)
     await other.serve()
     // Like a paused process: the system accepts the connection, and nobody answers.
@@ -280,6 +284,8 @@ describe('an interrupted transfer', () => {
 })
 
 describe('an install', () => {
+  beforeEach(() => prepare(smallState))
+
   it('that fails before its commit changes nothing', async () => {
     await receiver.fetch(wanted(41, 0))
     const before = await receiverNow()

@@ -5,10 +5,18 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Member } from '../../../common/host-port.ts'
 import { memberId } from '../../../common/member.ts'
-import { type CreateAccountRequest, createCustomersClient } from '../../../db-customers/api.ts'
+import {
+  type CreateAccountRequest,
+  createCustomersClient,
+  type CustomersClient,
+} from '../../../db-customers/api.ts'
 import { customersReplicaConfig } from '../../../db-customers/config.ts'
 import { customersReplica } from '../../../db-customers/replica.ts'
-import { type CreateItemRequest, createProductsClient } from '../../../db-products/api.ts'
+import {
+  type CreateItemRequest,
+  createProductsClient,
+  type ProductsClient,
+} from '../../../db-products/api.ts'
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
@@ -26,13 +34,16 @@ const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
 type Once = { requestId: string; fingerprint: string; keepForADay: boolean }
 export type GroupName = 'products' | 'customers'
 
-/** They compare their rows every half second. */
 export class ThreeReplicas {
   readonly name: GroupName
   readonly dataDir: string
   readonly fatal = new Map<number, unknown>()
   readonly #replicas = new Map<number, Replica>()
   readonly #settings: Readonly<Record<string, string>>
+  // Clients are kept, because a new connection costs more than a call.
+  readonly #askers = new Map<number, ProductsClient | CustomersClient>()
+  #products: ProductsClient | undefined
+  #customers: CustomersClient | undefined
 
   constructor(name: GroupName, dataDir: string, settings = {}) {
     this.name = name
@@ -53,7 +64,6 @@ export class ThreeReplicas {
     const environment = {
       CLUSTER_SECRET: secret,
       DATA_DIR: this.dataDir,
-      GROUP_CHECK_INTERVAL_MS: '500',
       ...this.#settings,
       ...(this.name === 'products' ? { PRODUCT_DBS: list } : { CUSTOMER_DBS: list }),
     }
@@ -63,7 +73,7 @@ export class ThreeReplicas {
       this.fatal.set(id, error)
       void this.stop(id)
     }
-    const options = { logger, onFatal, clockIntervalMs: 100 }
+    const options = { logger, onFatal, clockIntervalMs: 200 }
     const replica =
       this.name === 'products'
         ? await startReplica(
@@ -93,12 +103,9 @@ export class ThreeReplicas {
   async status(id: number): Promise<ReplicaStatus> {
     const members = [this.members[id] as Member]
     const create = this.name === 'products' ? createProductsClient : createCustomersClient
-    const client = create({ members, secret, logger })
-    try {
-      return JSON.parse((await client.getStatus({}, soon())).json) as ReplicaStatus
-    } finally {
-      client.close()
-    }
+    const client = this.#askers.get(id) ?? create({ members, secret, logger })
+    this.#askers.set(id, client)
+    return JSON.parse((await client.getStatus({}, soon())).json) as ReplicaStatus
   }
 
   async write(count: number): Promise<void> {
@@ -110,7 +117,7 @@ export class ThreeReplicas {
   }
 
   async #putUp(context: Once): Promise<void> {
-    const client = createProductsClient({ members: this.members, secret, logger })
+    this.#products ??= createProductsClient({ members: this.members, secret, logger })
     const item: CreateItemRequest = {
       context,
       sellerId: 7,
@@ -121,11 +128,11 @@ export class ThreeReplicas {
       price: { amount: 500, currency: 'USD' },
       quantity: 3,
     }
-    await client.createItem(item, soon()).finally(() => client.close())
+    await this.#products.createItem(item, soon())
   }
 
   async #register(context: Once): Promise<void> {
-    const client = createCustomersClient({ members: this.members, secret, logger })
+    this.#customers ??= createCustomersClient({ members: this.members, secret, logger })
     const username = context.requestId.slice(0, 30)
     const account: CreateAccountRequest = {
       context,
@@ -138,10 +145,12 @@ export class ThreeReplicas {
       limit: 0,
       windowSeconds: 0,
     }
-    await client.createAccount(account, soon()).finally(() => client.close())
+    await this.#customers.createAccount(account, soon())
   }
 
   async remove(): Promise<void> {
+    for (const client of [this.#products, this.#customers, ...this.#askers.values()])
+      client?.close()
     await Promise.all(ids.map((id) => this.stop(id)))
     for (const id of ids) await removePostgresData(join(this.dataDir, `${this.name}-${id}`))
     await rm(this.dataDir, { recursive: true, force: true })

@@ -1,22 +1,21 @@
-/** Replicas of the products group that can send and receive their state, without a group. */
+/** Replicas that can send and receive their state, without a group. */
 import { pino } from 'pino'
 import type { Client } from 'pg'
 import type { HostPort } from '../../../common/host-port.ts'
 import { type MemberId, memberId } from '../../../common/member.ts'
-import { productsApplication } from '../../../db-products/application.ts'
-import type { ProductsCommand } from '../../../db-products/commands/command.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { type RpcServer, type RpcService, startGrpcServer } from '../../../platform/rpc/server.ts'
 import type { FetchSnapshot } from '../../../replication/protocol.ts'
 import { openDatabase, type ReplicaDatabase } from '../../../replication/replica/database.ts'
 import type { LogIndex, Position } from '../../../replication/replicated-log.ts'
+import type { Application } from '../../../replication/state-machine/application.ts'
 import { movePositionSql } from '../../../replication/state-machine/state-tables.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import {
   PostgresStateTransfer,
   type TransferLimits,
 } from '../../../replication/transfer/state-transfer.ts'
-import { freshDatabase, type Places } from '../postgres/postgres-fixture.ts'
+import { emptiedDatabase, urlOf } from '../postgres/postgres-fixture.ts'
 
 const secret = 'a secret of the cluster'
 const group = 'products'
@@ -32,11 +31,19 @@ export const wanted = (atLeast: number, ...from: number[]): FetchSnapshot => ({
   from: from.map(memberId),
 })
 
+type Surroundings = {
+  readonly application: Application<never>
+  readonly dataDir: string
+  readonly server: Postgres
+  /** Of all members that serve. serve() adds this one's. */
+  readonly addresses: Map<MemberId, HostPort>
+}
+
 /** A replica's database, its state transfers, and the server that sends its state. */
 export class TransferReplica {
   readonly id: MemberId
   readonly dataDir: string
-  readonly database: ReplicaDatabase<ProductsCommand>
+  readonly database: ReplicaDatabase<never>
   readonly admin: Client
   readonly #addresses: Map<MemberId, HostPort>
   transfer: PostgresStateTransfer
@@ -49,7 +56,7 @@ export class TransferReplica {
   private constructor(
     id: MemberId,
     dataDir: string,
-    database: ReplicaDatabase<ProductsCommand>,
+    database: ReplicaDatabase<never>,
     admin: Client,
     addresses: Map<MemberId, HostPort>,
     transfer: PostgresStateTransfer,
@@ -62,16 +69,12 @@ export class TransferReplica {
     this.transfer = transfer
   }
 
-  /** `addresses`: of all members that serve. serve() adds this one's. */
   static async open(
     id: number,
-    places: Places,
-    server: Postgres,
-    addresses: Map<MemberId, HostPort>,
+    { application, dataDir, server, addresses }: Surroundings,
   ): Promise<TransferReplica> {
-    const dataDir = await places.dataDir()
-    const application = productsApplication('USD')
-    const config = { databaseUrl: await newDatabase(server) }
+    await (await emptiedDatabase(server, `replica_${id}`)).end()
+    const config = { databaseUrl: urlOf(server, `replica_${id}`) }
     const database = await openDatabase({ name: `r-${id}`, dataDir, config, application, logger })
     const admin = await database.postgres.connect('admin')
     await database.storage.load()
@@ -152,17 +155,10 @@ export class TransferReplica {
   }
 }
 
-async function newDatabase(server: Postgres): Promise<string> {
-  const client = await freshDatabase(server)
-  const { database } = client
-  await client.end()
-  return `postgresql://agora@/${database}?host=${encodeURIComponent(server.socketDir ?? '')}`
-}
-
 async function openTransfer(
   self: MemberId,
   dataDir: string,
-  database: ReplicaDatabase<ProductsCommand>,
+  database: ReplicaDatabase<never>,
   addresses: Map<MemberId, HostPort>,
   changed: Partial<TransferLimits>,
 ): Promise<PostgresStateTransfer> {
@@ -181,60 +177,4 @@ async function openTransfer(
     logger,
     limits: { bytesPerSecond, ...changed },
   })
-}
-
-/** Texts that break careless parsing of separators, escapes or bytes. */
-const awkward = [
-  '',
-  ' ',
-  '\t',
-  '\n',
-  '\r\n',
-  '\\',
-  '\\N',
-  '\\.',
-  '\\t',
-  'a\tb\\c\nd',
-  '"',
-  "'",
-  '{}',
-  'null',
-  'NULL',
-  'ä ß ﬁ İ',
-  '😀 \u200d \u{10ffff}',
-  '\u0001\u007f\ufeff',
-  '%_',
-]
-
-/** Fills every table of schema `state`, with the texts above wherever a column takes them. */
-export async function fillState(client: Client, items: number, seed = 0): Promise<void> {
-  const texts = JSON.stringify(awkward)
-  await client.query('SELECT setseed($1)', [seed])
-  await client.query(`CREATE TEMP TABLE texts AS
-    SELECT ordinality AS n, value FROM jsonb_array_elements_text('${texts.replaceAll("'", "''")}')
-    WITH ORDINALITY`)
-  await client.query(`
-    INSERT INTO state.items (serial, category, current_category, seller_id, name, keywords,
-        condition, details, pictures, sku, price, quantity, held, up, down, version, created_at_ms,
-        is_removed)
-      SELECT s, s % 100, s % 99, s % 7, repeat(t.value, 20) || s,
-             jsonb_build_array(t.value, s::text), t.value, jsonb_build_object('description', t.value),
-             '[]', t.value, s * 1e9, s, 0, s % 3, 0, 1, 9007199254740991 - s, false
-      FROM generate_series(1, ${items}) s JOIN texts t ON t.n = 1 + s % ${awkward.length};
-    INSERT INTO state.counters SELECT value, n FROM texts;
-    INSERT INTO state.sellers SELECT n, n, 0, n, n, 0 FROM texts;
-    INSERT INTO state.pictures SELECT value, 'image/png', '\\x000aff'::bytea FROM texts;
-    INSERT INTO state.reservations
-      SELECT 'p' || value, value, nullif(n % 3, 0), jsonb_build_object(value, null, 'n', 1.50), n
-      FROM texts;
-    INSERT INTO state.sales SELECT n, value, n, 1, 2, 3, value, 4, 5, 6, 0, 0 FROM texts;
-    INSERT INTO state.refunds SELECT value FROM texts;
-    INSERT INTO state.bought SELECT n, n, CASE WHEN n % 2 = 0 THEN value END FROM texts;
-    INSERT INTO state.results
-      SELECT value || random(), value, jsonb_build_object('value', value, 'deep', '[[]]'::jsonb), n, n
-      FROM texts;
-    INSERT INTO state.clock SELECT n, n, 0 FROM texts;
-    INSERT INTO state.group_time VALUES (true, 1, 2, 3, 4, 0)
-      ON CONFLICT (one) DO UPDATE SET unix_ms = ${seed + 5};
-    DROP TABLE texts`)
 }

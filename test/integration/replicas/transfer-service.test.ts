@@ -70,6 +70,7 @@ it('gives its state, and its status shows it', async () => {
   expect(manifest.tables.map(({ name }) => name)).toContain('items')
   expect(manifest.position.index).toBeGreaterThan(0)
   const [first] = chunksOf(manifest)
+  expect(first?.sizeBytes).toBeGreaterThan(0)
   expect(await source.fetchChunk(manifest.exportId, 0, never)).toHaveLength(first?.sizeBytes ?? 0)
   expect(await source.fetchChunk('0000000000000000', 0, never)).toBeUndefined()
 

@@ -439,7 +439,7 @@ describe('purchases', () => {
     for (const itemId of itemIds) await addToCart(tokenHash, itemId)
     const name = '👟'.repeat(200)
     const lines = itemIds.map((itemId) => ({ itemId, sellerId: 5, price: usd(100), name }))
-    const ids = Array.from({ length: 60 }, () => randomUUID())
+    const ids = Array.from({ length: 7 }, () => randomUUID())
     for (const id of ids) {
       await openPurchase(tokenHash, id)
       await advance(id, 'RESERVED', { lines })
@@ -516,10 +516,13 @@ describe('a replica', () => {
   })
 
   test('refuses callers with another secret', async () => {
-    const members = [{ host: '127.0.0.1', port }]
-    const stranger = createCustomersClient({ members, secret: 'another secret, wrong', logger })
-    const call = stranger.getStatus({}, { deadline: { atUnixMs: Date.now() + 2_000 } })
-    expect(await codeOf(call)).toBe('UNAVAILABLE')
+    const options = { group: 'customers', secret: 'another secret, wrong' }
+    const stranger = new RpcClient({ host: '127.0.0.1', port }, options)
+    const call = stranger.call(customersDefinition().GetStatus, {}, soon().deadline)
+    expect(await errorOf(call)).toMatchObject({
+      code: 'UNAVAILABLE',
+      message: expect.stringContaining('another CLUSTER_SECRET'),
+    })
     stranger.close()
   })
 

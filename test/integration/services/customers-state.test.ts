@@ -3,23 +3,21 @@
  * moves, and that the result does not depend on how the commands are divided into batches.
  */
 import { createHash } from 'node:crypto'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import type { Client } from 'pg'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { type Random, seededRandom } from '../../../common/random.ts'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { sessionExpiresAtMs } from '../../../db-customers/apply/sessions.ts'
 import { EXPIRED_KEPT_MS, SWEEP_ROWS_MAX } from '../../../db-customers/apply/sweep.ts'
 import type { AdvancePurchase, CustomersCommand } from '../../../db-customers/commands/command.ts'
-import { type Postgres, startPostgres } from '../../../platform/postgres/postgres.ts'
+import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { LogIndex, Ordered } from '../../../replication/replicated-log.ts'
 import type { AppliedResult, Command } from '../../../replication/state-machine/application.ts'
 import { type ClockBody, clockCommand } from '../../../replication/state-machine/group-commands.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
+import { emptiedDatabase, Places } from '../postgres/postgres-fixture.ts'
 
 const startMs = 1_700_000_000_000
 const self = memberId(0)
@@ -28,24 +26,17 @@ const self = memberId(0)
 class Database {
   readonly client: Client
   private readonly machine: SqlStateMachine<CustomersCommand>
-  private readonly postgres: Postgres
   private index = 0
 
-  private constructor(
-    postgres: Postgres,
-    client: Client,
-    machine: SqlStateMachine<CustomersCommand>,
-  ) {
-    this.postgres = postgres
+  private constructor(client: Client, machine: SqlStateMachine<CustomersCommand>) {
     this.client = client
     this.machine = machine
   }
 
-  static async open(dataDir: string, runtimeName: string): Promise<Database> {
-    const postgres = await startPostgres({ dataDir, runtimeName })
-    const applying = await postgres.connect('apply', { synchronousCommit: 'off', pipeline: true })
-    const machine = await SqlStateMachine.open(applying, customersApplication())
-    return new Database(postgres, await postgres.connect('look'), machine)
+  static async open(name = 'one'): Promise<Database> {
+    const client = await emptiedDatabase(postgres, name)
+    onTestFinished(() => client.end())
+    return new Database(client, await SqlStateMachine.open(client, customersApplication()))
   }
 
   apply(...commands: readonly Command<CustomersCommand | ClockBody>[]): Promise<AppliedResult[]> {
@@ -60,29 +51,14 @@ class Database {
     const { rows } = await this.client.query(`SELECT count(*)::int AS count FROM state.${table}`)
     return rows[0].count
   }
-
-  stop(): Promise<void> {
-    return this.postgres.stop()
-  }
 }
 
-let directory: string
-const opened: Database[] = []
-
-async function open(name: string): Promise<Database> {
-  const database = await Database.open(join(directory, name), `customers-state-${name}`)
-  opened.push(database)
-  return database
-}
-
+const places = new Places()
+let postgres: Postgres
 beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'agora-customers-state-'))
+  postgres = await places.scratch()
 })
-
-afterAll(async () => {
-  await Promise.all(opened.map((database) => database.stop()))
-  await rm(directory, { recursive: true, force: true })
-})
+afterAll(() => places.clean())
 
 const hashOf = (token: string) => createHash('sha256').update(token).digest('hex')
 
@@ -92,7 +68,7 @@ function command(requestId: string, body: CustomersCommand): Command<CustomersCo
 }
 
 test('state and results do not depend on how the commands are divided into batches', async () => {
-  const [one, other] = [await open('one'), await open('other')]
+  const [one, other] = [await Database.open(), await Database.open('other')]
   const commands = randomShop(seededRandom(20_251), 600)
   const single: AppliedResult[] = []
   for (const next of commands) single.push(...(await one.apply(next)))
@@ -112,18 +88,16 @@ test('state and results do not depend on how the commands are divided into batch
 })
 
 test('expired sessions and their carts are deleted, a bounded number at a time; so are old attempts', async () => {
-  const database = await open('sweep')
+  const database = await Database.open()
   await database.apply(clockCommand(self, startMs))
   await database.apply(command('account', account('ann', 'buyer')), command('fail', failedLogin(1)))
   // A clock causes at most five runs.
   const sessionCount = 5 * SWEEP_ROWS_MAX + 10
-  for (let at = 0; at < sessionCount; at += 1) {
-    const tokenHash = hashOf(`${at}`)
-    await database.apply(
-      command(`login-${at}`, login(tokenHash, 1)),
-      command(`add-${at}`, addToCart(tokenHash, 1, 1)),
-    )
-  }
+  const logins = Array.from({ length: sessionCount }, (_, at) => [
+    command(`login-${at}`, login(hashOf(`${at}`), 1)),
+    command(`add-${at}`, addToCart(hashOf(`${at}`), 1, 1)),
+  ])
+  await database.apply(...logins.flat())
   const counts = async () => ({
     sessions: await database.count('sessions'),
     carts: await database.count('carts'),
@@ -146,7 +120,7 @@ test('expired sessions and their carts are deleted, a bounded number at a time; 
 })
 
 test('when group time is corrected, nothing expires', async () => {
-  const database = await open('correction')
+  const database = await Database.open()
   await database.apply(clockCommand(self, startMs))
   await database.apply(command('account', account('ann', 'buyer')), command('fail', failedLogin(1)))
   await database.apply(command('login', login(hashOf('a'), 1)))

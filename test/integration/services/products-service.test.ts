@@ -617,11 +617,20 @@ describe('the replica', () => {
 // Last, because it adds many items.
 test('a search that is too dear is answered with what it has found [Q9]', async () => {
   const name = [...'abcdefghijklmnopqrstuvwx'].join(' ')
-  const item = { name, category: 40, condition: 'NEW', price: usd(1), quantity: 1 } as const
-  const items = Array(500).fill(item)
-  for (let count = 0; count < 66_000; count += items.length) {
-    await client.createItems({ context: once(), sellerId: 90, items }, soon())
-  }
+  const first = await putUp({ name, category: 40, keywords: [] })
+  // Copying its row is several times quicker than putting up so many.
+  await withDatabase(dataDir, 'products-0', (connection) =>
+    connection.query(`
+      CREATE TEMP TABLE copies AS SELECT items.*, number
+        FROM state.items, generate_series(1, 66000) AS number
+        WHERE serial = ${first.id.split('-')[1]};
+      UPDATE copies SET serial = serial + number;
+      ALTER TABLE copies DROP number;
+      INSERT INTO state.items TABLE copies;
+      UPDATE state.counters SET value = value + 66000 WHERE name = 'item_serial'`),
+  )
+  await stop()
+  await start()
   const { id } = await putUp({ name, category: 41 })
   const search = (text: string) => client.search({ keywords: [text], category: 41 }, soon())
   expect(await search(name)).toMatchObject({ items: [{ id }], partial: true })
