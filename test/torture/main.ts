@@ -9,9 +9,9 @@ import type { TortureCluster } from './cluster/cluster.ts'
 import { layouts } from './cluster/layout.ts'
 import { moveLogs } from './cluster/logs.ts'
 import { startMachines } from './cluster/machines.ts'
-import { runInside, stopSignals, whyNoHosts } from './cluster/namespaces.ts'
+import { missingForHosts, runInside, stopSignals } from './cluster/namespaces.ts'
 import { startOnOneMachine } from './cluster/one-machine.ts'
-import { whyNoPatroni } from './cluster/patroni.ts'
+import { missingForPatroni } from './cluster/patroni.ts'
 import { startOnPatroni } from './cluster/patroni-cluster.ts'
 import { ignoreUsersSettings, nodeOptionsWith, tortureSettings } from './cluster/settings.ts'
 import { commandOf, type Flags, parseFlags } from './command-line.ts'
@@ -46,15 +46,15 @@ export async function runTorture(words: readonly string[]): Promise<number> {
 
 function whyNot({ hosts, patroni, faults = [], plant, soak }: Flags): string | undefined {
   if (hosts !== undefined) {
-    const reason = whyNoHosts()
-    return reason && `--hosts does not work here: ${reason}. Without it, fewer things fail.`
+    const missing = missingForHosts()
+    return missing && `--hosts needs ${missing}. Without --hosts, fewer things fail.`
   }
   const impossible = faults.filter((name) => !kindsAnywhere.includes(name))
   if (impossible.length > 0) return `These faults need --hosts: ${impossible.join(', ')}.`
   if (plant === 'not-durable') return 'Only a power cut shows this bug, and that needs --hosts.'
   if (soak && process.platform !== 'linux') return '--soak needs Linux.'
-  const missing = patroni === undefined ? undefined : whyNoPatroni()
-  return missing && `--patroni needs other programs: ${missing}`
+  const missing = patroni === undefined ? undefined : missingForPatroni()
+  return missing && `--patroni needs ${missing}.`
 }
 
 async function torture(flags: Flags, command: string): Promise<number> {

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { seededRandom } from '../../common/random.ts'
-import { eventually, until } from '../until.ts'
+import { eventually } from '../until.ts'
 import { audit } from './checks/audit.ts'
 import { type Check, counted } from './checks/check.ts'
 import { checkHistories } from './checks/histories.ts'
@@ -13,6 +13,7 @@ import { longestPauses, outagesOf, tooLong } from './checks/pauses.ts'
 import { type Everybody, gatherEverybody } from './clients/everybody.ts'
 import { History, type RecordedCall } from './clients/history.ts'
 import type { AnyKey } from './clients/key.ts'
+import { untilAllHasHappened } from './clients/progress.ts'
 import { readRows, type TortureCluster } from './cluster/cluster.ts'
 import { kindsFor } from './faults/kinds.ts'
 import { causeFaults, type FaultRecord, textOf } from './faults/schedule.ts'
@@ -54,8 +55,6 @@ export type Run = {
 /** With neither, a finding or the user has ended the run. */
 type Ending = { readonly audited?: Pick<Run, 'checks' | 'figures'>; readonly failure?: string }
 
-/** Without purchases a run proves nothing, so trading goes on until there are so many. */
-const purchasesMin = 10
 const lookEveryMs = 10_000
 
 export class Torture {
@@ -136,14 +135,11 @@ export class Torture {
 
   async #tradeAndAudit(everybody: Everybody): Promise<Ending> {
     const { settleWithin, rate } = this.#options
-    const { market, items, carts, sessions } = everybody
+    const { items, carts, sessions } = everybody
     const endAtMs = this.#startMs + 60_000 * this.#options.minutes
     await (this.#soak?.watchUntil(endAtMs, rate) ?? this.#causeFaultsUntil(endAtMs))
     const calmSinceUnixMs = await this.#groupTimeMs()
-    const bought = () => market.attempts.filter(({ called }) => called.outcome.ok).length
-    if (bought() < purchasesMin)
-      console.log(`Trading goes on until ${purchasesMin} purchases are made.`)
-    await until(() => bought() >= purchasesMin, `${purchasesMin} purchases are made`)
+    await untilAllHasHappened(everybody)
     this.#history.callsPerSecondMax = Infinity
     await everybody.stop()
     this.#endMs = performance.now()

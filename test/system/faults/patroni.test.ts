@@ -1,12 +1,12 @@
 /** A short `./agora torture --patroni`. */
 import { expect, it } from 'vitest'
-import { whyNoPatroni } from '../../torture/cluster/patroni.ts'
+import { missingForPatroni } from '../../torture/cluster/patroni.ts'
 import { torture } from '../../torture/for-tests.ts'
 import { needs } from '../../needs.ts'
 
 it(
   'a marketplace on a highly available PostgreSQL loses and doubles nothing when the primary dies',
-  needs(whyNoPatroni()),
+  needs(missingForPatroni()),
   async () => {
     const { figures, faults } = await torture(['--patroni', '1', '--seed', '1'])
     expect(figures.purchases).toBeGreaterThanOrEqual(10)

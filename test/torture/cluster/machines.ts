@@ -40,7 +40,7 @@ export async function startMachines(
     const home = join(folder, `machine-${index}`)
     return new Machine({ namespaces, index, home, hosts, secret })
   })
-  for (const machine of all) await machine.replaceDisk()
+  await Promise.all(all.map((machine) => machine.replaceDisk()))
   const settings = { ...clusterSettings(parseHosts(hosts)), CLUSTER_SECRET: secret }
   const config = loadConfig(clusterConfig, { ...processEnvironment(), ...settings })
   const plans = planCluster(config)
@@ -53,10 +53,6 @@ export async function startMachines(
     // The audit finds all databases in one folder.
     if (isDatabaseGroup(group)) symlinkSync(join(machineOf(host).dataDir, name), join(folder, name))
   }
-  const failed = (await Promise.all(all.map((one) => one.boot()))).filter(({ code }) => code !== 0)
-  if (failed.length > 0) {
-    throw new Error(`The machines did not come up:\n${failed.map(({ said }) => said).join('\n')}`)
-  }
   const at = ({ host, port }: { host: string; port: number }) => `${host}:${port}`
   const report = {
     ...serverUrls(config),
@@ -68,7 +64,7 @@ export async function startMachines(
     processes: [],
     dataDir: folder,
   }
-  const neighbour = await planned.start(report)
+  const [neighbour] = await Promise.all([planned.start(report), bootAll(all)])
   return {
     report,
     processes: () => plans,
@@ -88,5 +84,12 @@ export async function startMachines(
     neighbour,
     remove: neighbour.remove,
     machines: { all, network: new Network(namespaces) },
+  }
+}
+
+async function bootAll(all: readonly Machine[]): Promise<void> {
+  const failed = (await Promise.all(all.map((one) => one.boot()))).filter(({ code }) => code !== 0)
+  if (failed.length > 0) {
+    throw new Error(`The machines did not come up:\n${failed.map(({ said }) => said).join('\n')}`)
   }
 }

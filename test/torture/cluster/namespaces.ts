@@ -22,14 +22,15 @@ const programs = {
   fallocate: 'util-linux',
 }
 
-/** Undefined if machines can be made of namespaces here. */
-export function whyNoHosts(): string | undefined {
-  if (process.platform !== 'linux') return 'network namespaces need Linux'
-  if (process.getuid?.() !== 0) return 'creating network namespaces needs root'
-  if (!existsSync('/dev/loop-control')) return 'their disks need loop devices'
+/** As it follows the word "needs". Undefined if machines can be made of namespaces here. */
+export function missingForHosts(): string | undefined {
+  if (process.platform !== 'linux') return 'Linux'
+  if (process.getuid?.() !== 0) return 'root'
+  if (!existsSync('/dev/loop-control')) return 'loop devices'
   const missing = Object.entries(programs).filter(([name]) => spawnSync(name, ['-V']).error)
   if (missing.length === 0) return undefined
-  return `programs are missing: apt-get install ${missing.map(([, from]) => from).join(' ')}`
+  const [names, packages] = [missing.map(([name]) => name), missing.map(([, from]) => from)]
+  return `${names.join(', ')} (apt-get install ${packages.join(' ')})`
 }
 
 /**

@@ -23,14 +23,14 @@ const serverCount = 3
 const healthyTimeoutMs = 600_000
 const programs = ['/usr/bin/patroni', '/usr/bin/etcd']
 
-/** Undefined if all programs are installed. */
-export function whyNoPatroni(): string | undefined {
+/** As it follows the word "needs". Undefined if all programs are installed. */
+export function missingForPatroni(): string | undefined {
   const missing = [...programs, binDir() ?? 'postgres'].filter(
     (path) => spawnSync('test', ['-e', path]).status !== 0,
   )
   return missing.length === 0
     ? undefined
-    : `apt-get install patroni python3-etcd etcd-server postgresql`
+    : 'Patroni, etcd and PostgreSQL (apt-get install patroni python3-etcd etcd-server postgresql)'
 }
 
 /** Of the newest PostgreSQL. */
