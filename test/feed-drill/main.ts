@@ -1,5 +1,5 @@
 /**
- * npm run drill:feed -- [--minutes N] [--seed S]
+ * npm run drill:feed -- [--minutes N] [--seed S] [--rate N]
  *
  * Partners and buyers trade while replicas, portals, brokers and readers are killed. Then the
  * orders and the stock must be as acknowledged, and each reader's copy must equal the database. The
@@ -11,6 +11,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'
+import { positive } from '../../bench/command-line.ts'
 import { pick, seededRandom, shuffled } from '../../common/random.ts'
 import { sendSignal } from '../../launcher/processes/running.ts'
 import type { ProcessStatus } from '../../launcher/status/status.ts'
@@ -33,7 +34,7 @@ export type FeedDrillReport = {
   readonly wrong: readonly string[]
 }
 
-type Flags = { minutes: number; seed: number; replicas: string; report?: string }
+type Flags = { minutes: number; seed: number; replicas: string; rate?: number; report?: string }
 
 const flags = new Command('drill:feed')
   .description('People trade while replicas, portals, brokers and readers of the feed are killed.')
@@ -45,6 +46,7 @@ const flags = new Command('drill:feed')
   )
   .option('--seed <seed>', 'chooses the faults and the orders', Number, randomInt(1_000_000))
   .option('--replicas <n>', 'of each group', '5')
+  .option('--rate <n>', 'orders and purchases per second (default: as many as can be)', positive)
   .option('--report <file>', 'write the result to this file, as JSON')
   .parse()
   .opts<Flags>()
@@ -107,8 +109,10 @@ async function drill(): Promise<FeedDrillReport> {
   const sellerId = (await traders.seller.me()).id
   const readers = await startReaders(cluster, traders.seller.token ?? '')
   await traders.putUp()
-  const causing = causeFaults(cluster).finally(() => traders.stop())
-  const [faults] = await Promise.all([causing, traders.trade(flags.seed)])
+  const trading = traders.trade(flags.seed, flags.rate)
+  const causing = causeFaults(cluster)
+  const ending = causing.then(() => traders.untilEnough()).finally(() => traders.stop())
+  const [faults] = await Promise.all([causing, ending, trading])
 
   console.log('Waiting until everything has settled ...')
   await cluster.agoraMeanwhile(['status', '--wait', String(settleWithinMs / 1_000)])

@@ -2,6 +2,7 @@
  * Twenty partners and two buyers who want the same ten products, and a seller whose item they
  * order, too. Each repeats a call until it has an answer, and remembers what was acknowledged.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import { isDeepStrictEqual } from 'node:util'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
@@ -10,11 +11,13 @@ import { PortalClient, PortalError } from '../../partners/client.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
 import { allPages, buyCart, lamp, newBuyer, newSeller, usd } from '../e2e/people.ts'
+import { until } from '../until.ts'
 
 /** Some sell out soon, and some never. */
 const unitsPutUp = [5, 20, 50, 100, 300, 1_000, 3_000, 10_000, 100_000, 1_000_000]
 const partnerCount = 20
 const openOrdersMax = 6
+const acknowledgedMin = 200
 
 /** `lines`: units by product. */
 type Order = { readonly lines: Readonly<Record<string, number>>; readonly state: string }
@@ -63,8 +66,8 @@ export class Traders {
     this.#products.push({ id: `item:${item.id}`, itemId: item.id, putUp: item.quantity })
   }
 
-  /** Resolves after stop(). Rejects if an answer is wrong. */
-  async trade(seed: number): Promise<void> {
+  /** Resolves after stop(). Rejects if an answer is wrong. `rate`: steps of all, per second. */
+  async trade(seed: number, rate: number | undefined): Promise<void> {
     const steps = [
       ...this.#partners.map((partner) => (random: Random) => this.#order(partner, random)),
       ...this.#buyers.map((buyer) => (random: Random) => this.#buy(buyer, random)),
@@ -73,8 +76,20 @@ export class Traders {
     await Promise.all(
       steps.map(async (step, number) => {
         const random = seededRandom(seed + number)
-        while (!this.#isStopped) await step(random)
+        while (!this.#isStopped) {
+          if (rate !== undefined) await sleep((random.next() * 2_000 * steps.length) / rate)
+          await step(random)
+        }
       }),
+    )
+  }
+
+  /** With few changes, or if nothing has sold out, the audit would prove little. */
+  untilEnough(): Promise<void> {
+    const { counts } = this
+    return until(
+      () => counts.acknowledged >= acknowledgedMin && counts.refused > 0,
+      `${acknowledgedMin} changes of orders are acknowledged, and one is refused`,
     )
   }
 

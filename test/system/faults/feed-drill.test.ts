@@ -1,27 +1,52 @@
-/** A short `npm run drill:feed`. */
-import { spawnSync } from 'node:child_process'
+/** A short `npm run drill:feed`: one fault of each kind. */
+import { execFile } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { promisify } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import type { FeedDrillReport } from '../../feed-drill/main.ts'
+import { mosquitto } from '../../feed-drill/processes.ts'
+import { need, needs } from '../../needs.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'agora-drill-report-'))
 afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
-it('orders, stock and the copies of all readers are right after kills of every kind [N1, N2, N6, N7, N8, O11]', () => {
+/** With this seed, one admin portal is paused early, and the other is killed 20 s later. */
+const flags = ['--seed', '19', '--minutes', '0', '--replicas', '3', '--rate', '25']
+const readersAnywhere = ['gRPC stream', 'seller events', 'embedded broker', 'webhook']
+
+async function expectDrillToPass(readers: readonly string[]): Promise<FeedDrillReport> {
   const file = join(folder, 'report.json')
-  const flags = ['--seed', '1', '--minutes', '0', '--replicas', '3', '--report', file]
-  const program = assetPath('dist/test/feed-drill/main.js')
-  const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...flags], {
-    encoding: 'utf8',
-  })
-  if (stdout.startsWith('NOT TRIED')) console.warn(stdout.split('\n')[0])
-  expect(status, stdout + stderr).toBe(0)
+  const words = [assetPath('dist/test/feed-drill/main.js'), ...flags, '--report', file]
+  await promisify(execFile)(process.execPath, words).catch(({ stdout, stderr }) =>
+    expect.fail(stdout + stderr),
+  )
   const report = JSON.parse(readFileSync(file, 'utf8')) as FeedDrillReport
-  // The test shows something only if partners ordered, ran out of stock, and were heard of.
+  expect(report.wrong).toEqual([])
+  // The drill shows something only if partners ordered, ran out of stock, and were heard of.
   expect(report.acknowledged).toBeGreaterThan(100)
   expect(report.refused).toBeGreaterThan(0)
-  for (const { messages } of Object.values(report.readers)) expect(messages).toBeGreaterThan(10)
-})
+  for (const reader of readers) {
+    expect(report.readers[reader]?.messages, reader).toBeGreaterThan(10)
+    expect(report.faults[`reader of ${reader}`], reader).toBe(1)
+  }
+  return report
+}
+
+it(
+  'orders, stock and the copies of all readers are right after kills of every kind [N1, N2, N6, N7, N8, O11]',
+  needs(need('mosquitto', mosquitto !== undefined)),
+  async () => {
+    const { faults } = await expectDrillToPass([...readersAnywhere, 'own broker'])
+    expect(faults['own broker']).toBe(1)
+  },
+)
+
+// The test above has these readers, too.
+if (mosquitto === undefined) {
+  it('orders, stock and the copies of the readers that need no Mosquitto are right after kills', async () => {
+    await expectDrillToPass(readersAnywhere)
+  })
+}
