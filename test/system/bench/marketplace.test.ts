@@ -1,0 +1,31 @@
+/** `./agora bench` of a marketplace, of search and of datagrams: it reports, and leaves nothing. */
+import { describe, expect, it } from 'vitest'
+import { linux, needs } from '../../needs.ts'
+import { firstPort } from '../../ports.ts'
+import { bench } from './command.ts'
+
+describe('./agora bench', needs(linux), () => {
+  it('measures only its own marketplace, and stops it when interrupted', async () => {
+    const words = ['--clients', '1', '--seconds', '1', '--warm-up', '1', '--repeat', '100']
+    // Nothing answers there.
+    const run = bench(words, { SELLER_SERVERS: `127.0.0.1:${firstPort + 1_900}` })
+    const clusters = () => run.files().filter((name) => name.startsWith('agora-bench'))
+    await run.says(/run \d+: [1-9]\d* calls\/s/)
+    expect(clusters()).toHaveLength(1)
+    expect(run.processes().length).toBeGreaterThan(19)
+    run.signal('SIGINT')
+    expect(await run.ended, run.said.err).toBe(130)
+    expect(clusters()).toEqual([])
+    expect(run.processes()).toEqual([])
+  })
+
+  it.each([
+    ['search --items 3000 --repeat 5', /\| misspelt \| [\d.]+ \| finds nothing \| [\d.]+ \|/],
+    ['datagrams --seconds 1', /[1-9]\d* datagrams a second/],
+  ])('%s reports, and leaves no process behind', async (words, report) => {
+    const { said, ended, processes } = bench(words.split(' '))
+    expect(await ended, said.err).toBe(0)
+    expect(said.out).toMatch(report)
+    expect(processes()).toEqual([])
+  })
+})
