@@ -69,5 +69,6 @@ it('starts what the manifest names, and leaves it alone at the next boot', async
 
   writeFileSync(join(home(), 'hosts'), `${read('hosts')}LOG_LEVEL=debug\n`)
   expect(await bootstrap()).toBe('READY')
+  expect(pids()).toHaveLength(processes.length)
   expect(pids().filter((pid) => first.includes(pid))).toEqual([])
 })

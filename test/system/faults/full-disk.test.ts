@@ -14,6 +14,7 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { createProductsClient, type ProductsClient } from '../../../db-products/api.ts'
@@ -45,6 +46,8 @@ const soon = (ms = 60_000) => ({ deadline: { atUnixMs: Date.now() + ms } })
 class Writer {
   readonly acknowledged: { readonly id: string }[] = []
   readonly failures: unknown[] = []
+  /** After each call. */
+  restMs = 0
   readonly #client: ProductsClient
   readonly #ended: Promise<void>
   #stopped = false
@@ -72,6 +75,7 @@ class Writer {
       } catch (error) {
         this.failures.push(error)
       }
+      if (this.restMs > 0) await sleep(this.restMs)
     }
   }
 }
@@ -80,8 +84,7 @@ describe(
   'a group in which one disk fills up',
   needs(need('a small disk', disk !== undefined)),
   () => {
-    if (disk === undefined) return
-    const dataDir = disk.path
+    const dataDir = disk?.path ?? ''
     /** On another disk: the other replicas, and the logs. */
     let elsewhere = ''
     let supervisor: Supervisor | undefined
@@ -150,8 +153,8 @@ describe(
       writers = []
       await supervisor?.stop()
       for (const id of members.keys()) await removePostgresData(join(dataDir, `products-${id}`))
-      disk.free()
-      disk.clear()
+      disk?.free()
+      disk?.clear()
       rmSync(elsewhere, { recursive: true, force: true })
     })
 
@@ -162,8 +165,9 @@ describe(
       const itsOwn = new Writer(members.slice(victim, victim + 1), 'its-own')
       await until(() => writers.every(({ acknowledged }) => acknowledged.length > 20))
 
-      disk.fill(256)
+      disk?.fill(256)
       await until(() => said(directory).includes('cannot go on: The disk is full'))
+      for (const writer of [...writers, itsOwn]) writer.restMs = 100
       // The supervisor waits longer before each start: 0.2 s, 0.4 s, 0.8 s, … 5 s.
       const [restartsBefore, sinceMs] = [restarts(), performance.now()]
       await until(() => restarts() >= restartsBefore + 4, 'it is started again')
@@ -173,7 +177,7 @@ describe(
       )
       expect(await isReady(victim)).toBe(false)
 
-      disk.free()
+      disk?.free()
       await until(() => isReady(victim), 'the replica is back')
       const { pid } = supervisor?.processes()[victim] ?? {}
       await until(() => directory.findProcess(name)?.pid === pid, 'the record is right')

@@ -10,7 +10,7 @@ import type {
   SequencerMemberStatus,
   SequencerGroupStatus,
 } from '../../../replication/operator/sequencer-status.ts'
-import { eventually, until } from '../../until.ts'
+import { eventually, seldom, until } from '../../until.ts'
 import { type AgoraRun, startCluster, type TestCluster } from '../../e2e/cluster.ts'
 import { differences } from '../../e2e/databases.ts'
 import { lamp, newBuyer, newSeller } from '../../e2e/people.ts'
@@ -20,7 +20,7 @@ let cluster: TestCluster
 let workload: Workload | undefined
 
 beforeAll(async () => {
-  const flags = ['--customers', '3', '--products', '1', '--sellers', '1', '--buyers', '2']
+  const flags = ['--customers', '3', '--products', '1', '--sellers', '1', '--buyers', '1']
   cluster = await startCluster({ flags })
 })
 afterAll(async () => {
@@ -54,34 +54,34 @@ async function succeeds(...words: string[]): Promise<AgoraRun> {
 
 async function moreWork(): Promise<void> {
   const before = workload?.acknowledged ?? 0
-  await until(() => (workload?.acknowledged ?? 0) > before + 40, 'the clients go on')
+  await until(() => (workload?.acknowledged ?? 0) > before + 20, 'the clients go on')
 }
 
 it('members die, return and lose their disks, and no call fails', async () => {
-  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2 })
+  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 100 })
   await moreWork()
 
   await succeeds('kill', 'customers-2')
-  await until(() => areTheView([0, 1]), 'the others go on without it')
+  await until(() => areTheView([0, 1]), 'the others go on without it', seldom)
   const gone = await member(2)
   expect(gone).toMatchObject({ problem: expect.stringContaining('ECONNREFUSED') })
   const missing = async () => (await member(2)).notHeardBy.map(({ id }) => id)
-  await until(async () => String(await missing()) === '0,1', 'neither of them hears it')
+  await until(async () => String(await missing()) === '0,1', 'neither of them hears it', seldom)
   const shown = JSON.parse((await succeeds('members', 'customers', '--json')).stdout)
   expect(shown).toMatchObject({ group: 'customers', writable: true, views: [{ entered: [0, 1] }] })
   await moreWork()
   await succeeds('restart', 'customers-2')
-  await until(() => areTheView([0, 1, 2]), 'it is in the view again')
+  await until(() => areTheView([0, 1, 2]), 'it is in the view again', seldom)
   await moreWork()
 
   // A member that is held down loses its disk. It returns by itself once it is started.
   await succeeds('kill', 'customers-2')
-  await until(() => areTheView([0, 1]), 'the others go on without it')
+  await until(() => areTheView([0, 1]), 'the others go on without it', seldom)
   expect((await succeeds('wipe', 'customers-2')).stderr).toContain('It stays down')
   expect(cluster.process('customers-2').state).toBe('down')
   await moreWork()
   await succeeds('restart', 'customers-2')
-  await until(() => areTheView([0, 1, 2]), 'it is in the view again')
+  await until(() => areTheView([0, 1, 2]), 'it is in the view again', seldom)
   const reasons = (await member(2)).transitions.map(({ to, reason }) => `${to}: ${reason}`)
   expect(reasons).toContain('rebuild: the group exists, and this disk is empty')
   expect(reasons).toContainEqual(expect.stringMatching(/^gather: the disk is restored, as of/))
@@ -90,7 +90,7 @@ it('members die, return and lose their disks, and no call fails', async () => {
   // Now a running member, which has formed the present view.
   const wiped = await succeeds('wipe', 'customers-0')
   expect(wiped.stderr).toMatch(/customers-0 has returned to its group after [\d.]+ s/)
-  await until(() => areTheView([0, 1, 2]), 'all are in one view')
+  await until(() => areTheView([0, 1, 2]), 'all are in one view', seldom)
   await moreWork()
 
   await workload.stop()
@@ -104,12 +104,16 @@ it('a lost disk counts in no quorum until it is restored', async () => {
   const buyer = await newBuyer(cluster.report)
   const { item } = await seller.createItem(lamp)
   await succeeds('kill', 'customers-2')
-  await until(() => areTheView([0, 1]), 'the others go on without it')
+  await until(() => areTheView([0, 1]), 'the others go on without it', seldom)
   await succeeds('wipe', 'customers-2')
   await buyer.addToCart(item.id, 1)
   await succeeds('kill', 'customers-1')
   await succeeds('restart', 'customers-2')
-  await until(async () => (await member(2)).state === 'rebuild', 'it knows that its disk was lost')
+  await until(
+    async () => (await member(2)).state === 'rebuild',
+    'it knows that its disk was lost',
+    seldom,
+  )
 
   // Two of three run. But one has lost its disk, and may have forgotten acknowledged writes.
   await eventually(async () => {
@@ -124,7 +128,7 @@ it('a lost disk counts in no quorum until it is restored', async () => {
   expect(spare).toMatchObject({ status: 1, stderr: expect.stringContaining('is not wiped') })
 
   await succeeds('restart', 'customers-1')
-  await until(() => areTheView([0, 1, 2]), 'all are in one view')
+  await until(() => areTheView([0, 1, 2]), 'all are in one view', seldom)
   expect((await buyer.cart()).lines[0]?.quantity).toBe(1)
   expect((await buyer.addToCart(item.id, 1)).lines[0]?.quantity).toBe(2)
   expect(await differences(cluster, 'customers')).toEqual([])
@@ -139,7 +143,7 @@ it('a new group that is not complete says so everywhere, and forms once it is co
   const reason =
     /This is a new group. It starts once all members are running: nothing was heard from member 2\./
   const waits = async () => reason.test(await view().then((seen) => seen.reason, String))
-  await until(waits, 'two members wait for the third')
+  await until(waits, 'two members wait for the third', seldom)
   const shown = await cluster.agoraMeanwhile(['members', 'customers'])
   expect(shown.status).toBe(1)
   expect(shown.stdout).toContain('the group is new and forms once all 3 members run')

@@ -2,7 +2,12 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import type { RaftGroupStatus, RaftMemberStatus } from '../../../replication/operator/raft-status.ts'
+import { existingCluster } from '../../../launcher/cluster/cluster.ts'
+import { connectToProducts, withConnection } from '../../../launcher/members/group.ts'
+import type {
+  RaftGroupStatus,
+  RaftMemberStatus,
+} from '../../../replication/operator/raft-status.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../until.ts'
 import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
@@ -15,7 +20,7 @@ let cluster: TestCluster
 let workload: Workload | undefined
 
 beforeAll(async () => {
-  const flags = ['--customers', '3', '--products', '3', '--sellers', '2', '--buyers', '2']
+  const flags = ['--customers', '1', '--products', '3', '--sellers', '1', '--buyers', '1']
   cluster = await startCluster({ flags })
 })
 afterAll(async () => {
@@ -23,13 +28,17 @@ afterAll(async () => {
   await cluster?.remove()
 })
 
+/** The same that `./agora members products` shows, without starting a process. */
 async function view(): Promise<RaftGroupStatus> {
-  const { stdout } = await cluster.agoraMeanwhile(['members', 'products', '-o', 'json'])
-  return JSON.parse(stdout) as RaftGroupStatus
+  const connection = connectToProducts(existingCluster(cluster.directory.path))
+  return await withConnection(connection, ({ look }) => look())
 }
 
-async function rolesById(): Promise<Record<number, RaftMemberStatus['role']>> {
-  return Object.fromEntries((await view()).members.map(({ id, role }) => [id, role]))
+const idsIn = ({ members }: RaftGroupStatus): number[] => members.map(({ id }) => id).sort()
+
+async function shownIds(): Promise<number[]> {
+  const { stdout } = await cluster.agoraMeanwhile(['members', 'products', '-o', 'json'])
+  return idsIn(JSON.parse(stdout))
 }
 
 async function leader(): Promise<number> {
@@ -52,16 +61,16 @@ async function follower(): Promise<number> {
 
 async function moreWork(): Promise<void> {
   const before = workload?.acknowledged ?? 0
-  await until(() => (workload?.acknowledged ?? 0) > before + 40, 'the clients go on')
+  await until(() => (workload?.acknowledged ?? 0) > before + 20, 'the clients go on')
 }
 
 it('members are added, removed and replaced, and leadership moves; no call fails', async () => {
-  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2 })
+  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 100 })
   await moreWork()
 
   expect(await change('add', `3-${addedAddress}`)).toContain('member 3 is a voter')
   expect(cluster.process('products-3').state).toBe('running')
-  expect(Object.keys(await rolesById())).toEqual(['0', '1', '2', '3'])
+  expect(await shownIds()).toEqual([0, 1, 2, 3])
   await moreWork()
 
   const led = await leader()
@@ -86,7 +95,8 @@ it('members are added, removed and replaced, and leadership moves; no call fails
   expect(await change('replace', String(wiped))).toContain(`member ${wiped} is a voter`)
   await moreWork()
 
-  // The leader itself.
+  // The leader itself. Member 3 stays, so that the group differs from the one that was configured.
+  await change('transfer-leadership', '--to', String(wiped))
   const removed = await leader()
   await change('remove', String(removed), '--purge')
   expect(cluster.processes().map(({ name }) => name)).not.toContain(`products-${removed}`)
@@ -98,21 +108,21 @@ it('members are added, removed and replaced, and leadership moves; no call fails
   expect(await workload.audit()).toEqual([])
   expect(await differences(cluster, 'products')).toEqual([])
   // Its last request to join is remembered for two seconds.
-  const gone = async () => !Object.keys(await rolesById()).includes(String(removed))
+  const gone = async () => !idsIn(await view()).includes(removed)
   await until(gone, 'the removed member is forgotten')
 })
 
 it('a restart of the cluster keeps the changed members', async () => {
-  const before = await rolesById()
+  const before = idsIn(await view())
+  expect(before).toContain(3)
   await cluster.stop()
   await cluster.start()
-  expect(Object.keys(await rolesById())).toEqual(Object.keys(before))
+  expect(await shownIds()).toEqual(before)
   expect(await differences(cluster, 'products')).toEqual([])
 })
 
 it('impossible changes are refused, with a reason and an exit code', async () => {
-  const ids = Object.keys(await rolesById())
-  const one = ids[0] ?? ''
+  const one = String(idsIn(await view())[0])
   const unknown = await cluster.agoraMeanwhile(['members', 'products', 'remove', '77'])
   expect(unknown).toMatchObject({ status: 4, stderr: expect.stringContaining('no member 77') })
   const again = await cluster.agoraMeanwhile(['members', 'products', 'add', `${one}-[::1]:9`])
