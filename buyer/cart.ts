@@ -206,11 +206,11 @@ async function changeCart(
 ): Promise<RouteReply> {
   const { groups, sessions, config } = options
   const { cart, items } = await sessions.command(request, deadline, async (holder) => {
-    const { tokenHash } = holder
+    const { accountId, tokenHash } = holder
     // Each session has a cart of its own, so the same key in another session is another request.
     const accountScope = tokenHash.toString('base64url')
     const scope = { role: 'BUYER', accountScope, secret: config.clusterSecret }
-    const idempotency = idempotencyOf(request, scope)
+    const idempotency = idempotencyOf(request, { ...scope, formerScope: accountId })
     const changed = await writeOnce(idempotency, 'cart', (context) =>
       change({ context, tokenHash }),
     )

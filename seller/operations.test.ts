@@ -199,6 +199,31 @@ describe('editing an item', () => {
     expect(groups.requestsOf('changePrice')[0]).toMatchObject({ ifVersion, price, itemId: '3-1' })
   })
 
+  it.each([
+    ['"4"', 200],
+    ['*', 200],
+    ['"3"', 422],
+  ])('repeats what was stored without If-Match only for its version: %s', async (tag, status) => {
+    let stored: unknown
+    const groups = fakeGroups(goodSession(), {
+      async changeUnits({ context }) {
+        const replayed = stored !== undefined
+        stored ??= context?.fingerprint
+        if (stored !== context?.fingerprint) throw new AppError('IDEMPOTENCY_MISMATCH')
+        return { item: item({ version: 5 }), replayed }
+      },
+    })
+    const { http } = await sellerServer(groups)
+    const post = (headers: object) =>
+      http.post(
+        '/v1/items/3-1/units',
+        { change: 1 },
+        { headers: { 'idempotency-key': 'k', ...headers } },
+      )
+    expect((await post({})).status).toBe(200)
+    expect((await post({ 'if-match': tag })).status).toBe(status)
+  })
+
   it.each(['"x"', '"x3"', '"0"', '3, 4'])('refuses If-Match %s', async (ifMatch) => {
     const groups = fakeGroups(goodSession(), edits)
     const { http } = await sellerServer(groups)

@@ -1,6 +1,6 @@
 import type { Express } from 'express'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { idempotencyOf, limitKeysPerDay } from './idempotency.ts'
+import { formerFingerprintOf, idempotencyOf, limitKeysPerDay } from './idempotency.ts'
 import type { HttpServer } from './listen.ts'
 import { serveApp } from './testing.ts'
 
@@ -12,7 +12,7 @@ let scope = { role: 'buyer', accountScope: 7, secret: 'a secret for tests only' 
 beforeAll(async () => {
   server = await serveApp((app: Express) => {
     app.post('/*path', (request, response) => {
-      const { requestIdFor, ...rest } = idempotencyOf(request, scope)
+      const { requestIdFor, former: _, ...rest } = idempotencyOf(request, scope)
       response.json({ ids: [requestIdFor('reserve'), requestIdFor('confirm')], ...rest })
     })
   })
@@ -99,6 +99,26 @@ describe('the fingerprint', () => {
     )
     expect(await print({ card: { number: '1' } })).toBe(await print({ card: { number: '2' } }))
   })
+})
+
+// 0.1.0 has computed these values. Stored results are found by them.
+it('the request id and the fingerprint of 0.1.0 are still known', async () => {
+  const { secret } = scope
+  const old = await serveApp((app: Express) => {
+    app.post('/*path', (request, response) => {
+      const now = { role: 'BUYER', accountScope: 'a session', formerScope: 7, secret }
+      const { former } = idempotencyOf(request, now)
+      response.json([former?.requestIdFor('cart'), formerFingerprintOf(request, secret)])
+    })
+  })
+  const headers = { 'Idempotency-Key': 'k', 'If-Match': '"1"', 'Content-Type': 'application/json' }
+  const sent = { method: 'POST', headers, body: '{"b":[1],"a":2}' }
+  const answer = await (await fetch(`${old.url}/v1/cart/items/3%2D1?quantity=2`, sent)).json()
+  await old.close(0)
+  expect(answer).toEqual([
+    'VYA8-iHdbQEsYGNvUOwKF4IhrC45Rf00BDe3LDw0UHM',
+    '1nP4PEsNwQiEqRmq-StzGi2wLMvNGsLBgAbDM9IOcHA',
+  ])
 })
 
 it.each(['', 'with space', 'x'.repeat(129)])('a key like "%s" is refused', async (key) => {

@@ -21,14 +21,19 @@ export type Idempotency = {
    * requests without a key.
    */
   readonly keepForADay: boolean
-  /** The request ids as servers of the previous version derive them, if they differ. */
-  readonly former?: Idempotency
+  /**
+   * The request ids as servers of 0.1.0 derive them, if they differ. A request that one of them has
+   * carried out may be repeated after an upgrade.
+   */
+  readonly former?: Pick<Idempotency, 'requestIdFor'>
 }
 
 export type IdempotencyScope = {
   readonly role: string
   /** The id of the account. For a new account: its username key. For a cart: its session. */
   readonly accountScope: string | number
+  /** What it was in 0.1.0, if that was something else. */
+  readonly formerScope?: string | number
   /** CLUSTER_SECRET. */
   readonly secret: string
 }
@@ -51,21 +56,27 @@ export function idempotencyOf(request: Request, scope: IdempotencyScope): Idempo
     throw new AppError('INVALID_ARGUMENT', { fields: [{ path: IDEMPOTENCY_HEADER, message }] })
   }
   const clientKey = given !== undefined
-  const name = [
-    scope.role,
-    String(scope.accountScope),
-    request.method,
-    pathOf(request),
-    clientKey ? 'client' : 'server',
-    given ?? randomUUID(),
-  ]
+  const key = [clientKey ? 'client' : 'server', given ?? randomUUID()]
   const requestIdKey = deriveKey(scope.secret, 'request-id')
-  return {
+  const idsOf = (account: string | number, path: string) => (step: string) => {
+    const name = [scope.role, String(account), request.method, path, ...key, step]
     // As JSON, because joining the parts could give the same text for different lists.
-    requestIdFor: (step) => signText(requestIdKey, JSON.stringify([...name, step])),
-    fingerprint: clientKey ? fingerprintOf(request, scope.secret) : '',
-    keepForADay: clientKey && isWithinLimit(request),
+    return signText(requestIdKey, JSON.stringify(name))
   }
+  const { accountScope, formerScope = accountScope } = scope
+  const [path, typedPath] = [pathOf(request), request.baseUrl + request.path]
+  const hasFormer = clientKey && (formerScope !== accountScope || typedPath !== path)
+  return {
+    requestIdFor: idsOf(accountScope, path),
+    fingerprint: clientKey ? fingerprintOf(request, scope.secret, request.get('If-Match')) : '',
+    keepForADay: clientKey && isWithinLimit(request),
+    ...(hasFormer && { former: { requestIdFor: idsOf(formerScope, typedPath) } }),
+  }
+}
+
+/** The fingerprint of 0.1.0, which left If-Match out. */
+export function formerFingerprintOf(request: Request, secret: string): string {
+  return fingerprintOf(request, secret, undefined)
 }
 
 const LIMITER = 'limiter of idempotency keys'
@@ -91,9 +102,8 @@ function pathOf({ baseUrl, path }: Request): string {
   return parts.map((part) => encodeURIComponent(decodeURIComponent(part))).join('/')
 }
 
-function fingerprintOf(request: Request, secret: string): string {
-  // With another If-Match, a request asks for another change.
-  const ifMatch = request.get('If-Match')
+/** With another If-Match, a request asks for another change. */
+function fingerprintOf(request: Request, secret: string, ifMatch: string | undefined): string {
   // Routes treat a missing body as an empty one, too.
   const asked = [request.body ?? {}, request.query, ...(ifMatch === undefined ? [] : [ifMatch])]
   const seen = canonical(asked)

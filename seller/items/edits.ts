@@ -2,12 +2,15 @@
 import type { Request } from 'express'
 import { z } from 'zod'
 import type { RequestDeadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
 import { PICTURES_MAX } from '../../common/listings.ts'
 import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
+import type { ItemReply__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
+import { formerFingerprintOf } from '../../platform/http/idempotency.ts'
 import * as bodies from '../../shop/bodies.ts'
 import * as field from '../../shop/fields.ts'
-import { writeContext } from '../../shop/groups.ts'
+import { type WriteContext, writeContext } from '../../shop/groups.ts'
 import { etagHeader, ifMatchHeader, ifMatchVersions } from '../../shop/wire.ts'
 import { keyOf, type SellerOptions } from '../requests.ts'
 import { editMessage, itemReply, refuseField } from './messages.ts'
@@ -63,7 +66,9 @@ function addFieldsAndUnits(api: Api, options: SellerOptions): void {
       const { price, ...others } = body
       // This one also works while the group is of data version 9.
       if (price !== undefined && Object.keys(others).length === 0) {
-        return itemReply(await products.changePrice({ ...editor, itemId, price }, { deadline }))
+        const change = (context: WriteContext) =>
+          products.changePrice({ ...editor, context, itemId, price }, { deadline })
+        return itemReply(await alsoAfterUpgrade(change, { request, ...editor }, config))
       }
       const { itemLimits, picturesMaxBytes } = config
       const limits = { nameMax: itemLimits.itemNameMax, picturesMaxBytes }
@@ -83,9 +88,35 @@ function addFieldsAndUnits(api: Api, options: SellerOptions): void {
     },
     async ({ request, params, body, deadline }) => {
       const edit = await editOf({ request, params, deadline }, options)
-      return itemReply(await products.changeUnits({ ...edit, change: body.change }, { deadline }))
+      const change = (context: WriteContext) =>
+        products.changeUnits({ ...edit, context, change: body.change }, { deadline })
+      return itemReply(await alsoAfterUpgrade(change, { request, ...edit }, config))
     },
   )
+}
+
+/**
+ * For the two edits that 0.1.0 had. Its fingerprints lack If-Match, so the repeat of a request that
+ * it has carried out looks like another request. It is asked for again with such a fingerprint.
+ */
+async function alsoAfterUpgrade(
+  change: (context: WriteContext) => Promise<ItemReply__Output>,
+  { request, context }: { readonly request: Request; readonly context: WriteContext },
+  { clusterSecret }: SellerOptions['config'],
+): Promise<ItemReply__Output> {
+  try {
+    return await change(context)
+  } catch (error) {
+    const isMismatch = error instanceof AppError && error.code === 'IDEMPOTENCY_MISMATCH'
+    if (!isMismatch || request.get('If-Match') === undefined) throw error
+    const fingerprint = formerFingerprintOf(request, clusterSecret)
+    const first = await change({ ...context, fingerprint })
+    // A request without If-Match has that fingerprint, too, and may have changed another version.
+    const versions = ifMatchVersions(request)
+    const changed = (first.item?.version ?? 0) - 1
+    if (first.replayed && versions.length > 0 && !versions.includes(changed)) throw error
+    return first
+  }
 }
 
 const aboutPictures = `Takes JPEG, PNG or WebP of at most ${PICTURE_MAX_BYTES / 1024} KiB, or 8 KiB of \
