@@ -55,14 +55,15 @@ export async function takeOffers(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<CatalogueView>> {
-  const { partner, follower, step, startsOver, reached, problem, editsCopies = false } = command
+  const { partner, follower, step, reached, problem, editsCopies = false } = command
+  const { startsOver, copiesMax } = 'copiesMax' in command ? command : ofFirstShape(command)
   const before = (await tables.get(catalogues, { partner })) ?? newCatalogue(partner)
   if (before.step !== step) return refuse('STALE_CLAIM')
   const catalogue = { ...before, follower, step: step + 1, problem: problem ?? before.problem }
   if (startsOver) beginAnew(catalogue)
   if (editsCopies) catalogue.details = startsOver ? 'taken' : (before.details ?? 'due')
   else catalogue.details = null
-  const taking = { catalogue, copiesMax: command.copiesMax, editsCopies, tables, groupTimeMs }
+  const taking = { catalogue, copiesMax, editsCopies, tables, groupTimeMs }
   for (const change of command.changes) await takeChange(change, taking)
   if (reached !== undefined) {
     Object.assign(catalogue, { cursor: reached.cursor, problem: null, heard_at_ms: groupTimeMs })
@@ -74,6 +75,11 @@ export async function takeOffers(
   }
   tables.put(catalogues, catalogue)
   return succeed(catalogueView(catalogue))
+}
+
+/** A log may still have commands of the first shape of version 9 (upgrade.ts). */
+function ofFirstShape({ isNew }: { readonly isNew?: boolean }) {
+  return { startsOver: isNew, copiesMax: 1_000_000 }
 }
 
 /** Withdraws some offers of a partner. True: none is left to withdraw. */
