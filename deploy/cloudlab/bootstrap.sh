@@ -154,6 +154,9 @@ step_services() {
   done
 }
 
+# Fails if the version that runs is too old to be replaced one machine after the other.
+step_rolling() { ask rolling "$hosts"; }
+
 # Waits until the processes of this machine are ready. Most of them need other machines.
 step_ready() { ask ready "$hosts"; }
 

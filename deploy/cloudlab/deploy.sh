@@ -122,6 +122,7 @@ on_all label install
 
 # A new machine can run ./agora status only after the installation.
 if is_in_use; then
+  on "$client" "$bootstrap rolling"
   step "Restarting what has changed, one machine after the other"
   restart_in_turn
 fi

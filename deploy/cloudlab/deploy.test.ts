@@ -23,6 +23,7 @@ const programs = {
     exit $((code))`,
   'project/deploy/cloudlab/bootstrap.sh': `
     echo "$MACHINE $*" >>"$FOLDER/steps"
+    [ "$1" != rolling ] || [ ! -e "$FOLDER/too-old" ] || exit 1
     [ "$1" = node ] || exit 0
     [ ! -e "$AGORA_HOME/offline" ] || exit 1
     ln -sfn "$(readlink -f "$(dirname "$0")/../..")" "$AGORA_HOME/project"
@@ -84,6 +85,13 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux), () => {
   it('restarts no further machine while something does not work', () => {
     write('status-codes', '0\n0\n0\n16\n')
     expect(deploy()).toMatchObject({ status: 1, inTurn: ['b'] })
+  })
+
+  it('restarts nothing if what runs is too old, until it was stopped', () => {
+    write('too-old', '')
+    expect(deploy()).toMatchObject({ status: 1, steps: expect.not.stringContaining('services') })
+    write('status-codes', '15\n15\n15\n')
+    expect(deploy()).toMatchObject({ status: 0, steps: expect.stringContaining('services ready') })
   })
 
   it('restarts nothing if it cannot find out what works', () => {

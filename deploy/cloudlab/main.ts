@@ -5,6 +5,7 @@ import { type ClusterConfig, clusterConfig } from '../../launcher/cluster/config
 import { planCluster } from '../../launcher/cluster/plan.ts'
 import { isThisMachine, onThisMachine } from '../../launcher/processes/ports.ts'
 import { waitUntilReady } from '../../launcher/processes/readiness.ts'
+import { rollingObstacle } from '../../launcher/processes/rolling-obstacle.ts'
 import { loadConfig } from '../../platform/config.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
 import { write } from '../../platform/terminal/style.ts'
@@ -23,6 +24,8 @@ const commands: Readonly<Record<string, (text: string) => string | Promise<strin
   environment: (text) => formatSettings(checkedSettings(parseHosts(text))),
   /** From a hosts file: the groups that have processes on this machine. */
   groups: async (text) => await groupsHere(parseHosts(text)),
+  /** From a hosts file: fails if what runs cannot be upgraded machine by machine. */
+  rolling: async (text) => await rolling(parseHosts(text)),
   /** From a hosts file: waits until the processes of this machine are ready. */
   ready: async (text) => await ready(parseHosts(text)),
 }
@@ -53,10 +56,21 @@ async function groupsHere({ hosts }: HostsFile): Promise<string> {
   throw new UsageError('No address in the hosts file belongs to this machine.')
 }
 
+function configWithSecret(file: HostsFile): ClusterConfig {
+  const secret = new ClusterDirectory(process.env.DATA_DIR ?? '').readSecret()
+  return configOf(clusterSettings(file), secret ?? '')
+}
+
+async function rolling(file: HostsFile): Promise<string> {
+  const stopAndStart = 'deploy.sh HOSTS stop, and then deploy.sh HOSTS'
+  const obstacle = await rollingObstacle(configWithSecret(file), stopAndStart)
+  if (obstacle === undefined) return ''
+  throw new UsageError(obstacle)
+}
+
 /** A machine without processes waits for all others: whoever uses it needs the whole cluster. */
 async function ready(file: HostsFile): Promise<string> {
-  const secret = new ClusterDirectory(process.env.DATA_DIR ?? '').readSecret()
-  const plans = planCluster(configOf(clusterSettings(file), secret ?? ''))
+  const plans = planCluster(configWithSecret(file))
   const here = await onThisMachine(plans)
   const notReady = await waitUntilReady(here.length > 0 ? here : plans, {
     timeoutMs: readyTimeoutMs,

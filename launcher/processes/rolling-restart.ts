@@ -5,11 +5,12 @@
  */
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../shop/cli/output.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { type Cluster, isOnOneMachine } from '../cluster/cluster.ts'
 import { type Group, teamOf } from '../cluster/plan.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
 import { stopForRestart, supervisedProcesses } from './control.ts'
+import { rollingObstacle } from './rolling-obstacle.ts'
 import { isRunning, type RecordedProcess } from './running.ts'
 
 export type RollingOptions = {
@@ -34,6 +35,11 @@ export async function restartRolling(
   cluster: Cluster,
   { only, timeoutMs }: RollingOptions,
 ): Promise<ExitCode> {
+  const obstacle = await rollingObstacle(cluster.config, stopAndStart(cluster))
+  if (obstacle !== undefined) {
+    say(obstacle)
+    return exitCodes.error
+  }
   const supervised = supervisedProcesses(cluster.directory)
   if (typeof supervised === 'number') return supervised
   const targets = supervised.filter(
@@ -66,6 +72,12 @@ export async function restartRolling(
     }
   }
   return exitCodes.ok
+}
+
+function stopAndStart(cluster: Cluster): string {
+  const down = `./agora down${cluster.directory.flag}`
+  if (!isOnOneMachine(cluster)) return `${down} on all machines, and only then start them again`
+  return `${down}, and then start it as you did before`
 }
 
 /** Those that do not work come first. The leader comes last, so that it hands over only once. */

@@ -1,6 +1,7 @@
 /** What a replica reports about itself and its group, for people and dashboards. */
 import type { CheckStatus } from '../consistency-check/comparison.ts'
 import type { GroupStatus } from '../replicated-log.ts'
+import { stateVersion } from '../state-machine/versions.ts'
 import type { ServiceContext } from './plan.ts'
 
 /** `StatusRequest` and `StatusReply` of both proto files. */
@@ -11,6 +12,8 @@ export type ReplicaStatus = GroupStatus & {
   readonly groupTimeMs: number
   /** The clock of this machine. Older versions do not tell. */
   readonly clockUnixMs?: number
+  /** Of its program. Versions up to 9 do not tell. */
+  readonly stateVersion?: number
   /** The latest comparison of the replicas' rows. */
   readonly lastCheck?: CheckStatus
 }
@@ -25,6 +28,7 @@ export async function statusReply(
     ...context.log.status(),
     groupTimeMs: context.groupTimeMs(),
     clockUnixMs: Date.now(),
+    stateVersion,
     ...(lastCheck === undefined ? {} : { lastCheck }),
   }
   return {

@@ -14,6 +14,9 @@ import type { Application, Command } from './application.ts'
  */
 export const stateVersion = 10
 
+/** The oldest version whose replicas work in one group with those of this one. */
+export const oldestRolling = 9
+
 export type GroupVersions = {
   /** The version in which the group writes commands. */
   readonly group: number
