@@ -4,6 +4,7 @@
  */
 import { inspect } from 'node:util'
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { NewerData } from '../common/newer-data.ts'
 import { paymentTls } from '../payment-soap/config.ts'
 import { PartialSecretError } from '../platform/cluster-key.ts'
 import { secretFor } from '../platform/cluster-secret.ts'
@@ -331,6 +332,7 @@ function reportError(error: unknown): number {
   if (
     error instanceof UsageError ||
     error instanceof EncodingError ||
+    error instanceof NewerData ||
     error instanceof PartialSecretError
   ) {
     say(error.message)

@@ -1,8 +1,18 @@
-/** An append-only file of JSON lines. A record counts as written once it is on the disk. */
+/**
+ * An append-only file of JSON lines. A record counts as written once it is on the disk. A line
+ * `{"type":"version","version":2}` gives the version of all that follow. Before any, it is 1.
+ */
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { AppError } from '../common/errors.ts'
+import { refuseNewer } from '../common/newer-data.ts'
 import { makePrivateFolder } from '../platform/private-folder.ts'
+
+/** Of the file and of its records (records.ts). */
+export const ledgerVersion = 2
+
+type VersionLine = { readonly type: 'version'; readonly version: number }
+const versionLine: VersionLine = { type: 'version', version: ledgerVersion }
 
 /** Records that wait for the disk. Further ones are refused. */
 const PENDING_MAX = 10_000
@@ -16,13 +26,16 @@ type Waiting = {
 export class Ledger<LineRecord> {
   readonly #file: FileHandle
   readonly #failed: (error: Error) => void
+  /** What must come before the next record. */
+  #preface: string
   #pending: Waiting[] = []
   #writing: Promise<void> | undefined
   #lastAppend: Promise<void> = Promise.resolve()
   #failure: Error | undefined
 
-  private constructor(file: FileHandle, failed: (error: Error) => void) {
+  private constructor(file: FileHandle, version: number, failed: (error: Error) => void) {
     this.#file = file
+    this.#preface = version < ledgerVersion ? `${JSON.stringify(versionLine)}\n` : ''
     this.#failed = failed
   }
 
@@ -30,6 +43,7 @@ export class Ledger<LineRecord> {
    * Opens or creates the file and reads its records. An incomplete last line was never
    * acknowledged, so it is cut off; any other damage is an error. `failed` is called once, when a
    * write fails. Then it is unknown what is on the disk, and the process has to stop.
+   * Throws NewerData.
    */
   static async open<LineRecord>(
     path: string,
@@ -38,12 +52,13 @@ export class Ledger<LineRecord> {
     makePrivateFolder(dirname(path))
     const file = await open(path, 'a+', 0o600)
     try {
-      const { records, soundBytes, bytes } = parseLines<LineRecord>(await file.readFile(), path)
-      if (soundBytes < bytes) await file.truncate(soundBytes)
+      const content = await file.readFile()
+      const { records, version, soundBytes } = parseLines<LineRecord>(content, path)
+      if (soundBytes < content.length) await file.truncate(soundBytes)
       // The last process may have died before its fsync. We are about to answer from its records.
       await file.sync()
       await syncDirectory(dirname(path))
-      return { ledger: new Ledger(file, failed), records }
+      return { ledger: new Ledger(file, version, failed), records }
     } catch (error) {
       await file.close()
       throw error
@@ -83,7 +98,8 @@ export class Ledger<LineRecord> {
       while (this.#pending.length > 0) {
         batch = this.#pending
         this.#pending = []
-        await this.#file.appendFile(batch.map(({ line }) => line).join(''))
+        await this.#file.appendFile(this.#preface + batch.map(({ line }) => line).join(''))
+        this.#preface = ''
         await this.#file.datasync()
         for (const { resolve } of batch) resolve()
       }
@@ -106,6 +122,7 @@ export class Ledger<LineRecord> {
 
 function parseLines<LineRecord>(content: Buffer, path: string) {
   const records: LineRecord[] = []
+  let version = 1
   let soundBytes = 0
   let lineNumber = 0
   while (soundBytes < content.length) {
@@ -120,10 +137,16 @@ function parseLines<LineRecord>(content: Buffer, path: string) {
       if (end === content.length - 1) break
       throw new Error(`${path}, line ${lineNumber}: not a record. Restore the file from a backup.`)
     }
-    records.push(record)
+    if (isVersionLine(record)) version = record.version
+    else records.push(record)
+    refuseNewer(path, { found: version, known: ledgerVersion })
     soundBytes = end + 1
   }
-  return { records, soundBytes, bytes: content.length }
+  return { records, version, soundBytes }
+}
+
+function isVersionLine(line: unknown): line is VersionLine {
+  return Object(line).type === 'version'
 }
 
 function parseLine<LineRecord>(line: string): LineRecord | undefined {

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { ChargeRequest } from './card.ts'
+import { ledgerVersion } from './ledger.ts'
 import { Payments, type PaymentsOptions } from './payments.ts'
 import { statusOf } from './records.ts'
 
@@ -53,8 +54,11 @@ const charge = (reference: string, number = '4242424242424242'): ChargeRequest =
   currency: 'USD',
 })
 
+const versionLine = `{"type":"version","version":${ledgerVersion}}`
+
+/** Those with records. */
 const lines = async (): Promise<string[]> =>
-  (await readFile(path, 'utf8')).split('\n').filter((line) => line !== '')
+  (await readFile(path, 'utf8')).split('\n').filter((line) => line !== '' && line !== versionLine)
 
 describe('a reference', () => {
   it('is decided once: a repeat gets the first answer, even with another card and amount', async () => {
@@ -169,7 +173,19 @@ describe('the ledger', () => {
     await payments.process(charge('p1'))
     const text = await readFile(path, 'utf8')
     expect(text).not.toMatch(/4242424242424242|737|Lovelace/)
-    expect(JSON.parse(text)).toMatchObject({ reference: 'p1', last4: '4242', amount: 1999 })
+    const records = (await lines()).map((line) => JSON.parse(line))
+    expect(records).toMatchObject([{ reference: 'p1', last4: '4242', amount: 1999 }])
+  })
+
+  it('names its version once, also if an older version has begun it without', async () => {
+    await (await open()).process(charge('p1'))
+    const [first] = await lines()
+    expect(await readFile(path, 'utf8')).toBe(`${versionLine}\n${first}\n`)
+    await writeFile(path, `${first}\n`)
+    for (const reference of ['p2', 'p3']) await (await reopen()).process(charge(reference))
+    const [, second, third] = await lines()
+    expect(await readFile(path, 'utf8')).toBe(`${first}\n${versionLine}\n${second}\n${third}\n`)
+    expect(await (await reopen()).all()).toHaveLength(3)
   })
 
   it('has every payment before it is answered', async () => {

@@ -1,6 +1,7 @@
 /** The process of the payment service. */
 import { join } from 'node:path'
 import process from 'node:process'
+import { NewerData } from '../common/newer-data.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
 import { type HttpServer, listenHttp } from '../platform/http/listen.ts'
 import { createLogger } from '../platform/log.ts'
@@ -34,6 +35,10 @@ payments = await Payments.open({
     logger.fatal({ err: error }, 'the ledger cannot be written: stopping')
     process.exit(1)
   },
+}).catch((error: unknown) => {
+  if (!(error instanceof NewerData)) throw error
+  logger.fatal(error.message)
+  process.exit(1)
 })
 const app = createPaymentApp({
   payments,

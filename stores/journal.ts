@@ -5,6 +5,8 @@
  *
  * The prompt, the page and single commands may use it at the same time. Each first reads what the
  * others have appended. A line that a power cut has torn is skipped: nobody got a receipt for it.
+ *
+ * A line `{"type":"version","version":2}` gives the version of all that follow. Before any, it is 1.
  */
 import {
   closeSync,
@@ -22,10 +24,17 @@ import {
 import { dirname, join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { AppError } from '../common/errors.ts'
+import { refuseNewer } from '../common/newer-data.ts'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
 import { Books, type Entry } from './books.ts'
 import { withLock } from './lock.ts'
 import type { Disk } from './till.ts'
+
+/** Of the file and of its entries (books.ts). */
+export const journalVersion = 2
+
+type Line = Entry | { readonly type: 'version'; readonly version: number }
+const versionLine: Line = { type: 'version', version: journalVersion }
 
 /** When so much was appended, and all is reported, the file is replaced by a single entry. */
 const COMPACT_AFTER_BYTES = 1_000_000
@@ -35,13 +44,16 @@ const TORN = ' (torn)'
 
 export const hasJournal = (folder: string): boolean => existsSync(join(folder, 'journal'))
 
+/** Reading and writing throw NewerData. */
 export class Journal implements Disk {
   readonly #path: string
   #books = new Books()
   /** It stays open, so that no new file can get its inode. */
   #file: number | undefined
   #readBytes = 0
-  #firstLineBytes = 0
+  /** Up to the end of the first entry, which may be a long summary. */
+  #startBytes = 0
+  #version = 1
   /** What the last line lacks, after a power cut. */
   #ending = ''
 
@@ -63,7 +75,7 @@ export class Journal implements Disk {
       const file = this.#catchUp()
       const entries = decide(this.#books)
       if (entries.length > 0) this.#append(file, entries)
-      const isLong = this.#readBytes - this.#firstLineBytes > COMPACT_AFTER_BYTES
+      const isLong = this.#readBytes - this.#startBytes > COMPACT_AFTER_BYTES
       if (isLong && this.#books.pending.length === 0) this.#compact()
       return this.#books
     })
@@ -101,17 +113,30 @@ export class Journal implements Disk {
     readSync(file, bytes, { position: this.#readBytes })
     // Its writer may have died before this was on the disk. What we report must never be forgotten.
     fdatasyncSync(file)
-    if (this.#readBytes === 0) this.#firstLineBytes = bytes.indexOf('\n') + 1
-    const lines = bytes.toString().split('\n')
-    const unfinished = lines.pop() ?? ''
-    for (const line of lines.filter((one) => one !== '' && !one.endsWith(TORN))) {
-      this.#books.apply(entryIn(line) ?? { type: 'damaged' })
+    const texts = bytes.toString().split('\n')
+    const unfinished = texts.pop() ?? ''
+    const last = lineIn(unfinished)
+    const lines = texts
+      .filter((text) => text !== '' && !text.endsWith(TORN))
+      .map((text): Line => lineIn(text) ?? { type: 'damaged' })
+    if (this.#readBytes === 0) {
+      const firstEntryAt = lines[0]?.type === 'version' ? bytes.indexOf('\n') + 1 : 0
+      this.#startBytes = bytes.indexOf('\n', firstEntryAt) + 1
     }
-    const last = entryIn(unfinished)
-    if (last !== undefined) this.#books.apply(last)
+    this.#apply(last === undefined ? lines : [...lines, last])
     this.#ending = unfinished === '' ? '' : `${last === undefined ? TORN : ''}\n`
     this.#readBytes += bytes.length
     return file
+  }
+
+  /** All of them, or none. */
+  #apply(lines: readonly Line[]): void {
+    for (const line of lines) {
+      if (line.type !== 'version') continue
+      refuseNewer(this.#path, { found: line.version, known: journalVersion })
+      this.#version = line.version
+    }
+    for (const line of lines) if (line.type !== 'version') this.#books.apply(line)
   }
 
   #open(): number {
@@ -121,12 +146,14 @@ export class Journal implements Disk {
     for (const folder of [dirname(this.#path), dirname(dirname(this.#path))]) syncFolder(folder)
     this.#books = new Books()
     this.#readBytes = 0
+    this.#version = 1
     this.#ending = ''
     return this.#file
   }
 
   #append(file: number, entries: readonly Entry[]): void {
-    const text = this.#ending + entries.map(lineOf).join('')
+    const lines = this.#version < journalVersion ? [versionLine, ...entries] : entries
+    const text = this.#ending + lines.map(textOf).join('')
     try {
       writeFileSync(file, text)
       fdatasyncSync(file)
@@ -135,14 +162,14 @@ export class Journal implements Disk {
       ftruncateSync(file, this.#readBytes)
       throw error
     }
-    for (const entry of entries) this.#books.apply(entry)
+    this.#apply(lines)
     this.#readBytes += Buffer.byteLength(text)
     this.#ending = ''
   }
 
   #compact(): void {
     try {
-      writeFileAtomically(this.#path, lineOf(this.#books.summary()))
+      writeFileAtomically(this.#path, textOf(versionLine) + textOf(this.#books.summary()))
     } catch {
       // The long file is as good, and what was appended to it has succeeded.
       return
@@ -153,14 +180,14 @@ export class Journal implements Disk {
 
 const checksumOf = (json: string): string => crc32(json).toString(16).padStart(8, '0')
 
-function lineOf(entry: Entry): string {
-  const json = JSON.stringify(entry)
+function textOf(line: Line): string {
+  const json = JSON.stringify(line)
   return `${checksumOf(json)} ${json}\n`
 }
 
-function entryIn(line: string): Entry | undefined {
-  const json = line.slice(9)
-  return json !== '' && line.startsWith(checksumOf(json)) ? JSON.parse(json) : undefined
+function lineIn(text: string): Line | undefined {
+  const json = text.slice(9)
+  return json !== '' && text.startsWith(checksumOf(json)) ? JSON.parse(json) : undefined
 }
 
 function syncFolder(path: string): void {

@@ -12,7 +12,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import type { TillOrder } from '../common/stores.ts'
-import { Journal } from './journal.ts'
+import { Journal, journalVersion } from './journal.ts'
 import { answerWith, lamp, stockedTill } from './testing.ts'
 import { Till } from './till.ts'
 import { statusOf } from './view.ts'
@@ -108,6 +108,20 @@ describe('a till', () => {
 describe('its journal', () => {
   const path = () => join(folder, 'journal')
 
+  const versionLine = `{"type":"version","version":${journalVersion}}`
+  const lines = () => readFileSync(path(), 'utf8').split('\n')
+  const versionsAt = () => lines().flatMap((line, at) => (line.endsWith(versionLine) ? [at] : []))
+
+  it('names its version once, also if an older version has begun it without', () => {
+    stockedTill(folder, plenty).sell(lamps(1))
+    expect(versionsAt()).toEqual([0])
+    const older = lines().slice(1)
+    writeFileSync(path(), older.join('\n'))
+    for (const units of [2, 3]) reopened().sell(lamps(units))
+    expect(versionsAt()).toEqual([older.length - 1])
+    expect(kindsIn(reopened())).toEqual(['sale 2', 'sale 3', 'sale 4'])
+  })
+
   it('has all earlier sales and takes new ones, wherever the last line was cut off', () => {
     const till = stockedTill(folder, plenty)
     till.sell(lamps(1))
@@ -143,6 +157,7 @@ describe('its journal', () => {
     expect(statSync(path()).size).toBeGreaterThan(1_000_000)
     answerWith(till, plenty)
     expect(statSync(path()).size).toBeLessThan(2_000)
+    expect(versionsAt()).toEqual([0])
     expect(other.sell(lamps(1)).number).toBe(4)
     expect(reopened().books.facts.receipts).toHaveLength(2)
   })

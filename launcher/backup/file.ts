@@ -10,6 +10,7 @@ import process from 'node:process'
 import { pipeline as pipelineFrom } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
 import { createGunzip, createGzip } from 'node:zlib'
+import { refuseNewer } from '../../common/newer-data.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import type { TableShape } from '../../replication/transfer/export-files.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
@@ -117,7 +118,7 @@ function refuseExisting(path: string): void {
   if (existsSync(path)) throw new UsageError(`${path} exists already, and stays as it is.`)
 }
 
-/** Throws UsageError if the file is no backup, or not complete. */
+/** Throws NewerData, or UsageError if the file is no backup, or not complete. */
 export async function* readBackup(path: string): AsyncGenerator<Line> {
   if (!statSync(path, { throwIfNoEntry: false })?.isFile())
     throw new UsageError(`There is no file ${path}.`)
@@ -127,6 +128,7 @@ export async function* readBackup(path: string): AsyncGenerator<Line> {
     for await (const text of linesOf(unpacked)) {
       const line = JSON.parse(text) as Line
       if (last === undefined && (line as Header | null)?.format !== 'agora backup') break
+      if ('format' in line) refuseNewer(path, { found: line.version, known: formatVersion })
       last = line
       yield line
     }

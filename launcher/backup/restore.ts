@@ -13,7 +13,7 @@ import { say } from '../../shop/cli/output.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { summaryOf } from './backup.ts'
 import { fillCommand, rowsCommands } from './commands.ts'
-import { formatVersion, type Header, readBackup, type Totals } from './file.ts'
+import { type Header, readBackup, type Totals } from './file.ts'
 import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from './group-calls.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
@@ -73,11 +73,6 @@ export async function readContents(path: string): Promise<Contents> {
     if ('format' in line) header = line
     else if ('payments' in line) payments.push(...line.payments)
     else if ('totals' in line) totals = line.totals
-    if (header?.version !== formatVersion) {
-      throw new UsageError(
-        `${path} was made by a newer version of Agora. Restore it with that one.`,
-      )
-    }
   }
   assert(header !== undefined, 'a backup begins with its header')
   return { header, totals, payments }

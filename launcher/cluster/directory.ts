@@ -10,6 +10,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
+import { refuseNewer } from '../../common/newer-data.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { expandHome, processEnvironment } from '../../platform/config.ts'
 import {
@@ -21,6 +22,12 @@ import {
 import { readText } from '../../platform/text-file.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
 import { type Group, programs } from './plan.ts'
+
+/**
+ * Of the records, and of members.json and trial.json beside them. Those two cannot name it, because
+ * the supervisor of an older version still reads them after a rolling upgrade. Without one: 1.
+ */
+export const directoryVersion = 2
 
 export type ProcessRecord = {
   readonly name: string
@@ -159,13 +166,18 @@ export class ClusterDirectory {
     return join(this.#openLogs, `${name}.log`)
   }
 
-  /** Undefined if no cluster was ever started here, or if the record cannot be read. */
+  /** Undefined if no cluster was ever started here, or if it cannot be read. Throws NewerData. */
   readRecord(): ClusterRecord | undefined {
+    let stored: ClusterRecord & { readonly version?: number }
     try {
-      return JSON.parse(readFileSync(this.#record, 'utf8')) as ClusterRecord
+      stored = { ...JSON.parse(readFileSync(this.#record, 'utf8')) }
     } catch {
       return undefined
     }
+    const { version: found = 1, ...record } = stored
+    // The cluster.json of another program may have a version, too.
+    if ('supervisorPid' in record) refuseNewer(this.#record, { found, known: directoryVersion })
+    return record
   }
 
   /** The settings of the cluster that was started last. */
@@ -181,7 +193,8 @@ export class ClusterDirectory {
   }
 
   writeRecord(record: ClusterRecord): void {
-    writeFileAtomically(this.#record, `${JSON.stringify(record, undefined, 2)}\n`)
+    const stored = { version: directoryVersion, ...record }
+    writeFileAtomically(this.#record, `${JSON.stringify(stored, undefined, 2)}\n`)
   }
 
   /** Those that are stopping come last. */

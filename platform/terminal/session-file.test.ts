@@ -61,6 +61,30 @@ it('a session stays while servers come and go, and for each of them', () => {
   rmSync(folder, { recursive: true })
 })
 
+it.each([
+  ['0.1.0', 'buyer-579a7c751cd7-my%20shop.json', {}],
+  ['0.2.0', 'buyer-my%20shop@579a7c751cd7.json', { servers: ['http://a:1', 'http://a:2'] }],
+])('a login of %s is kept until it ends or is replaced', (_, name, more) => {
+  const folder = mkdtempSync(join(tmpdir(), 'agora-session-'))
+  const servers = ['http://a:1', 'http://a:2']
+  const options = { folder, role: 'buyer', servers, profile: 'my shop' } as const
+  const [file, old] = [new SessionFile(options), { token: 'old', username: 'bob' }]
+  const logIn = () => writeFileSync(join(folder, name), JSON.stringify({ ...old, ...more }))
+  logIn()
+  expect(file.read()).toMatchObject(old)
+  expect(new SessionFile({ ...options, servers: ['http://b:1'] }).read()).toBeUndefined()
+  const shownCart = { version: 'v1', pricesVersion: 'v1' }
+  file.saveShownCart('old', shownCart)
+  expect(file.read()).toMatchObject({ ...old, shownCart })
+  file.removeIfOf('old')
+  expect(readdirSync(folder)).toEqual([])
+  logIn()
+  file.write({ token: 'new', username: 'ann' })
+  file.removeIfOf('new')
+  expect(file.read()).toBeUndefined()
+  rmSync(folder, { recursive: true })
+})
+
 it('of several logins at single servers, the last one used counts', () => {
   const folder = mkdtempSync(join(tmpdir(), 'agora-session-'))
   const at = (...servers: string[]) =>

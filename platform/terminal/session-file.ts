@@ -6,7 +6,11 @@ import { createHash } from 'node:crypto'
 import { readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { refuseNewer } from '../../common/newer-data.ts'
 import { readState, removeState, writeState } from './state-folder.ts'
+
+/** A file that names none is of version 1. */
+export const sessionFileVersion = 2
 
 /** What the buyer has seen of a cart, as the versions that the server gave. */
 export type ShownCart = { readonly version: string; readonly pricesVersion: string }
@@ -30,22 +34,26 @@ export type SessionFileOptions = {
 }
 
 /** `servers`: those of the login. */
-type Stored = StoredSession & { readonly servers: readonly string[] }
+type Stored = StoredSession & { readonly servers: readonly string[]; readonly version?: number }
 type Found = { readonly path: string; readonly session: Stored }
 
 export class SessionFile {
   /** Of the next login. */
   readonly path: string
+  /** Where 0.1.0 kept a login at exactly these servers. Such a file does not list them. */
+  readonly #formerPath: string
   readonly #options: SessionFileOptions
   #unwritten: StoredSession | undefined
 
   constructor(options: SessionFileOptions) {
     this.#options = options
-    const servers = createHash('sha256').update(options.servers.join(',')).digest('hex')
-    this.path = join(options.folder, `${this.#namePrefix()}${servers.slice(0, 12)}.json`)
+    const { folder, role, servers, profile } = options
+    const hash = createHash('sha256').update(servers.join(',')).digest('hex').slice(0, 12)
+    this.path = join(folder, `${this.#namePrefix()}${hash}.json`)
+    this.#formerPath = join(folder, `${role}-${hash}-${encodeURIComponent(profile)}.json`)
   }
 
-  /** Undefined also if the file is damaged. The user then logs in again. */
+  /** Undefined also if the file is damaged. The user then logs in again. Throws NewerData. */
   read(): StoredSession | undefined {
     return this.#unwritten ?? this.#find()[0]?.session
   }
@@ -95,12 +103,14 @@ export class SessionFile {
     const { folder, servers } = this.#options
     return namesIn(folder)
       .filter((name) => name.startsWith(this.#namePrefix()) && name.endsWith('.json'))
-      .flatMap((name) => {
-        const path = join(folder, name)
-        const session = storedAt(path)
-        return session?.servers?.some((server) => servers.includes(server))
-          ? [{ path, session, usedAtMs: statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0 }]
-          : []
+      .map((name) => join(folder, name))
+      .concat(this.#formerPath)
+      .flatMap((path) => {
+        const stored = storedAt(path)
+        const session = stored && path === this.#formerPath ? { ...stored, servers } : stored
+        if (!session?.servers?.some((server) => servers.includes(server))) return []
+        const usedAtMs = statSync(path, { throwIfNoEntry: false })?.mtimeMs ?? 0
+        return [{ path, session, usedAtMs }]
       })
       .sort((a, b) => b.usedAtMs - a.usedAtMs)
   }
@@ -115,13 +125,16 @@ function namesIn(folder: string): string[] {
 }
 
 function storedAt(path: string): Stored | undefined {
+  let stored: Stored | null
   try {
-    return JSON.parse(readState(path)) as Stored
+    stored = JSON.parse(readState(path))
   } catch {
     return undefined
   }
+  refuseNewer(path, { found: stored?.version ?? 1, known: sessionFileVersion })
+  return stored ?? undefined
 }
 
 function storeAt(path: string, session: Stored): void {
-  writeState(path, `${JSON.stringify(session)}\n`)
+  writeState(path, `${JSON.stringify({ ...session, version: sessionFileVersion })}\n`)
 }

@@ -5,6 +5,7 @@
  */
 import { ByteReader, ByteWriter, CodecError } from '../../common/bytes.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
+import { refuseNewer } from '../../common/newer-data.ts'
 import { decodeConfiguration, encodeConfiguration } from './membership/configuration.ts'
 import { asDisk, asTerm, type Configuration, type DiskId, type Term } from './types.ts'
 
@@ -17,6 +18,7 @@ export type HardState = {
   readonly founding: Configuration | undefined
 }
 
+/** Also that of the applied context and of the log's entries, which have none of their own. */
 const version = 2
 const nobody = 0xffff
 const noBytes = new Uint8Array()
@@ -32,10 +34,11 @@ export function encodeHardState({ disk, term, votedFor, founding }: HardState): 
     .finish()
 }
 
-/** Throws CodecError on what it cannot read. */
+/** Throws NewerData, or CodecError on what it cannot read. */
 export function decodeHardState(meta: Uint8Array): HardState {
   const reader = new ByteReader(meta)
   const found = reader.u8()
+  refuseNewer("Raft's hard state", { found, known: version })
   if (found !== version) throw new CodecError(`the hard state has version ${found}, not ${version}`)
   const disk = asDisk(reader.u53())
   const term = asTerm(reader.u53())

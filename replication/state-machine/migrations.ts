@@ -7,6 +7,7 @@
  * the older version after it must give the same as before it (docs/decisions/0020).
  */
 import type { Client } from 'pg'
+import { refuseNewer } from '../../common/newer-data.ts'
 import { feedSchemaSql } from '../feed/feed.ts'
 import { groupMigrations, stateSchemaSql } from './state-tables.ts'
 import { stateVersion } from './versions.ts'
@@ -36,18 +37,6 @@ export function upgradeSql(schema: Schema, version: number): string {
   return [...changes, stateSchemaSql, feedSchemaSql, `${schema.schemaSql};`].join('\n')
 }
 
-/** The data was written by a newer program. */
-export class NewerData extends Error {
-  override readonly name = 'NewerData'
-
-  constructor(version: number) {
-    super(
-      `This data is of version ${version}, and this program knows versions up to ${stateVersion}. ` +
-        'Start the newer version of Agora that has written it.',
-    )
-  }
-}
-
 /** Of this replica's own tables, so in the schema `replica`. */
 const versionTableSql = `
   CREATE SCHEMA IF NOT EXISTS replica;
@@ -74,7 +63,7 @@ export async function updateTables(client: Client, schema: Schema): Promise<void
   await client.query(versionTableSql)
   const [found] = (await client.query(readVersionSql)).rows
   const version: number = found?.version ?? (found?.has_data === true ? 1 : stateVersion)
-  if (version > stateVersion) throw new NewerData(version)
+  refuseNewer('The database', { found: version, known: stateVersion })
   // Statements that are sent together are one transaction.
   await client.query(`
     ${upgradeSql(schema, version)}

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { NewerData } from '../../common/newer-data.ts'
 import type { StoredEntry } from '../protocol.ts'
 import type { LogIndex } from '../replicated-log.ts'
 import { decodeEntries, decodeMeta, encodeEntries, encodeMeta, LogCorruption } from './framing.ts'
@@ -28,7 +29,9 @@ describe('framing', () => {
       for (const flipped of [0x01, 0x80]) {
         const damaged = Buffer.from(row)
         damaged.writeUInt8(damaged.readUInt8(at) ^ flipped, at)
-        expect(() => decodeEntries(damaged, 7, 9), `byte ${at}`).toThrow(LogCorruption)
+        const isNewer = damaged.readUInt8(0) > row.readUInt8(0)
+        const decode = () => decodeEntries(damaged, 7, 9)
+        expect(decode, `byte ${at}`).toThrow(isNewer ? NewerData : LogCorruption)
       }
     }
   })
@@ -41,6 +44,7 @@ describe('framing', () => {
     expect(() => decodeEntries(Buffer.concat([row, Buffer.alloc(1)]), 7, 8)).toThrow(LogCorruption)
     expect(() => decodeEntries(row, 8, 9)).toThrow('entry 8 does not match its checksum')
     expect(() => decodeEntries(row, 7, 9)).toThrow(LogCorruption)
+    expect(() => decodeEntries(Buffer.alloc(row.length, 0xff), 7, 8)).toThrow(LogCorruption)
   })
 
   it('protects the meta value, too', () => {

@@ -5,9 +5,12 @@
  *   row    = version:u8  count:u32  entry*
  *   entry  = length:u32  crc32(index:u64 bytes):u32  bytes
  *   meta   = crc32(bytes):u32  bytes
+ *
+ * Later versions must keep the first two fields of a row: they tell a newer row from a damaged one.
  */
 import { crc32 } from 'node:zlib'
 import { assert } from '../../common/assert.ts'
+import { refuseNewer } from '../../common/newer-data.ts'
 import type { StoredEntry } from '../protocol.ts'
 import type { LogIndex } from '../replicated-log.ts'
 
@@ -37,15 +40,14 @@ export function encodeEntries(entries: readonly StoredEntry[]): Buffer {
   return row
 }
 
-/** Throws LogCorruption unless `row` holds exactly the entries from `first` to `last`. */
+/** Throws NewerData, or LogCorruption unless `row` has exactly the entries `first` to `last`. */
 export function decodeEntries(row: Buffer, first: number, last: number): StoredEntry[] {
   const where = `entries ${first} to ${last}`
   if (row.length < rowHeaderBytes) throw new LogCorruption(`${where}: the row is too short`)
-  if (row.readUInt8(0) !== version) {
-    throw new LogCorruption(`${where}: unknown version ${row.readUInt8(0)}`)
-  }
-  const count = row.readUInt32BE(1)
+  const [found, count] = [row.readUInt8(0), row.readUInt32BE(1)]
   if (count !== last - first + 1) throw new LogCorruption(`${where}: the row has ${count} entries`)
+  refuseNewer('The log', { found, known: version })
+  if (found !== version) throw new LogCorruption(`${where}: unknown version ${found}`)
   const entries: StoredEntry[] = []
   let at = rowHeaderBytes
   for (let index = first; index <= last; index += 1) {

@@ -6,6 +6,9 @@
  *
  * Each record begins at a new page, so that a torn write damages no earlier one. The *mark* names what
  * the records follow on. With a new mark, all records count as gone.
+ *
+ * A record has the version of its row. Later versions must keep the fields before the row: this one
+ * would take any other record for a torn one.
  */
 import { constants } from 'node:fs'
 import { type FileHandle, open, stat } from 'node:fs/promises'

@@ -1,5 +1,6 @@
 /** Reports errors: a message for people, an exit code for scripts. */
 import { CommanderError } from 'commander'
+import { NewerData } from '../../common/newer-data.ts'
 import { type ExitCode, exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { NoTerminalError } from '../../platform/terminal/secrets.ts'
 import { styled } from '../../platform/terminal/style.ts'
@@ -31,6 +32,7 @@ export function reportFailure(error: unknown, context: ReportContext): ExitCode 
   if (
     error instanceof NoTerminalError ||
     error instanceof EncodingError ||
+    error instanceof NewerData ||
     error instanceof UsageError
   ) {
     if (context.json) printResult(context, { code: 'USAGE', detail: error.message }, '')

@@ -2,6 +2,7 @@
 import { assert } from '../../../common/assert.ts'
 import { ByteReader, ByteWriter, CodecError, Slab } from '../../../common/bytes.ts'
 import type { MemberId } from '../../../common/member.ts'
+import { refuseNewer } from '../../../common/newer-data.ts'
 import type { StoredEntry } from '../../protocol.ts'
 import { SenderOrder } from '../ordering/sender-order.ts'
 import { type Incarnation, logIndexOf, type View, type ViewId } from '../view.ts'
@@ -17,6 +18,7 @@ import {
 import type { SequenceMessage } from '../wire/message.ts'
 
 const versions = { hardState: 2, entry: 1, context: 2 }
+const kindNames = { hardState: 'hard state', entry: 'log entry', context: 'applied context' }
 const maxFenced = 16
 
 const scratch = new ByteWriter(4_096)
@@ -55,7 +57,7 @@ export function encodeHardState(hardState: HardState): Uint8Array {
   return writer.finish()
 }
 
-/** Throws CodecError if another format was stored. */
+/** Throws NewerData, or CodecError if another format was stored. */
 export function decodeHardState(bytes: Uint8Array): HardState {
   const reader = readerOf(bytes, 'hardState')
   const incarnation = reader.uint() as Incarnation
@@ -128,6 +130,7 @@ export function decodeContext(bytes: Uint8Array | undefined): AppliedContext {
 function readerOf(bytes: Uint8Array, kind: keyof typeof versions): ByteReader {
   const reader = new ByteReader(bytes)
   const version = reader.u8()
+  refuseNewer(`The sequencer's ${kindNames[kind]}`, { found: version, known: versions[kind] })
   if (version !== versions[kind]) throw new CodecError(`${kind} of format ${version} is unknown`)
   return reader
 }

@@ -1,6 +1,7 @@
 /** Data of older versions under this program, without a group. */
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { NewerData } from '../../../common/newer-data.ts'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { productsApplication } from '../../../db-products/application.ts'
 import { fillCommand, rowsCommands } from '../../../launcher/backup/commands.ts'
@@ -8,7 +9,7 @@ import { readContents } from '../../../launcher/backup/restore.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { Application } from '../../../replication/state-machine/application.ts'
-import { migrationsAfter, NewerData } from '../../../replication/state-machine/migrations.ts'
+import { migrationsAfter } from '../../../replication/state-machine/migrations.ts'
 import { isRestored, oldestRestorable } from '../../../replication/state-machine/restore.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
@@ -171,6 +172,23 @@ it('sales without numbers, from the first databases, are numbered', async () => 
   expect(counted.rows).toEqual([{ value: before.rows.length }])
 })
 
+it('the first shape of version 9 ends up as the released one', async () => {
+  const [first, released] = [await emptyDatabase(), await emptyDatabase()]
+  for (const client of [first, released]) await loadOldData(client, 'products', 9)
+  // As commit d93da2f has stored them.
+  await first.query(`
+    ALTER TABLE state.offers DROP COLUMN former_id;
+    UPDATE state.trades SET side = CASE side WHEN 'buying' THEN 'bought' ELSE 'sold' END`)
+  await released.query('UPDATE state.offers SET former_id = NULL')
+  for (const client of [first, released]) {
+    await SqlStateMachine.open(client, productsApplication('USD'))
+  }
+  expect(await shape(first)).toEqual(await shape(released))
+  expect(await stateHash(first)).toEqual(await stateHash(released))
+  const { rows } = await first.query('SELECT side FROM state.trades ORDER BY side')
+  expect(rows).toEqual([{ side: 'buying' }, { side: 'selling' }])
+})
+
 it('refuses data of a newer version with one sentence', async () => {
   const client = await emptyDatabase()
   await SqlStateMachine.open(client, customersApplication())
@@ -178,7 +196,9 @@ it('refuses data of a newer version with one sentence', async () => {
   const opening = SqlStateMachine.open(client, customersApplication())
   await expect(opening).rejects.toThrow(NewerData)
   await expect(opening).rejects.toThrow(
-    `This data is of version ${stateVersion + 1}, and this program knows versions up to ` +
-      `${stateVersion}. Start the newer version of Agora that has written it.`,
+    `The database is of version ${stateVersion + 1} and this Agora reads versions up to ` +
+      `${stateVersion}, so use the newer Agora that wrote it.`,
   )
+  const { rows } = await client.query('SELECT version FROM replica.version')
+  expect(rows).toEqual([{ version: stateVersion + 1 }])
 })
