@@ -1,12 +1,24 @@
 /** Another commit of Agora, built in a folder of its own, and a consortium with it. */
 import { execFileSync, spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { formatPartner } from '../../../consortium/config.ts'
 import { identityOf } from '../../../consortium/signatures.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import type { ClusterOptions, TestCluster } from '../../e2e/cluster.ts'
+import { type Lack, need } from '../../needs.ts'
 
 export type Release = {
   readonly folder: string
@@ -28,19 +40,24 @@ export function shell(command: string, ...args: readonly string[]): string {
   return execFileSync('bash', argv, { cwd: packageRoot, encoding: 'utf8' })
 }
 
-export function hasCommit(commit: string): boolean {
-  const argv = ['cat-file', '-e', `${commit}^{commit}`]
-  return spawnSync('git', argv, { cwd: packageRoot }).status === 0
+/** What a test needs to build this commit. A shallow clone lacks it. */
+export function history(name: string): Lack {
+  const { status } = spawnSync('git', ['cat-file', '-e', `${name}^{commit}`], { cwd: packageRoot })
+  return need(`the git history with commit ${name}`, status === 0)
 }
 
-export function buildRelease(commit: string): Release {
+/** Each call gives a copy of its own. The first one builds it, with our packages. */
+export function buildRelease(name: string): Release {
   const folder = mkdtempSync(join(tmpdir(), 'agora-release-'))
   const remove = (): void => rmSync(folder, { recursive: true, force: true })
   try {
-    // With -m, no file seems to be from the future, whatever the date of the commit is.
-    shell('git archive "$1" | tar -xm -C "$2"', commit, folder)
+    const kept = cachePathOf(name)
     lendPackages(folder)
-    shell('"$1" "$2/scripts/prepare.mjs"', process.execPath, folder)
+    if (existsSync(kept)) shell('tar -xmf "$1" -C "$2"', kept, folder)
+    else {
+      build(name, folder)
+      keep(folder, kept)
+    }
   } catch (error) {
     remove()
     throw error
@@ -54,22 +71,49 @@ export function buildRelease(commit: string): Release {
   return { folder, argv, agora, remove }
 }
 
+/** As that commit builds itself, but without checking types, and without its tests. */
+function build(name: string, folder: string): void {
+  // With -m, no file seems to be from the future, whatever the date of the commit is.
+  shell('git archive "$1" | tar -xm -C "$2" && rm -r "$2/test" "$2/bench"', name, folder)
+  const compiler = 'node_modules/typescript/bin/tsc -p tsconfig.build.json --noCheck'
+  const bundler = existsSync(join(folder, 'scripts/bundle.mjs')) ? '"$1" scripts/bundle.mjs' : ''
+  shell(`cd "$2"; "$1" ${compiler}; ${bundler}`, process.execPath, folder)
+}
+
+/**
+ * Among our packages, so whoever can change a build there can change what tests run anyway. A build
+ * contains their code and the paths to them, so the name depends on both.
+ */
+function cachePathOf(name: string): string {
+  const inputs = ['package-lock.json', 'test/system/upgrade/release.ts'].map((path) =>
+    readFileSync(join(packageRoot, path), 'utf8'),
+  )
+  const all = [shell('git rev-parse "$1^{commit}"', name), packageRoot, tmpdir(), ...inputs]
+  const hash = createHash('sha256').update(JSON.stringify(all)).digest('hex').slice(0, 16)
+  return join(packageRoot, 'node_modules/.cache/agora-releases', encodeURIComponent(name), hash)
+}
+
+/** It has its name only once it is complete. Earlier builds of the commit are deleted. */
+function keep(folder: string, path: string): void {
+  rmSync(dirname(path), { recursive: true, force: true })
+  mkdirSync(dirname(path), { recursive: true })
+  const draft = `${path}.${process.pid}.new`
+  shell('tar -cf "$1" -C "$2" --exclude ./node_modules .', draft, folder)
+  renameSync(draft, path)
+}
+
 /** With it, a command line finds the cluster, and the sessions that others have left. */
 export function environmentFor({ report: { dataDir } }: TestCluster): NodeJS.ProcessEnv {
   return { ...process.env, DATA_DIR: dataDir, XDG_STATE_HOME: join(dataDir, 'sessions') }
 }
 
-/**
- * Links each of our packages, and marks them as installed. With one link for the whole folder,
- * prepare.mjs might install the packages of that commit into ours.
- */
+/** One link for each, so that nothing that this commit writes there ends up among ours. */
 function lendPackages(folder: string): void {
   const [ours, theirs] = [join(packageRoot, 'node_modules'), join(folder, 'node_modules')]
   mkdirSync(theirs)
   for (const name of readdirSync(ours).filter((one) => !one.startsWith('.'))) {
     symlinkSync(join(ours, name), join(theirs, name))
   }
-  writeFileSync(join(theirs, '.package-lock.json'), '{}')
 }
 
 export type Marketplace = {

@@ -1,41 +1,35 @@
 /**
- * Upgrades every process of a marketplace from the release of data version 9, one by one, while
- * people trade. Then the programs of that release, and a partner that still runs it, go on with it.
+ * Upgrades every process of a marketplace from the latest release, one by one, while people trade.
+ * Then the programs of that release, and a partner that still runs it, go on with it.
  */
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { readContents } from '../../../launcher/backup/restore.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
+import { needs } from '../../needs.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../until.ts'
 import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
 import { differences } from '../../e2e/databases.ts'
 import { commandLineTests } from './older/command-lines.ts'
+import { expectOneEffect, type Keyed, useEveryKey } from './older/keys.ts'
 import { copiesMax, partnerTests } from './older/partner.ts'
-import { lamp, newBuyer, newSeller } from '../../e2e/people.ts'
-import { asPartnerOf, buildRelease, hasCommit, type Release, shell } from './release.ts'
+import { lamp, newBuyer, newSeller, password } from '../../e2e/people.ts'
+import { asPartnerOf, buildRelease, history, type Release, shell } from './release.ts'
 import { startWorkload } from '../../e2e/workload.ts'
 
 const oldRelease = '56a6afd'
-const isThere = hasCommit(oldRelease)
-if (!isThere) {
-  console.error(`
-  THE UPGRADE IS NOT TESTED: this clone does not have the release ${oldRelease}.
-  To get it: git fetch --unshallow. Until then, this version is restarted instead.
-`)
-}
 
 const secret = 'a secret for tests, and for nothing else'
 const sud = { name: 'sud', secret, basePort: firstPort }
 const nord = { name: 'nord', secret: `${secret} in nord`, basePort: firstPort + 250 }
 
 /** The installation that is upgraded. */
-let folder: string
+let installed: Release
 let release: Release
 let cluster: TestCluster
 let partner: TestCluster
+let keyed: Keyed
 
 async function startPartner(): Promise<TestCluster> {
   const options = asPartnerOf(nord, sud)
@@ -47,73 +41,81 @@ async function startPartner(): Promise<TestCluster> {
   })
 }
 
-beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-upgraded-'))
-  const flags = ['--customers', '3', '--products', '3', '--sellers', '2', '--buyers', '2']
-  if (!isThere) {
-    cluster = await startCluster({ flags })
-    return
-  }
-  release = buildRelease(oldRelease)
-  shell('cp -a "$1/." "$2"', release.folder, folder)
-  cluster = await startCluster({ ...asPartnerOf(sud, nord), flags, version: folder })
-  partner = await startPartner()
-})
-afterAll(async () => {
-  await cluster?.remove()
-  await partner?.remove()
-  release?.remove()
-  rmSync(folder, { recursive: true, force: true })
-})
-
 /** As `git pull` and a build would do it. */
 function bringThisVersion(): void {
   const files = 'git ls-files -zco --exclude-standard'
-  shell(`${files} | tar -c --null --ignore-failed-read -T - dist | tar -x -C "$1"`, folder)
+  shell(
+    `${files} | tar -c --null --ignore-failed-read --exclude dist/.compiled -T - dist | tar -x -C "$1"`,
+    installed.folder,
+  )
 }
 
 async function backUp(name: string): Promise<unknown> {
-  const path = join(folder, name)
+  const path = join(installed.folder, name)
   expect(await cluster.agoraMeanwhile(['backup', path])).toMatchObject({ status: 0, stderr: '' })
   return (await readContents(path)).header.stateVersions
 }
 
-it.runIf(isThere)('a backup by the new program has the version of the old replicas', async () => {
-  expect(await backUp('before.gz')).toEqual({ customers: 9, products: 9 })
-})
+describe('a marketplace that runs the latest release', needs(history(oldRelease)), () => {
+  beforeAll(async () => {
+    release = buildRelease(oldRelease)
+    installed = buildRelease(oldRelease)
+    const flags = ['--customers', '3', '--products', '3', '--sellers', '2', '--buyers', '2']
+    cluster = await startCluster({ ...asPartnerOf(sud, nord), flags, version: installed.folder })
+    partner = await startPartner()
+  })
+  afterAll(async () => {
+    await cluster?.remove()
+    await partner?.remove()
+    release?.remove()
+    installed?.remove()
+  })
 
-it('an upgrade by a rolling restart fails no call and loses nothing [L5]', async () => {
-  const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2 })
-  await until(() => workload.acknowledged > 20, 'the clients work')
-  const before = cluster.processes().map(({ pid }) => pid)
-  bringThisVersion()
-  const restart = ['restart', '--rolling', '--timeout', '600']
-  const { status, stderr } = await cluster.agoraMeanwhile(restart)
-  expect(stderr).toContain('payment is running again')
-  expect(status).toBe(0)
-  const now = cluster.processes().map(({ pid }) => pid)
-  expect(now).toHaveLength(11)
-  expect(now.filter((pid) => before.includes(pid))).toEqual([])
-  await workload.stop()
-  expect(workload.failures).toEqual([])
-  expect(await workload.audit()).toEqual([])
-})
+  it('a backup by the new program has the version of the old replicas', async () => {
+    expect(await backUp('before.gz')).toEqual({ customers: 9, products: 9 })
+  })
 
-it('afterwards, what is new works, and all replicas have the same rows', async () => {
-  const [seller, buyer] = [await newSeller(cluster.report), await newBuyer(cluster.report)]
-  const described = { ...lamp, name: 'Reading Lamp', description: 'Brass.\n\nWith a long arm.' }
-  // The client repeats it while the group does not know yet that all its members are upgraded.
-  const { item } = await seller.createItem(described)
-  expect(await buyer.getItem(item.id)).toMatchObject(described)
-  expect(await differences(cluster, 'customers')).toEqual([])
-  expect(await differences(cluster, 'products')).toEqual([])
-  expect(await backUp('after.gz')).toEqual({ customers: stateVersion, products: stateVersion })
-})
+  it('an upgrade by a rolling restart fails no call and loses nothing', async () => {
+    keyed = await useEveryKey(cluster.report)
+    const login = 'seller login ann --profile before --password-file -'.split(' ')
+    expect(release.agora(cluster, login, password).status).toBe(0)
+    const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 100 })
+    await until(() => workload.acknowledged > 20, 'the clients work')
+    const before = cluster.processes().map(({ pid }) => pid)
+    bringThisVersion()
+    const restart = ['restart', '--rolling', '--timeout', '600']
+    const { status, stderr } = await cluster.agoraMeanwhile(restart)
+    expect(stderr).toContain('payment is running again')
+    expect(status).toBe(0)
+    const now = cluster.processes().map(({ pid }) => pid)
+    expect(now).toHaveLength(11)
+    expect(now.filter((pid) => before.includes(pid))).toEqual([])
+    await workload.stop()
+    expect(workload.failures).toEqual([])
+    expect(await workload.audit()).toEqual([])
+  })
 
-describe.runIf(isThere)('a partner that still runs the release', () => {
-  partnerTests(() => ({ cluster, partner, release }))
-})
+  it('afterwards, keys give their first answers, and the command line is logged in', async () => {
+    await expectOneEffect(keyed)
+    expect(cluster.agora(['seller', 'items', '--profile', 'before']).stdout).toContain('Desk Lamp')
+  })
 
-describe.runIf(isThere)('the command lines of the release', () => {
-  commandLineTests(() => ({ cluster, release }))
+  it('afterwards, what is new works, and all replicas have the same rows', async () => {
+    const [seller, buyer] = [await newSeller(cluster.report), await newBuyer(cluster.report)]
+    const described = { ...lamp, name: 'Reading Lamp', description: 'Brass.\n\nWith a long arm.' }
+    // The client repeats it while the group does not know yet that all its members are upgraded.
+    const { item } = await seller.createItem(described)
+    expect(await buyer.getItem(item.id)).toMatchObject(described)
+    expect(await differences(cluster, 'customers')).toEqual([])
+    expect(await differences(cluster, 'products')).toEqual([])
+    expect(await backUp('after.gz')).toEqual({ customers: stateVersion, products: stateVersion })
+  })
+
+  describe('a partner that still runs the release', () => {
+    partnerTests(() => ({ cluster, partner, release }))
+  })
+
+  describe('the command lines of the release', () => {
+    commandLineTests(() => ({ cluster, release }))
+  })
 })

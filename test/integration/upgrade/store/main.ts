@@ -10,7 +10,7 @@ import { startCluster, type TestCluster } from '../../../e2e/cluster.ts'
 import {
   asPartnerOf,
   buildRelease,
-  hasCommit,
+  history,
   type Marketplace,
   type Release,
 } from '../../../system/upgrade/release.ts'
@@ -90,7 +90,7 @@ async function storeData(release: Release, commit: string): Promise<void> {
 }
 
 const [commit, ...more] = process.argv.slice(2)
-if (commit === undefined || more.length > 0 || !hasCommit(commit)) {
+if (commit === undefined || more.length > 0 || history(commit) !== undefined) {
   console.error('Expected a commit of this repository: npm run store-data -- COMMIT')
   process.exit(2)
 }

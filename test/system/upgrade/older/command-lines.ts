@@ -29,9 +29,9 @@ export function commandLineTests(setting: () => Setting): void {
     (await seller.createItem({ ...lamp, name, description: 'With a description.' })).item.id
 
   beforeAll(async () => {
-    seller = await newSeller(setting().cluster.report, 'ann')
-    expect(run('seller login ann --password-file -', password).status).toBe(0)
-    expect(run('buyer create-account bob --password-file -', password).status).toBe(0)
+    seller = await newSeller(setting().cluster.report, 'amy')
+    expect(run('seller login amy --password-file -', password).status).toBe(0)
+    expect(run('buyer create-account ben --password-file -', password).status).toBe(0)
   })
 
   it('import a file once, list its items, and search and buy them', async () => {
