@@ -3,7 +3,7 @@ import { type Command, Option } from 'commander'
 import { stateFolder } from '../platform/terminal/state-folder.ts'
 import type { ServerFlags } from '../shop/cli/run.ts'
 import { existingCluster } from './cluster/cluster.ts'
-import { findPortals, findServers } from './cluster/servers.ts'
+import { findCurrency, findPortals, findServers } from './cluster/servers.ts'
 
 export function addPromptCommands(program: Command): void {
   /** Only the role's own program knows its commands and flags. */
@@ -23,7 +23,7 @@ export function addPromptCommands(program: Command): void {
       const { runCli } =
         role === 'seller' ? await import('../seller/cli.ts') : await import('../buyer/cli.ts')
       const locate = (flags: ServerFlags) => findServers(role, flags)
-      return await runCli(words, { locate, stateDir })
+      return await runCli(words, { locate, findCurrency, stateDir })
     })
   }
   add('till', async (words, stateDir) => {

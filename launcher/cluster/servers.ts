@@ -4,12 +4,12 @@
  */
 import { parseHostPort } from '../../common/host-port.ts'
 import type { PortalClientOptions } from '../../partners/client.ts'
-import { processEnvironment } from '../../platform/config.ts'
+import { currencyConfig, loadConfigOrExit, processEnvironment } from '../../platform/config.ts'
 import { readText } from '../../platform/text-file.ts'
 import type { Role, ServerAddresses } from '../../shop/cli/context.ts'
 import { UsageError } from '../../shop/cli/failures.ts'
 import type { ServerFlags } from '../../shop/cli/run.ts'
-import { existingDirectory } from './directory.ts'
+import { existingDirectory, openDirectory } from './directory.ts'
 import { defaultShape, localAddresses } from './plan.ts'
 
 const variables = { seller: 'SELLER_SERVERS', buyer: 'BUYER_SERVERS' } as const
@@ -34,6 +34,13 @@ export function findServers(role: Role, flags: ServerFlags): ServerAddresses {
     .map((address) => baseUrl(address, scheme, name))
   if (servers.length === 0) throw new UsageError(`${name} is empty. Expected http://host:port.`)
   return { servers: [...new Set(servers)], ca }
+}
+
+/** From the environment, or else from what the cluster has recorded. */
+export function findCurrency({ dataDir }: ServerFlags): string {
+  const CURRENCY =
+    processEnvironment().CURRENCY || openDirectory(dataDir).recordedEnvironment().CURRENCY
+  return loadConfigOrExit(currencyConfig, { CURRENCY }).currency
 }
 
 /**

@@ -30,6 +30,8 @@ export type CliEnvironment = {
   readonly stateDir: string
   /** Throws UsageError if it cannot find out. */
   readonly locate: (flags: ServerFlags) => ServerAddresses
+  /** For a login of 0.1.0, which has not stored the currency. */
+  readonly findCurrency?: (flags: ServerFlags) => string
 }
 
 /** Where the servers are. */
@@ -197,7 +199,7 @@ class Runner<Client extends AccountClient<unknown>> {
   #open(): CliContext<Client> {
     const { role, createClient } = this.#definition
     const { json, profile, server } = this.#flags
-    const { locate, stateDir: folder } = this.#environment
+    const { locate, findCurrency, stateDir: folder } = this.#environment
     const { servers, ca } = locate(this.#flags)
     const onWriteError = (error: unknown): void =>
       this.#sayNotKept(whyNotKept(folder) ?? describeWriteError(folder, error))
@@ -225,7 +227,7 @@ class Runner<Client extends AccountClient<unknown>> {
       client,
       role,
       server,
-      currency: stored?.currency,
+      currency: stored && (stored.currency ?? findCurrency?.(this.#flags)),
       inPrompt: this.#inPrompt,
       json,
       sessionFile,

@@ -101,7 +101,8 @@ did before.\n`,
   })
 
   it('keeps people logged in at the command line', () => {
-    expect(cluster.agora(['seller', 'items']).stdout).toContain('Desk Lamp')
+    const changed = cluster.agora(['seller', 'price', keyed.itemId, '19.99'])
+    expect(changed).toMatchObject({ status: 0, stdout: expect.stringContaining('19.99 USD') })
     expect(cluster.agora(['buyer', '--profile', 'shop', 'purchases']).stdout).toContain('completed')
   })
 
