@@ -1,0 +1,56 @@
+/** Each shape of a stored format has a version of its own, and docs/upgrade.md names today's. */
+import { createHash } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { assetPath } from '../../../platform/assets.ts'
+import { oldestRolling } from '../../../replication/state-machine/versions.ts'
+import { formats } from './formats.ts'
+
+/** The hash of each shape, by format and version. Add lines; a landed version keeps its shape. */
+const shapes: Readonly<Record<string, string>> = {
+  'databases 10': 'd9400eca82563005',
+  'Raft 2': '981fda4269ea1842',
+  'sequencer 2': '137b97e80768edf9',
+  'log 1': '3377696f8a180680',
+  'backup 1': '894a8fc2fd6eabd2',
+  'ledger 2': '8e60ef44b5929f75',
+  'till 2': '71471b1d74ff5c6f',
+  'logins 2': '96ec8b5a6c27af01',
+  'directory 2': '3ec16b486e865036',
+}
+
+const advice = `What is stored has another shape. Raise the version of the format, and add a line for \
+it to this test. Replace a hash only if no stored byte changes, as when a type is renamed`
+
+it.each(Object.entries(formats))('the shape of %s is that of its version', (name, format) => {
+  const hash = createHash('sha256').update(format.shape.join('\n')).digest('hex').slice(0, 16)
+  expect(hash, advice).toBe(shapes[`${name} ${format.version}`])
+})
+
+/** The rows of the table in docs/upgrade.md, by its headings. */
+function releases(): Record<string, string>[] {
+  const page = readFileSync(assetPath('docs/upgrade.md'), 'utf8')
+  const [headings = [], , ...rows] = (/^\| release \|(.+\n)+/m.exec(page)?.[0] ?? '')
+    .trim()
+    .split('\n')
+    .map((line) => line.slice(2, -2).split(' | '))
+  return rows.map((row) => Object.fromEntries(headings.map((name, at) => [name, row[at] ?? ''])))
+}
+
+it('the last row of the table of releases has the versions of the code', () => {
+  const { release: _, commit: __, ...documented } = releases().at(-1) ?? {}
+  const versions = Object.entries(formats).map(([name, { version }]) => [name, String(version)])
+  expect(documented).toEqual(Object.fromEntries(versions))
+})
+
+it('the changelog has the same releases, and package.json the last one', () => {
+  const changelog = readFileSync(assetPath('CHANGELOG.md'), 'utf8')
+  const numbers = changelog.match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? []
+  expect(releases().map(({ release }) => release)).toEqual(numbers.toReversed())
+  expect(JSON.parse(readFileSync(assetPath('package.json'), 'utf8')).version).toBe(numbers[0])
+})
+
+it('a rolling restart can begin at the latest release', () => {
+  const latest = releases().findLast(({ commit }) => commit !== 'unreleased')
+  expect(Number(latest?.databases)).toBeGreaterThanOrEqual(oldestRolling)
+})
