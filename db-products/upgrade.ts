@@ -98,7 +98,8 @@ export const migrations: readonly Migration[] = [
   {
     to: 10,
     // Version 9 had another shape before its release: offers did not name the copy that they had
-    // replaced, and the sides of a trade had other names.
+    // replaced, and the sides of a trade had other names. A replica that had not yet applied a
+    // partner's last offers may end up with other rows. Comparing the rows finds that.
     sql: `
       DO $$ BEGIN
         IF to_regclass('state.offers') IS NULL THEN RETURN; END IF;

@@ -42,7 +42,8 @@ type Replica = {
   readonly isShared: boolean
 }
 
-function obstacleOf({ name, version, isShared }: Replica, stopAndStart: string) {
+export function obstacleOf(replica: Replica, stopAndStart: string): string | undefined {
+  const { name, version, isShared } = replica
   if (version === undefined || version === stateVersion) return undefined
   if (version > stateVersion) {
     return `${name} runs a newer Agora, whose data this one cannot read. Nothing was restarted.`
