@@ -6,7 +6,7 @@
  * The prompt, the page and single commands may use it at the same time. Each first reads what the
  * others have appended. A line that a power cut has torn is skipped: nobody got a receipt for it.
  *
- * A line `{"type":"version","version":2}` gives the version of all that follow. Before any, it is 1.
+ * A line `{"type":"version","version":2}` gives the version of all that follow. Without one: 1.
  */
 import {
   closeSync,

@@ -43,11 +43,10 @@ it('the last row of the table of releases has the versions of the code', () => {
   expect(documented).toEqual(Object.fromEntries(versions))
 })
 
-it('the changelog has the same releases, and package.json the last one', () => {
+it('the changelog has the same releases', () => {
   const changelog = readFileSync(assetPath('CHANGELOG.md'), 'utf8')
   const numbers = changelog.match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? []
   expect(releases().map(({ release }) => release)).toEqual(numbers.toReversed())
-  expect(JSON.parse(readFileSync(assetPath('package.json'), 'utf8')).version).toBe(numbers[0])
 })
 
 it('a rolling restart can begin at the latest release', () => {

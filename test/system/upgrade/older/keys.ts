@@ -15,7 +15,7 @@ type Person = Awaited<ReturnType<typeof signUp>>
 export type Keyed = {
   readonly people: readonly Person[]
   readonly itemId: string
-  /** Of repeats before the upgrade. Those for carts show the stock of now, unlike the first ones. */
+  /** Of repeats before the upgrade. Unlike first answers, those for carts show the stock of now. */
   readonly answers: readonly object[]
 }
 
