@@ -23,6 +23,8 @@ function connect(port: number) {
   const client = createClient({ host: '127.0.0.1', port }, replica, {
     'grpc.initial_reconnect_backoff_ms': 20,
     'grpc.max_reconnect_backoff_ms': 20,
+    // A server that stops must end its connections itself.
+    'grpc.keepalive_time_ms': 3_600_000,
   })
   const stream = new CallStream(client)
   closing.push(() => {

@@ -1,6 +1,7 @@
 /**
  * The gRPC server of a replica: authenticates callers, and serves health checks and reflection.
  */
+import type { Socket } from 'node:net'
 import {
   logVerbosity,
   Server,
@@ -71,7 +72,8 @@ export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcSe
     for (const name of names) health.setStatus(name, serving ? 'SERVING' : 'NOT_SERVING')
   }
   setServing(false)
-  const { port, stop } = await bind(server, options)
+  const sockets = new Set<Socket>()
+  const { port, stop } = await bind(server, sockets, options)
 
   return {
     port,
@@ -83,6 +85,8 @@ export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcSe
       await new Promise<void>((resolve) => {
         const abort = setTimeout(() => {
           server.forceShutdown()
+          // That leaves injected connections open, and their callers would wait for a keepalive.
+          for (const socket of sockets) socket.destroy()
           // The callback below never comes if a caller has vanished at the wrong moment.
           resolve()
         }, graceMs)
@@ -96,12 +100,21 @@ export async function startGrpcServer(options: GrpcServerOptions): Promise<RpcSe
   }
 }
 
-async function bind(server: Server, { host, port, secret }: GrpcServerOptions): Promise<Listening> {
+/** Keeps the open connections in `sockets`. */
+async function bind(
+  server: Server,
+  sockets: Set<Socket>,
+  { host, port, secret }: GrpcServerOptions,
+): Promise<Listening> {
   // listen() has decrypted what these connections carry.
   const { injectConnection } = server.createConnectionInjector(ServerCredentials.createInsecure())
+  const connected = (socket: Socket): void => {
+    sockets.add(socket.once('close', () => sockets.delete(socket)))
+    injectConnection(socket)
+  }
   const address = { host, port }
   try {
-    return await listen(address, { secret, connected: injectConnection })
+    return await listen(address, { secret, connected })
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause)
     throw new Error(`cannot listen on ${formatHostPort(address)}: ${reason}`, { cause })
