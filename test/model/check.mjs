@@ -111,8 +111,9 @@ function report(name, { states, depth, seconds }, verdict) {
   console.log(`  ${name}: ${figures}: ${verdict}`)
 }
 
-function checkClean({ name, bounds }) {
-  const result = search(bounds, '-O2')
+function checkClean({ name, bounds, isLarge }) {
+  // -O2 takes seconds longer to compile. Only a large search wins them back.
+  const result = search(bounds, isLarge ? '-O2' : '-O1')
   const isClean = result.violation === undefined && result.incomplete === undefined
   report(name, result, isClean ? 'exhausted, no violation' : 'NOT CLEAN')
   if (result.incomplete !== undefined) console.log(`    not exhausted: ${result.incomplete}`)
