@@ -1,21 +1,23 @@
 /** A test that cannot fail proves nothing. So the property tests must find planted bugs. */
 import fc from 'fast-check'
 import { expect } from 'vitest'
-import type { PlantedBug } from './bugs.ts'
-import { run } from './run.ts'
-import type { Scenario } from './scenario.ts'
+import { expectFound } from '../seeds/pinned.ts'
+import type { Play } from './property.ts'
 
-export async function expectFound(bug: PlantedBug, scenarios: fc.Arbitrary<Scenario>) {
-  const property = fc.asyncProperty(scenarios, async (scenario) => {
-    expect((await run(scenario, { bug })).problems).toEqual([])
-  })
-  const found = await fc.check(property, { seed: 1, numRuns: 1_500, endOnFailure: true })
-  expect(found.failed, 'within 1,500 runs').toBe(true)
-  const [scenario] = found.counterexample ?? []
-  if (scenario === undefined) throw new Error('a failure has a counterexample')
-  const again = await run(scenario, { bug })
-  expect(again.problems).not.toEqual([])
-  expect(await run(scenario, { bug })).toEqual(again)
+type Planted<Scenario> = {
+  readonly scenarios: fc.Arbitrary<Scenario>
+  readonly withBug: Play<Scenario>
+  readonly withoutBug: Play<Scenario>
+}
+
+/** A pinned seed gives the scenario: see ../seeds/pinned.ts. */
+export async function expectBugFound<Scenario>(
+  name: string,
+  { scenarios, withBug, withoutBug }: Planted<Scenario>,
+): Promise<void> {
+  const scenarioOf = (seed: number) => fc.sample(scenarios, { seed, numRuns: 1 })[0] as Scenario
+  const finds = async (seed: number) => (await withBug(scenarioOf(seed))).problems.length > 0
+  const scenario = scenarioOf(await expectFound(name, finds))
   // Without the bug the same scenario passes, so it was the bug that was found.
-  expect((await run(scenario)).problems).toEqual([])
+  expect((await withoutBug(scenario)).problems).toEqual([])
 }

@@ -1,9 +1,8 @@
 /** Purchases over the real code of both groups and of the buyer servers: see run.ts. */
-import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { purchaseStates } from '../../common/purchase-states.ts'
 import { bugs } from './bugs.ts'
-import { expectFound } from './planted.ts'
+import { expectBugFound } from './planted.ts'
+import { expectRulesKept, expectSameRuns, fixedUnlessAsked } from './property.ts'
 import { run } from './run.ts'
 import { alive, type Cart, type Request, type Scenario, scenarios } from './scenario.ts'
 import { waitingBugs } from './waiting-bugs.ts'
@@ -39,18 +38,9 @@ const calm: Scenario = {
 const within30s = { untilMs: 30_000 }
 
 describe('purchases, whatever dies and however late messages arrive', () => {
+  // test/system/seeds/ runs many more.
   it('keep the rules [P1, P2, P3, P4, P5, P6, P7, P8, P9, P12, P13, P15, P18, R2, R3]', async () => {
-    const seen = new Set<string>()
-    await fc.assert(
-      fc.asyncProperty(scenarios, async (scenario) => {
-        const { problems, reached } = await run(scenario)
-        expect(problems).toEqual([])
-        for (const state of reached) seen.add(state)
-      }),
-      { numRuns: Number(process.env.PURCHASE_RUNS ?? 400) },
-    )
-    const all = [...purchaseStates, 'refund completed', 'refund failed']
-    expect([...seen].sort()).toEqual(all.sort())
+    await expectRulesKept(scenarios, run, fixedUnlessAsked(10))
   })
 
   it('complete without the card once they are in the queue, wherever their server dies [W4]', async () => {
@@ -133,8 +123,11 @@ describe('purchases, whatever dies and however late messages arrive', () => {
   })
 })
 
-describe('the property test finds each planted bug, and replays it', () => {
-  it.each(Object.entries({ ...bugs, ...waitingBugs }))('%s', (_, bug) =>
-    expectFound(bug, scenarios),
+describe('the property test finds each planted bug', () => {
+  it.each(Object.entries({ ...bugs, ...waitingBugs }))('%s', (name, bug) =>
+    expectBugFound(name, { scenarios, withBug: (one) => run(one, { bug }), withoutBug: run }),
   )
+
+  it('and can replay it, because a scenario always gives the same run', () =>
+    expectSameRuns(scenarios, run))
 })

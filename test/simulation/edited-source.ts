@@ -1,18 +1,15 @@
 /**
  * Plants bugs in a protocol core, to prove that the simulator's checks find them. A bug is a list
  * of edits to the sources of the core. Production code has no switches for it: the edits are made
- * in a temporary copy, which is compiled, imported and deleted again.
+ * in memory, while the core is bundled.
  *
  * To add a bug, add its edits to the list of its protocol, for example in raft/bugs.ts. Copy `find`
  * from the source; it may span lines. If that text no longer occurs exactly once, importing the bug
  * fails and says so. Then copy the text again. To run a protocol with a bug, see
- * SimulatedProtocol.withBug().
+ * SimulatedProtocol.withBug(). Its test needs a seed that finds it: see ../seeds/pinned.ts.
  */
-import { spawnSync } from 'node:child_process'
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
 
 /** `file` is relative to the folder of the core. The edited copy is not type-checked. */
 export type SourceEdit = {
@@ -32,23 +29,25 @@ export async function importEdited<Module>(
   core: string,
   edits: readonly SourceEdit[],
 ): Promise<Module> {
-  const copy = mkdtempSync(join(tmpdir(), 'agora-planted-bug-'))
-  try {
-    for (const part of ['common', 'replication', 'package.json']) {
-      cpSync(join(root, part), join(copy, part), { recursive: true })
-    }
-    for (const edit of edits) applyEdit(edit, join(copy, dirname(core)))
-    compile(copy, core)
-    const compiled = join(copy, 'dist', core.replace(/\.ts$/, '.js'))
-    return (await import(pathToFileURL(compiled).href)) as Module
-  } finally {
-    rmSync(copy, { recursive: true, force: true })
+  const entry = join(root, core)
+  const edited = new Map<string, string>()
+  for (const edit of edits) {
+    const path = join(dirname(entry), edit.file)
+    edited.set(path, withEdit(edited.get(path) ?? readFileSync(path, 'utf8'), edit))
   }
+  // Without a name, each line of a stack trace would repeat the whole code.
+  const code = `${await bundle(entry, edited)}\n//# sourceURL=planted-bug.js`
+  const url = `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`
+  return (await import(url)) as Module
 }
 
-export function applyEdit({ file, find, replace }: SourceEdit, folder: string): void {
-  const path = join(folder, file)
-  const parts = readFileSync(path, 'utf8').split(find)
+export function applyEdit(edit: SourceEdit, folder: string): void {
+  const path = join(folder, edit.file)
+  writeFileSync(path, withEdit(readFileSync(path, 'utf8'), edit))
+}
+
+function withEdit(source: string, { file, find, replace }: SourceEdit): string {
+  const parts = source.split(find)
   if (parts.length !== 2) {
     const times = parts.length - 1
     throw new Error(
@@ -56,20 +55,31 @@ export function applyEdit({ file, find, replace }: SourceEdit, folder: string): 
         `exactly once there, and occurs ${times} times. Adapt the bug to the changed source.`,
     )
   }
-  writeFileSync(path, parts.join(replace))
+  return parts.join(replace)
 }
 
-function compile(copy: string, core: string): void {
-  const config = {
-    extends: join(root, 'tsconfig.json'),
-    compilerOptions: { rootDir: '.', outDir: 'dist', types: [], noCheck: true, sourceMap: false },
-    files: [core],
-    include: [],
-  }
-  writeFileSync(join(copy, 'tsconfig.json'), JSON.stringify(config))
-  const compiler = join(root, 'node_modules/typescript/bin/tsc')
-  const { status, stdout } = spawnSync(process.execPath, [compiler, '-p', copy], {
-    encoding: 'utf8',
+/** `edited`: by path, the sources to take instead of the files. */
+async function bundle(entry: string, edited: ReadonlyMap<string, string>): Promise<string> {
+  // Not at the top: `./agora torture` imports this file, also where nothing can be built.
+  const { build } = await import('esbuild')
+  const { outputFiles } = await build({
+    entryPoints: [entry],
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    target: 'node20',
+    logLevel: 'silent',
+    write: false,
+    plugins: [
+      {
+        name: 'edited sources',
+        setup: ({ onLoad }) =>
+          onLoad({ filter: /\.ts$/ }, ({ path }) => {
+            const contents = edited.get(path)
+            return contents === undefined ? undefined : { contents, loader: 'ts' }
+          }),
+      },
+    ],
   })
-  if (status !== 0) throw new Error(`A planted bug does not compile:\n${stdout}`)
+  return outputFiles.map(({ text }) => text).join('')
 }

@@ -3,7 +3,7 @@ import type { ProtocolCore } from '../../replication/protocol.ts'
 import type { SimulationOptions } from './options.ts'
 import { runSimulation } from './simulation.ts'
 import type {
-  EnvironmentBug,
+  RunSimulation,
   SimulatedProtocol,
   SimulationResult,
   SimulationStatistics,
@@ -13,9 +13,6 @@ type ManyRuns<M, Core extends ProtocolCore<M>> = {
   readonly protocol: SimulatedProtocol<M, Core>
   readonly fromSeed: number
   readonly seeds: number
-  readonly environmentBug?: EnvironmentBug
-  /** Replace options that the seeds have drawn, for example to make a fault frequent. */
-  readonly overrides?: Partial<SimulationOptions>
   readonly onResult?: (result: SimulationResult) => void
 }
 
@@ -23,18 +20,24 @@ type ManyRuns<M, Core extends ProtocolCore<M>> = {
 export function firstFailure<M, Core extends ProtocolCore<M>>(
   runs: ManyRuns<M, Core>,
 ): SimulationResult | undefined {
-  const { protocol, environmentBug, overrides, onResult } = runs
+  const { protocol, onResult } = runs
   for (let seed = runs.fromSeed; seed < runs.fromSeed + runs.seeds; seed += 1) {
-    const result = runSimulation({
-      protocol,
-      seed,
-      ...(environmentBug && { environmentBug }),
-      ...(overrides && { overrides }),
-    })
+    const result = runSimulation({ protocol, seed })
     onResult?.(result)
     if (result.failure !== undefined) return result
   }
   return undefined
+}
+
+/** Returns a function that tells whether a seed ends at a check with a matching name. */
+export function failsCheck<M, Core extends ProtocolCore<M>>(
+  check: RegExp,
+  run: Omit<RunSimulation<M, Core>, 'seed'>,
+): (seed: number) => boolean {
+  return (seed) => {
+    const { failure } = runSimulation({ ...run, seed })
+    return failure !== undefined && check.test(failure.check)
+  }
 }
 
 type DescribedRun = {
@@ -80,10 +83,7 @@ export function totalsOf(statistics: readonly SimulationStatistics[]): Totals {
 /** Throws the description of the first failure. */
 export function requireNoFailure<M, Core extends ProtocolCore<M>>(runs: ManyRuns<M, Core>): Totals {
   const statistics: SimulationStatistics[] = []
-  const onResult = (result: SimulationResult): void => {
-    statistics.push(result.statistics)
-    runs.onResult?.(result)
-  }
+  const onResult = (result: SimulationResult): void => void statistics.push(result.statistics)
   const failed = firstFailure({ ...runs, onResult })
   if (failed !== undefined) throw new Error(describeFailure(runs, failed))
   return totalsOf(statistics)

@@ -1,35 +1,16 @@
 import { describe, expect, it } from 'vitest'
+import { expectFound } from '../../seeds/pinned.ts'
 import type { SimulationOptions } from '../options.ts'
 import { raftProtocol } from './protocol.ts'
-import { firstFailure, requireNoFailure } from '../report.ts'
+import { failsCheck, requireNoFailure } from '../report.ts'
 import { runSimulation } from '../simulation.ts'
 
-/**
- * The fixed seeds fail only if somebody has changed something. The fresh ones were never run
- * before.
- */
-const fixedSeeds = 150
-const freshSeeds = 30
-
 describe('Raft under the simulator', () => {
-  it(`finds nothing in seeds 1 to ${fixedSeeds}, in which a lot happens`, () => {
-    const totals = requireNoFailure({ protocol: raftProtocol, fromSeed: 1, seeds: fixedSeeds })
-    expect(totals.writesAcknowledged).toBeGreaterThan(5_000)
-    expect(totals.readsServed).toBeGreaterThan(2_000)
-    expect(totals.crashes).toBeGreaterThan(100)
-    expect(totals.pauses).toBeGreaterThan(100)
-    expect(totals.partitions).toBeGreaterThan(100)
-    expect(totals.messagesLost).toBeGreaterThan(100)
-    expect(totals.actionsDone).toBeGreaterThan(100)
-    expect(totals.wipes).toBeGreaterThan(20)
-    expect(totals.installs).toBeGreaterThan(20)
-    expect(totals.gracefulStops).toBeGreaterThan(20)
-  })
-
-  it(`finds nothing in ${freshSeeds} fresh seeds`, () => {
-    const fromSeed = 1_000_000 + Math.floor(Math.random() * 1_000_000_000)
-    console.log(`raft: fresh seeds from ${fromSeed}`)
-    requireNoFailure({ protocol: raftProtocol, fromSeed, seeds: freshSeeds })
+  // test/system/seeds/ runs many more.
+  it('finds nothing in seeds 1 to 10', () => {
+    const totals = requireNoFailure({ protocol: raftProtocol, fromSeed: 1, seeds: 10 })
+    expect(totals.writesAcknowledged).toBeGreaterThan(300)
+    expect(totals.crashes).toBeGreaterThan(5)
   })
 
   it('gives the same run for the same seed', () => {
@@ -213,28 +194,21 @@ describe('each planted bug is found', () => {
   for (const [plantedBug, { check, overrides = {} }] of Object.entries(bugs)) {
     it(plantedBug, async () => {
       const protocol = await raftProtocol.withBug(plantedBug)
-      const runs = { protocol, fromSeed: 1, seeds: 2_000, overrides }
-      expect(firstFailure(runs)?.failure?.check).toMatch(check)
+      await expectFound(plantedBug, failsCheck(check, { protocol, overrides }))
     })
   }
 
-  it('installTorn, around a correct protocol', () => {
-    const found = firstFailure({
-      protocol: raftProtocol,
-      fromSeed: 1,
-      seeds: 200,
-      environmentBug: 'installTorn',
-      overrides: { crashEveryMs: 700, faultMaxMs: 300, diskMinMs: 20, diskMaxMs: 60 },
-    })
-    expect(found?.failure?.check).toMatch(/agreement|exception|commit|durable/)
+  it('installTorn, around a correct protocol', async () => {
+    const overrides = { crashEveryMs: 700, faultMaxMs: 300, diskMinMs: 20, diskMaxMs: 60 }
+    const run = { protocol: raftProtocol, environmentBug: 'installTorn', overrides } as const
+    await expectFound('installTorn', failsCheck(/agreement|exception|commit|durable/, run))
   })
 
   for (const environmentBug of ['sendBeforeDurable', 'diskForgets'] as const) {
-    it(`${environmentBug}, around a correct protocol`, () => {
-      const runs = { protocol: raftProtocol, fromSeed: 1, seeds: 200, environmentBug }
-      expect(firstFailure(runs)?.failure?.check).toMatch(
-        /durable|commit|completeness|agreement|vote|no loss|exception|progress/,
-      )
+    it(`${environmentBug}, around a correct protocol`, async () => {
+      const check = /durable|commit|completeness|agreement|vote|no loss|exception|progress/
+      const run = { protocol: raftProtocol, environmentBug }
+      await expectFound(environmentBug, failsCheck(check, run))
     })
   }
 })

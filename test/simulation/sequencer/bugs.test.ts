@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
+import { expectFound } from '../../seeds/pinned.ts'
 import type { SimulationOptions } from '../options.ts'
-import { firstFailure } from '../report.ts'
-import { runSimulation } from '../simulation.ts'
+import { failsCheck } from '../report.ts'
 import type { SequencerBug } from './bugs.ts'
 import { createInvariantChecks } from './checks.ts'
 import { sequencerProtocol } from './protocol.ts'
@@ -69,13 +69,8 @@ type Hunt = {
   readonly rule?: SubtleRule
   readonly check: RegExp
   /** If `check` says only that a rule was broken: the check that finds the harm. */
-  readonly harm?: { readonly check: RegExp } & Narrowed
+  readonly harm?: { readonly check: RegExp; readonly overrides: Partial<SimulationOptions> }
   readonly overrides?: Partial<SimulationOptions>
-}
-type Narrowed = {
-  readonly overrides: Partial<SimulationOptions>
-  /** Saves time: the search begins at the seed that found the harm last time. */
-  readonly fromSeed?: number
 }
 
 /** Rules that are easy to overlook. Each of them needs a planted bug. */
@@ -116,7 +111,7 @@ const bugs: Readonly<Record<SequencerBug, Hunt>> = {
   issueTwice: { check: /one issuer/ },
   baseByLength: {
     check: /base/,
-    harm: { check: /one primary/, overrides: twoViews, fromSeed: 196 },
+    harm: { check: /one primary/, overrides: twoViews },
   },
   recoverPastGap: { check: /no invention/ },
   deliverAgain: { check: /no repetition/ },
@@ -125,7 +120,7 @@ const bugs: Readonly<Record<SequencerBug, Hunt>> = {
   promiseEqualAgain: {
     rule: subtleRules[3],
     check: /one answer/,
-    harm: { check: /one primary/, overrides: lateDatagrams, fromSeed: 216 },
+    harm: { check: /one primary/, overrides: lateDatagrams },
   },
   installUnpromised: { rule: subtleRules[4], check: /exception|promise|one primary|one issuer/ },
   countLostDisk: {
@@ -147,12 +142,6 @@ const bugs: Readonly<Record<SequencerBug, Hunt>> = {
   },
 }
 
-/**
- * Any change that shifts time also changes which seed finds a bug. So the options are chosen such
- * that a few dozen seeds are enough. Where a bug has become rare, narrow its options.
- */
-const seedsMax = 2_000
-
 describe('each planted bug is found', () => {
   it('and the list contains all bugs and all subtle rules', () => {
     expect(Object.keys(bugs).sort()).toEqual([...sequencerProtocol.bugs].sort())
@@ -164,8 +153,7 @@ describe('each planted bug is found', () => {
   for (const [plantedBug, { check, overrides = {} }] of Object.entries(bugs)) {
     it(plantedBug, async () => {
       const protocol = await sequencerProtocol.withBug(plantedBug)
-      const runs = { protocol, fromSeed: 1, seeds: seedsMax, overrides }
-      expect(firstFailure(runs)?.failure?.check).toMatch(check)
+      await expectFound(plantedBug, failsCheck(check, { protocol, overrides }))
     })
   }
 })
@@ -184,16 +172,10 @@ describe('the harm of a planted bug is found', () => {
   for (const [plantedBug, { harm }] of Object.entries(bugs)) {
     if (harm === undefined) continue
     it(plantedBug, async () => {
-      const { check, overrides, fromSeed = 1 } = harm
+      const { check, overrides } = harm
       const planted = await sequencerProtocol.withBug(plantedBug)
       const protocol = { ...planted, createChecks: createInvariantChecks }
-      let found: string | undefined
-      for (let seed = fromSeed; seed <= seedsMax && found === undefined; seed += 1) {
-        const { failure } = runSimulation({ protocol, seed, overrides })
-        // In some runs, an assertion of the core stops the member before the harm shows.
-        if (failure?.check !== 'exception') found = failure?.check
-      }
-      expect(found).toMatch(check)
+      await expectFound(`the harm of ${plantedBug}`, failsCheck(check, { protocol, overrides }))
     })
   }
 })

@@ -1,15 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { firstFailure, requireNoFailure } from '../report.ts'
+import { expectFound } from '../../seeds/pinned.ts'
+import { failsCheck, firstFailure, requireNoFailure } from '../report.ts'
 import { runSimulation } from '../simulation.ts'
 import { toyBugs } from './core.ts'
 import { toyProtocol } from './protocol.ts'
 
 describe('the simulator, on a toy protocol', () => {
-  it('finds nothing in a correct protocol', () => {
-    requireNoFailure({ protocol: toyProtocol, fromSeed: 1, seeds: 60 })
-  })
-
-  it('exercises writes, reads and all kinds of faults', () => {
+  it('finds nothing in a correct protocol, with writes, reads and all kinds of faults', () => {
     const totals = requireNoFailure({ protocol: toyProtocol, fromSeed: 100, seeds: 20 })
     expect(totals.writesAcknowledged).toBeGreaterThan(500)
     expect(totals.readsServed).toBeGreaterThan(200)
@@ -44,20 +41,16 @@ describe('each check finds the bug that it looks for', () => {
   for (const [plantedBug, check] of Object.entries(toyBugs)) {
     it(`${plantedBug}: ${check}`, async () => {
       const protocol = await toyProtocol.withBug(plantedBug)
-      const found = firstFailure({ protocol, fromSeed: 1, seeds: 100 })
-      expect(found?.failure?.check).toBe(check)
+      await expectFound(plantedBug, failsCheck(new RegExp(`^${check}$`), { protocol }))
     })
   }
 
   // Crashes that come often and writes that take long, so that they meet.
   const overrides = { crashEveryMs: 300, faultMaxMs: 200, diskMinMs: 10, diskMaxMs: 40 }
   for (const environmentBug of ['sendBeforeDurable', 'diskForgets'] as const) {
-    it(`${environmentBug}, around a correct protocol`, () => {
-      const checks = Array.from({ length: 60 }, (_, seed) => {
-        const run = { protocol: toyProtocol, seed, environmentBug, overrides }
-        return runSimulation(run).failure?.check
-      })
-      expect(checks).toContain('agreement')
+    it(`${environmentBug}, around a correct protocol`, async () => {
+      const run = { protocol: toyProtocol, environmentBug, overrides }
+      await expectFound(environmentBug, failsCheck(/^agreement$/, run))
     })
   }
 })

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { effectsOf } from './bounds.ts'
-import { fuzzDatagrams } from './datagrams.ts'
+import { effectsOf } from '../../fuzz/bounds.ts'
+import { fuzzDatagrams } from '../../fuzz/datagrams.ts'
 
 it('30,000 forged, replayed, cut and random datagrams have no effect and leak no memory', () => {
   const report = fuzzDatagrams(30_000, 1)

@@ -1,5 +1,10 @@
+/** The throughput of the sequencer under loss, in simulated time. */
 import { describe, expect, it } from 'vitest'
-import { type LossRunOptions, type LossRunResult, runLossy } from './loss-run.ts'
+import {
+  type LossRunOptions,
+  type LossRunResult,
+  runLossy,
+} from '../../simulation/sequencer/loss-run.ts'
 
 /** Runs five members with the same load and seed, with and without loss. */
 function compare(options: Omit<LossRunOptions, 'loss'>, loss: number) {

@@ -1,0 +1,9 @@
+/** Many random purchases in three marketplaces: see test/purchases/owners/world.ts. */
+import { it } from 'vitest'
+import { run } from '../../purchases/owners/run.ts'
+import { scenarios } from '../../purchases/owners/scenario.ts'
+import { expectRulesKept } from '../../purchases/property.ts'
+
+it('purchases with several owners keep the rules in 80 runs', async () => {
+  await expectRulesKept(scenarios, run, { seed: 2, numRuns: 80, endOnFailure: true })
+})
