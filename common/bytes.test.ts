@@ -156,7 +156,8 @@ describe('a slab', () => {
           return copy
         })
         copies.forEach((copy, place) => {
-          expect(copy).toEqual(new Uint8Array(lengths[place] ?? 0).fill(place + 1))
+          // toEqual() takes a microsecond for each byte.
+          expect(Buffer.alloc(lengths[place] ?? 0, place + 1).equals(copy)).toBe(true)
         })
       }),
     )

@@ -3,6 +3,7 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { inspect } from 'node:util'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { AppError } from '../common/errors.ts'
@@ -145,13 +146,19 @@ describe('over SOAP', () => {
     expect(await client.getPayment('p1')).toEqual({ status: 'UNKNOWN' })
   })
 
-  it('the slow card is answered', async () => {
+  it('the slow card is answered after three seconds, and holds up no other', async () => {
     const client = connect((await start()).url)
-    const startedAt = performance.now()
-    expect(await client.processPayment(request('p1', '4000000000001000'))).toMatchObject({
-      status: 'APPROVED',
-    })
-    expect(performance.now() - startedAt).toBeGreaterThan(2_900)
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    closing.push(() => vi.useRealTimers())
+    const answered = vi.fn()
+    const slow = client.processPayment(request('p1', '4000000000001000')).finally(answered)
+    // The three seconds begin when the charge is made.
+    while ((await client.getPayment('p1')).status === 'UNKNOWN') await sleep(5)
+    vi.advanceTimersByTime(2_900)
+    expect(await client.processPayment(request('p2'))).toMatchObject({ status: 'APPROVED' })
+    expect(answered).not.toHaveBeenCalled()
+    vi.advanceTimersByTime(100)
+    expect(await slow).toMatchObject({ status: 'APPROVED' })
   })
 })
 

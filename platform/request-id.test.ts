@@ -41,9 +41,17 @@ type WorldOptions = {
 /** A REST server that calls a replica. Both have their own log. */
 async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOptions) {
   const lines: Line[] = []
-  const stream = { write: (line: string) => lines.push(JSON.parse(line)) }
+  const limit = { atUnixMs: Date.now() + 60_000 }
+  const write = (line: string): void => {
+    lines.push(JSON.parse(line))
+    // The call would be repeated until its deadline. A few repeats show that they add no lines.
+    if (line.includes('a replica has failed')) limit.atUnixMs = Date.now() + 200
+  }
+  const stream = { write }
   const loggerOf = (name: string) => createLogger({ name, level, stream })
   const replica = await startEcho(say, { logger: loggerOf('replica') })
+  // If its first answer is slow, a health check must not call it a failure.
+  replica.setServing(say !== unavailable)
   if (isGone) await replica.close(0)
   else closing.push(() => replica.close(20))
   const client = createReplicaClient<EchoDefinition>({
@@ -55,7 +63,7 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
   })
   closing.push(() => client.close())
   const ask = route({}, async ({ deadline }) => {
-    const soon = { ...deadline, atUnixMs: Date.now() + 2_000 }
+    const soon = Object.assign(limit, { requestId: deadline.requestId })
     return { body: await client.call('Say', {}, { deadline: soon, idempotent: true }) }
   })
   const addRoutes = (app: Express): void => {
@@ -68,6 +76,7 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
 }
 
 const bug: Say = () => Promise.reject(new TypeError('a bug'))
+const unavailable: Say = () => Promise.reject(new AppError('UNAVAILABLE'))
 const told = (lines: readonly Line[]) => lines.map(({ name, msg }) => `${name}: ${msg}`)
 
 it.each([{ 'X-Request-Id': 'r-1' }, {}])(
@@ -110,8 +119,7 @@ describe('every line about a request has its id', () => {
   })
 
   it('when the replica cannot serve', async () => {
-    const say: Say = () => Promise.reject(new AppError('UNAVAILABLE'))
-    expect(told(await linesFor({ say }))).toEqual([
+    expect(told(await linesFor({ say: unavailable }))).toEqual([
       'rest: a replica has failed: using the others',
       'rest: request',
     ])

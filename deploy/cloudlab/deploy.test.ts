@@ -6,8 +6,8 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { linux, needs } from '../../test/needs.ts'
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
+import { linux, needs, program } from '../../test/needs.ts'
 
 /** `status-codes` has the exit codes of the next calls of `./agora status`. After those, it is 0. */
 const programs = {
@@ -60,9 +60,13 @@ function deploy(...words: string[]) {
 
 const refused = (why: string) => ({ status: 1, stderr: expect.stringContaining(why), steps: '' })
 
-describe('deploy.sh, on a marketplace that it has set up', needs(linux), () => {
-  beforeEach(() => {
-    folder = fs.mkdtempSync(join(tmpdir(), 'agora-deploy-'))
+describe('deploy.sh, on a marketplace that it has set up', needs(linux, program('git')), () => {
+  let top = ''
+  const copy = (from: string, to: string) => execFileSync('cp', ['-a', from, to], { cwd: top })
+
+  beforeAll(() => {
+    top = fs.mkdtempSync(join(tmpdir(), 'agora-deploy-'))
+    folder = join(top, 'machines')
     for (const [name, text] of Object.entries(programs)) write(name, `#!/bin/bash\n${text}\n`)
     for (const name of ['deploy.sh', 'machines.sh']) {
       fs.copyFileSync(new URL(name, import.meta.url), at(`project/deploy/cloudlab/${name}`))
@@ -71,8 +75,13 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux), () => {
     write('hosts', hosts)
     write('status-codes', '15\n15\n15\n')
     expect(deploy()).toMatchObject({ status: 0, inTurn: [] })
+    copy('machines', 'as set up')
   })
-  afterEach(() => fs.rmSync(folder, { recursive: true }))
+  beforeEach(() => {
+    fs.rmSync(folder, { recursive: true })
+    copy('as set up', 'machines')
+  })
+  afterAll(() => fs.rmSync(top, { recursive: true }))
 
   it('upgrades replicas first, also during an election, and removes the old version', () => {
     commit()

@@ -8,14 +8,14 @@
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { clusterSettings, parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
-import { need, needs } from '../../test/needs.ts'
+import { need, needs, program } from '../../test/needs.ts'
 
 const path = (name: string): string => fileURLToPath(new URL(name, import.meta.url))
 const profile = readFileSync(path('profile.py'))
@@ -68,13 +68,12 @@ it.each([
   expect(stderr).toContain(message)
 })
 
-describe('publish-profile.sh', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-profile-'))
-  afterAll(() => rmSync(folder, { recursive: true }))
-
-  it('pushes the project with profile.py at the top, again and again', () => {
-    execFileSync('git', ['init', '--quiet', '--bare', folder])
-    const git = (...words: string[]) => execFileSync('git', ['-C', folder, ...words]).toString()
+it(
+  'publish-profile.sh pushes the project with profile.py at the top, again and again',
+  needs(program('git')),
+  () => {
+    const folder = mkdtempSync(join(tmpdir(), 'agora-profile-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
     // Git may not know who uses this machine.
     const env = {
       ...process.env,
@@ -82,10 +81,25 @@ describe('publish-profile.sh', () => {
       GIT_COMMITTER_NAME: 'A',
       EMAIL: 'a@example',
     }
+    const gitIn =
+      (cwd: string) =>
+      (...words: string[]) =>
+        execFileSync('git', words, { cwd, env }).toString()
+    // A small project of its own: this one has a long history, or none.
+    const [project, published] = [join(folder, 'project'), join(folder, 'published')]
+    for (const name of ['profile.py', 'publish-profile.sh']) {
+      cpSync(path(name), join(project, 'deploy/cloudlab', name))
+    }
+    gitIn(project)('init', '--quiet')
+    gitIn(project)('add', '.')
+    gitIn(project)('commit', '--quiet', '--no-gpg-sign', '--message', 'The project')
+    gitIn(folder)('init', '--quiet', '--bare', published)
+    const git = gitIn(published)
     for (const commits of [1, 2]) {
-      execFileSync(path('publish-profile.sh'), [folder], { env })
-      expect(git('show', 'main:profile.py')).toBe(git('show', 'main:deploy/cloudlab/profile.py'))
+      execFileSync(join(project, 'deploy/cloudlab/publish-profile.sh'), [published], { env })
+      expect(git('show', 'main:profile.py')).toBe(profile.toString())
+      expect(git('show', 'main:deploy/cloudlab/profile.py')).toBe(profile.toString())
       expect(Number(git('rev-list', '--count', '--grep=^A CloudLab profile', 'main'))).toBe(commits)
     }
-  })
-})
+  },
+)

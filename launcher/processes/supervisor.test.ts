@@ -40,6 +40,7 @@ beforeEach(() => {
     directory,
     environment: () => ({}),
     say: (line) => messages.push(line),
+    tendLogsEveryMs: 20,
     save: (processes) =>
       directory.writeRecord({ supervisorPid: 1, startedAtUnixMs: 1, environment: {}, processes }),
   })
@@ -154,7 +155,8 @@ describe('a supervisor', () => {
       const kept = join(directory.path, 'kept')
       renameSync(log(), kept)
       const before = size(kept)
-      await until(() => size(kept) > before + 1_000)
+      // The supervisor looks at it some twenty times meanwhile.
+      await until(() => size(kept) > before + 300)
       expect(size(log())).toBe(0)
     })
   })

@@ -18,7 +18,6 @@ const restartDelayMaxMs = 5_000
 /** After a process has run for this long, its next restart has the shortest delay again. */
 const stableAfterMs = 10_000
 const pollMs = 250
-const tendLogsEveryMs = 2_000
 /** Longer than a server waits for its requests. */
 const stopTimeoutMs = 15_000
 const stopOrder: readonly (readonly Group[])[] = [
@@ -49,6 +48,8 @@ export type SupervisorOptions = {
   readonly say: (line: string) => void
   /** Called after every change. If it throws, the user is told once, and it is called again. */
   readonly save?: (processes: readonly ProcessRecord[]) => void
+  /** How often long logs are rotated, and deleted ones begin again. Default: 2 s. */
+  readonly tendLogsEveryMs?: number
 }
 
 export class Supervisor {
@@ -67,7 +68,7 @@ export class Supervisor {
     this.#options = options
     this.#timers = [
       setInterval(() => this.#poll(), pollMs),
-      setInterval(() => this.#tendLogs(), tendLogsEveryMs),
+      setInterval(() => this.#tendLogs(), options.tendLogsEveryMs ?? 2_000),
     ]
   }
 

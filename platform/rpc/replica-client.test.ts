@@ -1,6 +1,6 @@
 import { createConnection, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
 import { createReplicaClient } from './replica-client.ts'
@@ -15,9 +15,10 @@ import {
 } from './testing/echo.ts'
 
 const closing: (() => Promise<void> | void)[] = []
-afterEach(async () => {
+async function closeAll(): Promise<void> {
   for (const close of closing.splice(0).reverse()) await close()
-})
+}
+afterEach(({ task }) => (task.concurrent ? undefined : closeAll()))
 
 async function serve(say: Say, port = 0): Promise<RpcServer> {
   const server = await startEcho(say, { port })
@@ -162,14 +163,6 @@ describe('a call that fails at one replica', () => {
     expect(asked).toBe(1)
   })
 
-  it('avoids one that hangs, also if all callers have short deadlines', async () => {
-    const alive = await serve(heardBy('b'))
-    const client = connect([await hangingPort(), alive.port], { attemptTimeoutMs: 600_000 })
-    const call = () => client.call('Say', {}, within(500)).catch(({ code }: AppError) => code)
-    expect(await call()).toBe('DEADLINE_EXCEEDED')
-    await expect.poll(call, { timeout: 60_000 }).toMatchObject({ heardBy: 'b' })
-  })
-
   it.each(['UNAVAILABLE', 'OVERLOADED', 'DEADLINE_EXCEEDED', 'REQUEST_TOO_OLD'] as const)(
     'is repeated elsewhere after %s, with the same request',
     async (code) => {
@@ -188,26 +181,6 @@ describe('a call that fails at one replica', () => {
       expect(seen).toEqual(['same', 'same'])
     },
   )
-
-  it('is UNAVAILABLE when every copy of the request was too old', async () => {
-    const late = await serve(() => Promise.reject(new AppError('REQUEST_TOO_OLD')))
-    const call = connect([late.port]).call('Say', {}, within(2_000))
-    await expect(call).rejects.toMatchObject({ code: 'UNAVAILABLE', definite: true })
-  })
-
-  it('reports what a replica answered rather than a failed connection', async () => {
-    const message = 'Member 4 has not been heard for 2 s'
-    const refusing = await serve(async () => {
-      throw new AppError('UNAVAILABLE', { definite: true, message })
-    })
-    const client = connect([await freePort(), refusing.port, await freePort()])
-    const reason = () => client.call('Say', {}, within(500)).catch((error) => error.message)
-    // The first call connects.
-    await expect.poll(reason).toBe(message)
-    for (let count = 0; count < 3; count += 1) {
-      await expect(client.call('Say', {}, within(1_000))).rejects.toMatchObject({ message })
-    }
-  })
 
   it('asks a replica that is outside its group only once', async () => {
     let asked = 0
@@ -238,12 +211,6 @@ describe('a call that fails at one replica', () => {
     expect([await ask(), await ask()]).toEqual(['b', 'b'])
     await serve(heardBy('a'), home.port)
     await expect.poll(ask, { timeout: 120_000 }).toBe('a')
-  })
-
-  it('leaves a silent replica long before the attempt times out', async () => {
-    const alive = await serve(heardBy('b'))
-    const client = connect([await hangingPort(), alive.port], { attemptTimeoutMs: 600_000 })
-    expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
   })
 })
 
@@ -276,21 +243,6 @@ describe('a call that fails', () => {
     })
   })
 
-  it('is indefinite when one attempt may have had an effect', async () => {
-    let calls = 0
-    const server = await serve(async () => {
-      calls += 1
-      throw new AppError('UNAVAILABLE', { definite: calls !== 1 })
-    })
-    const client = connect([server.port])
-    await expect(client.call('Say', {}, within(2_000))).rejects.toMatchObject({
-      code: 'UNAVAILABLE',
-      definite: false,
-    })
-    expect(calls).toBeGreaterThan(2)
-    expect(calls).toBeLessThan(30)
-  })
-
   it('is not repeated when it may have had an effect and is not idempotent', async () => {
     let calls = 0
     const server = await serve(async () => {
@@ -306,12 +258,6 @@ describe('a call that fails', () => {
   it('ends at the deadline when every replica hangs', async () => {
     const client = connect([await hangingPort(), await hangingPort()])
     await expect(client.call('Say', {}, within(500))).rejects.toMatchObject({ definite: false })
-  })
-
-  it('says why one replica failed rather than that another one hangs', async () => {
-    const client = connect([await freePort(), await hangingPort()], { attemptTimeoutMs: 50 })
-    const call = client.call('Say', {}, within(1_000))
-    await expect(call).rejects.toThrow(/ECONNREFUSED/)
   })
 
   it('is indefinite for all callers when the replicas hang', async () => {
@@ -332,6 +278,66 @@ describe('a call that fails', () => {
     // The last attempt may end at the deadline, and then says nothing.
     const failure = () => client.call('Say', {}, within(500)).catch(String)
     await expect.poll(failure).toMatch(/CLUSTER_SECRET/)
+  })
+})
+
+// These wait for deadlines, which must be long enough for a slow machine. So they wait together.
+describe.concurrent('a call that takes long', () => {
+  afterAll(closeAll)
+
+  it('avoids one that hangs, also if all callers have short deadlines', async ({ expect }) => {
+    const alive = await serve(heardBy('b'))
+    const client = connect([await hangingPort(), alive.port], { attemptTimeoutMs: 600_000 })
+    const call = () => client.call('Say', {}, within(500)).catch(({ code }: AppError) => code)
+    expect(await call()).toBe('DEADLINE_EXCEEDED')
+    await expect.poll(call, { timeout: 60_000 }).toMatchObject({ heardBy: 'b' })
+  })
+
+  it('leaves a silent replica long before the attempt times out', async ({ expect }) => {
+    const alive = await serve(heardBy('b'))
+    const client = connect([await hangingPort(), alive.port], { attemptTimeoutMs: 600_000 })
+    expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
+  })
+
+  it('reports what a replica answered rather than a failed connection', async ({ expect }) => {
+    const message = 'Member 4 has not been heard for 2 s'
+    const refusing = await serve(async () => {
+      throw new AppError('UNAVAILABLE', { definite: true, message })
+    })
+    const client = connect([await freePort(), refusing.port, await freePort()])
+    const reason = () => client.call('Say', {}, within(500)).catch((error) => error.message)
+    // The first call connects.
+    await expect.poll(reason).toBe(message)
+    for (let count = 0; count < 3; count += 1) {
+      await expect(client.call('Say', {}, within(1_000))).rejects.toMatchObject({ message })
+    }
+  })
+
+  it('is UNAVAILABLE when every copy of the request was too old', async ({ expect }) => {
+    const late = await serve(() => Promise.reject(new AppError('REQUEST_TOO_OLD')))
+    const call = connect([late.port]).call('Say', {}, within(2_000))
+    await expect(call).rejects.toMatchObject({ code: 'UNAVAILABLE', definite: true })
+  })
+
+  it('is indefinite when one attempt may have had an effect', async ({ expect }) => {
+    let calls = 0
+    const server = await serve(async () => {
+      calls += 1
+      throw new AppError('UNAVAILABLE', { definite: calls !== 1 })
+    })
+    const client = connect([server.port])
+    await expect(client.call('Say', {}, within(2_000))).rejects.toMatchObject({
+      code: 'UNAVAILABLE',
+      definite: false,
+    })
+    expect(calls).toBeGreaterThan(2)
+    expect(calls).toBeLessThan(30)
+  })
+
+  it('says why one replica failed rather than that another one hangs', async ({ expect }) => {
+    const client = connect([await freePort(), await hangingPort()], { attemptTimeoutMs: 50 })
+    const call = client.call('Say', {}, within(1_000))
+    await expect(call).rejects.toThrow(/ECONNREFUSED/)
   })
 })
 

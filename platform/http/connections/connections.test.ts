@@ -1,7 +1,7 @@
 import { request as httpRequest } from 'node:http'
 import { connect, type Socket } from 'node:net'
 import { text as allOf } from 'node:stream/consumers'
-import { afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { type HttpServer, type ListenOptions, listenHttp } from '../listen.ts'
 
 const cleanUp: (() => unknown)[] = []
@@ -204,6 +204,8 @@ describe('requests that a client sends at once', () => {
       const [calm, other] = [open(server, '127.0.0.2'), open(server, '127.0.0.3')]
       for (const socket of [calm, other]) socket.write(get('/slow'))
       await expect.poll(() => paths).toHaveLength(2)
+      vi.useFakeTimers({ toFake: ['performance'] })
+      cleanUp.push(() => vi.useRealTimers())
       const flood = open(server, '127.0.0.2')
       const ended = Promise.all([allOf(flood).catch(() => ''), allOf(calm)])
       flood.write(sent)
@@ -212,9 +214,11 @@ describe('requests that a client sends at once', () => {
       expect(warnings).toHaveLength(1)
       expect(other.destroyed).toBe(false)
       expect(await statusFor(server, '127.0.0.3')).toBe(200)
-      // Nor does the address get new ones, for some time.
+      // Nor does the address get new ones, for five seconds.
+      vi.advanceTimersByTime(4_900)
       expect(await statusFor(server, '127.0.0.2')).toBeUndefined()
-      await expect.poll(() => statusFor(server, '127.0.0.2')).toBe(200)
+      vi.advanceTimersByTime(200)
+      expect(await statusFor(server, '127.0.0.2')).toBe(200)
     },
   )
 })

@@ -70,7 +70,8 @@ it('refuses a place that another user can exchange', needs(root), async () => {
 
 it("creates a directory that the server's user can enter, whatever the umask is", async () => {
   await chmod(directory, 0o755)
-  const user = { uid: 65_534, gid: 65_534, switches: true }
+  // Not `nobody`, who may run this test, and could then enter as the owner.
+  const user = { uid: 61_001, gid: 61_001, switches: true }
   const umask = process.umask(0o077)
   try {
     expect(await directoryProblem(join(directory, 'new'), user, 0o711)).toBeUndefined()

@@ -1,3 +1,4 @@
+/** scripts/audit.mjs with the real npm, and a registry of the test's own. */
 import { execFile } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type RequestListener, type Server } from 'node:http'
@@ -7,7 +8,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 
-const script = fileURLToPath(new URL('audit.mjs', import.meta.url))
+const script = fileURLToPath(new URL('../../scripts/audit.mjs', import.meta.url))
 let folder: string
 let registry: Server | undefined
 
