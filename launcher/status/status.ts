@@ -29,6 +29,8 @@ export type ProcessStatus = {
   readonly heldDownBy: 'kill' | 'pause' | undefined
   /** Why it ended, if that was a moment ago on this machine. */
   readonly lastError: string | undefined
+  /** An alias of `lastError`, for programs that read the JSON. */
+  readonly lastWords?: string | undefined
   /** Of replicas that answer. */
   readonly replication: ReplicaStatus | undefined
   /** How far the clock of its machine is ahead of this one. Only of replicas that answer. */
@@ -59,6 +61,9 @@ export async function readStatus(cluster: Cluster, only?: Group): Promise<Proces
           : undefined
       // A paused process would only delay the answer.
       const answer = heldDownBy === undefined ? await probe(plan) : heldDown
+      const lastError = answer.ready
+        ? undefined
+        : lastFatalError(directory.logPath(name), Date.now())
       return {
         name,
         group,
@@ -67,7 +72,8 @@ export async function readStatus(cluster: Cluster, only?: Group): Promise<Proces
         restarts: recorded.find((process) => process.name === name)?.restarts ?? 0,
         probe: answer,
         heldDownBy,
-        lastError: answer.ready ? undefined : lastFatalError(directory.logPath(name), Date.now()),
+        lastError,
+        lastWords: lastError,
         ...(answer.answered ? await readReplication(plan) : { replication: undefined }),
       }
     }),

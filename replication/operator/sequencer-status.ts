@@ -4,6 +4,7 @@
  */
 import { formatHostPort, type Member } from '../../common/host-port.ts'
 import { type MemberId, quorumOf } from '../../common/member.ts'
+import { standings } from '../sequencer/wire/message.ts'
 import { describeTransfer, type MemberAnswer, type MemberReport, ownAnswer } from './report.ts'
 
 export type SequencerGroupStatus = {
@@ -42,6 +43,8 @@ export type SequencerMemberStatus = {
   readonly problem: string
   readonly state: Details['state']
   readonly condition: Details['condition']
+  /** An alias of `condition`. */
+  readonly standing: string | undefined
   readonly view: string | undefined
   readonly promised: string | undefined
   readonly installed: string | undefined
@@ -129,6 +132,7 @@ function memberStatus(
     problem,
     state: details?.state,
     condition: details?.condition,
+    standing: details?.condition && standings[details.condition],
     view: details?.viewId,
     promised: details?.promised,
     installed: details?.installed,

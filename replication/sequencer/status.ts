@@ -6,6 +6,7 @@ import { conditionOf } from './membership/joins.ts'
 import type { Node } from './node.ts'
 import { soleSender } from './ordering/sole-sender.ts'
 import { incarnationIn, sequencerOf, step, viewIdText } from './view.ts'
+import { standings } from './wire/message.ts'
 
 export function describe(node: Node): CoreStatus {
   const { barriers, delivery, hardState, log, ownRequests, stableUpTo, state } = node
@@ -15,6 +16,7 @@ export function describe(node: Node): CoreStatus {
     state: state.kind,
     quorum: node.quorum,
     condition: conditionOf(node),
+    standing: standings[conditionOf(node)],
     viewId: view && viewIdText(view.id),
     viewMembers: view?.members.map(({ id }) => id),
     nextGlobalSequence: next,
@@ -62,6 +64,7 @@ function memberOf(node: Node, id: MemberId): CoreStatus['members'][number] {
       receivedUpTo: metadata?.receivedUpTo ?? record?.receivedUpTo,
       deliveredUpTo: metadata?.deliveredUpTo,
       condition: record?.condition,
+      standing: record && standings[record.condition],
       ...(damping.isDamped(id, now) ? { damped: true } : {}),
     },
   }
