@@ -118,9 +118,9 @@ addClusterCommand('doctor', 'check this machine and the cluster, and say how to 
   .addHelpText('after', '\nExit code: 0, or 1 if there are errors.')
   .action(async ({ dataDir, json }) => {
     const { checkAll } = await import('./doctor/doctor.ts')
-    const { doctorExitCode, formatFindings } = await import('./doctor/finding.ts')
+    const { doctorExitCode, findingsAsJson, formatFindings } = await import('./doctor/finding.ts')
     const findings = await checkAll(plannedCluster(dataDir))
-    const text = json === true ? JSON.stringify(findings) : formatFindings(findings)
+    const text = json === true ? findingsAsJson(findings) : formatFindings(findings)
     write('stdout', `${text}\n`)
     process.exitCode = doctorExitCode(findings)
   })

@@ -18,7 +18,7 @@ import { checkCertificates, checkPems } from './certificates.ts'
 import { checkClocks, checkPorts, checkProcesses } from './cluster.ts'
 import { describePaths, type Path } from './connections.ts'
 import { checkDataDirectory, checkSecrets, checkSpace, checkSync } from './data-directory.ts'
-import { doctorExitCode, error, formatFindings, ok, warning } from './finding.ts'
+import { doctorExitCode, error, findingsAsJson, formatFindings, ok, warning } from './finding.ts'
 import { checkMemory, checkNode, checkOpenFiles, checkReceiveBuffers } from './machine.ts'
 import { needs, program } from '../../test/needs.ts'
 
@@ -239,4 +239,13 @@ it('prints what to do, and fails only if there are errors', () => {
   expect(text).toContain('0 errors, 1 warning.')
   expect(doctorExitCode([warning('b', 'so-so', 'do this')])).toBe(0)
   expect(doctorExitCode([error('c', 'broken', 'mend it')])).toBe(1)
+})
+
+it('the JSON also has each finding as a verdict, and what was seen', () => {
+  const findings = [ok('a', 'fine'), warning('b', 'so-so', 'do this'), error('c', 'broken', 'mend')]
+  expect(JSON.parse(findingsAsJson(findings))).toEqual([
+    { ...findings[0], verdict: 'well', seen: 'fine' },
+    { ...findings[1], verdict: 'warning', seen: 'so-so' },
+    { ...findings[2], verdict: 'wrong', seen: 'broken' },
+  ])
 })
