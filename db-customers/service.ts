@@ -103,6 +103,12 @@ export function customersService(context: ServiceContext<CustomersCommand>): Rpc
     ListStalledPurchases: read(reads.listStalledPurchases, async (source, asked) =>
       wire.unattended(await ofPurchases.listUnattended(source, asked, groupTimeMs())),
     ),
+    ListStandingPurchases: read(reads.listStalledPurchases, async (source, asked) => {
+      const nowMs = groupTimeMs()
+      const stalled = (await ofPurchases.listUnattended(source, asked, nowMs)).purchases
+      const idle = stalled.filter((one) => one.stepped_at_ms < nowMs - asked.idleMs)
+      return wire.purchaseList({ purchases: idle, nextCursor: '' })
+    }),
     CountOpenPurchases: read(reads.countOpenPurchases, ofPurchases.countOpenPurchases),
 
     OpenRefund: write(purchases.openRefund, wire.refundReply),
