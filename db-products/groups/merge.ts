@@ -178,7 +178,7 @@ type Ranked = {
 function byRank(a: Ranked, b: Ranked, isOldestFirst: boolean): number {
   return (
     (b.rank?.score ?? 0) - (a.rank?.score ?? 0) ||
-    (b.rank?.key ?? 0) - (a.rank?.key ?? 0) ||
+    (b.rank?.votes ?? 0) - (a.rank?.votes ?? 0) ||
     (b.item.createdAtMs - a.item.createdAtMs) * (isOldestFirst ? -1 : 1)
   )
 }

@@ -65,7 +65,7 @@ export async function searchItems(
     items: found.map(({ item }) => item),
     offered: isGrouped ? found.map(({ item }) => offeredWith(item, index.variants, filters)) : [],
     ranks: withRanks
-      ? found.map(({ rank }) => ({ score: rank[0], key: rank[1], cursor: cursorAfter(rank) }))
+      ? found.map(({ rank }) => ({ score: rank[0], votes: rank[1], cursor: cursorAfter(rank) }))
       : [],
     nextCursor: last === undefined ? '' : cursorAfter(last),
     isPartial,
