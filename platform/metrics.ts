@@ -3,6 +3,7 @@
  * garbage collection).
  */
 import { Counter, collectDefaultMetrics, Gauge, Registry } from 'prom-client'
+import { replaceLagMetrics } from './event-loop-lag.ts'
 
 export type Metrics = Registry
 
@@ -17,15 +18,10 @@ export function createMetrics(options: {
   return registry
 }
 
-/**
- * To measure the lag of the event loop, prom-client would wake the process 100 times a second. The
- * time in which the loop is busy says as much, and Node counts it anyway.
- */
+/** prom-client would wake the process 100 times a second, to sample the lag of the event loop. */
 function addNodeMetrics(register: Metrics): void {
   collectDefaultMetrics({ register, prefix: 'agora_', eventLoopMonitoringPrecision: 2 ** 31 - 1 })
-  for (const { name } of register.getMetricsAsArray()) {
-    if (name.includes('eventloop_lag')) register.removeSingleMetric(name)
-  }
+  replaceLagMetrics(register)
   new Counter({
     name: 'agora_nodejs_eventloop_busy_seconds_total',
     help: 'Time in which the event loop was not waiting',
