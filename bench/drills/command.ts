@@ -11,7 +11,7 @@ import { Group, type GroupProtocol } from '../group/group.ts'
 import { addSharedOptions } from '../group/measure-group.ts'
 import { describeMachine } from '../report.ts'
 import type { Drill, Figures } from './drill.ts'
-import { type DoneDrill, formatDrills, isPassed } from './report.ts'
+import { type DoneDrill, drillAsJson, formatDrills, isPassed } from './report.ts'
 import { writeGapMs, Writers } from './writers.ts'
 
 type DrillsFlags = {
@@ -62,7 +62,7 @@ export function drillsCommand(protocol: GroupProtocol, drills: readonly Drill[])
         const { members, size } = flags
         const machine = describeMachine()
         const report = flags.json
-          ? `${JSON.stringify({ machine, flags, drills: done })}\n`
+          ? `${JSON.stringify({ machine, flags, drills: done.map(drillAsJson) })}\n`
           : `Machine: ${machine}. ${members} members, ${size}-byte commands, one row each.\n\n${formatDrills(done)}\n`
         writeReport(report, flags.out)
         return done.every(isPassed) ? 0 : 1
@@ -78,6 +78,7 @@ async function runDrill(
 ): Promise<DoneDrill> {
   const { members, size: sizeBytes, entries, basePort, parentDir, logs } = flags
   say(`${drill.name}: starting ${members} members`)
+  const [startedMs, loadBefore] = [performance.now(), loadavg()[0] ?? 0]
   const shape = { members, apply: 'row', basePort, parentDir, signal } as const
   const group = await Group.start(protocol, shape)
   const clients = flags.clients ?? drill.clients
@@ -99,7 +100,9 @@ async function runDrill(
     await writers.stop()
     const { name, about, bars } = drill
     const load = loadavg()[0] ?? 0
-    return { name, about, bars, rounds, load, ...(await countWrites(group, writers)) }
+    const counts = await countWrites(group, writers)
+    const seconds = (performance.now() - startedMs) / 1_000
+    return { name, about, bars, rounds, load, loadBefore, seconds, ...counts }
   } finally {
     await writers.stop()
     if (logs !== undefined) group.copyLogs(join(logs, drill.name))

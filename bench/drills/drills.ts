@@ -8,6 +8,7 @@ import { quorumOf } from '../../common/member.ts'
 import type { GroupAction } from '../../replication/replicated-log.ts'
 import { commandMaker, keyBytes } from '../group/command.ts'
 import type { GroupMember } from '../group/member.ts'
+import { datagrams } from './datagrams.ts'
 import type { Drill, DrillRun, Figures } from './drill.ts'
 import { farBehind, memory } from './soak.ts'
 import { writeGapMs } from './writers.ts'
@@ -294,6 +295,7 @@ export const sequencerDrills: readonly Drill[] = [
   memberPause,
   wipeReturn,
   killAll,
+  datagrams,
   farBehind,
   memory,
 ]

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { type DoneDrill, formatDrills, isPassed } from './report.ts'
+import { type DoneDrill, drillAsJson, formatDrills, isPassed } from './report.ts'
 
 const gap = 'write gap, ms'
 const done: DoneDrill = {
@@ -15,6 +15,8 @@ const done: DoneDrill = {
   missing: 0,
   repeated: 0,
   load: 1.25,
+  loadBefore: 0.5,
+  seconds: 30,
 }
 
 it('a drill is passed when every bar is held and no write is missing or repeated', () => {
@@ -34,4 +36,18 @@ it('the report shows each figure beside its bar', () => {
   expect(report).toContain(`| ${gap} | 500 | 441 | 1900 | median 1000, most 2000 | held |`)
   expect(report).toContain('### kill-all: MISSED')
   expect(report).toContain('| calm | 2 | 1 | 3 | most 2 | MISSED |')
+})
+
+it('the JSON has the judged bars and the figures as a result', () => {
+  const { result, loadAfter } = drillAsJson({ ...done, missing: 2 })
+  expect(loadAfter).toBe(1.25)
+  expect(result.bars).toEqual([
+    { what: gap, seen: '500', limit: 'median 1000, most 2000', held: true },
+    { what: 'missing writes', seen: '2', limit: 'none', held: false },
+    { what: 'writes applied twice', seen: '0', limit: 'none', held: true },
+  ])
+  expect(result.figures).toEqual([
+    { what: gap, seen: '500' },
+    { what: 'calm', seen: '2' },
+  ])
 })

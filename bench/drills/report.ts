@@ -11,6 +11,8 @@ export type DoneDrill = Pick<Drill, 'name' | 'about' | 'bars'> & {
   readonly repeated: number
   /** Load average of the machine at the end. */
   readonly load: number
+  readonly loadBefore: number
+  readonly seconds: number
 }
 
 type JudgedFigure = {
@@ -52,9 +54,7 @@ function formatDrill(drill: DoneDrill): string {
   const rows = judge(drill).map(({ name, values, bar, isHeld }) => [
     name,
     ...[median(values), Math.min(...values), Math.max(...values)].map(formatNumber),
-    Object.entries(bar ?? {})
-      .map(([which, limit]) => `${which} ${limit}`)
-      .join(', '),
+    formatBar(bar),
     bar === undefined ? '' : isHeld ? 'held' : 'MISSED',
   ])
   const repeats = rounds.length === 1 ? 'once' : `${rounds.length} times`
@@ -63,6 +63,29 @@ function formatDrill(drill: DoneDrill): string {
     `${about}; ${repeats}. ${writes} writes acknowledged, ${missing} missing, ${repeated} applied twice. Load average ${load.toFixed(1)}.`,
     table(['figure', 'median', 'least', 'most', 'bar', ''], rows),
   ].join('\n\n')
+}
+
+/** For `--json`. `result` has the bars as they were judged, and the median of each figure. */
+export function drillAsJson(drill: DoneDrill) {
+  const figures = judge(drill).map(({ name, values, bar, isHeld }) => {
+    return { what: name, seen: formatNumber(median(values)), limit: formatBar(bar), held: isHeld }
+  })
+  const counts = { 'missing writes': drill.missing, 'writes applied twice': drill.repeated }
+  const never = Object.entries(counts).map(([what, count]) => {
+    return { what, seen: String(count), limit: 'none', held: count === 0 }
+  })
+  const result = {
+    bars: [...figures.filter(({ limit }) => limit !== ''), ...never],
+    figures: figures.map(({ what, seen }) => ({ what, seen })),
+  }
+  // A drill that has a problem ends the command.
+  return { ...drill, loadAfter: drill.load, result, problem: '' }
+}
+
+function formatBar(bar: Bar = {}): string {
+  return Object.entries(bar)
+    .map(([which, limit]) => `${which} ${limit}`)
+    .join(', ')
 }
 
 function formatNumber(value: number): string {

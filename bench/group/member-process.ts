@@ -29,12 +29,13 @@ export class MemberProcess {
     return this.#child?.pid
   }
 
-  start(): void {
+  /** `settings`: further variables, for this start. */
+  start(settings: ProcessPlan['environment'] = {}): void {
     if (this.#child !== undefined) throw new Error(`${this.#plan.name} is already running`)
     const { command, environment, logPath } = this.#plan
     const log = openSync(logPath, 'a')
     const child = spawn(command, this.#plan.arguments, {
-      env: environment,
+      env: { ...environment, ...settings },
       // An open standard input: when it ends, the process knows that this one is gone.
       stdio: ['pipe', log, log],
       // Ctrl-C at the terminal must reach this process alone, which then stops the others.
