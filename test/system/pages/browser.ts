@@ -2,66 +2,80 @@
  * Windows of a real browser, and what every page must pass. With SCREENSHOTS=folder, look() also
  * saves what it has seen.
  */
-import { existsSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import axe from 'axe-core'
-import { type Browser, chromium, type Page } from 'playwright-core'
-import { expect } from 'vitest'
+import type { Browser, Locator, Page } from 'playwright-core'
+import { afterAll, afterEach, beforeAll, expect } from 'vitest'
 import type { TestCluster } from '../../e2e/cluster.ts'
-import { need } from '../../needs.ts'
+import { startChromium } from './chromium.ts'
 
-const executablePath = process.env.CHROMIUM ?? '/usr/bin/chromium'
-export const browser = need('chromium, or its path in CHROMIUM', existsSync(executablePath))
-
-export const desktop = { width: 1280, height: 900 }
+const desktop = { width: 1280, height: 900 }
 const phone = { width: 390, height: 844 }
 /** Only for pages that hang. */
 const timeoutMs = 120_000
 
 export type Visit = { readonly cluster: TestCluster; readonly windows: Windows }
 
-export class Windows {
-  readonly #browser: Browser
-  #faults: string[] = []
-
-  private constructor(browser: Browser) {
-    this.#browser = browser
-  }
-
-  static async start(): Promise<Windows> {
-    return new Windows(await chromium.launch({ executablePath, args: ['--no-proxy-server'] }))
-  }
-
+export type Windows = {
   /** As another person's: it shares no session and no cache with other windows. */
-  async open(url: string): Promise<Page> {
-    const page = await this.#browser.newPage({ viewport: desktop, locale: 'en-US' })
-    page.setDefaultTimeout(timeoutMs)
-    page.on('pageerror', (error) => this.#faults.push(error.stack ?? error.message))
-    page.on('console', (message) => {
-      if (/Content.Security.Policy/i.test(message.text())) this.#faults.push(message.text())
-    })
-    page.on('request', (request) => {
-      const isOwn = /^(blob:)?http:\/\/(127\.0\.0\.1|localhost):/.test(request.url())
-      if (!isOwn) this.#faults.push(`a request to ${request.url()}`)
-    })
-    await page.goto(url)
-    return page
-  }
+  open(url: string): Promise<Page>
+}
 
-  /** Returns what must never happen: errors of scripts, broken policies, requests to strangers. */
-  async closeAll(): Promise<string[]> {
-    await Promise.all(this.#browser.contexts().map((context) => context.close()))
-    return this.#faults.splice(0)
+/** A browser for the tests of this suite. After each, it closes the windows and reports faults. */
+export function useWindows(): Windows {
+  let browser: Browser
+  const faults: string[] = []
+  beforeAll(async () => {
+    browser = await startChromium()
+  })
+  afterEach(async () => {
+    await Promise.all(browser.contexts().map((context) => context.close()))
+    expect(faults.splice(0)).toEqual([])
+  })
+  afterAll(() => browser?.close())
+  return {
+    async open(url) {
+      const page = await browser.newPage({ viewport: desktop, locale: 'en-US' })
+      page.setDefaultTimeout(timeoutMs)
+      onFault(page, (fault) => faults.push(fault))
+      await page.goto(url)
+      return page
+    },
   }
+}
 
-  stop(): Promise<void> {
-    return this.#browser.close()
-  }
+/** What must never happen: errors of scripts, broken policies, requests to strangers. */
+function onFault(page: Page, note: (fault: string) => void): void {
+  page.on('pageerror', (error) => note(error.stack ?? error.message))
+  page.on('console', (message) => {
+    if (/Content.Security.Policy/i.test(message.text())) note(message.text())
+  })
+  page.on('request', (request) => {
+    const isOwn = /^(blob:)?http:\/\/(127\.0\.0\.1|localhost):/.test(request.url())
+    if (!isOwn) note(`a request to ${request.url()}`)
+  })
 }
 
 /** Waits until the page shows this text. */
 export async function see(page: Page, text: string | RegExp): Promise<void> {
-  await page.getByText(text).filter({ visible: true }).first().waitFor()
+  await shown(page, text).waitFor()
+}
+
+const shown = (page: Page, text: string | RegExp): Locator =>
+  page.getByText(text).filter({ visible: true }).first()
+
+/**
+ * Like see(), for what comes only with a timer of the page: moves its clock forward meanwhile. Call
+ * `page.clock.install()` before that timer is set.
+ */
+export async function seeLater(page: Page, text: string | RegExp): Promise<void> {
+  const isShown = async (): Promise<boolean> => {
+    if (await shown(page, text).isVisible()) return true
+    await page.clock.fastForward(3_000)
+    return false
+  }
+  await expect.poll(isShown, { interval: 250, message: `the page shows ${text}` }).toBe(true)
 }
 
 export function press(page: Page, name: string | RegExp): Promise<void> {
@@ -91,6 +105,10 @@ export async function logIn(page: Page, username: string): Promise<void> {
   await page.getByRole('button', { name: 'Log out' }).waitFor()
 }
 
+const axeSource = readFileSync(
+  createRequire(import.meta.url).resolve('axe-core/axe.min.js'),
+  'utf8',
+)
 const findings = `axe.run({ resultTypes: ['violations'] }).then(({ violations }) =>
   violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => id + ': ' + html.slice(0, 200))))`
 const tooWide = 'document.documentElement.scrollWidth > innerWidth'
@@ -108,7 +126,7 @@ export async function look(page: Page, name: string): Promise<void> {
     ['phone', 'light'],
     ['desktop', 'dark'],
   ] as const
-  if (await page.evaluate("typeof axe === 'undefined'")) await page.evaluate(axe.source)
+  if (await page.evaluate("typeof axe === 'undefined'")) await page.evaluate(axeSource)
   for (const [size, colorScheme] of [...(folder ? others : []), ...usual]) {
     await page.setViewportSize(size === 'phone' ? phone : desktop)
     await page.emulateMedia({ colorScheme })

@@ -1,27 +1,23 @@
 /** Refunds, reviews, the queue and "bought together" in Chromium. Its server has one turn. */
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../until.ts'
 import { type Market, offer, openMarket, rule } from '../../e2e/checkout/market.ts'
 import { buyCart, goodCard, newBuyer, newSeller, usd } from '../../e2e/people.ts'
-import { browser, follow, logIn, look, press, see, Windows } from './browser.ts'
-import { atCheckout, newUsername } from './shopping.ts'
 import { needs } from '../../needs.ts'
+import { follow, logIn, look, press, see, useWindows } from './browser.ts'
+import { browser } from './chromium.ts'
+import { atCheckout, newUsername } from './shopping.ts'
 
 describe('in a browser', needs(browser), () => {
   let cluster: Market
-  let windows: Windows
+  const windows = useWindows()
   const visit = () => ({ cluster, windows })
 
   beforeAll(async () => {
     const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
     cluster = await openMarket(flags, { PURCHASES_AT_ONCE: '1' })
-    windows = await Windows.start()
   })
-  afterEach(async () => expect(await windows.closeAll()).toEqual([]))
-  afterAll(async () => {
-    await windows?.stop()
-    await cluster?.remove()
-  })
+  afterAll(() => cluster?.remove())
 
   it('an item, the cart and a purchase show what was bought together [B1]', async () => {
     const seller = await newSeller(cluster.report)

@@ -1,18 +1,62 @@
-/** The pages about the consortium, in a real browser. */
-import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest'
-import { startThree, type Three } from '../../e2e/owners/three.ts'
+/** The shop with the goods of partners, and the operator's page about them, in a real browser. */
+import { afterAll, beforeAll, describe, it } from 'vitest'
+import { createAccount, follow, look, press, see, useWindows } from './browser.ts'
+import { browser } from './chromium.ts'
 import { needs } from '../../needs.ts'
-import { browser, Windows } from './browser.ts'
-import { pageTests } from './consortium.ts'
+import { uniqueName } from '../../e2e/people.ts'
+import { startThree, type Three, whileDown } from '../../e2e/owners/three.ts'
 
 describe('in a browser', needs(browser), () => {
   let three: Three
-  let windows: Windows
+  const windows = useWindows()
   beforeAll(async () => {
     three = await startThree()
-    windows = await Windows.start()
   })
-  afterEach(async () => expect(await windows.closeAll()).toEqual([]))
-  afterAll(() => Promise.all([windows?.stop(), three?.remove()]))
-  pageTests(() => ({ ...three, windows }))
+  afterAll(() => three?.remove())
+
+  it('the shop says whose goods they are, from the search to the receipt [U1]', async () => {
+    const { sud, nord } = three
+    await sud.find(await nord.offer({ name: 'Birch Stool' }))
+    const page = await windows.open(`${sud.report.buyers[0]}/cart`)
+    await createAccount(page, uniqueName('b'))
+    await page.goto(`${sud.report.buyers[0]}/search?q=birch`)
+    await see(page, 'Sold by nord')
+    await follow(page, 'Birch Stool')
+    await see(page, 'A partner marketplace')
+    await look(page, 'partner-item')
+    await press(page, 'Add to cart')
+    await follow(page, 'Go to cart')
+    await see(page, 'sold by nord')
+    await follow(page, 'Check out')
+    await press(page, /^Pay /)
+    await see(page, 'Paid')
+    await see(page, 'sold by nord')
+  })
+
+  it('the operator sees partners come and go, reads a statement, and revokes [U2, U11]', async () => {
+    const { sud, est } = three
+    const copy = await sud.find(await est.offer({ name: 'Amber Bowl' }))
+    const stranger = await windows.open(new URL(sud.report.partnersPage ?? '').origin)
+    await see(stranger, 'with its key')
+    const page = await windows.open(sud.report.partnersPage ?? '')
+    await see(page, 'Partners of sud')
+    await follow(page, 'Statement')
+    await see(page, 'Both lists agree')
+    await see(page, /By our list, we owe nord/)
+    await look(page, 'statement')
+    await follow(page, 'Partners')
+    await whileDown(est, async () => {
+      await see(page, 'Not reachable')
+      await look(page, 'partners')
+      const shop = await windows.open(`${sud.report.buyers[0]}/items/${copy.id}`)
+      await see(shop, 'est cannot be reached right now')
+      await press(page, 'Revoke')
+      await press(page, 'Free its units')
+      await see(page, 'est held no units')
+    })
+    await page
+      .getByRole('region', { name: 'est' })
+      .getByText('Reachable', { exact: true })
+      .waitFor()
+  })
 })

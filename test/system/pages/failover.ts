@@ -3,7 +3,7 @@ import type { Page } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { newBuyer, newSeller, goodCard } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
-import { createAccount, follow, look, press, see, type Visit } from './browser.ts'
+import { createAccount, follow, look, press, see, seeLater, type Visit } from './browser.ts'
 import { atCheckout, newUsername, showsPicture } from './shopping.ts'
 
 export function failoverTests(visit: () => Visit): void {
@@ -83,6 +83,8 @@ export function failoverTests(visit: () => Visit): void {
       await windows.open(cluster.report.buyers[0] ?? ''),
       await atCheckout(visit(), '2-1'),
     ]
+    // A page repeats a request for 20 s.
+    for (const one of [page, browsing, adding]) await one.clock.install()
     await browsing.route('**/v1/**', (route) => route.abort())
     await follow(browsing, 'Books')
     await follow(adding, 'Trail Shoe, red')
@@ -91,11 +93,11 @@ export function failoverTests(visit: () => Visit): void {
     await loseAnswers(adding, () => isLost, '/v1/cart/items')
     await press(adding, 'Add to cart')
     await press(page, /^Pay/)
-    await see(page, 'we do not know yet')
+    await seeLater(adding, 'The marketplace does not answer')
+    await seeLater(page, 'we do not know yet')
     await look(page, 'shop-checkout-no-answer')
-    await see(browsing, 'The marketplace does not answer')
+    await seeLater(browsing, 'The marketplace does not answer')
     await look(browsing, 'shop-search-error')
-    await see(adding, 'The marketplace does not answer')
     isLost = false
     const repeated = adding.waitForResponse('**/v1/cart/items')
     await press(adding, 'Add to cart')

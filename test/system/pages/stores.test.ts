@@ -1,18 +1,134 @@
-/** The pages about stores, in a real browser. */
-import { afterAll, afterEach, beforeAll, describe, expect } from 'vitest'
-import { openTown, type Town } from '../../e2e/stores/town.ts'
+/** The page of a till, and the stores at the seller's desk. */
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { serveTillPage } from '../../../stores/page-server.ts'
+import { firstPort } from '../../ports.ts'
+import { until } from '../../until.ts'
+import { follow, logIn, look, press, see, seeLater, useWindows } from './browser.ts'
+import { browser } from './chromium.ts'
 import { needs } from '../../needs.ts'
-import { browser, Windows } from './browser.ts'
-import { pageTests } from './stores.ts'
+import { lamp, usd } from '../../e2e/people.ts'
+import { openTown, type Town } from '../../e2e/stores/town.ts'
+
+/** No process of a cluster with so few has this port. */
+const address = { host: '127.0.0.1', port: firstPort + 15 }
 
 describe('in a browser', needs(browser), () => {
   let town: Town
-  let windows: Windows
+  const windows = useWindows()
   beforeAll(async () => {
     town = await openTown()
-    windows = await Windows.start()
   })
-  afterEach(async () => expect(await windows.closeAll()).toEqual([]))
-  afterAll(() => Promise.all([windows?.stop(), town?.close()]))
-  pageTests(() => ({ town, windows }))
+  afterAll(() => town?.close())
+
+  it('a cashier sells while no server answers, delivers an order, and counts [T3]', async () => {
+    const { open, buy, placesOf, stock, seller } = await town.newTrade(5)
+    const store = await open({ own: 2, online: 3 }, { name: 'Main Street' })
+    for (const [name, amount] of Object.entries({ Kettle: 2_990, 'Tea Towel': 450, Mug: 790 })) {
+      const { item } = await seller.createItem({ ...lamp, name, price: usd(amount) })
+      await seller.setStock(store.id, { itemId: item.id, own: 5 })
+    }
+    const served = await serveTillPage(store, address)
+    const signalServers = (signal: NodeJS.Signals) =>
+      ['seller-0', 'seller-1'].map((name) => town.cluster.signal(name, signal))
+    try {
+      const page = await windows.open(served.url)
+      await see(page, 'Mug')
+      signalServers('SIGSTOP')
+      await see(page, /^offline for/)
+      await page.reload()
+      for (const name of [/^Desk Lamp/, /^Desk Lamp/, /^Desk Lamp/, /^Mug/]) await press(page, name)
+      await look(page, 'till-sell')
+      await press(page, 'Sell $142.60')
+      await see(page, 'Desk Lamp: the till has 2 of its own.')
+      await look(page, 'till-anyway')
+      await press(page, 'Sell anyway')
+      await see(page, 'Receipt 2')
+      await look(page, 'till-receipt')
+      await press(page, 'Done')
+      await see(page, /^offline for .*, 1 sale to report$/)
+
+      // The answer to this sale is lost, so the cashier presses again.
+      await page.route('**/v1/sales', (route) => route.fetch().then(() => route.abort()), {
+        times: 1,
+      })
+      await page.getByLabel('Find an item').fill('kett')
+      await page.getByLabel('Find an item').press('Enter')
+      await press(page, 'Sell $29.90')
+      await see(page, 'It will not be sold twice.')
+      await press(page, 'Sell $29.90')
+      await see(page, 'Receipt 3')
+      await press(page, 'Done')
+      signalServers('SIGCONT')
+      await see(page, /^online$/)
+      expect((await seller.listReceipts(store.id)).items).toHaveLength(2)
+
+      const purchase = await buy(1)
+      await follow(page, 'Orders')
+      await see(page, /^Answer by/)
+      await look(page, 'till-orders')
+      await press(page, 'Accept')
+      await see(page, /^Accepted$/)
+      await press(page, 'Hand over')
+      await press(page, 'It has left the store')
+      await expect.poll(() => placesOf(purchase)).toEqual([`delivered ${store.id}`])
+
+      await follow(page, 'Stock')
+      await look(page, 'till-stock')
+      await press(page, /^Count .Desk Lamp/)
+      await page.getByLabel('Units in the store').fill('3')
+      await press(page, 'Save the count')
+      await expect.poll(stock).toMatchObject({ shelves: [{ own: 2, online: 1, corrected: 2 }] })
+      await follow(page, 'Receipts')
+      await see(page, 'Receipt 3')
+      await look(page, 'till-receipts')
+      await see(await windows.open(served.url.replace(/#.*/, '')), 'Open the whole address')
+    } finally {
+      signalServers('SIGCONT')
+      await served.close()
+    }
+  })
+
+  it('a seller opens a store, hands out units, and sees where each order is [T9]', async () => {
+    const { open, buy, refundOf, itemId, sellerName, buyerName } = await town.newTrade(9)
+    const { sellers, buyers } = town.cluster.report
+    const desk = await windows.open(`${sellers[0]}/stores`)
+    await desk.clock.install()
+    await logIn(desk, sellerName)
+    await see(desk, 'You have no stores')
+    await press(desk, 'Open a store')
+    await desk.getByLabel('Name', { exact: true }).fill('Harbour')
+    await press(desk, 'Open it')
+    await see(desk, /^[\w-]{43}$/)
+    await look(desk, 'desk-store-key')
+    await press(desk, 'Done')
+    await see(desk, 'no till yet')
+    await press(desk, 'Hand out units')
+    await desk.getByLabel('Item', { exact: true }).fill(itemId)
+    await desk.getByLabel('Own', { exact: true }).fill('10')
+    await press(desk, 'Set these numbers')
+    await see(desk, 'the warehouse has 9')
+    await look(desk, 'desk-hand-out')
+    await desk.getByLabel('Own', { exact: true }).fill('5')
+    await press(desk, 'Set these numbers')
+    await see(desk, '4 in the warehouse')
+
+    const { till } = await open({ online: 3 }, { name: 'Main Street' })
+    const [refused] = [await buy(1), await buy(3)]
+    await until(() => till.books.floor.orders.size === 2, 'the till has both orders')
+    till.answer('refuse', { id: Math.min(...till.books.floor.orders.keys()) })
+    await seeLater(desk, /Offered to .Main Street/)
+    await seeLater(desk, /^Cancelled$/)
+    await look(desk, 'desk-stores')
+    await press(desk, 'I have delivered it')
+    await see(desk, 'Delivered by you')
+    await press(desk, /^Cancel order/)
+    await press(desk, 'Cancel and refund')
+    await see(desk, 'The seller has cancelled this order.')
+
+    await refundOf(refused)
+    const shop = await windows.open(`${buyers[0]}/purchases`)
+    await logIn(shop, buyerName)
+    await see(shop, 'The stores that have these units cannot deliver them.')
+    await look(shop, 'shop-undeliverable')
+  })
 })

@@ -2,11 +2,16 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import type { Locator, Page } from 'playwright-core'
-import { expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { secretFor } from '../../../platform/cluster-secret.ts'
+import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
+import { needs } from '../../needs.ts'
 import { send } from '../../rest/http.ts'
-import { look, press, see, type Visit } from './browser.ts'
+import { look, press, see, useWindows } from './browser.ts'
+import { browser } from './chromium.ts'
+
+const seldom = { interval: 150 }
 
 const panel = (page: Page, group: 'Products' | 'Customers'): Locator =>
   page.getByRole('region', { name: new RegExp(`^${group}:`) })
@@ -14,6 +19,10 @@ const click = (within: Locator, name: string | RegExp) =>
   within.getByRole('button', { name }).click()
 const told = (page: Page, text: string | RegExp) =>
   page.getByRole('log').getByText(text).first().waitFor()
+
+/** The texts of the page change every 150 ms. The frames between only move dots, at a high cost. */
+const fewFrames = `void (requestAnimationFrame = (draw) =>
+  setTimeout(() => draw(performance.now()), 150))`
 
 /** Selects it, too. */
 async function findLeader(products: Locator): Promise<string> {
@@ -28,8 +37,26 @@ async function findLeader(products: Locator): Promise<string> {
   return leader
 }
 
-export function clusterPageTests(visit: () => Visit): void {
-  const open = () => visit().windows.open(visit().cluster.report.clusterPage)
+describe('the cluster page', needs(browser), () => {
+  let cluster: TestCluster
+  const windows = useWindows()
+  async function open(): Promise<Page> {
+    const page = await windows.open(cluster.report.clusterPage)
+    await page.evaluate(fewFrames)
+    return page
+  }
+
+  beforeAll(async () => {
+    // A browser keeps a small machine busy. That must not cause elections and view changes.
+    const patient = {
+      RAFT_ELECTION_MIN_MS: '1200',
+      RAFT_ELECTION_MAX_MS: '2000',
+      SEQUENCER_FAILURE_TIMEOUT_MS: '1500',
+    }
+    const environment = { ...patient, ARGON2_MEMORY_KIB: '1024' }
+    cluster = await startCluster({ flags: ['--sellers', '1', '--buyers', '1'], environment })
+  })
+  afterAll(() => cluster?.remove())
 
   it('follows a write through each protocol into five databases, step by step', async () => {
     const page = await open()
@@ -51,8 +78,8 @@ export function clusterPageTests(visit: () => Visit): void {
         const entryIn = (text: string) => /entry \d+/.exec(text)?.[0]
         const before = entryIn(await read())
         await click(panel(page, group), 'Send a write')
-        await expect.poll(async () => entryIn(await read())).not.toBe(before)
-        await expect.poll(read).toMatch(/databases have it now/)
+        await expect.poll(async () => entryIn(await read()), seldom).not.toBe(before)
+        await expect.poll(read, seldom).toMatch(/databases have it now/)
         return await read()
       }
       await expect.poll(sendAndRead).toMatch(whole)
@@ -67,7 +94,6 @@ export function clusterPageTests(visit: () => Visit): void {
   })
 
   it('shows the election after the leader is killed, and its end', async () => {
-    const { cluster } = visit()
     const page = await open()
     const products = panel(page, 'Products')
     await press(page, 'Keep writing')
@@ -156,12 +182,11 @@ export function clusterPageTests(visit: () => Visit): void {
           .textContent()) ?? ''
       return Number(/after (\d+) ms/.exec(text)?.[1] ?? 0)
     }
-    await expect.poll(tookMs).toBeGreaterThan(200)
+    await expect.poll(tookMs, seldom).toBeGreaterThan(200)
     await click(customers, 'Bring back')
   })
 
   it('has no buttons without its key, and none for a real cluster', async () => {
-    const { cluster, windows } = visit()
     const { origin, hash } = new URL(cluster.report.clusterPage)
     const kill = (url: string, key: string) => {
       const headers = { 'Content-Type': 'application/json', Authorization: `Bearer ${key}` }
@@ -205,4 +230,4 @@ export function clusterPageTests(visit: () => Visit): void {
       await ended
     }
   })
-}
+})
