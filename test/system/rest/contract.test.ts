@@ -19,7 +19,7 @@ let market: Market
 
 beforeAll(async () => {
   cluster = await startCluster({
-    flags: ['--customers', '3', '--products', '3'],
+    flags: ['--customers', '1', '--products', '3', '--sellers', '2', '--buyers', '2'],
     environment: {
       RATE_LIMIT_ACCOUNTS: String(limits.accounts),
       RATE_LIMIT_FAILED_LOGINS: String(limits.failedLogins),

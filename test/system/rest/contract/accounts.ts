@@ -52,11 +52,11 @@ export function accountContract(market: () => Market): void {
       })
     const body = { username: `u${newKey().slice(0, 12)}`, password }
     const first = await create(0, { body, key })
-    expect([first.status, await statusOf(create(1)), await statusOf(create(2))]).toEqual([
+    expect([first.status, await statusOf(create(1)), await statusOf(create(0))]).toEqual([
       201, 201, 201,
     ])
     expect(first.headers.ratelimit).toContain('"accounts";r=2;t=')
-    for (const server of [0, 1, 2, 3]) {
+    for (const server of [0, 1]) {
       const refused = await create(server)
       expect(refused.status).toBe(429)
       expect(refused.body.code).toBe('RATE_LIMITED')
@@ -64,7 +64,7 @@ export function accountContract(market: () => Market): void {
       expect(refused.headers.ratelimit).toContain('"accounts";r=0;t=')
       expect(refused.headers['ratelimit-policy']).toContain('"accounts";q=3;w=300')
     }
-    const repeat = await create(3, { body, key })
+    const repeat = await create(1, { body, key })
     expect([repeat.status, repeat.body.id]).toEqual([201, first.body.id])
     expect(repeat.headers['idempotent-replayed']).toBe('true')
     expect(await statusOf(create(0, { from: '127.0.9.2' }))).toBe(201)
@@ -77,7 +77,7 @@ export function accountContract(market: () => Market): void {
     const guess = (server: number) =>
       buyer('logIn', { body: { username, password: 'wrong one' }, from, server })
     const answers = []
-    for (const server of [0, 1, 2, 3, 0]) answers.push(await guess(server))
+    for (const server of [0, 1, 0, 1, 0]) answers.push(await guess(server))
     expect(answers.map(({ status }) => status)).toEqual([401, 401, 401, 429, 429])
     expect(
       answers.map(({ headers }) => /"failed-logins";r=(\d)/.exec(String(headers.ratelimit))?.[1]),

@@ -132,9 +132,6 @@ async function codeFor(call: Call, token: string | undefined): Promise<string> {
  * handles requests at once, each time from another address. Returns a function that ends it.
  */
 function occupy({ cluster }: Market, server: string): () => Promise<void> {
-  const signalAll = (signal: NodeJS.Signals): void => {
-    for (const id of [0, 1, 2]) cluster.signal(`customers-${id}`, signal)
-  }
   const headers = { Authorization: `Bearer ${invented}` }
   let isOver = false
   const keepAsking = async (_: unknown, index: number): Promise<void> => {
@@ -143,11 +140,11 @@ function occupy({ cluster }: Market, server: string): () => Promise<void> {
       await sleep(50)
     }
   }
-  signalAll('SIGSTOP')
+  cluster.signal('customers-0', 'SIGSTOP')
   const asking = Promise.all(Array.from({ length: limits.requests }, keepAsking))
   return async () => {
     isOver = true
-    signalAll('SIGCONT')
+    cluster.signal('customers-0', 'SIGCONT')
     await asking
   }
 }

@@ -16,7 +16,7 @@ import type { TestCluster } from '../../../e2e/cluster.ts'
 import { png, goodCard, lamp, usd } from '../../../e2e/people.ts'
 
 /** Low limits. Every call comes from another address, so only tests that want to reach them do. */
-export const limits = { accounts: 3, failedLogins: 3, perSecond: 1, requests: 100 }
+export const limits = { accounts: 3, failedLogins: 3, perSecond: 3, requests: 100 }
 
 /** Idle sessions expire after this time, or up to 10 s later. Each test has new ones. */
 export const idleSeconds = 8

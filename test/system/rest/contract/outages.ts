@@ -1,5 +1,5 @@
 /** Answers while parts of the marketplace are down, as the OpenAPI documents describe them. */
-import { afterAll, expect, it } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Answer, type CallOptions, newSession } from '../../../rest/caller.ts'
 import { tokenHash } from '../../../../shop/sessions.ts'
 import { until } from '../../../until.ts'
@@ -15,7 +15,7 @@ const noAnswer = ['503 UNAVAILABLE', '504 DEADLINE_EXCEEDED']
 export const needNoGroup = ['listCategories', 'showItemLimits']
 
 export function outageContract(market: () => Market): void {
-  const customers = [0, 1, 2].map((id) => `customers-${id}`)
+  const customers = ['customers-0']
   const products = [0, 1, 2].map((id) => `products-${id}`)
   const signalAll = (names: readonly string[], signal: NodeJS.Signals): void => {
     for (const name of names) market().cluster.signal(name, signal)
@@ -47,8 +47,13 @@ export function outageContract(market: () => Market): void {
       .operations()
       .filter(({ id }) => !needNoGroup.includes(id))
       .filter(({ id }) => (id === 'sendReports') === (who === 'tills'))
-  /** A purchase that begins in the first test and is answered in the third. */
+  /** A purchase that begins in the first test, and is answered while the next ones wait. */
   let accepted: Promise<Answer> | undefined
+  /** They expire while the first tests wait for their time-outs, and are kept for 30 s. */
+  let unused: Awaited<ReturnType<Market['leaveSessionsAlone']>>
+  beforeAll(async () => {
+    unused = await market().leaveSessionsAlone()
+  })
   afterAll(() => signalAll(['payment'], 'SIGCONT'))
 
   it('a purchase that is under way locks the cart', async () => {
@@ -85,7 +90,7 @@ export function outageContract(market: () => Market): void {
     } finally {
       for (const name of most) cluster.signal(name, 'SIGCONT')
     }
-    for (const server of [1, 2]) {
+    for (const server of [0, 1]) {
       expect(await statusOf(call('createItem', { ...putUp, server }))).toBe(201)
       expect(await statusOf(call('changeUnits', { ...change, server }))).toBe(200)
     }
@@ -93,29 +98,6 @@ export function outageContract(market: () => Market): void {
     expect(items).toHaveLength(2)
     const changed = (await call('showItem', { params: { id } })).body
     expect(changed.quantity).toBe(lamp.quantity + 2)
-  })
-
-  it('a purchase that takes long is answered as accepted', async () => {
-    const { status, headers, body } = (await accepted) as Answer
-    signalAll(['payment'], 'SIGCONT')
-    expect([status, headers.location]).toEqual([202, `/v1/purchases/${body.id}`])
-  })
-
-  it('an unused session expires, and every operation says so except logging out', async () => {
-    const { cluster, outcomesOf, operations, leaveSessionsAlone } = market()
-    const { tokens, tokenFor } = await leaveSessionsAlone()
-    // Asking a session would use it, so the database is asked.
-    await withDatabase(cluster.report.dataDir, 'customers-0', async (connection) => {
-      const hashes = tokens.map((token) => tokenHash(token).toString('hex'))
-      const areExpired = async (): Promise<boolean> => {
-        const { rows } = await connection.query(expiredSql, [hashes])
-        return rows[0]?.count === tokens.length
-      }
-      await until(areExpired, 'all sessions have expired')
-    })
-    const vary = (options: CallOptions, of: Sided) => ({ ...options, token: tokenFor(of) })
-    const expired = await outcomesOf(vary, operations('session'))
-    expect(expired).toEqual(new Set(['401 SESSION_EXPIRED', '204']))
   })
 
   it('what takes too long to find is answered, and not asked for at the next replica', async () => {
@@ -139,12 +121,38 @@ export function outageContract(market: () => Market): void {
     })
   })
 
-  it('every operation gives up in time when a group does not answer', async () => {
-    // Not for longer than a round: after 15 s, the connections are closed and the answer is 503.
+  // Not for longer than a round: after 15 s, the connections are closed and the answer is 503.
+  it('the operation of tills gives up in time when the products group is silent', async () => {
     await expectFromAll('504 DEADLINE_EXCEEDED', operationsOf('tills'), async (round) => {
       signalAll(products, 'SIGSTOP')
       return await round().finally(() => signalAll(products, 'SIGCONT'))
     })
+  })
+
+  it('a purchase that takes long is answered as accepted', async () => {
+    const { status, headers, body } = (await accepted) as Answer
+    signalAll(['payment'], 'SIGCONT')
+    expect([status, headers.location]).toEqual([202, `/v1/purchases/${body.id}`])
+  })
+
+  it('an unused session expires, and every operation says so except logging out', async () => {
+    const { cluster, outcomesOf, operations } = market()
+    const { tokens, tokenFor } = unused
+    // Asking a session would use it, so the database is asked.
+    await withDatabase(cluster.report.dataDir, 'customers-0', async (connection) => {
+      const hashes = tokens.map((token) => tokenHash(token).toString('hex'))
+      const areExpired = async (): Promise<boolean> => {
+        const { rows } = await connection.query(expiredSql, [hashes])
+        return rows[0]?.count === tokens.length
+      }
+      await until(areExpired, 'all sessions have expired')
+    })
+    const vary = (options: CallOptions, of: Sided) => ({ ...options, token: tokenFor(of) })
+    const expired = await outcomesOf(vary, operations('session'))
+    expect(expired).toEqual(new Set(['401 SESSION_EXPIRED', '204']))
+  })
+
+  it('every other operation gives up in time when the customers group is silent', async () => {
     await expectFromAll('504 DEADLINE_EXCEEDED', operationsOf('people'), async (round) => {
       signalAll(customers, 'SIGSTOP')
       try {

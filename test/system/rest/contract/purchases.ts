@@ -26,7 +26,7 @@ export function purchaseContract(market: () => Market): void {
     const declined = await mine('buyCart', { body: { card: decliningCard } })
     expect(outcomeOf(declined)).toBe('402 PAYMENT_DECLINED')
     const key = newKey()
-    const repeats = [0, 1, 2, 3].map((server) =>
+    const repeats = [0, 1, 0, 1].map((server) =>
       mine('buyCart', { ...goodOptions('buyCart'), key, server }),
     )
     const answers = await Promise.all(repeats)

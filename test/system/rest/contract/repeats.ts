@@ -5,11 +5,11 @@ import { png, lamp, usd } from '../../../e2e/people.ts'
 import { type Call, type Market, newKey } from './market.ts'
 
 export function repeatContract(market: () => Market): void {
-  it('at four servers at once has one effect and one answer', async () => {
+  it('at two servers at once has one effect and one answer', async () => {
     const { sell, seller } = market()
     const { token } = await newSession(seller)
     const key = newKey()
-    const repeats = [0, 1, 2, 3, 0, 1, 2, 3].map((server) =>
+    const repeats = [0, 1, 0, 1, 0, 1, 0, 1].map((server) =>
       sell('createItem', { body: lamp, token, key, server }),
     )
     const answers = await Promise.all(repeats)
