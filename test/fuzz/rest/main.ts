@@ -19,7 +19,8 @@ const options = new Command('fuzz:rest')
   .opts<{ count: number; seed: number; basePort: number }>()
 
 const startedAtMs = performance.now()
-const { report, damage } = await attackMarketplace(options)
+const flags = ['--sellers', '2', '--buyers', '2', '--customers', '3', '--products', '3']
+const { report, damage } = await attackMarketplace({ ...options, flags })
 const byOperation = new Map<string, string[]>()
 for (const [counted, times] of [...report].sort()) {
   const [operation = '', status = ''] = counted.split(' ')

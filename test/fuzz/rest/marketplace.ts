@@ -13,10 +13,12 @@ export async function attackMarketplace(options: {
   readonly count: number
   readonly seed: number
   readonly basePort: number
+  /** The flags of `./agora up` for the number of processes. */
+  readonly flags: readonly string[]
 }): Promise<Attacked> {
   const cluster = await startCluster({
     basePort: options.basePort,
-    flags: ['--sellers', '2', '--buyers', '2', '--customers', '3', '--products', '3'],
+    flags: options.flags,
     // Limits would keep most requests away from the code behind them.
     environment: {
       RATE_LIMIT_PER_SECOND: '0',

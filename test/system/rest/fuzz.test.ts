@@ -4,7 +4,9 @@ import { attackMarketplace } from '../../fuzz/rest/marketplace.ts'
 import { firstPort } from '../../ports.ts'
 
 it('1,500 odd requests get documented answers below 500, and no process dies', async () => {
-  const { report, damage } = await attackMarketplace({ count: 1_500, seed: 1, basePort: firstPort })
+  const flags = ['--sellers', '1', '--buyers', '1', '--customers', '1', '--products', '1']
+  const options = { count: 1_500, seed: 1, basePort: firstPort, flags }
+  const { report, damage } = await attackMarketplace(options)
   expect(damage).toEqual([])
   const total = [...report.values()].reduce((sum, times) => sum + times, 0)
   expect(total).toBeGreaterThanOrEqual(1_500)
