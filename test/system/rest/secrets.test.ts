@@ -26,9 +26,12 @@ import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
 import { dumpThroughSql } from '../../e2e/dump.ts'
 import { anywhere, asWholeValue, filesHolding, openToOthers } from './leaks.ts'
 import { goodCard, lamp, uniqueName } from '../../e2e/people.ts'
+import { portalTests } from './portal-tls.ts'
 import { linesAboutCalls, readLogs } from './request-lines.ts'
 import { methodPaths } from './rpc-methods.ts'
 import { needs, program } from '../../needs.ts'
+
+const withOpenssl = needs(program('openssl'))
 
 let folder: string
 let cluster: TestCluster
@@ -69,7 +72,7 @@ beforeAll(async () => {
   ca = readFileSync(caPath)
   tlsFiles = { TLS_CA: caPath, TLS_CERT: certPath, TLS_KEY: keyPath }
   cluster = await startCluster({
-    flags: '--customers 3 --products 3 --sellers 2 --buyers 2 --partners 1'.split(' '),
+    flags: '--customers 3 --products 3 --sellers 1 --buyers 1 --partners 1'.split(' '),
     environment: {
       ...tlsFiles,
       LOG_LEVEL: 'debug',
@@ -94,7 +97,7 @@ async function withAccount<Role extends AccountClient<unknown>>(
   return client
 }
 
-describe('with TLS', needs(program('openssl')), () => {
+describe('with TLS', withOpenssl, () => {
   it('a purchase has one request id in the logs of all processes that it passed', async () => {
     const { sellers, buyers } = cluster.report
     expect([...sellers, ...buyers].every((url) => url.startsWith('https://'))).toBe(true)
@@ -139,6 +142,8 @@ describe('with TLS', needs(program('openssl')), () => {
     })
     await expect(client.rating()).rejects.toMatchObject({ code: 'UNAVAILABLE' })
   })
+
+  portalTests(() => ({ cluster, ca: ca.toString() }))
 })
 
 /** The gRPC status of an empty call, of a unary method or a stream. */
@@ -154,7 +159,7 @@ function codeOf(client: Client, path: string): Promise<number> {
   })
 }
 
-describe('a call to a replica', needs(program('openssl')), () => {
+describe('a call to a replica', withOpenssl, () => {
   it('is refused without a certificate of the cluster', async () => {
     const theirs = makeCertificates(join(folder, 'callers'))
     const [key, cert] = [readFileSync(theirs.keyPath), readFileSync(theirs.certPath)]
@@ -223,7 +228,7 @@ describe('a call to a replica', needs(program('openssl')), () => {
   })
 })
 
-describe('metrics', needs(program('openssl')), () => {
+describe('metrics', withOpenssl, () => {
   it('of all processes can be read with the part for monitoring, and are those of the alerts', async () => {
     vi.stubEnv('CLUSTER_SECRET', secretFor('monitoring', cluster.directory.secret()))
     vi.stubEnv('PAYMENT_API_KEY', 'not the one that can pay')
@@ -260,7 +265,7 @@ describe('metrics', needs(program('openssl')), () => {
   })
 })
 
-describe('secrets', needs(program('openssl')), () => {
+describe('secrets', withOpenssl, () => {
   it('in refused requests do not appear in the answers', async () => {
     const { badCard, badPassword, securityCode, expiration } = secrets
     const buyer = await withAccount(createBuyerClient({ servers: cluster.report.buyers, ca }))
@@ -328,8 +333,9 @@ describe('secrets', needs(program('openssl')), () => {
     const dumps = join(folder, 'dumps')
     mkdirSync(dumps)
     const [, inBytes = ''] = anywhere('"requestId"')
+    // With a new view, each member moves the commands from its journal into the log's table.
+    expect((await cluster.agoraMeanwhile(['restart', 'customers-2'])).status).toBe(0)
     for (const { name, group } of databases) {
-      // Commands take a moment to get from the journal into the log, and into the tables.
       const awaited =
         group === 'customers' ? [inBytes, ...asWholeValue(card.slice(-4)).slice(-1)] : []
       const path = join(dumps, `${name}.sql`)
@@ -358,11 +364,11 @@ describe('secrets', needs(program('openssl')), () => {
   })
 })
 
-it('other users of the machine can read no file of the cluster', () => {
+it('other users of the machine can read no file of the cluster', withOpenssl, () => {
   expect(openToOthers(cluster.report.dataDir)).toEqual([])
 })
 
-it('every log line about a call has the id of the request', needs(program('openssl')), () => {
+it('every log line about a call has the id of the request', withOpenssl, () => {
   const { count, withoutId } = linesAboutCalls(readLogs(cluster))
   expect(withoutId).toEqual([])
   expect(count).toBeGreaterThan(100)
