@@ -12,6 +12,7 @@ import { checkDataDirectory, checkSecrets } from './data-directory.ts'
 import type { Finding } from './finding.ts'
 import { checkMachine } from './machine.ts'
 import { checkSharedDatabase } from './shared-database.ts'
+import { checkSystem, thisSystem } from './system.ts'
 
 export async function checkAll(cluster: Cluster): Promise<Finding[]> {
   const { config, directory } = cluster
@@ -22,6 +23,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
   )
   const databases = ownDatabaseUrl(config) === undefined ? replicas.length : 0
   return [
+    ...checkSystem(thisSystem(), { ports: local.map(({ port }) => port), databases }),
     ...(await checkMachine({ processes: local.length, databases })),
     ...(await checkDataDirectory(directory, databases)),
     ...checkSecrets(cluster),

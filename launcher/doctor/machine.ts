@@ -85,7 +85,8 @@ async function checkPostgres(): Promise<Finding> {
     return ok('PostgreSQL', `${version}, in ${dirname(postgres)}`)
   } catch (problem) {
     const found = problem instanceof Error ? problem.message : String(problem)
-    return error('PostgreSQL', found, 'run npm install, or set DATABASE_URL for each replica')
+    const advice = 'run npm install, install PostgreSQL 17, or set DATABASE_URL for each replica'
+    return error('PostgreSQL', found, advice)
   }
 }
 
