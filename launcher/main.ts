@@ -6,6 +6,7 @@ import { inspect } from 'node:util'
 import { Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { NewerData } from '../common/newer-data.ts'
 import { paymentTls } from '../payment-soap/config.ts'
+import { isPackage, packageRoot } from '../platform/assets.ts'
 import { PartialSecretError } from '../platform/cluster-key.ts'
 import { secretFor } from '../platform/cluster-secret.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
@@ -36,6 +37,7 @@ import { addMembersCommands } from './members/command-line.ts'
 import { addMonitoringCommands } from './metrics/command-line.ts'
 import type { ProcessCommand } from './processes/control.ts'
 import { addUpCommand, parseCount } from './processes/up-command.ts'
+import { describeVersion } from './version.ts'
 
 const program = new Command('agora')
   .description('A marketplace that keeps selling when machines fail.')
@@ -47,6 +49,13 @@ const program = new Command('agora')
     writeErr: (text) => write('stderr', text),
   })
   .exitOverride()
+
+// Not with version(), which needs its text before every command: finding the commit takes time.
+program.option('-V, --version', 'print the version, the commit and the data version')
+program.on('option:version', () => {
+  write('stdout', `${describeVersion()}\n`)
+  throw new CommanderError(exitCodes.ok, 'commander.version', '')
+})
 
 const dataDirOption = (): Option =>
   new Option('--data-dir <folder>', 'the folder with data, logs and secret (default: .agora)')
@@ -308,8 +317,8 @@ program
 program.addHelpText(
   'after',
   `
-First steps, each in its own terminal:
-  npm start -- --seed       start everything on this machine, with demo items
+First steps, each in its own terminal in this folder:
+  ./agora up --seed         start everything on this machine, with demo items
   ./agora buyer             search and buy
   ./agora seller            offer items for sale
   ./agora status            show the state of all processes
@@ -317,6 +326,7 @@ First steps, each in its own terminal:
 
 More about a command: ./agora help COMMAND, ./agora buyer help, ./agora seller help`,
 )
+if (isPackage) program.addHelpText('after', `docs/ and .env.example are in ${packageRoot}`)
 
 /** `help buyer add` is `buyer add --help`: only the buyer's own program knows its commands. */
 function typedWords(): readonly string[] {

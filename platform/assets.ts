@@ -10,6 +10,13 @@ import { assert } from '../common/assert.ts'
 /** The directory that holds package.json. */
 export const packageRoot = findPackageRoot(dirname(fileURLToPath(import.meta.url)))
 
+/** Written by scripts/package.mjs. It says from which commit the package was made. */
+export const packedMark = join(packageRoot, 'dist', '.packed')
+
+/** Installed by npm, without the sources. Then nothing may be written below packageRoot. */
+export const isPackage =
+  existsSync(packedMark) && !existsSync(join(packageRoot, 'launcher', 'main.ts'))
+
 /** The absolute path of a file in the package: `db-products/schema.sql`. */
 export function assetPath(pathInPackage: string): string {
   const path = resolve(packageRoot, pathInPackage)

@@ -3,13 +3,14 @@
  * its own config.ts, as a function of a ConfigReader. This file has the variables that every
  * process or several packages read. .env.example explains all of them.
  */
+import { existsSync } from 'node:fs'
 import { homedir } from 'node:os'
-import { resolve } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import process from 'node:process'
 import { parseEnv } from 'node:util'
 import { isLoopback } from '../common/host-port.ts'
 import { isCurrency } from '../common/money.ts'
-import { assetPath, packageRoot } from './assets.ts'
+import { assetPath, isPackage } from './assets.ts'
 import type { Credentials } from './certificates.ts'
 import { ConfigError, ConfigReader, type Environment } from './config-reader.ts'
 import { logLevels } from './log.ts'
@@ -76,7 +77,8 @@ export function loadConfigOrExit<Own extends object>(
     return loadConfig(declare, environment)
   } catch (error) {
     if (!(error instanceof ConfigError || error instanceof EncodingError)) throw error
-    process.stderr.write(`${error.message}\nSee .env.example for what each variable means.\n`)
+    const example = isPackage ? assetPath('.env.example') : '.env.example'
+    process.stderr.write(`${error.message}\nSee ${example} for what each variable means.\n`)
     process.exit(2)
   }
 }
@@ -84,15 +86,24 @@ export function loadConfigOrExit<Own extends object>(
 const pathVariables = ['DATA_DIR', 'TLS_CA', 'TLS_CERT', 'TLS_KEY', 'SCREENING_RULES']
 
 /**
- * process.env, completed by the `.env` file in Agora's folder. A file of this name where the user
- * is belongs to another project. Pass the result on to processes that you start.
+ * The `.env` of this process, which need not exist. A clone has its own: a file of this name where
+ * the user is belongs to another project. An installed package takes that of the current folder.
  */
+export const settingsFile = isPackage ? settingsHere() : assetPath('.env')
+
+function settingsHere(): string | undefined {
+  if (!existsSync('.env')) return undefined
+  const path = resolve('.env')
+  // With NODE_OPTIONS in it, another user could let our processes run their code.
+  const foreign = whyForeign(path, { isDefault: true })
+  if (foreign === undefined) return path
+  process.stderr.write(`${path} is not used: ${foreign}.\n`)
+  return undefined
+}
+
+/** process.env, completed by settingsFile. Pass the result on to processes that you start. */
 export function processEnvironment(): Environment {
-  for (const [name, value] of Object.entries(readOwnFile())) {
-    if (value === undefined) continue
-    const isPath = pathVariables.includes(name) && value !== ''
-    process.env[name] ??= isPath ? resolve(packageRoot, expandHome(value)) : value
-  }
+  if (settingsFile !== undefined) addSettings(settingsFile)
   for (const name of pathVariables) {
     const path = process.env[name]
     if (path !== undefined) process.env[name] = expandHome(path)
@@ -100,9 +111,17 @@ export function processEnvironment(): Environment {
   return process.env
 }
 
-function readOwnFile(): Readonly<Record<string, string | undefined>> {
+function addSettings(file: string): void {
+  for (const [name, value] of Object.entries(readSettings(file))) {
+    if (value === undefined) continue
+    const isPath = pathVariables.includes(name) && value !== ''
+    process.env[name] ??= isPath ? resolve(dirname(file), expandHome(value)) : value
+  }
+}
+
+function readSettings(file: string): Readonly<Record<string, string | undefined>> {
   try {
-    return parseEnv(readText(assetPath('.env')))
+    return parseEnv(readText(file))
   } catch (error) {
     // Python keeps a virtual environment in a folder of this name.
     const isMissing = error instanceof Error && 'code' in error

@@ -9,15 +9,18 @@ import { build as buildPages } from 'vite'
 
 const root = join(import.meta.dirname, '..')
 
-/** Some packages read files that lie beside their code. They must still find them. */
+/**
+ * Some packages read files that lie beside their code. They must still find them, also where Agora
+ * is installed beside these packages.
+ */
 const keepDirname = {
   name: 'keep __dirname',
   setup({ onLoad }) {
     onLoad({ filter: /node_modules.*\.js$/ }, ({ path }) => {
       const code = readFileSync(path, 'utf8')
       if (!code.includes('__dirname')) return undefined
-      const folder = JSON.stringify(`/../../${relative(root, dirname(path))}`)
-      return { contents: code.replaceAll('__dirname', `(programFolder + ${folder})`) }
+      const folder = relative(root, dirname(path)).replace(/^.*?node_modules./, '')
+      return { contents: code.replaceAll('__dirname', `inNodeModules(${JSON.stringify(folder)})`) }
     })
   },
 }
@@ -70,7 +73,10 @@ const programs = build({
   // For CommonJS packages.
   banner: {
     js: `const require = process.getBuiltinModule('module').createRequire(import.meta.url);
-const programFolder = import.meta.dirname;`,
+const inNodeModules = (folder) => {
+  const places = require.resolve.paths(folder).map((modules) => modules + '/' + folder);
+  return places.find((place) => require('node:fs').existsSync(place)) ?? places[0];
+};`,
   },
   plugins: [keepDirname, leaveOut, requireBuiltins],
   legalComments: 'none',

@@ -1,12 +1,17 @@
 // Installs the packages and builds, if something has changed since the last time. `npm start`, `npm
 // test` and `./agora` run this first. It uses only Node, because a fresh clone has nothing else.
-// `--force` always builds. Processes that start at the same time take turns.
+// Processes that start at the same time take turns.
+//
+//   --force           always builds
+//   --package         also makes dist/ ready to be packed (package.mjs)
+//   --after-install   for npm's `prepare`: like --package if another project installs this one
 import { spawn, spawnSync } from 'node:child_process'
 import {
   existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   rmSync,
   statSync,
   utimesSync,
@@ -179,7 +184,9 @@ async function install(wasKilled) {
   const flags = ['--no-save', '--no-audit', '--no-fund', '--loglevel=error']
   // Whatever NODE_ENV or the user's configuration of npm says.
   const all = ['--include=dev', '--include=optional', '--include=peer']
-  await run(installing, 'npm', ['install', ...flags, ...all])
+  // The npm that runs this script passes its own flags on: `npm pack --dry-run`, `npm install -g`.
+  const here = ['--no-dry-run', '--no-global', '--no-json']
+  await run(installing, 'npm', ['install', ...flags, ...all, ...here])
   sync()
 }
 
@@ -197,9 +204,10 @@ function renewCompileCache() {
 
 async function build() {
   const startedAt = new Date()
-  rmSync(built, { force: true })
-  const compiler = join(modules, 'typescript', 'bin', 'tsc')
-  await run('Building', process.execPath, [compiler, '-p', join(root, 'tsconfig.build.json')])
+  for (const mark of [built, join(root, 'dist', '.packed')]) rmSync(mark, { force: true })
+  const compiler = [join(modules, 'typescript', 'bin', 'tsc'), '-p', 'tsconfig.build.json']
+  // Checking types takes most of the time, and is of no use to somebody who only installs.
+  await run('Building', process.execPath, isForPackage ? [...compiler, '--noCheck'] : compiler)
   await import('./bundle.mjs')
   removeStale(join(root, 'dist'), root)
   renewCompileCache()
@@ -209,11 +217,33 @@ async function build() {
   utimesSync(built, startedAt, startedAt)
 }
 
-const mustBuild = process.argv.includes('--force')
-if (mustBuild || !isInstalled() || !isBuilt()) {
+/**
+ * npm runs `prepare` after installing the packages of this clone. For a git URL it then runs it again
+ * in the name of the other project, and packs the clone without running `prepack`.
+ */
+function isForOtherProject() {
+  // The process with the lock waits for this one.
+  if (read(lock)?.startsWith(installing)) return false
+  const { npm_config_local_prefix: project = root } = process.env
+  return !existsSync(project) || realpathSync(project) !== realpathSync(root)
+}
+
+async function prepare() {
   const wasKilled = (await takeLock()) === installing
   process.once('exit', () => rmSync(lock, { force: true }))
   if (!isInstalled()) await install(wasKilled)
   await import('./generate-proto-types.mjs')
   if (mustBuild || !isBuilt()) await build()
+  if (!isForPackage) return
+  // A package differs from the build of a clone. So the next command in this clone builds again.
+  utimesSync(built, 0, 0)
+  await import('./package.mjs')
 }
+
+// An installed package is built already, and lacks what it would take to build it.
+if (!existsSync(join(root, 'scripts', 'bundle.mjs'))) process.exit(0)
+const isAfterInstall = process.argv.includes('--after-install')
+const isForPackage = process.argv.includes('--package') || (isAfterInstall && isForOtherProject())
+const mustBuild = process.argv.includes('--force') || isForPackage
+if (isAfterInstall && !isForPackage) await import('./generate-proto-types.mjs')
+else if (mustBuild || !isInstalled() || !isBuilt()) await prepare()

@@ -14,13 +14,13 @@ import {
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { mountFailingDisk } from '../test/power-cut.ts'
 import { until } from '../test/until.ts'
 
 /**
  * Like npm, it keeps a package that is there, even if it is cut off, and writes its list last. In
- * production it leaves out what is only for development.
+ * production it leaves out what is only for development. In the end it runs the script `prepare`.
  */
 const npm = `#!${process.execPath}
 const { appendFileSync, existsSync, mkdirSync, writeFileSync } = require('node:fs')
@@ -36,6 +36,8 @@ const finish = () => {
   if (existsSync('hold-npm')) return setTimeout(finish, 10)
   if (!wasThere && isWhole) writeFileSync(tsc, process.env.TSC)
   writeFileSync('node_modules/.package-lock.json', '')
+  const hook = ['scripts/prepare.mjs', '--after-install']
+  require('node:child_process').execFileSync(process.execPath, hook)
 }
 finish()
 `
@@ -51,6 +53,7 @@ const finish = () => {
 }
 finish()
 `
+const pack = `process.getBuiltinModule('fs').appendFileSync(import.meta.dirname + '/../log', 'pack ')`
 
 let root: string
 const started: ChildProcess[] = []
@@ -63,6 +66,7 @@ beforeEach(() => {
   cpSync(fileURLToPath(new URL('prepare.mjs', import.meta.url)), at('scripts/prepare.mjs'))
   for (const step of ['generate-proto-types', 'bundle'])
     writeFileSync(at(`scripts/${step}.mjs`), '')
+  writeFileSync(at('scripts/package.mjs'), pack)
   for (const file of ['package-lock.json', 'main.ts']) writeFileSync(at(file), '')
   writeFileSync(at('bin/npm'), npm)
   chmodSync(at('bin/npm'), 0o755)
@@ -97,9 +101,13 @@ function killAll(child: ChildProcess): void {
   }
 }
 
-async function succeeds(child: ChildProcess): Promise<void> {
+async function exitCodeOf(child: ChildProcess): Promise<number | null> {
   await until(() => child.exitCode !== null || child.signalCode !== null)
-  expect(child.exitCode).toBe(0)
+  return child.exitCode
+}
+
+async function succeeds(child: ChildProcess): Promise<void> {
+  expect(await exitCodeOf(child)).toBe(0)
   expect(readFileSync(at('dist/main.js'), 'utf8')).toBe('whole')
 }
 
@@ -182,6 +190,34 @@ it('also installs what builds Agora in production', async () => {
   await succeeds(prepare())
   expect(log()).toBe('npm tsc npm tsc')
   vi.unstubAllEnvs()
+})
+
+describe("npm's scripts", () => {
+  afterEach(() => vi.unstubAllEnvs())
+
+  it('do not build when the packages of a clone are installed', async () => {
+    vi.stubEnv('npm_config_local_prefix', root)
+    expect(await exitCodeOf(prepare('--after-install'))).toBe(0)
+    expect(log()).toBe('')
+  })
+
+  it('install, build once and pack for another project', async () => {
+    vi.stubEnv('npm_config_local_prefix', tmpdir())
+    await succeeds(prepare('--after-install'))
+    expect(log()).toBe('npm tsc pack')
+  })
+
+  it('leave a build that the clone does not take for its own', async () => {
+    await succeeds(prepare('--package'))
+    await succeeds(prepare())
+    expect(log()).toBe('npm tsc pack tsc')
+  })
+
+  it('do nothing in an installed package', async () => {
+    rmSync(at('scripts/bundle.mjs'))
+    expect(await exitCodeOf(prepare())).toBe(0)
+    expect(log()).toBe('')
+  })
 })
 
 it('waits for the npm of a killed process', async () => {

@@ -18,7 +18,7 @@ export type ClientOptions = {
   /** Called when the client changes to another server. */
   readonly onServerChange?: (change: ServerChange) => void
   /** Certificates (PEM) to trust, if the servers have their own certificate authority. */
-  readonly ca?: string | Buffer | undefined
+  readonly ca?: string | Uint8Array | undefined
   /** How long a request may take in total, over all servers. Default: 20,000. */
   readonly giveUpAfterMs?: number
   /** How often a request is sent at most. Default: until the time is up. */

@@ -87,8 +87,8 @@ step_node() {
 
 # Installs the packages of the project and builds it.
 step_project() {
-  # CloudLab's clone may belong to root.
-  [ -w "$project" ] || as_root chown -R "$(id -u):$(id -g)" "$project"
+  # CloudLab's clone may belong to root. An installed package has nothing to build.
+  [ -w "$project" ] || [ -e "$project/dist/.packed" ] || as_root chown -R "$(id -u):$(id -g)" "$project"
   # The user of a boot service may have no home folder.
   [ -w "${HOME:-}" ] || export npm_config_cache=$home/.npm
   node "$project/scripts/prepare.mjs"

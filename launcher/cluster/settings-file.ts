@@ -1,13 +1,15 @@
 /** The .env of Agora, as far as it has secrets. */
-import { existsSync, statSync } from 'node:fs'
-import { assetPath } from '../../platform/assets.ts'
+import { statSync } from 'node:fs'
+import { settingsFile } from '../../platform/config.ts'
 import { readText } from '../../platform/text-file.ts'
 
 /** The path of the file; undefined if it has no secrets. */
 export function settingsWithSecrets(): string | undefined {
-  const path = assetPath('.env')
-  const text = existsSync(path) ? readText(path) : ''
-  return /^\s*(CLUSTER_SECRET|PAYMENT_API_KEY|DATABASE_URL)\s*=/m.test(text) ? path : undefined
+  if (settingsFile === undefined) return undefined
+  // Python keeps a virtual environment in a folder of this name.
+  if (!statSync(settingsFile, { throwIfNoEntry: false })?.isFile()) return undefined
+  const secrets = /^\s*(CLUSTER_SECRET|PAYMENT_API_KEY|DATABASE_URL)\s*=/m
+  return secrets.test(readText(settingsFile)) ? settingsFile : undefined
 }
 
 /** An operator may have let a group in. */

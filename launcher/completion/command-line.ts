@@ -3,12 +3,15 @@
  */
 import { deflateSync } from 'node:zlib'
 import type { Command } from 'commander'
-import { assetPath } from '../../platform/assets.ts'
+import { assetPath, isPackage } from '../../platform/assets.ts'
 import { commandTree, withCommand } from '../../platform/terminal/command-tree.ts'
+
+/** With the whole path: in another folder, npx would fetch a package that is not ours. */
+const agora = isPackage ? quoted(assetPath('scripts/agora.mjs')) : './agora'
 
 const scripts = {
   // For version 3.2 or later, without the bash-completion package.
-  bash: (program: string) => `# Completion for bash: source <(./agora completion bash)
+  bash: (program: string) => `# Completion for bash: source <(${agora} completion bash)
 _agora() {
   local IFS=$'\\n' word=\${COMP_WORDS[COMP_CWORD]} found
   found=$(${program} "\${COMP_WORDS[@]:1:COMP_CWORD}")
@@ -21,7 +24,7 @@ _agora() {
 complete -F _agora agora
 `,
   zsh: (program: string) => `#compdef agora
-# Completion for zsh: source <(./agora completion zsh)
+# Completion for zsh: source <(${agora} completion zsh)
 _agora() {
   local found=$(${program} "\${(@)words[2,CURRENT]}")
   case $found in
@@ -36,7 +39,7 @@ _agora() {
 }
 compdef _agora agora
 `,
-  fish: (program: string) => `# Completion for fish: ./agora completion fish | source
+  fish: (program: string) => `# Completion for fish: ${agora} completion fish | source
 function __agora
     set -l words (commandline -opc)
     set -l word (commandline -ct)
@@ -55,12 +58,21 @@ complete -c agora -f -a '(__agora)'
 } as const
 type Shell = keyof typeof scripts
 
+const where = isPackage
+  ? 'It completes agora and node_modules/.bin/agora, but not npx. To use it in this terminal:'
+  : 'To use it in this terminal, in the folder of ./agora:'
+
 const setUp = `
-To use it in this terminal, in the folder of ./agora:
-  bash   source <(./agora completion bash)
-  zsh    autoload -U compinit && compinit; source <(./agora completion zsh)
-  fish   ./agora completion fish | source
+${where}
+  bash   source <(${agora} completion bash)
+  zsh    autoload -U compinit && compinit; source <(${agora} completion zsh)
+  fish   ${agora} completion fish | source
 To use it in all terminals, add the line to ~/.bashrc, ~/.zshrc or ~/.config/fish/config.fish.`
+
+/** One word for all three shells. */
+function quoted(path: string): string {
+  return `'${path.replace(/['\\]/g, "'\\$&'")}'`
+}
 
 export function addCompletionCommand(program: Command): void {
   program
@@ -79,6 +91,8 @@ export function addCompletionCommand(program: Command): void {
       // no argument of more than 128 KiB.
       const commands = deflateSync(JSON.stringify(tree)).toString('base64url')
       const path = assetPath('dist/launcher/completion/complete.js')
-      process.stdout.write(scripts[shell](`'${process.execPath}' '${path}' ${commands}`))
+      process.stdout.write(
+        scripts[shell](`${quoted(process.execPath)} ${quoted(path)} ${commands}`),
+      )
     })
 }

@@ -160,7 +160,7 @@ The consortium is ready. Each shop also sells the goods of the others.
 
 ${blocks.join('\n')}
 
-Try, in another terminal. Commands mean sud, unless --data-dir names another one:
+Try, in another terminal in this folder. Commands mean sud, unless --data-dir names another one:
   ./agora buyer                       buy something that nord sells
   ./agora partners                    who can be reached, and who owes what
   ./agora partners statement nord     compare the lists of both sides

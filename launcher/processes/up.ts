@@ -224,7 +224,7 @@ Open in a browser:
   seller's desk    ${report.sellers[0]}
   cluster page     ${report.clusterPage}${partners}
 
-Or try, in another terminal:
+Or try, in another terminal in this folder:
   ./agora seed                  add demo items, if you have not used --seed
   ./agora buyer                 create an account, search and buy
   ./agora seller                offer an item for sale

@@ -8,7 +8,7 @@ import axios, { type AxiosInstance } from 'axios'
 
 export type HttpClientOptions = {
   /** Certificates (PEM) to trust, if the servers have their own certificate authority. */
-  readonly ca?: string | Buffer | undefined
+  readonly ca?: string | Uint8Array | undefined
   /** The name in the server's certificate. Default: its address. */
   readonly serverName?: string | undefined
   /** To one server. Default: no limit. */
@@ -30,7 +30,7 @@ export function createHttpClient(options: HttpClientOptions = {}): HttpClient {
   const httpAgent = new HttpAgent(pool)
   const httpsAgent = new HttpsAgent({
     ...pool,
-    ...(ca === undefined ? {} : { ca }),
+    ...(ca === undefined ? {} : { ca: Buffer.from(ca) }),
     ...(serverName === undefined ? {} : { servername: serverName }),
   })
   const http = axios.create({

@@ -41,6 +41,7 @@ export const changePage = z.object({
 export type ChangeBody = z.infer<typeof change>
 export type ChangePageBody = z.infer<typeof changePage>
 
+/** @internal Keeps the types of the databases out of those of the clients. */
 export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): ChangeBody {
   // The products group writes `data` in this form (db-products/feed.ts), but leaves these out.
   const { olderOffer: _, ...shown } = JSON.parse(data)

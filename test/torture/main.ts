@@ -4,7 +4,7 @@
  */
 import { basename, join } from 'node:path'
 import { namespacesOf } from '../../bench/corosync/namespaces.ts'
-import { assetPath } from '../../platform/assets.ts'
+import { assetPath, isPackage } from '../../platform/assets.ts'
 import type { TortureCluster } from './cluster/cluster.ts'
 import { layouts } from './cluster/layout.ts'
 import { moveLogs } from './cluster/logs.ts'
@@ -45,6 +45,7 @@ export async function runTorture(words: readonly string[]): Promise<number> {
 }
 
 function whyNot({ hosts, patroni, faults = [], plant, soak }: Flags): string | undefined {
+  if (plant !== undefined && isPackage) return '--plant edits the sources, so it needs a clone.'
   if (hosts !== undefined) {
     const missing = missingForHosts()
     return missing && `--hosts needs ${missing}. Without --hosts, fewer things fail.`

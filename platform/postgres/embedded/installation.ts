@@ -23,6 +23,7 @@ import { createRequire } from 'node:module'
 import { homedir, tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { promisify } from 'node:util'
+import { isPackage } from '../../assets.ts'
 import { whyForeign } from '../../private-folder.ts'
 import { canTraverse, giveTo, isAlive, runAs, waitFor } from '../processes.ts'
 import { type ServerUser, withName } from './server-user.ts'
@@ -50,12 +51,17 @@ export async function ensureBinaries(user: ServerUser): Promise<Binaries> {
   if (installed !== undefined && (await isRunnable(user, installed))) return installed
   const { native, version, name } = await locatePackage()
   const inPlace = binariesIn(join(native, 'bin'), version)
-  if (await makeLinks(native).then(() => isRunnable(user, inPlace), ignoreReadOnly)) return inPlace
+  // An installed Agora changes nothing in node_modules. If links are missing, the copy gets them.
+  if (!isPackage) await makeLinks(native).catch(ignoreReadOnly)
+  if (await isRunnable(user, inPlace)) return inPlace
   const copy = join(await cacheDirectory(user), `${name}-${version}`)
   await buildOnce(copy, (temporary) => copyPackage(native, temporary))
   const copied = binariesIn(join(copy, 'bin'), version)
-  // Fails with PostgreSQL's own message if even the copy cannot run, because of another libc, say.
-  await runAs(user, copied.postgres, ['--version'])
+  await runAs(user, copied.postgres, ['--version']).catch((cause: Error) => {
+    // Without glibc, the system only says that the program does not exist.
+    const message = 'The embedded PostgreSQL does not run here (on Linux it needs glibc)'
+    throw new Error(`${message}: ${cause.message}`, { cause })
+  })
   return copied
 }
 
@@ -91,9 +97,8 @@ async function isRunnable(user: ServerUser, binaries: Binaries): Promise<boolean
   }
 }
 
-function ignoreReadOnly(error: NodeJS.ErrnoException): false {
-  if (['EACCES', 'EPERM', 'EROFS'].includes(error.code ?? '')) return false
-  throw error
+function ignoreReadOnly(error: NodeJS.ErrnoException): void {
+  if (!['EACCES', 'EPERM', 'EROFS'].includes(error.code ?? '')) throw error
 }
 
 /** Creates the links between the package's libraries that its install script may have left out. */

@@ -1,0 +1,11 @@
+/** What `import … from 'agora'` gives: the clients for buyers and sellers (docs/clients.md). */
+export * from './buyer/api.ts'
+export type { FoundItemBody, SellerRatingBody } from './buyer/bodies.ts'
+export type { Card } from './common/card.ts'
+export type { ErrorCode } from './common/errors.ts'
+export type { Money } from './common/money.ts'
+export * from './seller/api.ts'
+export type { WriteOptions } from './shop/account-client.ts'
+export { ApiProblem, type ProblemBody } from './shop/api-problem.ts'
+export type { CategoryBody, ItemBody, PageBody, PageQuery, RefundBody } from './shop/bodies.ts'
+export type { ClientOptions, ServerChange } from './shop/http-client.ts'
