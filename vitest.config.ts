@@ -13,6 +13,7 @@ process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'dist', '.compiled'
 
 const minuteMs = 60_000
 const cores = availableParallelism()
+const fixedSeeds = 'test/seeds/fast-check.ts'
 
 /** Tests wait for conditions. These limits end tests that hang, on slow machines as well. */
 const limitsOf = (minutes: number) => ({
@@ -35,7 +36,7 @@ export default defineConfig({
           name: 'unit',
           // Files of one worker share their modules: loading them again takes most of the time.
           isolate: false,
-          setupFiles: ['test/runner/watchdog.ts'],
+          setupFiles: [fixedSeeds, 'test/runner/watchdog.ts'],
           provide: { blockedMaxMs: 2 * minuteMs },
           include: ['**/*.test.ts'],
           exclude: ['node_modules/**', 'dist/**', 'test/{integration,e2e,system}/**'],
@@ -43,7 +44,12 @@ export default defineConfig({
       },
       {
         // One replica or group in a test's own process, with real PostgreSQL and real sockets.
-        test: { ...limitsOf(5), name: 'integration', include: ['test/integration/**/*.test.ts'] },
+        test: {
+          ...limitsOf(5),
+          name: 'integration',
+          include: ['test/integration/**/*.test.ts'],
+          setupFiles: [fixedSeeds],
+        },
       },
       {
         // The rules of the marketplace, on whole clusters.
