@@ -24,6 +24,8 @@ export type RecordedCall = Span & {
   /** The code of the refusal, or of the last error. */
   readonly code?: string
   readonly purchaseId?: string | undefined
+  /** How often it was made again, because its outcome was open. */
+  readonly repeats?: number
 }
 
 export type Attempt<Value> = (key: { readonly idempotencyKey: string }) => Promise<Value>
@@ -72,16 +74,17 @@ export class History {
   ): Promise<Called<Value> | Error> {
     await this.#waitForTurn()
     const invokedAtMs = performance.now()
-    for (;;) {
+    for (let repeats = 0; ; repeats += 1) {
       const outcome = await outcomeOf(attempt({ idempotencyKey }))
       const span = { invokedAtMs, returnedAtMs: performance.now() }
+      const call = { what, about, ...span, ...(repeats > 0 && { repeats }) }
       if (!(outcome instanceof Error)) {
-        this.calls.push({ what, about, ...span, ...summaryOf(outcome) })
+        this.calls.push({ ...call, ...summaryOf(outcome) })
         return { ...span, outcome }
       }
       await sleep(pauseMs)
       if (span.returnedAtMs - invokedAtMs < repeatForMs) continue
-      this.calls.push({ what, about, ...span, outcome: 'unknown', code: String(outcome.code) })
+      this.calls.push({ ...call, outcome: 'unknown', code: String(outcome.code) })
       return outcome
     }
   }
