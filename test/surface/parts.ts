@@ -1,0 +1,19 @@
+/** The parts of the surface that can be read without a cluster. `root` is a built checkout. */
+import { readProtos, readVariables, readWsdl } from './read/checkout.ts'
+import { readCommands, readDeployment, readScripts } from './read/commands.ts'
+import { readExports } from './read/exports.ts'
+import { readOpenApi } from './read/openapi.ts'
+
+type Reader = (root: string) => string[] | Promise<string[]>
+
+export const parts: Readonly<Record<string, Reader>> = {
+  commands: readCommands,
+  deployment: readDeployment,
+  exports: readExports,
+  'npm-scripts': readScripts,
+  'openapi-buyer': (root) => readOpenApi(root, 'buyer'),
+  'openapi-seller': (root) => readOpenApi(root, 'seller'),
+  protos: readProtos,
+  variables: readVariables,
+  wsdl: readWsdl,
+}

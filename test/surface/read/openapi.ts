@@ -1,0 +1,116 @@
+/** The operations and schemas of the REST servers, from the documents that they serve. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { firstPort } from '../../ports.ts'
+import { launcherOf } from './checkout.ts'
+
+type Named<T> = Readonly<Record<string, T>>
+
+type Schema = {
+  readonly $ref?: string
+  readonly type?: string | readonly string[]
+  readonly enum?: readonly unknown[]
+  readonly const?: unknown
+  readonly properties?: Named<Schema>
+  readonly items?: Schema
+  readonly additionalProperties?: Schema | boolean
+} & { readonly [kind in 'allOf' | 'anyOf' | 'oneOf']?: readonly Schema[] }
+
+type Body = { readonly content?: Named<{ readonly schema?: Schema }>; readonly headers?: object }
+
+type Operation = {
+  readonly operationId: string
+  readonly parameters?: readonly { name: string; in: string; schema: Schema }[]
+  readonly requestBody?: Body
+  readonly responses: Named<Body>
+}
+
+type Document = {
+  readonly paths: Named<Named<Operation>>
+  readonly components: { readonly schemas: Named<Schema> }
+}
+
+/**
+ * One fact for each type or value that `path` can have, and the same for what it contains. It follows
+ * references, because the name of a schema is in no request or response.
+ */
+function schemaFacts(path: string, schema: Schema, named: Named<Schema>): string[] {
+  const { $ref, type = [], properties = {}, items, additionalProperties: others } = schema
+  const referred = $ref === undefined ? [] : [named[$ref.replace(/.*\//, '')] ?? {}]
+  const parts = [referred, schema.allOf, schema.anyOf, schema.oneOf].flatMap((some) => some ?? [])
+  const inside = [
+    ...Object.entries(properties).flatMap(([key, one]) =>
+      schemaFacts(`${path}.${key}`, one, named),
+    ),
+    ...(items ? schemaFacts(`${path}[]`, items, named) : []),
+    ...(typeof others === 'object' ? schemaFacts(`${path}.*`, others, named) : []),
+    ...parts.flatMap((part) => schemaFacts(path, part, named)),
+  ]
+  const values = 'const' in schema ? [schema.const] : schema.enum
+  const kinds = values?.map((value) => JSON.stringify(value)) ?? [type].flat()
+  // That something is an object or an array shows in what it contains.
+  const own = kinds.filter((kind) => inside.length === 0 || !/^(object|array)$/.test(kind))
+  const facts = [...own.map((kind) => `${path}: ${kind}`), ...inside]
+  return facts.length === 0 ? [`${path}: any`] : facts
+}
+
+/** Errors and the headers of responses are much the same everywhere, so they name no operation. */
+function documentFacts({ paths, components: { schemas } }: Document): string[] {
+  const bodyFacts = (path: string, { content }: Body): string[] =>
+    content === undefined
+      ? [path]
+      : Object.entries(content).flatMap(([type, { schema = {} }]) =>
+          schemaFacts(type.endsWith('json') ? path : `${path} ${type}`, schema, schemas),
+        )
+  const operationFacts = ({ operationId: id, parameters = [], ...bodies }: Operation) => [
+    ...parameters.flatMap((one) => schemaFacts(`${id} ${one.in} ${one.name}`, one.schema, schemas)),
+    ...(bodies.requestBody ? bodyFacts(`${id} body`, bodies.requestBody) : []),
+    ...Object.entries(bodies.responses).flatMap(([status, response]) => [
+      ...bodyFacts(Number(status) < 400 ? `${id} ${status}` : 'error', response),
+      ...Object.keys(response.headers ?? {}).map((name) => `response header ${name}`),
+    ]),
+  ]
+  return Object.entries(paths).flatMap(([path, methods]) =>
+    Object.entries(methods).flatMap(([method, operation]) => [
+      `${operation.operationId} ${method.toUpperCase()} ${path}`,
+      ...operationFacts(operation),
+    ]),
+  )
+}
+
+/** Starts one server of this role. It needs no database to serve its document. */
+export async function readOpenApi(root: string, role: 'seller' | 'buyer'): Promise<string[]> {
+  const folder = mkdtempSync(join(tmpdir(), 'agora-surface-'))
+  const at = (offset: number): string => `127.0.0.1:${firstPort + offset}`
+  const server = spawn(process.execPath, [launcherOf(root), 'start-server-group', role], {
+    stdio: 'ignore',
+    env: {
+      ...process.env,
+      DATA_DIR: folder,
+      CLUSTER_SECRET: 'only for the document',
+      BOOKSTORE_CHECKOUT: 'yes',
+      SELLER_SERVERS: at(0),
+      BUYER_SERVERS: at(5),
+      PAYMENT_URL: `http://${at(10)}/payment`,
+      CUSTOMER_DBS: `0-${at(15)}`,
+      PRODUCT_DBS: `0-${at(20)}`,
+    },
+  })
+  const ended = once(server, 'exit')
+  try {
+    while (server.exitCode === null && server.signalCode === null) {
+      const url = `http://${at(role === 'seller' ? 0 : 5)}/openapi.json`
+      const response = await fetch(url).catch(() => sleep(100))
+      if (response) return documentFacts((await response.json()) as Document)
+    }
+    throw new Error(`agora start-server-group ${role} has ended with ${server.exitCode}`)
+  } finally {
+    server.kill()
+    await ended
+    rmSync(folder, { recursive: true, force: true })
+  }
+}

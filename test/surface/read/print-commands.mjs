@@ -1,0 +1,30 @@
+// For `node --import`: when the program exits, this writes its commands and flags to descriptor 3,
+// as JSON. Unlike the help, that includes hidden aliases, and takes one run for all subcommands.
+import { EventEmitter } from 'node:events'
+import { writeFileSync } from 'node:fs'
+import process from 'node:process'
+
+// A bundled program has its own copy of commander. But each Command is an EventEmitter.
+const created = []
+const { init } = EventEmitter
+EventEmitter.init = function (...options) {
+  if ('addCommand' in this) created.push(this)
+  return init.apply(this, options)
+}
+
+/** Where several values may be given, only the help lists them: "some of write, read". */
+const choicesOf = ({ argChoices, description }) =>
+  argChoices ?? /\bof ([a-z-]+(?:, [a-z-]+)+)(?:$|;| \()/.exec(description)?.[1].split(', ')
+
+const describe = (command) => ({
+  names: [command.name(), ...command.aliases()],
+  operands: command.registeredArguments.map((operand) => choicesOf(operand) ?? []),
+  flags: command.options.map((option) => ({ ...option, argChoices: choicesOf(option) })),
+  commands: command.commands.map(describe),
+  passesOn: command._passThroughOptions,
+})
+
+process.once('exit', () => {
+  const program = created.findLast(({ rawArgs }) => rawArgs.length > 0)
+  writeFileSync(3, JSON.stringify(describe(program)))
+})

@@ -1,0 +1,36 @@
+/** The metrics of all processes of a cluster, as Prometheus gets them. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { firstPort } from '../../ports.ts'
+import { launcherOf } from '../read/checkout.ts'
+
+/** `agora_http_requests_total: counter`, `agora_http_requests_total{route}` */
+export function metricFacts(text: string): string[] {
+  return text.split(/^# TYPE /m).flatMap((family, index) => {
+    if (index === 0) return []
+    const [, name, type] = /^(\S+) (\w+)/.exec(family) ?? []
+    const labels = family.match(/(?<=^\w+\{(?:.*",)?)\w+(?==")/gm) ?? []
+    const own = labels.filter((label) => label !== 'le' && label !== 'process')
+    return [`${name}: ${type}`, ...own.map((label) => `${name}{${label}}`)]
+  })
+}
+
+export async function readMetrics(root: string, settings: Record<string, string>) {
+  const address = `127.0.0.1:${firstPort + 1_400}`
+  const server = spawn(process.execPath, [launcherOf(root), 'metrics', '--listen', address], {
+    env: { ...process.env, ...settings },
+  })
+  const closed = once(server, 'close')
+  try {
+    await Promise.race([once(server.stderr, 'data'), closed])
+    const get = (path: string) => fetch(`http://${address}${path}`)
+    const targets = (await (await get('/targets')).json()) as { labels: { process: string } }[]
+    const texts = targets.map(async ({ labels }) =>
+      (await get(`/metrics/${labels.process}`)).text(),
+    )
+    return [...new Set((await Promise.all(texts)).flatMap(metricFacts))]
+  } finally {
+    server.kill()
+    await closed
+  }
+}
