@@ -8,6 +8,7 @@ import { expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import type { TestCluster } from '../cluster.ts'
+import { command } from '../commands.ts'
 import { buyCart, newBuyer, newSeller, password, uniqueName } from '../people.ts'
 import { ask, buyerAgain, codeOf, putUp } from './asking.ts'
 
@@ -144,7 +145,7 @@ export function sessionRules(cluster: () => TestCluster): void {
     expect((await mine.listSessions()).items).toMatchObject([{ current: true }])
   })
 
-  it('the command line changes the password, and lists and ends sessions [A9, S7, S8]', () => {
+  it('the command line changes the password, and lists and ends sessions [A9, S7, S8]', async () => {
     const { dataDir } = report()
     const file = (name: string, text: string): string => {
       const path = join(dataDir, name)
@@ -154,26 +155,26 @@ export function sessionRules(cluster: () => TestCluster): void {
     const [old, fresh] = [file('old-password', password), file('new-password', newPassword)]
     const username = uniqueName('b')
     const run = (profile: string, ...words: string[]) =>
-      cluster().agora(['buyer', '--profile', profile, ...words])
-    expect(run('here', 'create-account', username, '--password-file', old).status).toBe(0)
-    expect(run('there', 'login', username, '--password-file', old).status).toBe(0)
-    const shown = run('here', 'sessions').stdout
+      command(cluster(), 'buyer', '--profile', profile, ...words)
+    expect((await run('here', 'create-account', username, '--password-file', old)).status).toBe(0)
+    expect((await run('there', 'login', username, '--password-file', old)).status).toBe(0)
+    const shown = (await run('here', 'sessions')).stdout
     expect(shown).toMatch(/SESSION +STARTED +LAST ACTIVE +ADDRESS +PROGRAM\n/)
     expect(shown).toMatch(/this session +127\.0\.0\.1 +Agora client/)
 
     const changing = ['change-password', '--password-file', old, '--new-password-file', fresh]
-    expect(run('here', ...changing)).toMatchObject({
+    expect(await run('here', ...changing)).toMatchObject({
       status: 0,
       stdout: 'Changed the password. Ended 1 other session.\n',
     })
-    expect(run('there', 'whoami').status).toBe(3)
-    expect(run('here', ...changing).status).toBe(5)
-    expect(run('there', 'login', username, '--password-file', fresh).status).toBe(0)
-    const { items } = JSON.parse(run('here', 'sessions', '--json').stdout)
+    expect((await run('there', 'whoami')).status).toBe(3)
+    expect((await run('here', ...changing)).status).toBe(5)
+    expect((await run('there', 'login', username, '--password-file', fresh)).status).toBe(0)
+    const { items } = JSON.parse((await run('here', 'sessions', '--json')).stdout)
     const other = items.find(({ current }: { current: boolean }) => !current)
-    expect(run('here', 'end-session', other.id).status).toBe(0)
-    expect(run('here', 'end-session', other.id).status).toBe(4)
-    expect(run('here', 'end-other-sessions').stdout).toBe('There were no other sessions.\n')
-    expect(run('here', 'whoami').status).toBe(0)
+    expect((await run('here', 'end-session', other.id)).status).toBe(0)
+    expect((await run('here', 'end-session', other.id)).status).toBe(4)
+    expect((await run('here', 'end-other-sessions')).stdout).toBe('There were no other sessions.\n')
+    expect((await run('here', 'whoami')).status).toBe(0)
   })
 }

@@ -1,0 +1,73 @@
+/**
+ * Runs commands of `./agora` in the test's own process, against a running cluster. A process would
+ * cost up to a second. Use one (`cluster.agora`) for standard input, and for all other commands.
+ */
+import { AsyncLocalStorage } from 'node:async_hooks'
+import { join } from 'node:path'
+import { Command, Option } from 'commander'
+import { addCheckoutCommands } from '../../launcher/checkout/command-line.ts'
+import type { ClusterDirectory } from '../../launcher/cluster/directory.ts'
+import { findServers } from '../../launcher/cluster/servers.ts'
+import { addPartnersCommands } from '../../launcher/consortium/command-line.ts'
+import type { ServerFlags } from '../../shop/cli/run.ts'
+import type { AgoraRun } from './cluster.ts'
+
+type Running = { readonly directory: ClusterDirectory }
+
+const prompts = {
+  seller: () => import('../../seller/cli.ts'),
+  buyer: () => import('../../buyer/cli.ts'),
+  till: () => import('../../stores/cli/run.ts'),
+}
+
+type PromptName = keyof typeof prompts
+type Name = PromptName | 'screening' | 'refund' | 'tier' | 'partners'
+
+const isPrompt = (name: Name): name is PromptName => name in prompts
+
+/** Several commands may run at the same time, and each has its own output. */
+const outputs = new AsyncLocalStorage<{ stdout: string; stderr: string }>()
+
+for (const name of ['stdout', 'stderr'] as const) {
+  const stream = process[name]
+  const write = stream.write.bind(stream)
+  stream.write = (text: string | Uint8Array, ...rest: never[]): boolean => {
+    const output = outputs.getStore()
+    if (output === undefined) return write(text, ...rest)
+    output[name] += Buffer.from(text).toString()
+    return true
+  }
+}
+
+/** As `./agora NAME WORDS…`. It shares its logins with the processes that `cluster.agora` runs. */
+export async function command(
+  { directory }: Running,
+  name: Name,
+  ...words: readonly string[]
+): Promise<AgoraRun> {
+  const output = { stdout: '', stderr: '' }
+  const status = await outputs.run(output, () =>
+    isPrompt(name)
+      ? asUser(directory.path, name, words)
+      : asOperator(directory.path, [name, ...words]),
+  )
+  return { status, ...output }
+}
+
+async function asUser(dataDir: string, name: PromptName, words: readonly string[]) {
+  const { runCli } = await prompts[name]()
+  const role = name === 'buyer' ? 'buyer' : 'seller'
+  const locate = (flags: ServerFlags) => findServers(role, { ...flags, dataDir })
+  return await runCli(words, { locate, stateDir: join(dataDir, 'sessions', 'agora') })
+}
+
+async function asOperator(dataDir: string, words: readonly string[]): Promise<number> {
+  const program = new Command('agora').enablePositionalOptions().exitOverride()
+  const dataDirOption = (): Option => new Option('--data-dir <folder>').default(dataDir)
+  addCheckoutCommands(program, dataDirOption)
+  addPartnersCommands(program, dataDirOption)
+  await program.parseAsync(words, { from: 'user' })
+  const status = Number(process.exitCode ?? 0)
+  process.exitCode = undefined
+  return status
+}
