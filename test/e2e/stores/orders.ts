@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { measureSpread } from '../../../bench/stores/measures.ts'
 import type { RunningStore } from '../../../bench/stores/street.ts'
 import type { OrderAction } from '../../../stores/till.ts'
-import { until } from '../../until.ts'
+import { eventually, seldom, until } from '../../until.ts'
 import type { Town } from './town.ts'
 
 async function answer({ till, link }: RunningStore, ...actions: readonly OrderAction[]) {
@@ -33,20 +33,6 @@ export function orderTests(town: () => Town): void {
   it('goes to each store in turn [T7]', async () => {
     const { street, buyer } = await town().newTrade(0)
     expect(await measureSpread(street, [buyer], { orders: 12, stores: 3 })).toEqual([4, 4, 4])
-  })
-
-  it('goes on after a refusal and after a time-out, and is then refunded [T8, T9]', async () => {
-    const { open, buy, seller, refundOf, stock } = await town().newTrade(2)
-    const [a, b] = [
-      await open({ online: 1 }),
-      await open({ online: 1 }, { answerWithinSeconds: 10 }),
-    ]
-    const purchase = await buy(1)
-    await answer(a, 'refuse')
-    const reason = 'No store that has these units has answered in time.'
-    expect(await refundOf(purchase)).toMatchObject({ reason, total: { amount: 4_490 } })
-    expect((await seller.listStoreOrders()).items).toMatchObject([{ passedBy: [a.id, b.id] }])
-    expect(await stock()).toMatchObject({ forSale: 2, shelves: [{ online: 1 }, { online: 1 }] })
   })
 
   it('loses its unit to a sale at the counter, and moves on [T9, T10]', async () => {
@@ -91,7 +77,9 @@ export function orderTests(town: () => Town): void {
     expect(await placesOf(purchase)).toEqual([`delivered ${a.id}`, `offered ${b.id}`])
     await seller.endOrder((await seller.listStoreOrders()).items[0]?.id ?? 0, 'cancelled')
     const reasons = async () => (await buyer.getPurchase(purchase)).refunds.map((one) => one.reason)
-    await expect.poll(reasons).toEqual([undefined, 'The seller has cancelled this order.'])
+    await eventually(async () =>
+      expect(await reasons()).toEqual([undefined, 'The seller has cancelled this order.']),
+    )
     expect(await stock()).toMatchObject({ forSale: 2, warehouse: 1 })
   })
 
@@ -138,13 +126,23 @@ export function orderTests(town: () => Town): void {
     expect(await stock()).toMatchObject({ forSale: 0, shelves: [{ own: 1, corrected: -1 }] })
   })
 
+  it('is not made for a seller without stores [T7]', async () => {
+    const { buy, placesOf } = await town().newTrade(1)
+    expect(await placesOf(await buy(1))).toEqual([])
+  })
+}
+
+export function unansweredOrderTests(town: () => Town): void {
   it('does not go to a store that is offline, but waits for it if nobody else has the units [T7]', async () => {
     const { open, buy, placesOf, seller } = await town().newTrade(2)
     const [away, there] = [await open({ online: 1 }), await open({ online: 1 })]
     away.till.switchNetwork({ isOn: false })
-    await expect
-      .poll(async () => (await seller.listStores())[0]?.isOnline, { interval: 500 })
-      .toBe(false)
+    await until(
+      async () => (await seller.listStores())[0]?.isOnline === false,
+      'it is offline',
+      seldom,
+    )
+    await there.link.catchUp()
     const [first, second] = [await buy(1), await buy(1)]
     expect([await placesOf(first), await placesOf(second)]).toEqual([
       [`offered ${there.id}`],
@@ -154,8 +152,17 @@ export function orderTests(town: () => Town): void {
     await until(() => away.till.books.floor.orders.size === 1, 'the till has the order')
   })
 
-  it('is not made for a seller without stores [T7]', async () => {
-    const { buy, placesOf } = await town().newTrade(1)
-    expect(await placesOf(await buy(1))).toEqual([])
+  it('goes on after a refusal and after a time-out, and is then refunded [T8, T9]', async () => {
+    const { open, buy, seller, refundOf, stock } = await town().newTrade(2)
+    const [a, b] = [
+      await open({ online: 1 }),
+      await open({ online: 1 }, { answerWithinSeconds: 10 }),
+    ]
+    const purchase = await buy(1)
+    await answer(a, 'refuse')
+    const reason = 'No store that has these units has answered in time.'
+    expect(await refundOf(purchase)).toMatchObject({ reason, total: { amount: 4_490 } })
+    expect((await seller.listStoreOrders()).items).toMatchObject([{ passedBy: [a.id, b.id] }])
+    expect(await stock()).toMatchObject({ forSale: 2, shelves: [{ online: 1 }, { online: 1 }] })
   })
 }

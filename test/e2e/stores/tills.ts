@@ -1,75 +1,111 @@
 /** Tills: their units, their reports and their disks. */
-import { cpSync, rmSync } from 'node:fs'
+import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { measureTill } from '../../../bench/stores/measures.ts'
 import { clientFor, send } from '../../../stores/link.ts'
+import { command } from '../commands.ts'
 import { password, uniqueName } from '../people.ts'
 import type { Town } from './town.ts'
 
 export function tillTests(town: () => Town): void {
-  /** A seller and a till on the command line, with ten units of one item. */
-  async function atThePrompt() {
-    const { cluster } = town()
-    const run = (words: string, input = '') => cluster.agora(words.split(' '), { input })
-    const json = (words: string) => JSON.parse(run(`${words} --json`).stdout)
-    run(`seller create-account ${uniqueName('s')} --password-file -`, password)
-    const itemId: string = json('seller put Lamp --category 2 --price 12 --quantity 10').id
-    const { id, key } = json('seller stores open Harbour')
-    const folder = join(cluster.report.dataDir, `till-${id}`)
-    const till = (words: string, input = '') => run(`till ${id} --dir ${folder} ${words}`, input)
-    expect(till('connect --key-file -', key).stdout).toBe(`Store ${id}, Harbour: online.\n`)
-    run(`seller stores set ${id} ${itemId} --own 6 --online 2`)
-    const shelf = () => json('seller stores stock')[0].shelves[0]
-    const mustCount = (): boolean => json('seller stores')[0].mustCount
-    return { run, json, till, id, itemId, folder, shelf, mustCount }
+  const asSeller = (words: string) => command(town().cluster, 'seller', ...words.split(' '))
+  const json = async (words: string) => JSON.parse((await asSeller(`${words} --json`)).stdout)
+
+  function fileWith(secret: string): string {
+    const path = join(town().cluster.report.dataDir, uniqueName('secret'))
+    writeFileSync(path, secret)
+    return path
+  }
+
+  /** The command line of a store's till. */
+  function tillOf(id: number) {
+    const folder = join(town().cluster.report.dataDir, `till-${id}`)
+    const start = [`${id}`, '--dir', folder]
+    const till = (words: string) => command(town().cluster, 'till', ...start, ...words.split(' '))
+    const connect = (key: string) =>
+      command(town().cluster, 'till', ...start, 'connect', '--key-file', fileWith(key))
+    return { till, connect, start, folder }
+  }
+
+  /** Of ten units, six are its own, and two are for sale online. */
+  async function stockedTill() {
+    const { seller, sellerName, itemId, stock } = await town().newTrade(10)
+    const { id, key } = await seller.openStore({ name: 'Harbour' })
+    const commandLine = tillOf(id)
+    expect((await commandLine.connect(key)).status).toBe(0)
+    await seller.setStock(id, { itemId, own: 6, online: 2 })
+    const books = async () => ({
+      ...(await stock())?.shelves[0],
+      mustCount: (await seller.listStores())[0]?.mustCount,
+    })
+    return { ...commandLine, sellerName, id, itemId, books }
   }
 
   it('sells offline, says what it has to report, and reports it when it is back [T3]', async () => {
-    const { till, run, id, itemId, shelf } = await atThePrompt()
-    expect(till(`sell ${itemId} 2`).stdout).toMatch(/Lamp +2 +12.00 USD +24.00 USD\nTotal 24.00/)
-    till('offline')
-    till(`sell ${itemId}`)
-    expect(till(`sell ${itemId} 4`)).toMatchObject({ status: 5, stdout: '' })
-    expect(till(`sell ${itemId} 4 --anyway`).stderr).toMatch(
-      /offline for \d+ \w+, 2 sales to report/,
-    )
-    expect(shelf()).toMatchObject({ own: 4, online: 2, sold: 2 })
-    expect(till('online').stdout).toContain('online. Reported 2 sales.')
-    expect(shelf()).toMatchObject({ own: 0, online: 1, sold: 7, corrected: 0 })
-    expect(run(`seller stores receipts ${id}`).stdout).toMatch(/4 × Lamp +48.00 USD/)
+    const account = ['create-account', uniqueName('s'), '--password-file', fileWith(password)]
+    await command(town().cluster, 'seller', ...account)
+    const { id: itemId } = await json('put Lamp --category 2 --price 12 --quantity 10')
+    const { id, key } = await json('stores open Harbour')
+    const { till, start } = tillOf(id)
+    const connected = town().cluster.agora(['till', ...start, 'connect', '--key-file', '-'], {
+      input: key,
+    })
+    expect(connected.stdout).toBe(`Store ${id}, Harbour: online.\n`)
+    await asSeller(`stores set ${id} ${itemId} --own 6 --online 2`)
+    const shelf = async () => (await json('stores stock'))[0].shelves[0]
+    const receipt = await till(`sell ${itemId} 2`)
+    expect(receipt.stdout).toMatch(/Lamp +2 +12.00 USD +24.00 USD\nTotal 24.00/)
+    await till('offline')
+    await till(`sell ${itemId}`)
+    expect(await till(`sell ${itemId} 4`)).toMatchObject({ status: 5, stdout: '' })
+    const anyway = await till(`sell ${itemId} 4 --anyway`)
+    expect(anyway.stderr).toMatch(/offline for \d+ \w+, 2 sales to report/)
+    expect(await shelf()).toMatchObject({ own: 4, online: 2, sold: 2 })
+    expect((await till('online')).stdout).toContain('online. Reported 2 sales.')
+    expect(await shelf()).toMatchObject({ own: 0, online: 1, sold: 7, corrected: 0 })
+    expect((await asSeller(`stores receipts ${id}`)).stdout).toMatch(/4 × Lamp +48.00 USD/)
   })
 
   it('restored from a backup counts no sale twice, and is asked to count [T5, T6]', async () => {
-    const { till, itemId, folder, shelf, mustCount } = await atThePrompt()
-    till('stock')
-    till('offline')
-    till(`sell ${itemId}`)
+    const { till, itemId, folder, books } = await stockedTill()
+    await till('stock')
+    await till('offline')
+    await till(`sell ${itemId}`)
     cpSync(folder, `${folder}.backup`, { recursive: true })
-    till(`sell ${itemId} 2`)
-    till('online')
-    expect(mustCount()).toBe(false)
+    await till(`sell ${itemId} 2`)
+    await till('online')
+    expect(await books()).toMatchObject({ mustCount: false })
     cpSync(`${folder}.backup`, folder, { recursive: true })
-    till(`sell ${itemId}`)
-    expect(till('online').stderr).toContain('Please count 1 item')
-    expect([shelf().sold, mustCount()]).toEqual([4, true])
-    till(`count ${itemId} 5`)
-    expect([shelf(), mustCount()]).toMatchObject([{ own: 3, online: 2, corrected: 1 }, false])
+    await till(`sell ${itemId}`)
+    expect((await till('online')).stderr).toContain('Please count 1 item')
+    expect(await books()).toMatchObject({ sold: 4, mustCount: true })
+    await till(`count ${itemId} 5`)
+    expect(await books()).toMatchObject({ own: 3, online: 2, corrected: 1, mustCount: false })
   })
 
   it('whose disk is lost gets a new key, and is asked to count [T5, T6, T12]', async () => {
-    const { till, json, id, itemId, folder, shelf, mustCount } = await atThePrompt()
-    till(`sell ${itemId}`)
-    till('offline')
-    till(`sell ${itemId} 2`)
+    const { till, connect, sellerName, id, itemId, folder, books } = await stockedTill()
+    await till(`sell ${itemId}`)
+    await till('offline')
+    await till(`sell ${itemId} 2`)
     rmSync(folder, { recursive: true })
-    expect(till('stock').stderr).toContain(`./agora seller stores key ${id}`)
-    expect(till('connect --key-file -', 'k'.repeat(43)).status).toBe(3)
-    const { key } = json(`seller stores key ${id}`)
-    expect(till('connect --key-file -', key).stderr).toContain('Please count 1 item')
-    expect([shelf().sold, mustCount()]).toEqual([1, true])
-    till(`count ${itemId} 5`)
-    expect([shelf(), mustCount()]).toMatchObject([{ own: 3, online: 2, corrected: -2 }, false])
+    expect((await till('stock')).stderr).toContain(`./agora seller stores key ${id}`)
+    expect((await connect('k'.repeat(43))).status).toBe(3)
+    await command(
+      town().cluster,
+      'seller',
+      'login',
+      sellerName,
+      '--password-file',
+      fileWith(password),
+    )
+    const { key } = await json(`stores key ${id}`)
+    expect((await connect(key)).stderr).toContain('Please count 1 item')
+    expect(await books()).toMatchObject({ sold: 1 })
+    expect(await json('stores')).toMatchObject([{ mustCount: true }])
+    await till(`count ${itemId} 5`)
+    expect(await books()).toMatchObject({ own: 3, online: 2, corrected: -2, mustCount: false })
   })
 
   it('gives the same answer to a report that is repeated, at once or late [T4]', async () => {
@@ -145,8 +181,8 @@ export function tillTests(town: () => Town): void {
   })
 
   // `./agora bench stores` does the same with 10,000 on a whole cluster, and takes the time.
-  it('reports thousands of sales after it was offline, each of them once [T4]', async () => {
+  it('reports hundreds of sales after it was offline, each of them once [T4]', async () => {
     const { street } = await town().newTrade(0)
-    expect((await measureTill(street, 2_000)).counted).toBe(4_000)
+    expect((await measureTill(street, 600)).counted).toBe(1_200)
   })
 }

@@ -1,15 +1,16 @@
 /** What the tests of stores share: a cluster, and for each test a seller with one item. */
 import { Street } from '../../../bench/stores/street.ts'
 import type { StoreOrderBody } from '../../../common/stores.ts'
-import { until } from '../../until.ts'
+import { seldom, until } from '../../until.ts'
 import { startCluster } from '../cluster.ts'
 import { goodCard, lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
 
 export type Town = Awaited<ReturnType<typeof openTown>>
 
-export async function openTown() {
+export async function openTown(settings: Readonly<Record<string, string>> = {}) {
   const flags = ['--customers', '1', '--products', '1', '--sellers', '2', '--buyers', '1']
-  const cluster = await startCluster({ flags, environment: { ARGON2_MEMORY_KIB: '1024' } })
+  const environment = { ARGON2_MEMORY_KIB: '1024', ...settings }
+  const cluster = await startCluster({ flags, environment })
   const { report } = cluster
   const streets: Street[] = []
 
@@ -37,7 +38,7 @@ export async function openTown() {
       stock: async () => (await seller.listStock({ item: itemId })).items[0],
       async refundOf(purchaseId: string) {
         const first = async () => (await buyer.getPurchase(purchaseId)).refunds[0]
-        await until(async () => (await first())?.state === 'completed', 'it is refunded')
+        await until(async () => (await first())?.state === 'completed', 'it is refunded', seldom)
         return await first()
       },
     }

@@ -1,0 +1,179 @@
+/** The rules of docs/domain.md about `./agora seller import` and `export`. */
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { CatalogueItem, SellerClient } from '../../seller/api.ts'
+import { listOwnItems } from '../../seller/import/run.ts'
+import { plainPicture, servePictures } from '../picture-server.ts'
+import type { TestCluster } from './cluster.ts'
+import { command } from './commands.ts'
+import { buyCart, lamp, newBuyer, newSeller, password, uniqueName, usd } from './people.ts'
+import { shopifyExport } from './shopify-export.ts'
+
+/** The cluster's ITEMS_MAX. */
+export const itemsMax = 700
+
+export function importTests(cluster: () => TestCluster): void {
+  let folder: string
+  beforeAll(() => {
+    folder = mkdtempSync(join(tmpdir(), 'agora-import-'))
+  })
+  afterAll(() => rmSync(folder, { recursive: true }))
+
+  /** A new seller, who is also logged in at the command line. */
+  async function logIn(): Promise<SellerClient> {
+    const name = uniqueName('s')
+    const client = await newSeller(cluster().report, name)
+    const login = await command(
+      cluster(),
+      'seller',
+      'login',
+      name,
+      '--password-file',
+      fileWith(password),
+    )
+    expect(login.status).toBe(0)
+    return client
+  }
+
+  function fileWith(text: string): string {
+    const path = join(folder, `${uniqueName('items')}.csv`)
+    writeFileSync(path, text)
+    return path
+  }
+
+  const run = (text: string, ...flags: string[]) =>
+    command(cluster(), 'seller', 'import', fileWith(text), ...flags)
+
+  async function sell(item: CatalogueItem | undefined, units: number): Promise<void> {
+    const buyer = await newBuyer(cluster().report)
+    await buyer.addToCart(item?.id ?? '', units)
+    await buyCart(buyer)
+  }
+
+  it('names each line with a problem, and goes on where it has stopped [I13]', async () => {
+    await logIn()
+    const bolts = Array.from({ length: 600 }, (_, n) => `Bolt ${n},77,0.20,0`)
+    const table = (...lines: string[]) => ['name,category,price,quantity', ...lines].join('\n')
+    const input = table('Nut,77,1,many', 'Nail,77,cheap,0', ...bolts)
+    const first = cluster().agora(['seller', 'import', '-', '--skip-other-columns'], { input })
+    const stdout = '600 put up, 0 imported before, 2 with problems.\n'
+    expect(first).toMatchObject({ status: 2, stdout })
+    expect(first.stderr).toMatch(/-:2: quantity .*\n-:3: price /)
+
+    const screws = bolts.map((line) => line.replace('Bolt', 'Screw'))
+    const other = await logIn()
+    const full = await run(table(...bolts, ...screws))
+    expect(full.stderr).toMatch(/Stopped after 500 of 1200 items.*at most 700 items/s)
+    const both = await Promise.all([1, 2].map(() => run(table(...bolts), '--json')))
+    const [one, two] = both.map(({ stdout }) => JSON.parse(stdout))
+    expect([one.created + two.created, one.existing + two.existing]).toEqual([100, 1_100])
+    expect(await listOwnItems(other)).toHaveLength(600)
+    expect(one).toMatchObject({ invalid: 0, problems: [] })
+  })
+
+  it('reads the export of another platform, and names all that it leaves out [I22]', async () => {
+    const seller = await logIn()
+    const dry = await run(shopifyExport(), '--dry-run', '--category', 'garden')
+    expect(await listOwnItems(seller)).toEqual([])
+    const real = await run(shopifyExport(), '--category', 'garden')
+    const summaryOf = ({ stderr }: typeof dry) => stderr.replace(/^\S+/, '')
+    expect([real.status, summaryOf(real)]).toEqual([0, summaryOf(dry)])
+    const named = ['2 listings and 4 items', 'Vendor', 'go to Garden', 'Winter Cap', '--pictures']
+    for (const text of named) expect(real.stderr).toContain(text)
+    const description = 'Woven by the sea.\n\nSoft & cool.'
+    expect(await listOwnItems(seller)).toMatchObject([
+      { category: 2, description, options: [{ name: 'Size', value: 'S' }], quantity: 4 },
+      { description, sku: 'HS-M', keywords: ['linen', 'summer shirt'] },
+      { description, price: usd(5_200), quantity: 0 },
+      { name: 'Rope Mat', category: 5 },
+    ])
+  })
+
+  it('reads other columns once they are mapped [I22]', async () => {
+    const seller = await logIn()
+    const text = 'Ware;Kosten\nBecher;1.299,50'
+    expect(await run(text)).toMatchObject({ status: 2, stderr: expect.stringContaining('--map') })
+    await run(text, '--map', 'Ware=name', '--map', 'Kosten=price')
+    expect(await listOwnItems(seller)).toMatchObject([{ name: 'Becher', price: usd(129_950) }])
+  })
+
+  it('changes items only with --update, and brings no sold unit back [I23]', async () => {
+    const seller = await logIn()
+    const head = 'name,category,price,quantity,keywords,sku'
+    await run(`${head}\nTin Jug,3,11.00,4,jug,J-1\nElm Bowl,3,28.00,10,bowl,`)
+    await sell((await listOwnItems(seller))[1], 3)
+    const before = await listOwnItems(seller)
+    const later = `${head}\nTin Jug,3,14.00,0,jug,J-1\nElm Bowl,3,28.00,10,bowl wood,`
+    const { stderr } = await run(later)
+    for (const text of ['11.00 USD → 14.00 USD', '4 → 0', 'bowl → bowl, wood', '--update']) {
+      expect(stderr).toContain(text)
+    }
+    expect(await listOwnItems(seller)).toEqual(before)
+    expect((await run(later, '--update')).stdout).toContain('2 updated')
+    expect(await listOwnItems(seller)).toMatchObject([
+      { price: usd(1_400), quantity: 0 },
+      { keywords: ['bowl', 'wood'], quantity: 7 },
+    ])
+  })
+
+  it('an export imports again without a change, also for another seller [I24]', async () => {
+    const seller = await logIn()
+    await run(shopifyExport())
+    const { item } = await seller.createItem({ ...lamp, name: '=1+1', description: '<b>;"\n\n@x' })
+    await seller.addPicture(item.id, (await plainPicture('blue')).toString('base64'))
+    const path = join(folder, 'export.csv')
+    // The addresses of pictures name the server that was asked.
+    const exportAtOne = ['--server', cluster().report.sellers[0] ?? '', 'export']
+    expect((await command(cluster(), 'seller', ...exportAtOne, path)).status).toBe(0)
+    const text = readFileSync(path, 'utf8')
+    expect(text).toContain(",'=1+1,")
+    expect(cluster().agora(['seller', ...exportAtOne]).stdout).toBe(text)
+    const exported = await listOwnItems(seller)
+    await sell(exported[1], 3)
+    const before = await listOwnItems(seller)
+    expect((await run(text, '--update', '--pictures')).status).toBe(0)
+    expect(await listOwnItems(seller)).toEqual(before)
+
+    const other = await logIn()
+    await run(text, '--pictures')
+    const goods = ({ id, sellerId, createdAt, version, handle, listing, ...rest }: CatalogueItem) =>
+      rest
+    expect((await listOwnItems(other)).map(goods)).toEqual(exported.map(goods))
+    expect((await command(cluster(), 'seller', 'logout')).status).toBe(0)
+    expect((await command(cluster(), 'seller', 'export', `${path}.2`)).status).not.toBe(0)
+    expect(existsSync(`${path}.2`)).toBe(false)
+  })
+
+  it('loads pictures, completes them, and replaces them only with --update [I25]', async ({
+    onTestFinished,
+  }) => {
+    const seller = await logIn()
+    const files: Record<string, Buffer> = { '/back.png': await plainPicture('red', 5_000) }
+    const server = await servePictures(files)
+    onTestFinished(server.close)
+    writeFileSync(join(folder, 'mat.png'), await plainPicture('tan'))
+    const text = shopifyExport(server.origin).replace('19.50,,', '19.50,,mat.png')
+    const pictures = async () => (await listOwnItems(seller)).map((item) => item.pictures ?? [])
+    // In a process, because the program that is built must find the library for pictures.
+    const first = await cluster().agoraMeanwhile(['seller', 'import', fileWith(text), '--pictures'])
+    expect(first.status).toBe(2)
+    expect(first.stderr).toMatch(/:2: picture ".*front.png.*" cannot be loaded \(status 404\)/)
+    const [[back] = [], , , mat] = await pictures()
+    expect(mat).toHaveLength(1)
+
+    files['/front.png?v=1'] = await plainPicture('green')
+    expect((await run(text, '--pictures')).stdout).toContain('1 picture added.')
+    const whole = await listOwnItems(seller)
+    expect(whole[2]?.pictures).toEqual([expect.any(String), back])
+    await run(text, '--pictures', '--update')
+    files['/back.png'] = await plainPicture('black')
+    expect((await run(text, '--pictures')).stderr).toContain('pictures of 1 item')
+    await run(text, '--pictures', '--update', '--dry-run')
+    expect(await listOwnItems(seller)).toEqual(whole)
+    await run(text, '--pictures', '--update')
+    const [replaced] = await pictures()
+    expect(replaced).toEqual([whole[0]?.picture, expect.not.stringContaining(back ?? '')])
+  })
+}
