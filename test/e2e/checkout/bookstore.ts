@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { type CallOptions, createCaller } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
 import { until } from '../../until.ts'
+import { command } from '../commands.ts'
 import { decliningCard, newSeller, uniqueName, usd } from '../people.ts'
 import { type Market, offer, paymentOf, rule } from './market.ts'
 
@@ -23,17 +24,16 @@ function orderOf(quantities: Readonly<Record<string, number>>, more: object = {}
   }
 }
 
-export function bookstoreRules(market: () => Market): void {
-  async function scene() {
-    const { report } = market()
-    const call = createCaller(report.buyers, await readContract(report.buyers[0] ?? ''))
-    const checkOut = (body: object, options: CallOptions = {}) =>
-      call('bookstoreCheckout', { body, from: '127.4.0.1', ...options })
-    return { checkOut, seller: await newSeller(report), name: uniqueName('Book') }
-  }
+async function scene({ report }: Market) {
+  const call = createCaller(report.buyers, await readContract(report.buyers[0] ?? ''))
+  const checkOut = (body: object, options: CallOptions = {}) =>
+    call('bookstoreCheckout', { body, from: '127.4.0.1', ...options })
+  return { checkOut, seller: await newSeller(report), name: uniqueName('Book') }
+}
 
+export function bookstoreRules(market: () => Market): void {
   it('buys the cheapest items of these names in one call, as a guest [D1]', async () => {
-    const { checkOut, seller, name } = await scene()
+    const { checkOut, seller, name } = await scene(market())
     const other = await offer(seller, { price: usd(700) })
     await offer(seller, { name, price: usd(2_000) })
     await offer(seller, { name, price: usd(1_500) })
@@ -45,7 +45,9 @@ export function bookstoreRules(market: () => Market): void {
       status: 'APPROVED',
       amount: 3_700,
     })
-    expect(market().agora(['screening', 'show', body.orderId]).stdout).toContain('tier = "guest"')
+    expect((await command(market(), 'screening', 'show', body.orderId)).stdout).toContain(
+      'tier = "guest"',
+    )
 
     await seller.changeUnits(other.id, 990)
     const suggested = async () => (await checkOut(orderOf({ [other.name]: 1 }))).body.suggestedBooks
@@ -53,7 +55,7 @@ export function bookstoreRules(market: () => Market): void {
   })
 
   it('rejects what cannot be bought, and refuses what is not an order [D2]', async () => {
-    const { checkOut, seller, name } = await scene()
+    const { checkOut, seller, name } = await scene(market())
     const { id } = await offer(seller, { name, quantity: 2 })
     const declined = { creditCard: { ...creditCard, number: decliningCard.number } }
     const orders = [
@@ -74,7 +76,7 @@ export function bookstoreRules(market: () => Market): void {
   })
 
   it('buys once when it is repeated with its key, even the last unit [D3]', async () => {
-    const { checkOut, seller, name } = await scene()
+    const { checkOut, seller, name } = await scene(market())
     await offer(seller, { name, quantity: 1 })
     const order = orderOf({ [name]: 1 }, { user: { name: 'New', contact: randomUUID() } })
     const repeat = () => checkOut(order, { key: 'once' })
@@ -89,7 +91,7 @@ export function bookstoreRules(market: () => Market): void {
   })
 
   it('an order that was rejected stays so, and its key is that of one card only [D3]', async () => {
-    const { checkOut, seller, name } = await scene()
+    const { checkOut, seller, name } = await scene(market())
     const statusWith = async (number: string) => {
       const order = orderOf({ [name]: 1 }, { creditCard: { ...creditCard, number } })
       return (await checkOut(order, { key: name })).body.status
@@ -101,7 +103,7 @@ export function bookstoreRules(market: () => Market): void {
   })
 
   it("a repeat tells the outcome after the guest's session has ended [D3]", async () => {
-    const { checkOut, seller, name } = await scene()
+    const { checkOut, seller, name } = await scene(market())
     await offer(seller, { name, quantity: 999 })
     const order = orderOf({ [name]: 1 }, { user: { name: 'New', contact: randomUUID() } })
     const first = await checkOut(order, { key: 'first' })
@@ -109,15 +111,18 @@ export function bookstoreRules(market: () => Market): void {
     for (let n = 0; n < sessionsMax; n += 1) await checkOut(order)
     expect((await checkOut(order, { key: 'first' })).text).toBe(first.text)
   })
+}
 
+/** From now on, the purchases of guests are reviewed. */
+export function pendingOrderRules(market: () => Market): void {
   it('says that an order under review is pending, and later what became of it [D2]', async () => {
     await market().useRules(rule('account.tier == "guest"', 'review'))
-    const { checkOut, seller, name } = await scene()
+    const { checkOut, seller, name } = await scene(market())
     await offer(seller, { name })
     const repeat = () => checkOut(orderOf({ [name]: 1 }), { key: name })
     const { status, body } = await repeat()
     expect([status, body.status]).toEqual([202, 'Order Pending'])
-    market().agora(['screening', 'approve', body.orderId])
+    await command(market(), 'screening', 'approve', body.orderId)
     await until(async () => (await repeat()).body.status === 'Order Approved', 'it is approved')
   })
 }

@@ -1,4 +1,4 @@
-/** The rules that Agora ships, against a thousand attempts by thieves and as many honest ones. */
+/** The rules that Agora ships, against thieves who test cards, and with honest buyers. */
 import { expect, it } from 'vitest'
 import { pick, seededRandom } from '../../../common/random.ts'
 import { demoSellers } from '../../../launcher/demo/items.ts'
@@ -24,38 +24,50 @@ async function attempt(call: Caller, { token, from, itemId, card }: Attempt): Pr
   return answer.code ?? answer.failure?.code ?? answer.state
 }
 
-export function cardTestingRules(market: () => Market): void {
+/** That limit would stop the thieves, too. The rules must do it alone. */
+export const withoutFailureLimit = { RATE_LIMIT_FAILED_PURCHASES: '0' }
+
+export type Crowd = {
+  readonly thieves: number
+  readonly cardsEach: number
+  /** The honest ones. A multiple of ten. */
+  readonly buyers: number
+  readonly purchasesEach: number
+}
+
+export function cardTestingRules(market: () => Market, crowd: Crowd): void {
   const caller = async (): Promise<Caller> => {
     const { buyers } = market().report
     return createCaller(buyers, await readContract(buyers[0] ?? ''))
   }
 
-  it('stop 95 % of 1,000 attempts to test cards after the fifth card [G7]', async () => {
+  it('stop 95 % of the attempts to test cards after the fifth card [G7]', async () => {
     const call = await caller()
     const seller = await newSeller(market().report)
     const cheap = await Promise.all(
       [50, 100, 199, 450].map((amount) => offer(seller, { price: usd(amount), quantity: 1_000 })),
     )
-    // Twenty thieves with fifty cards each. One in two makes a new account for every other card,
-    // and one in four changes its address all the time instead.
-    const thieves = times(20).map(async (thief) => {
+    // One thief in two makes a new account for every other card, and one in four changes its
+    // address all the time instead.
+    const thieves = times(crowd.thieves).map(async (thief) => {
       const outcomes: string[] = []
       let token = ''
-      for (const n of times(50)) {
+      for (const n of times(crowd.cardsEach)) {
         if (n === 0 || (thief % 2 === 1 && n % 2 === 0)) token = (await newSession(call)).token
         const from = `127.1.${thief}.${thief % 4 === 0 ? n + 1 : 1}`
         const itemId = cheap[(thief + n) % cheap.length]?.id ?? ''
-        outcomes.push(await attempt(call, { token, from, itemId, card: thief * 50 + n }))
+        outcomes.push(
+          await attempt(call, { token, from, itemId, card: thief * crowd.cardsEach + n }),
+        )
       }
       return outcomes.slice(5)
     })
     const later = (await Promise.all(thieves)).flat()
     const stopped = later.filter((outcome) => outcome === 'PURCHASE_REFUSED').length
-    console.error(`Card testing: ${stopped} of ${later.length} stopped after the fifth card.`)
     expect(stopped / later.length).toBeGreaterThanOrEqual(0.95)
   })
 
-  it('stop none of 1,000 honest purchases of the demo items [G7]', async () => {
+  it('stop none of the honest purchases of the demo items [G7]', async () => {
     const call = await caller()
     const seller = await newSeller(market().report)
     const demo = demoSellers().flatMap(({ items }) => items)
@@ -74,15 +86,15 @@ export function cardTestingRules(market: () => Market): void {
     )
     const ids = results.map((result) => ('id' in result ? result.id : ''))
     const outcomes: Record<string, number> = {}
-    // 200 new buyers with five purchases each, and up to three cards. Half of them share the
-    // address of an office, and the others that of a household.
-    const tills = times(20).map(async (till) => {
+    // New buyers with up to three cards. Half of them share the address of an office, and the
+    // others that of a household.
+    const tills = times(crowd.buyers / 10).map(async (till) => {
       const random = seededRandom(till)
       for (const buyer of times(10).map((n) => till * 10 + n)) {
         const { token } = await newSession(call)
         const from = buyer % 2 === 0 ? '127.2.0.1' : `127.3.0.${1 + Math.floor(buyer / 6)}`
         let declines = 0
-        for (const _ of times(5)) {
+        for (const _ of times(crowd.purchasesEach)) {
           const card = 10_000 + buyer * 3 + (declines % 3)
           const outcome = await attempt(call, { token, from, itemId: pick(ids, random), card })
           if (outcome === 'PAYMENT_DECLINED') declines += 1
@@ -91,7 +103,7 @@ export function cardTestingRules(market: () => Market): void {
       }
     })
     await Promise.all(tills)
-    console.error(`Honest purchases: ${JSON.stringify(outcomes)}`)
-    expect((outcomes.completed ?? 0) + (outcomes.PAYMENT_DECLINED ?? 0)).toBe(1_000)
+    const { completed = 0, PAYMENT_DECLINED: declined = 0 } = outcomes
+    expect(completed + declined, JSON.stringify(outcomes)).toBe(crowd.buyers * crowd.purchasesEach)
   })
 }

@@ -1,10 +1,10 @@
 /** Refunds, screening, "bought together" and the bookstore's checkout, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../databases.ts'
-import { bookstoreRules, sessionsMax } from './bookstore.ts'
-import { cardTestingRules } from './card-testing.ts'
+import { bookstoreRules, pendingOrderRules, sessionsMax } from './bookstore.ts'
+import { cardTestingRules, withoutFailureLimit } from './card-testing.ts'
 import { type Market, openMarket } from './market.ts'
-import { refundRules } from './refunds.ts'
+import { interruptedRefundRules, refundRules } from './refunds.ts'
 import { screeningRules } from './screening.ts'
 import { togetherRules } from './together.ts'
 
@@ -15,8 +15,7 @@ beforeAll(async () => {
   market = await openMarket(flags, {
     BOOKSTORE_CHECKOUT: 'yes',
     SESSIONS_MAX: String(sessionsMax),
-    // This limit would stop the thieves, too. The rules must do it alone.
-    RATE_LIMIT_FAILED_PURCHASES: '0',
+    ...withoutFailureLimit,
   })
 })
 afterAll(async () => {
@@ -25,10 +24,16 @@ afterAll(async () => {
 
 const here = (): Market => market
 
-describe('the usual rules', () => cardTestingRules(here))
-describe('refunds', () => refundRules(here))
-describe('bought together', () => togetherRules(here))
+// test/system/crowds.test.ts does the same with hundreds.
+const crowd = { thieves: 4, cardsEach: 8, buyers: 20, purchasesEach: 2 }
+
+describe('the usual rules', () => cardTestingRules(here, crowd))
 describe('POST /checkout', () => bookstoreRules(here))
+// These mostly wait, so they run at the same time.
+describe.concurrent('POST /checkout', () => pendingOrderRules(here))
+describe.concurrent('refunds', () => refundRules(here))
+describe.concurrent('bought together', () => togetherRules(here))
+describe('refunds', () => interruptedRefundRules(here))
 describe('screening', () => screeningRules(here))
 
 it('in the end, all replicas hold the same rows', async () => {

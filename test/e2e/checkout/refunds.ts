@@ -2,40 +2,47 @@
 import { expect, it } from 'vitest'
 import { followRefund } from '../../../shop/refunds.ts'
 import { until } from '../../until.ts'
+import { command } from '../commands.ts'
+import { kill, startAgain } from '../outages.ts'
 import { buyCart, newBuyer, newSeller, password, uniqueName, usd } from '../people.ts'
 import { type Market, offer, paymentOf } from './market.ts'
 
-export function refundRules(market: () => Market): void {
-  /** A purchase of three lamps of one seller, at 10.00, and two of another one, at 3.00. */
-  async function sold() {
-    const { report } = market()
-    const username = uniqueName('s')
-    const [seller, other] = [await newSeller(report, username), await newSeller(report)]
-    const buyer = await newBuyer(report)
-    const lamp = await offer(seller, { price: usd(1_000), quantity: 5 })
-    const bulb = await offer(other, { price: usd(300), quantity: 5 })
-    await buyer.addToCart(lamp.id, 3)
-    await buyer.addToCart(bulb.id, 2)
-    const { id } = await buyCart(buyer)
-    const saleId = (await seller.listSales()).items[0]?.id ?? ''
-    const counts = async () => ({
-      left: (await buyer.getItem(lamp.id)).quantity,
-      sold: (await seller.rating()).itemsSold,
-      purchased: (await buyer.me()).itemsPurchased,
-      repaid: (await paymentOf(market(), id))?.refunded ?? 0,
-    })
-    return { username, seller, other, buyer, lamp, bulb, id, saleId, counts }
-  }
+/** A purchase of three lamps of one seller, at 10.00, and two of another one, at 3.00. */
+async function sold(market: Market) {
+  const { report } = market
+  const username = uniqueName('s')
+  const [seller, other] = [await newSeller(report, username), await newSeller(report)]
+  const buyer = await newBuyer(report)
+  const lamp = await offer(seller, { price: usd(1_000), quantity: 5 })
+  const bulb = await offer(other, { price: usd(300), quantity: 5 })
+  await buyer.addToCart(lamp.id, 3)
+  await buyer.addToCart(bulb.id, 2)
+  const { id } = await buyCart(buyer)
+  const saleId = (await seller.listSales()).items[0]?.id ?? ''
+  const counts = async () => ({
+    left: (await buyer.getItem(lamp.id)).quantity,
+    sold: (await seller.rating()).itemsSold,
+    purchased: (await buyer.me()).itemsPurchased,
+    repaid: (await paymentOf(market, id))?.refunded ?? 0,
+  })
+  /** The last step of a refund lowers the number of the buyer's units. */
+  const untilLeftWith = (units: number) =>
+    until(async () => (await buyer.me()).itemsPurchased === units, 'the refunds are completed')
+  return { username, seller, other, buyer, lamp, bulb, id, saleId, counts, untilLeftWith }
+}
 
+export function refundRules(market: () => Market): void {
   it('a seller refunds units at the price paid, and both sides see it [R1, R3, R4]', async () => {
-    const { username, seller, buyer, lamp, id, saleId, counts } = await sold()
+    const { username, seller, buyer, lamp, id, saleId, counts, untilLeftWith } = await sold(
+      market(),
+    )
     await seller.changePrice(lamp.id, usd(5_000))
     const { cursor } = await seller.listChanges({ cursor: 'now' })
-    const { agora } = market()
+    const { agora, agoraMeanwhile } = market()
     agora(['seller', 'login', username, '--password-file', '-'], { input: password })
-    const restocked = agora(['seller', 'refund', saleId, '2', '--restock'])
+    const restocked = await agoraMeanwhile(['seller', 'refund', saleId, '2', '--restock'])
     expect(restocked.stdout).toContain('20.00 USD for 2 units')
-    await until(async () => (await counts()).purchased === 3, 'it is completed')
+    await untilLeftWith(3)
     expect(await counts()).toEqual({ left: 4, sold: 1, purchased: 3, repaid: 2_000 })
     expect((await seller.listChanges({ cursor })).items).toMatchObject([
       { op: 'UPDATE', key: saleId },
@@ -43,7 +50,7 @@ export function refundRules(market: () => Market): void {
     ])
 
     await seller.refund(saleId, { quantity: 1 })
-    await until(async () => (await counts()).purchased === 2, 'it is completed')
+    await untilLeftWith(2)
     expect(await counts()).toEqual({ left: 4, sold: 0, purchased: 2, repaid: 3_000 })
     expect((await seller.listSales()).items).toMatchObject([
       { quantity: 3, refunded: 3, returned: 2 },
@@ -59,7 +66,7 @@ export function refundRules(market: () => Market): void {
   })
 
   it('no unit is refunded twice, and nobody refunds the sale of another seller [R2]', async () => {
-    const { seller, other, saleId, counts } = await sold()
+    const { seller, other, saleId, counts, untilLeftWith } = await sold(market())
     const codeOf = (refund: Promise<unknown>) =>
       refund.then(
         () => 'ok',
@@ -78,36 +85,38 @@ export function refundRules(market: () => Market): void {
       'ok',
       'ok',
     ])
-    await until(async () => (await counts()).purchased === 2, 'all are completed')
+    await untilLeftWith(2)
     expect(await counts()).toMatchObject({ sold: 0, repaid: 3_000 })
   })
 
   it('an operator refunds all that is left of a purchase [R5]', async () => {
-    const { seller, other, buyer, bulb, id, saleId, counts } = await sold()
+    const { seller, other, buyer, bulb, id, saleId, counts, untilLeftWith } = await sold(market())
     await followRefund(await seller.refund(saleId, { quantity: 1 }), seller.getRefund)
-    const { stdout, status } = market().agora(['refund', id, '--restock'])
+    const { stdout, status } = await command(market(), 'refund', id, '--restock')
     expect([status, stdout]).toEqual([0, expect.stringContaining('26.00 USD for 4 units')])
-    await until(async () => (await counts()).purchased === 0, 'it is completed')
+    await untilLeftWith(0)
     expect(await counts()).toEqual({ left: 4, sold: 0, purchased: 0, repaid: 3_600 })
     expect((await other.listSales()).items).toMatchObject([{ refunded: 2, returned: 2 }])
     expect((await buyer.getItem(bulb.id)).quantity).toBe(5)
-    expect(market().agora(['refund', id])).toMatchObject({
+    expect(await command(market(), 'refund', id)).toMatchObject({
       status: 5,
       stderr: expect.stringContaining('refunded already'),
     })
   })
+}
 
+export function interruptedRefundRules(market: () => Market): void {
   it('a refund is finished although the payment service and all buyer servers die [R3]', async () => {
-    const { seller, saleId, counts } = await sold()
+    const { seller, saleId, counts } = await sold(market())
     const { agora } = market()
-    agora(['pause', 'payment'])
+    const names = ['buyer-0', 'buyer-1', 'payment']
+    market().signal('payment', 'SIGSTOP')
     const { id } = await seller.refund(saleId, { quantity: 3, restock: true })
     expect(agora(['status']).stdout).toContain('1 being refunded')
-    for (const name of ['buyer-0', 'buyer-1', 'payment']) agora(['kill', name])
+    kill(market(), ...names)
     expect((await seller.getRefund(id)).state).toBe('pending')
-    for (const name of ['payment', 'buyer-0', 'buyer-1']) agora(['restart', name])
+    await startAgain(market(), ...names)
     await until(async () => (await seller.getRefund(id)).state === 'completed', 'it is completed')
-    expect(agora(['status', '--wait', '300']).status).toBe(0)
     expect(await counts()).toEqual({ left: 5, sold: 0, purchased: 2, repaid: 3_000 })
   })
 }

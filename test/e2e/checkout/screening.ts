@@ -4,6 +4,8 @@ import { expect, it } from 'vitest'
 import { invalidRulesNote, usualRules } from '../../../buyer/config.ts'
 import { refusedMessage } from '../../../common/purchase-states.ts'
 import { until } from '../../until.ts'
+import { command } from '../commands.ts'
+import { kill, startAgain } from '../outages.ts'
 import { newBuyer, newSeller, usd } from '../people.ts'
 import { begin, type Market, offer, outcomeOf, paymentOf, rule } from './market.ts'
 
@@ -15,7 +17,7 @@ export function screeningRules(market: () => Market): void {
     const buyer = await newBuyer(report)
     return { buyer, item, left: async () => (await buyer.getItem(item.id)).quantity }
   }
-  const screening = (...words: string[]) => market().agora(['screening', ...words])
+  const screening = (...words: string[]) => command(market(), 'screening', ...words)
   const dear = 'purchase.highestPrice > 80000 && account.ageSeconds < 3600'
 
   it('a declined purchase never uses its card; only the operator sees why [G1, G2, G6]', async () => {
@@ -27,8 +29,10 @@ export function screeningRules(market: () => Market): void {
     expect(JSON.stringify(await buyer.getPurchase(id))).not.toMatch(/my rule|screening|facts/)
     expect(await paymentOf(market(), id)).not.toHaveProperty('last4')
     expect([await left(), (await buyer.cart()).lines.length]).toEqual([5, 1])
-    expect(screening('list', '--all').stdout).toMatch(new RegExp(`${id}.*my rule +declined`))
-    expect(screening('show', id).stdout).toContain('purchase.highestPrice = 90000')
+    expect((await screening('list', '--all')).stdout).toMatch(
+      new RegExp(`${id}.*my rule +declined`),
+    )
+    expect((await screening('show', id)).stdout).toContain('purchase.highestPrice = 90000')
   })
 
   it('a file that is wrong does not replace the rules [G2]', async () => {
@@ -36,8 +40,10 @@ export function screeningRules(market: () => Market): void {
     const { buyer, item } = await scene()
     await expect(begin(buyer, item.id)).rejects.toMatchObject({ code: 'PURCHASE_REFUSED' })
     const { agora, rulesFile } = market()
-    const notes = () => agora(['status']).stdout.split(invalidRulesNote).length - 1
-    await until(() => notes() === 2, 'both servers say so')
+    const saysSo = async (url: string) =>
+      (await (await fetch(`${url}/readyz`)).text()).includes(invalidRulesNote)
+    for (const url of market().report.buyers) await until(() => saysSo(url), 'the server says so')
+    expect(agora(['status']).stdout.split(invalidRulesNote).length - 1).toBe(2)
     expect(agora(['doctor']).stdout).toContain(invalidRulesNote)
     for (const what of ['buyer-0', '--rolling']) {
       expect(agora(['restart', what]).stderr).toContain('Nothing was restarted')
@@ -57,14 +63,16 @@ export function screeningRules(market: () => Market): void {
       status: 'AUTHORIZED',
       amount: 180_000,
     })
-    expect(screening('list').stdout).toMatch(new RegExp(`${bad.id}.*\\n${good.id}.*refused at`))
+    expect((await screening('list')).stdout).toMatch(
+      new RegExp(`${bad.id}.*\\n${good.id}.*refused at`),
+    )
     expect(market().agora(['status']).stdout).toContain('2 under review')
     // So no server has the cards any more.
-    for (const name of ['buyer-0', 'buyer-1']) market().agora(['restart', name])
-    expect(market().agora(['status', '--wait', '300']).status).toBe(0)
+    kill(market(), 'buyer-0', 'buyer-1')
+    await startAgain(market(), 'buyer-0', 'buyer-1')
 
-    expect(screening('approve', good.id).status).toBe(0)
-    expect(screening('refuse', bad.id, '--note', 'a stolen card').status).toBe(0)
+    expect((await screening('approve', good.id)).status).toBe(0)
+    expect((await screening('refuse', bad.id, '--note', 'a stolen card')).status).toBe(0)
     expect((await outcomeOf(buyer, good)).state).toBe('completed')
     expect((await outcomeOf(other, bad)).failure).toEqual({
       code: 'PURCHASE_REFUSED',
@@ -76,8 +84,8 @@ export function screeningRules(market: () => Market): void {
     })
     expect(await paymentOf(market(), bad.id)).toMatchObject({ status: 'VOIDED' })
     expect(await left()).toBe(3)
-    expect(screening('show', bad.id).stdout).toContain('a stolen card')
-    expect(screening('refuse', good.id).status).toBe(5)
+    expect((await screening('show', bad.id)).stdout).toContain('a stolen card')
+    expect((await screening('refuse', good.id)).status).toBe(5)
   })
 
   it('the time limit decides if nobody does, as the rules said at the time [G5]', async () => {
@@ -92,7 +100,7 @@ export function screeningRules(market: () => Market): void {
       waiting.map(({ buyer, purchase }) => outcomeOf(buyer, purchase)),
     )
     expect(ended.map(({ state }) => state)).toEqual(['completed', 'failed'])
-    expect(screening('show', ended[0]?.id ?? '').stdout).toContain('by the time limit')
+    expect((await screening('show', ended[0]?.id ?? '')).stdout).toContain('by the time limit')
   })
 
   it('a rule whose facts cannot be had does what it says for that [G3]', async () => {
@@ -101,7 +109,9 @@ export function screeningRules(market: () => Market): void {
     )
     const { buyer, item } = await scene()
     const problem = await begin(buyer, item.id).catch((error) => error)
-    expect(screening('show', problem.body.purchaseId).stdout).toContain('its facts were unknown')
+    expect((await screening('show', problem.body.purchaseId)).stdout).toContain(
+      'its facts were unknown',
+    )
   })
 
   it('new rules are tried on past purchases, with the facts of their time [G8]', async () => {
@@ -114,12 +124,12 @@ export function screeningRules(market: () => Market): void {
       file,
       rule(`account.id == ${(await buyer.me()).id} && account.purchases == 2`, 'review'),
     )
-    const { fired, changes } = JSON.parse(screening('test', file, '--json').stdout)
+    const { fired, changes } = JSON.parse((await screening('test', file, '--json')).stdout)
     expect(fired).toEqual([{ rule: 'my rule', purchases: 1, completed: 1 }])
     expect(changes).toContainEqual({ id: ids[1], before: 'allow', now: 'review', rule: 'my rule' })
     expect((await buyer.getPurchase(ids[1] ?? '')).state).toBe('completed')
     writeFileSync(file, rule('account.age > 1', 'review'))
-    expect(screening('test', file)).toMatchObject({
+    expect(market().agora(['screening', 'test', file])).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('age'),
     })

@@ -2,21 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
-import { until } from '../../until.ts'
+import { createBuyerClient } from '../../../buyer/api.ts'
 import type { TestCluster } from '../cluster.ts'
 import { dumpThroughSql } from '../dump.ts'
-import {
-  buyCart,
-  decliningCard,
-  goodCard,
-  lamp,
-  newBuyer,
-  newSeller,
-  readLedger,
-  uniqueName,
-  usd,
-} from '../people.ts'
+import { buyCart, goodCard, lamp, newBuyer, newSeller, readLedger, usd } from '../people.ts'
 import { ask, codeOf, putUp } from './asking.ts'
 
 export function purchaseRules(cluster: () => TestCluster): void {
@@ -126,13 +115,21 @@ export function purchaseRules(cluster: () => TestCluster): void {
       expect((await buyer.getItem(item.id)).quantity).toBe(5)
       expect((await buyer.cart()).lines).toHaveLength(1)
     }
-    for (const number of ['5555555555554444', '4000000000001000', '4000000000002008']) {
-      const purchase = await buyCart(buyer, { ...goodCard, number })
-      expect(purchase).toMatchObject({ state: 'completed' })
-      expect(await statusOf(purchase.id)).toBe('APPROVED')
-      await seller.changeUnits(item.id, 1)
+    expect(await buyCart(buyer)).toMatchObject({ state: 'completed' })
+  })
+
+  it('is completed with the other test cards, even if the answer is slow or lost [Y2]', async () => {
+    const item = await putUp(await newSeller(report()))
+    const outcomeWith = async (number: string) => {
+      const buyer = await newBuyer(report())
       await buyer.addToCart(item.id, 1)
+      const { id, state } = await buyCart(buyer, { ...goodCard, number })
+      return [state, await statusOf(id)]
     }
+    const numbers = ['5555555555554444', '4000000000001000', '4000000000002008']
+    expect(await Promise.all(numbers.map(outcomeWith))).toEqual(
+      Array(3).fill(['completed', 'APPROVED']),
+    )
   })
 
   it('shows what was paid, when, and four digits of the card; the number is not stored [P14, P15]', async () => {
@@ -166,98 +163,6 @@ export function purchaseRules(cluster: () => TestCluster): void {
     for (const text of await everythingStored(cluster())) {
       expect(text.includes(card.number)).toBe(false)
     }
-  })
-
-  it('an open purchase blocks another one and changes of the cart; 202 says where to look [P5, P11]', async () => {
-    const seller = await newSeller(report())
-    const buyer = await newBuyer(report())
-    const item = await putUp(seller)
-    await buyer.addToCart(item.id, 1)
-    const [server = '', other = ''] = report().buyers
-    const body = { card: goodCard }
-    cluster().signal('payment', 'SIGSTOP')
-    let open: Awaited<ReturnType<typeof ask>>
-    try {
-      const buying = ask(server, buyer.token, {
-        method: 'post',
-        path: '/v1/purchases',
-        body,
-        attemptTimeoutMs: 12_000,
-      })
-      await until(async () => (await buyer.cart()).purchaseId !== null, 'the cart is locked')
-      for (const change of [
-        { method: 'post', path: '/v1/cart/items', body: { itemId: item.id, quantity: 1 } },
-        { method: 'delete', path: `/v1/cart/items/${item.id}` },
-        { method: 'delete', path: '/v1/cart' },
-        { method: 'post', path: '/v1/cart/save' },
-        { method: 'post', path: '/v1/cart/prices' },
-        { method: 'post', path: '/v1/purchases', body },
-      ] as const) {
-        const refused = await ask(other, buyer.token, change)
-        expect(refused, change.path).toMatchObject({ status: 409, code: 'PURCHASE_IN_PROGRESS' })
-      }
-      open = await buying
-    } finally {
-      cluster().signal('payment', 'SIGCONT')
-    }
-    expect(open.status).toBe(202)
-    const path = open.headers.location ?? ''
-    const state = async () =>
-      ((await ask(other, buyer.token, { method: 'get', path })).body as { state: string }).state
-    await until(async () => (await state()) === 'completed', 'the purchase is completed')
-    expect((await buyer.cart()).purchaseId).toBeNull()
-    await buyer.addToCart(item.id, 1)
-    expect(await codeOf(buyCart(buyer, decliningCard))).toBe('PAYMENT_DECLINED')
-    expect((await buyer.removeFromCart(item.id)).lines).toEqual([])
-  })
-
-  it('what dying servers leave open is completed if it was charged, and voided otherwise [P12, P13, Y5]', async () => {
-    const seller = await newSeller(report())
-    const [charged, uncharged] = [await newBuyer(report()), await newBuyer(report())]
-    const [a, b] = [await putUp(seller), await putUp(seller)]
-    await charged.addToCart(a.id, 2)
-    await uncharged.addToCart(b.id, 2)
-    const before = (await readLedger(report())).length
-    const [server = ''] = report().buyers
-    const clients = new AbortController()
-    const idempotencyKey = uniqueName('given-up')
-    const buy = (buyer: BuyerClient, card: object): Promise<unknown> =>
-      fetch(`${server}/v1/purchases`, {
-        method: 'POST',
-        headers: {
-          'content-type': 'application/json',
-          authorization: `Bearer ${buyer.token}`,
-          'idempotency-key': idempotencyKey,
-        },
-        body: JSON.stringify({ card }),
-        signal: clients.signal,
-      })
-    const buying = [buy(charged, { ...goodCard, number: '4000000000002008' })]
-    await until(async () => (await readLedger(report())).length > before, 'it is charged')
-    cluster().signal('payment', 'SIGSTOP')
-    buying.push(buy(uncharged, goodCard))
-    const stateOf = async (buyer: BuyerClient) => (await buyer.listPurchases()).items[0]?.state
-    await until(async () => (await stateOf(uncharged)) === 'reserved', 'it waits for payment')
-    // From now on, no server has the card, so none can charge it to settle these purchases.
-    clients.abort()
-    await Promise.allSettled(buying)
-    for (const one of cluster().processes()) {
-      if (one.group === 'buyers' || one.name === 'payment') cluster().signal(one.name, 'SIGKILL')
-    }
-    const settled = async (buyer: BuyerClient) =>
-      ['completed', 'failed'].includes((await stateOf(buyer)) ?? '')
-    await until(() => settled(charged), 'what was charged is settled')
-    await until(() => settled(uncharged), 'what was not charged is settled')
-    const [done] = (await charged.listPurchases()).items
-    const [given] = (await uncharged.listPurchases()).items
-    expect([done?.state, await statusOf(done?.id ?? '')]).toEqual(['completed', 'APPROVED'])
-    expect([given?.state, await statusOf(given?.id ?? '')]).toEqual(['failed', 'VOIDED'])
-    expect(given?.failure?.code).toBe('PURCHASE_ABANDONED')
-    const repeat = { method: 'post', path: '/v1/purchases', body: { card: goodCard } } as const
-    const told = await ask(server, uncharged.token, { ...repeat, idempotencyKey })
-    expect([told.status, told.code]).toEqual([409, 'PURCHASE_ABANDONED'])
-    const left = async (id: string) => (await seller.getItem(id)).item.quantity
-    expect([await left(a.id), await left(b.id)]).toEqual([3, 5])
   })
 
   it('only buyers of an item vote, once, for it and its seller [F1, F2, F3]', async () => {

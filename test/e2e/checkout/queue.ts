@@ -1,0 +1,80 @@
+/** The rules of docs/domain.md about the queue. Each of two servers must have one turn. */
+import axios from 'axios'
+import { expect, it } from 'vitest'
+import type { BuyerClient } from '../../../buyer/api.ts'
+import { command } from '../commands.ts'
+import { kill, startAgain } from '../outages.ts'
+import { goodCard, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
+import { until } from '../../until.ts'
+import { type Market, offer, outcomeOf, paymentOf } from './market.ts'
+
+export function queueRules(market: () => Market): void {
+  async function buyerOf(tier: string, itemId: string) {
+    const username = uniqueName('b')
+    const buyer = await newBuyer(market().report, username)
+    expect((await buyer.me()).tier).toBe('standard')
+    if (tier !== 'standard') {
+      expect((await command(market(), 'tier', username, tier)).stdout).toContain(
+        `is now a ${tier} buyer`,
+      )
+      expect((await buyer.me()).tier).toBe(tier)
+    }
+    const cart = await buyer.addToCart(itemId, 1)
+    return {
+      buyer,
+      join: async () => ({ buyer, purchase: await buyer.startPurchase(cart, goodCard) }),
+    }
+  }
+
+  /** At the first server, and without a repeat. */
+  function buyOnce({ token }: BuyerClient, timeout = 0) {
+    const headers = { Authorization: `Bearer ${token}` }
+    const url = `${market().report.buyers[0]}/v1/purchases`
+    return axios.post(url, { card: goodCard }, { headers, timeout })
+  }
+
+  it('buyers see their place, and another server serves them without the card [W1, W2, W3, W4, W5, W6, P18]', async () => {
+    const { report, agora, agoraMeanwhile } = market()
+    const seller = await newSeller(report)
+    const item = await offer(seller, { price: usd(1_000), quantity: 10 })
+    const of = (tier: string) => buyerOf(tier, item.id)
+    const [stuck, leaving] = [await of('standard'), await of('standard')]
+    const early = [await of('standard'), await of('guest')]
+    const late = [await of('standard'), await of('premium')]
+    await seller.changePrice(item.id, usd(800))
+
+    // The first purchase takes the only turn, and cannot get its units.
+    kill(market(), 'buyer-1')
+    expect(agora(['pause', 'products-0']).status).toBe(0)
+    const lost = buyOnce(stuck.buyer).catch(() => undefined)
+    await until(async () => /drives 1 purchase/.test((await agoraMeanwhile(['status'])).stdout))
+    await expect(buyOnce(leaving.buyer, 1_000)).rejects.toThrow()
+    const queued = []
+    for (const pair of [early, late]) {
+      queued.push(...(await Promise.all(pair.map(({ join }) => join()))))
+    }
+    const now = queued.map(({ buyer, purchase }) => buyer.getPurchase(purchase.id))
+    expect((await Promise.all(now)).map(({ state, place }) => `${state} ${place}`)).toEqual(
+      [2, 3, 4, 1].map((place) => `queued ${place}`),
+    )
+    expect(agora(['status']).stdout).toContain('4 in the queue (1 premium, 2 standard, 1 guest)')
+    const ids = queued.map(({ purchase }) => purchase.id)
+    const [id = ''] = ids
+    expect(await paymentOf(market(), id)).toMatchObject({ status: 'AUTHORIZED', amount: 1_000 })
+
+    kill(market(), 'buyer-0')
+    await lost
+    expect(agora(['resume', 'products-0']).status).toBe(0)
+    await startAgain(market(), 'buyer-1')
+    const ended = await Promise.all(queued.map(({ buyer, purchase }) => outcomeOf(buyer, purchase)))
+    expect(ended).toMatchObject(Array(4).fill({ state: 'completed', total: usd(800) }))
+    expect(await paymentOf(market(), id)).toMatchObject({
+      status: 'APPROVED',
+      authorized: 1_000,
+      amount: 800,
+    })
+    const sold = (await seller.listSales()).items.map(({ purchaseId }) => purchaseId).reverse()
+    expect(sold).toEqual([3, 0, 1, 2].map((n) => ids[n]))
+    expect((await leaving.buyer.listPurchases()).items).toEqual([])
+  })
+}

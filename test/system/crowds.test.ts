@@ -1,0 +1,30 @@
+/** The checkout with hundreds of buyers. test/e2e/checkout has the same rules with a few. */
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { runSpike } from '../../bench/spike/spike.ts'
+import { existingCluster } from '../../launcher/cluster/cluster.ts'
+import { cardTestingRules, withoutFailureLimit } from '../e2e/checkout/card-testing.ts'
+import { type Market, openMarket } from '../e2e/checkout/market.ts'
+import { kill } from '../e2e/outages.ts'
+
+const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '2']
+
+describe('with 400 stolen cards and 1,000 honest purchases, the usual rules', () => {
+  let market: Market
+  beforeAll(async () => {
+    market = await openMarket(flags, withoutFailureLimit)
+  })
+  afterAll(() => market?.remove())
+  cardTestingRules(() => market, { thieves: 8, cardsEach: 50, buyers: 200, purchasesEach: 5 })
+})
+
+// `./agora bench spike` does the same with 2,000 purchases on a whole cluster.
+it('a spike sells each unit and serves everybody, premium first, while a server dies [W1, W2, W4]', async () => {
+  const market = await openMarket(flags, { PURCHASES_AT_ONCE: '1' })
+  onTestFinished(market.remove)
+  const halfway = () => kill(market, 'buyer-1')
+  const spike = { purchases: 400, premiumEvery: 8, units: 300, withinMs: 500, halfway }
+  const result = await runSpike(existingCluster(market.report.dataDir), spike)
+  expect(result).toMatchObject({ sold: 300, charged: 300, held: 0, overloaded: 0 })
+  expect(result.outcomes).toEqual({ completed: 300, OUT_OF_STOCK: 100 })
+  expect(result.medianMs.premium).toBeLessThan(result.medianMs.standard / 2)
+})
