@@ -1,4 +1,4 @@
-/** The rules of the gRPC stream and of the embedded broker. The drill has the other outlets. */
+/** The rules of the gRPC stream and of the embedded broker. */
 import { createHash } from 'node:crypto'
 import { connect, type IClientOptions } from 'mqtt'
 import { expect, it } from 'vitest'

@@ -1,24 +1,25 @@
-/**
- * The rules of the portals and of the feed in docs/domain.md, on a small cluster without faults.
- */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+/** The rules of the portals and of the feed in docs/domain.md, on a small cluster. */
+import { afterAll, beforeAll, describe } from 'vitest'
 import { startCluster, type TestCluster } from '../cluster.ts'
-import { differences } from '../databases.ts'
+import { commandLineTests } from './command-line.ts'
+import { crashRules } from './crashes.ts'
 import { operatorFeedRules } from './operator-feed.ts'
-import { otherPrograms } from './other-programs.ts'
+import { outletRules } from './outlets.ts'
 import { closePortals, keys } from './portal.ts'
 import { orderRules, portalRules } from './portal-rules.ts'
+import { receiverSettings } from './receivers.ts'
 import { sellerFeedRules } from './seller-feed.ts'
 
 let cluster: TestCluster
 
 beforeAll(async () => {
-  const flags = ['--customers', '1', '--products', '3', '--sellers', '2', '--buyers', '1']
+  const flags = ['--customers', '1', '--products', '1', '--sellers', '2', '--buyers', '1']
   const environment = {
     PARTNER_KEYS: `${keys.partner},${keys.otherPartner}`,
     PARTNER_KEY: keys.partner,
     FEED_KEYS: keys.operator,
     ARGON2_MEMORY_KIB: '1024',
+    ...receiverSettings,
   }
   cluster = await startCluster({ flags: [...flags, '--partners'], environment })
 })
@@ -29,12 +30,15 @@ afterAll(async () => {
 
 const here = (): TestCluster => cluster
 
-describe('clients and products', () => portalRules(here))
-describe('orders', () => orderRules(here))
-describe('the feed of a seller', () => sellerFeedRules(here))
-describe('the feed of the operator', () => operatorFeedRules(here))
-describe('other programs', () => otherPrograms(here))
-
-it('in the end, all replicas hold the same rows', async () => {
-  expect(await differences(cluster, 'products')).toEqual([])
+// The tests of feeds mostly wait, so these three lines of tests run at the same time.
+describe.concurrent("the operator's receivers", () => outletRules(here))
+describe.concurrent('meanwhile', () => {
+  describe.sequential('the feed of a seller', () => sellerFeedRules(here))
 })
+describe.concurrent('meanwhile', () => {
+  describe.sequential('clients and products', () => portalRules(here))
+  describe.sequential('orders', () => orderRules(here))
+})
+describe('the command line', () => commandLineTests(here))
+describe('the feed of the operator', () => operatorFeedRules(here))
+describe('while a portal and the database die', () => crashRules(here))

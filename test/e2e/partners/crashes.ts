@@ -1,0 +1,54 @@
+/** Partners order while a portal and the database die. `npm run drill:feed` kills much more. */
+import { expect, it } from 'vitest'
+import { until } from '../../until.ts'
+import type { TestCluster } from '../cluster.ts'
+import { kill, startAgain } from '../outages.ts'
+import { uniqueName } from '../people.ts'
+import { clientOf, keys, lines, partnerAt } from './portal.ts'
+
+const putUp = 100_000
+const unitsEach = 2
+
+export function crashRules(cluster: () => TestCluster): void {
+  it('each acknowledged order is there once, and the units add up [O11]', async () => {
+    const partner = partnerAt(cluster())
+    const [CID, product] = [await partner.newClient(), await partner.newProduct(putUp)]
+    const { orderPortals } = cluster().report
+    const portals = clientOf(orderPortals, keys.partner)
+    const acknowledged: { OID: string; state: string }[] = []
+    let isOver = false
+    const keepOrdering = async (state: string): Promise<void> => {
+      const data = JSON.stringify({ products: lines({ [product]: unitsEach }), state })
+      while (!isOver) {
+        const OID = uniqueName('o')
+        await portals.call('CreateOrder', { OID, CID, data })
+        acknowledged.push({ OID, state })
+      }
+    }
+    const moreOrders = (): Promise<void> => {
+      const before = acknowledged.length
+      return until(() => acknowledged.length > before + 10, 'the orders go on')
+    }
+    const portal = `order-portal-${orderPortals.indexOf(portals.portal)}`
+    const killBoth = async (): Promise<void> => {
+      for (const name of [portal, 'products-0']) {
+        await moreOrders()
+        kill(cluster(), name)
+      }
+      await startAgain(cluster(), 'products-0')
+      await moreOrders()
+    }
+    const killing = killBoth().finally(() => {
+      isOver = true
+    })
+    await Promise.all([killing, ...['open', 'open', 'delivered'].map(keepOrdering)])
+
+    const listed = await portals.ordersOf(CID)
+    expect(listed.map(({ OID }) => OID)).toEqual(acknowledged.map(({ OID }) => OID).sort())
+    const open = acknowledged.filter(({ state }) => state === 'open')
+    expect(await partner.stock(product)).toEqual([
+      putUp - unitsEach * acknowledged.length,
+      unitsEach * open.length,
+    ])
+  })
+}
