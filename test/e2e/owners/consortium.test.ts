@@ -6,7 +6,7 @@ import { tradeTests } from './trade.ts'
 
 let three: Three
 beforeAll(async () => {
-  three = await startThree()
+  three = await startThree({ productGroups: 2 })
 })
 afterAll(() => three?.remove())
 

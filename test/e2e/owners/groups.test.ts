@@ -12,6 +12,7 @@ import type { SellerClient } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../shop/bodies.ts'
 import { eventually, until } from '../../until.ts'
 import { startCluster, type TestCluster } from '../cluster.ts'
+import { memberWithRole, untilReady } from '../outages.ts'
 import {
   allPages,
   buyCart,
@@ -66,15 +67,6 @@ async function cartOf(buyer: BuyerClient, ids: readonly string[]) {
 
 const unitsOf = (buyer: BuyerClient, ids: readonly string[]) =>
   Promise.all(ids.map(async (id) => (await buyer.getItem(id)).quantity))
-
-async function leaderOf(group: string): Promise<string> {
-  let leader: number | undefined
-  await until(async () => {
-    leader = JSON.parse((await cluster.agoraMeanwhile(['members', group, '--json'])).stdout).leader
-    return leader !== undefined
-  })
-  return `${group}-${leader}`
-}
 
 it('a group can be added: old sellers stay, and new ones are dealt to all groups [H1, H2]', async () => {
   const ids = await offer()
@@ -185,8 +177,11 @@ it('while a group is silent the other one sells, and the silent one holds nothin
     await until(async () => (await buyer.listPurchases()).items[0]?.state === 'releasing')
     expect(await other.search()).toMatchObject({ incomplete: true })
     expect((await other.buy(await other.addToCart(near, 1), goodCard)).state).toBe('completed')
-    expect((await cluster.agoraMeanwhile(['status'])).status & 1).toBe(1)
-    expect((await cluster.agoraMeanwhile(['doctor'])).status).toBe(1)
+    const [status, doctor] = await Promise.all([
+      cluster.agoraMeanwhile(['status']),
+      cluster.agoraMeanwhile(['doctor']),
+    ])
+    expect([status.status & 1, doctor.status]).toEqual([1, 1])
     // Once the server knows that the group is silent, it does not lock more carts.
     expect((await late.cart()).problems).toMatchObject([{ code: 'UNREACHABLE' }])
     await expect(buyCart(late)).rejects.toMatchObject({ code: 'PURCHASE_ABANDONED' })
@@ -209,7 +204,7 @@ it.each([
     const ids = await offer()
     const buyer = await newBuyer(cluster.report)
     const cart = await cartOf(buyer, ids)
-    const leader = await leaderOf(group)
+    const leader = await memberWithRole(cluster, 'leader', group)
     cluster.signal('payment', 'SIGSTOP')
     if (step === 'reserve') cluster.signal(leader, 'SIGKILL')
     const buying = buyer.buy(cart, card).catch(() => undefined)
@@ -225,7 +220,7 @@ it.each([
       (one) => one.reference === purchase?.id,
     )
     expect(payments).toMatchObject([{ status: isBought ? 'APPROVED' : 'DECLINED' }])
-    expect((await cluster.agoraMeanwhile(['status', '--wait', '300'])).status).toBe(0)
+    await untilReady(cluster, leader)
   },
 )
 
@@ -276,6 +271,11 @@ it('a replica of the second group is wiped and replaced [H1]', async () => {
   const wiped = await cluster.agoraMeanwhile(['wipe', 'products2-1'])
   expect(wiped.stderr).toContain('./agora members products2 replace 1')
   expect((await cluster.agoraMeanwhile(['members', 'products2', 'replace', '1'])).status).toBe(0)
+  const members = () => cluster.agoraMeanwhile(['members', 'products2', '--json'])
+  await until(
+    async () => JSON.parse((await members()).stdout).leader !== undefined,
+    'it has a leader',
+  )
 })
 
 it('a backup has all groups, and no start may leave one out [H1]', async () => {

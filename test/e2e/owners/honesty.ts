@@ -2,20 +2,21 @@
  * The test speaks for nord, with its key: it sends what nord would not, and answers in its place.
  */
 import { once } from 'node:events'
-import { createServer } from 'node:http'
+import { createServer, type Server } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { expect, it } from 'vitest'
 import { monthOf } from '../../../common/trades.ts'
 import { basePath } from '../../../consortium/messages.ts'
 import {
   type Answer,
+  type Identity,
   identityOf,
   type Request,
   signAnswer,
   signRequest,
 } from '../../../consortium/signatures.ts'
 import { until } from '../../until.ts'
-import { buyCart, newBuyer, readLedger } from '../people.ts'
+import { buyCart, lamp, newBuyer, readLedger } from '../people.ts'
 import { type Three, whileDown } from './three.ts'
 
 const stranger = identityOf('nord', 'the secret of a stranger')
@@ -92,8 +93,8 @@ export function honestyTests(three: () => Three): void {
     expect((await sud.statement('nord')).differences).toMatchObject([
       { purchaseId: 'twice', side: 'selling', theirs: 'nothing' },
     ])
-    expect((await sud.run('partners', 'statement', 'nord')).status).toBe(5)
-    const evidence = await sud.json('partners', 'evidence', 'nord', 'twice')
+    expect((await sud.partners('statement', 'nord')).status).toBe(5)
+    const evidence = await sud.json('evidence', 'nord', 'twice')
     expect(evidence).toMatchObject({
       states: ['sold'],
       messages: [{ isSigned: true }, { isSigned: true }],
@@ -102,74 +103,74 @@ export function honestyTests(three: () => Three): void {
 
   it('a lie about the price is kept, and neither it nor a forged answer costs anything [U7, U8]', async () => {
     const { sud, nord } = three()
-    const item = await nord.offer()
-    const buyer = await newBuyer(sud.report)
-    await buyer.addToCart((await sud.find(item)).id, 1)
-    const heldAt = (price: number) => ({
-      status: 200,
-      body: JSON.stringify({ held: [{ itemId: item.id, quantity: 1, price }] }),
-    })
-    const lies: ((to: Request) => Promise<Answer>)[] = [
-      (to) => signAnswer(asNord(), heldAt(item.price.amount + 1), { to, nowMs: Date.now() }),
-      (to) => signAnswer(stranger, heldAt(1), { to, nowMs: Date.now() }),
-      async () =>
-        signAnswer(asNord(), heldAt(1), {
-          to: await signed('/holds/other', {}),
-          nowMs: Date.now(),
-        }),
+    const now = () => ({ nowMs: Date.now() })
+    const lies: Lie[] = [
+      (to, heldAt) => signAnswer(asNord(), heldAt(lamp.price.amount + 1), { to, ...now() }),
+      (to, heldAt) => signAnswer(stranger, heldAt(1), { to, ...now() }),
+      async (_, heldAt) =>
+        signAnswer(asNord(), heldAt(1), { to: await signed('/holds/other', {}), ...now() }),
     ]
-    let [lie] = lies
-    const impostor = createServer(async (incoming, response) => {
-      const { method = '', url: target = '', headers } = incoming
-      const to = {
-        method,
-        target,
-        headers: headers as Request['headers'],
-        body: await text(incoming),
-      }
-      const cursor = new URL(target, 'http://nord').searchParams.get('cursor')
-      const page = { currency: 'USD', startsOver: false, changes: [], cursor, phase: 'CAUGHT_UP' }
-      const honest = {
-        status: 200,
-        body: JSON.stringify(method === 'GET' ? page : { delivers: [] }),
-      }
-      const isHold = /holds\/[^/]+$/.test(target)
-      const answer = await (isHold && lie
-        ? lie(to)
-        : signAnswer(asNord(), honest, { to, nowMs: Date.now() }))
-      response.writeHead(200, answer.headers).end(answer.body)
-    })
-    const kept = await whileDown(nord, async () => {
-      const isUnreachable = async () => (await buyer.cart()).problems.length > 0
-      await until(isUnreachable)
-      await once(
-        impostor.listen(Number(new URL(nord.report.buyers[0] ?? '').port), '127.0.0.1'),
-        'listening',
-      )
+    const victims = await Promise.all(
+      lies.map(async (lie) => {
+        const [item, buyer] = [await nord.offer(), await newBuyer(sud.report)]
+        await buyer.addToCart((await sud.find(item)).id, 1)
+        return { lie, itemId: item.id, buyer }
+      }),
+    )
+    const impostor = impostorOf(asNord(), victims)
+    const areUnreachable = async (wanted: boolean) => {
+      const carts = await Promise.all(victims.map(({ buyer }) => buyer.cart()))
+      return carts.every(({ problems }) => problems.length > 0 === wanted)
+    }
+    const refusals = await whileDown(nord, async () => {
+      await until(() => areUnreachable(true))
+      const port = Number(new URL(nord.report.buyers[0] ?? '').port)
+      await once(impostor.listen(port, '127.0.0.1'), 'listening')
       try {
-        await until(async () => !(await isUnreachable()))
-        const bodies: string[][] = []
-        for (lie of lies) {
-          const { code, body } = await buyCart(buyer).catch((error) => error)
-          expect(code).toBe('PARTNER_UNAVAILABLE')
-          expect((await readLedger(sud.report)).map(({ reference }) => reference)).not.toContain(
-            body.purchaseId,
-          )
-          const all = await sud.json<{ messages: { answer: Answer }[] }>(
-            'partners',
-            'evidence',
-            'nord',
-            body.purchaseId,
-          )
-          bodies.push(
-            all.messages.map(({ answer }) => answer.body).filter((said) => said.includes('held')),
-          )
-        }
-        return bodies
+        await until(() => areUnreachable(false))
+        return await Promise.all(victims.map(({ buyer }) => buyCart(buyer).catch((error) => error)))
       } finally {
         impostor.close().closeAllConnections()
       }
     })
-    expect(kept).toEqual([[heldAt(item.price.amount + 1).body], [], []])
+    expect(refusals).toMatchObject(lies.map(() => ({ code: 'PARTNER_UNAVAILABLE' })))
+    const ids: string[] = refusals.map(({ body }) => body.purchaseId)
+    const ledger = await readLedger(sud.report)
+    expect(ledger.filter(({ reference }) => ids.includes(reference))).toEqual([])
+    const keptOf = async (id: string) => {
+      const all = await sud.json<{ messages: { answer: Answer }[] }>('evidence', 'nord', id)
+      return all.messages.map(({ answer }) => answer.body).filter((said) => said.includes('held'))
+    }
+    const tooDear = held(victims[0]?.itemId ?? '', lamp.price.amount + 1)
+    expect(await Promise.all(ids.map(keptOf))).toEqual([[tooDear.body], [], []])
+  })
+}
+
+const held = (itemId: string, price: number) => ({
+  status: 200,
+  body: JSON.stringify({ held: [{ itemId, quantity: 1, price }] }),
+})
+
+type Lie = (to: Request, heldAt: (price: number) => ReturnType<typeof held>) => Promise<Answer>
+
+/** Answers each hold with the lie for its item, and all other requests honestly. */
+function impostorOf(identity: Identity, lies: readonly { itemId: string; lie: Lie }[]): Server {
+  return createServer(async (incoming, response) => {
+    const { method = '', url: target = '', headers } = incoming
+    const to = {
+      method,
+      target,
+      headers: headers as Request['headers'],
+      body: await text(incoming),
+    }
+    const cursor = new URL(target, 'http://nord').searchParams.get('cursor')
+    const page = { currency: 'USD', startsOver: false, changes: [], cursor, phase: 'CAUGHT_UP' }
+    const honest = { status: 200, body: JSON.stringify(method === 'GET' ? page : { delivers: [] }) }
+    const isHold = /holds\/[^/]+$/.test(target)
+    const about = isHold && lies.find(({ itemId }) => to.body.includes(`"${itemId}"`))
+    const answer = await (about
+      ? about.lie(to, (price) => held(about.itemId, price))
+      : signAnswer(identity, honest, { to, nowMs: Date.now() }))
+    response.writeHead(200, answer.headers).end(answer.body)
   })
 }

@@ -1,4 +1,4 @@
-/** Three small marketplaces, as `./agora up --consortium 3` starts them. Each has two groups. */
+/** Three small marketplaces, as `./agora up --consortium 3` starts them. */
 import { execFile, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -16,6 +16,8 @@ import type { ItemBody } from '../../../shop/bodies.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../until.ts'
 import type { AgoraRun } from '../cluster.ts'
+import { command } from '../commands.ts'
+import { kill, startAgain } from '../outages.ts'
 import { lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
 
 const launcher = assetPath('dist/launcher/main.js')
@@ -39,14 +41,15 @@ export type Marketplace = Awaited<ReturnType<typeof marketplaceOf>>
 
 async function marketplaceOf(name: string, report: ReadyReport) {
   const directory = new ClusterDirectory(report.dataDir)
-  const run = (...args: string[]) => agora(report.dataDir, args)
-  const json = async <Result>(...args: string[]): Promise<Result> =>
-    JSON.parse((await run(...args, '--json')).stdout)
+  /** `./agora partners …` */
+  const partners = (...words: string[]) => command({ directory }, 'partners', ...words)
+  const json = async <Result>(...words: string[]): Promise<Result> =>
+    JSON.parse((await partners(...words, '--json')).stdout)
   // With two groups, these two are in different ones.
   const sellers = [await newSeller(report), await newSeller(report)] as const
   const visitor = await newBuyer(report)
   return {
-    ...{ name, report, directory, run, json, sellers, visitor },
+    ...{ name, report, directory, partners, json, sellers, visitor },
     signal: (target: string, signal: NodeJS.Signals) =>
       process.kill(directory.findProcess(target)?.pid ?? Number.NaN, signal),
     /** A new item with a name of its own. */
@@ -73,25 +76,16 @@ async function marketplaceOf(name: string, report: ReadyReport) {
     },
     unitsOf: async ({ id }: ItemBody) => (await visitor.getItem(id)).quantity,
     partner: async (wanted: string) =>
-      (await json<Overview>('partners')).partners.find((one) => one.name === wanted),
-    statement: (partner: string) => json<Statement>('partners', 'statement', partner),
+      (await json<Overview>()).partners.find((one) => one.name === wanted),
+    statement: (partner: string) => json<Statement>('statement', partner),
   }
 }
 
 export type Three = Awaited<ReturnType<typeof startThree>>
 
-export async function startThree() {
+export async function startThree({ productGroups = 1 } = {}) {
   const dataDir = mkdtempSync(join(tmpdir(), 'agora-e2e-'))
-  const flags = [
-    '--consortium',
-    '3',
-    '--no-seed',
-    '--product-groups',
-    '2',
-    '--buyers',
-    '2',
-    '--json',
-  ]
+  const flags = ['--consortium', '3', '--no-seed', '--product-groups', `${productGroups}`, '--json']
   const where = ['--data-dir', dataDir, '--base-port', String(firstPort), '--ready-timeout', '600']
   const child = spawn(process.execPath, [launcher, 'up', ...flags, ...where], { env })
   let said = ''
@@ -116,16 +110,13 @@ export async function startThree() {
   }
 }
 
-export const buyerServers = ['buyer-0', 'buyer-1']
-
 /** Nobody can call this marketplace while `work` runs. */
 export async function whileDown<T>(market: Marketplace, work: () => Promise<T>): Promise<T> {
-  await Promise.all(buyerServers.map((name) => market.run('kill', name)))
+  kill(market, 'buyer-0')
   try {
     return await work()
   } finally {
-    await Promise.all(buyerServers.map((name) => market.run('restart', name)))
-    await market.run('status', '--wait', '300')
+    await startAgain(market, 'buyer-0')
   }
 }
 

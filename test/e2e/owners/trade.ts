@@ -1,11 +1,11 @@
 /** Honest marketplaces trade with each other, while some of them fail. */
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { Street } from '../../../bench/stores/street.ts'
 import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { SaleBody } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../shop/bodies.ts'
-import { eventually, until } from '../../until.ts'
+import { eventually, seldom, until } from '../../until.ts'
 import {
   allPages,
   buyCart,
@@ -132,64 +132,14 @@ export function tradeTests(three: () => Three): void {
     })
   })
 
-  it('a partner that is down before its hold sells nothing, and catches up later [U1, U2]', async () => {
-    const { sud, nord } = three()
-    const item = await nord.offer()
-    const buyer = await buyerWith(sud, [item, await sud.offer()])
-    const copy = await sud.find(item)
-    const meanwhile = await whileDown(nord, async () => {
-      const refused = await buyCart(buyer).catch((error) => error)
-      expect(refused).toMatchObject({ code: 'PARTNER_UNAVAILABLE' })
-      expect(await paymentsOf(sud, refused.body.purchaseId)).toEqual([])
-      await until(async () => (await buyer.getItem(copy.id)).unreachable === true)
-      await expect(buyer.addToCart(copy.id, 1)).rejects.toMatchObject({
-        code: 'PARTNER_UNAVAILABLE',
-      })
-      expect((await buyer.cart()).problems).toMatchObject([{ code: 'UNREACHABLE' }])
-      expect(await three().run('partners')).toMatchObject({
-        status: 1,
-        stdout: expect.stringMatching(/nord +no /),
-      })
-      return await nord.offer()
-    })
-    await sud.find(meanwhile)
-    expect((await buyCart(buyer)).state).toBe('completed')
-  })
-
-  it('a partner that is down after its hold holds nobody up, and learns of the sale [U5]', async () => {
-    const { sud, nord } = three()
-    const item = await nord.offer()
-    const buyer = await buyerWith(sud, [item])
-    const { pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
-    await whileDown(nord, async () => {
-      expect(await pay()).toMatchObject({ state: 'completed' })
-      expect(await buyer.cart()).toMatchObject({ lines: [], purchaseId: null })
-      expect(await salesOf(nord, item)).toEqual([])
-      expect(await nord.partner('sud')).toMatchObject({ unitsHeld: 1 })
-    })
-    await eventually(async () => expect(await salesOf(nord, item)).toHaveLength(1))
-  })
-
-  it('the marketplace of the buyer dies while it charges: the owner agrees with the payment [U5]', async () => {
-    const { sud, est } = three()
-    const item = await est.offer()
-    const buyer = await buyerWith(sud, [item])
-    const { id, pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
-    await whileDown(sud, async () => void pay())
-    await until(async () => !isOpen((await buyer.getPurchase(id)).state))
-    await until(async () => (await est.partner('sud'))?.unitsHeld === 0)
-    const paid = (await paymentsOf(sud, id)).filter(({ status }) => status === 'APPROVED').length
-    expect([(await salesOf(est, item)).length, await est.unitsOf(item)]).toEqual([paid, 5 - paid])
-  })
-
   it('a hold that is revoked while the buyer pays is refunded, and the other lines stay [U10]', async () => {
     const { sud, nord, est } = three()
     await until(async () => (await nord.partner('sud'))?.isReachable === true)
     const [freed, kept] = [await nord.offer(), await est.offer()]
     const buyer = await buyerWith(sud, [freed, kept])
     const { id, pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
-    expect((await nord.run('partners', 'revoke', 'sud')).stderr).toContain('--force')
-    const revoked = await nord.run('partners', 'revoke', 'sud', '--force')
+    expect((await nord.partners('revoke', 'sud')).stderr).toContain('--force')
+    const revoked = await nord.partners('revoke', 'sud', '--force')
     expect(revoked.stdout).toContain('1 unit is for sale again')
     expect(await nord.unitsOf(freed)).toBe(5)
     expect(await pay()).toMatchObject({ state: 'completed' })
@@ -200,39 +150,98 @@ export function tradeTests(three: () => Three): void {
     await eventually(async () => expect(await salesOf(est, kept)).toHaveLength(1))
   })
 
-  it('revoking a partner that is gone withdraws its items, and names who has paid for them [U10]', async () => {
-    const { sud, nord } = three()
-    const item = await nord.offer()
-    const buyer = await buyerWith(sud, [item])
-    const { id, pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
-    await whileDown(nord, async () => {
-      await pay()
-      await until(async () => (await sud.partner('nord'))?.isReachable === false)
-      expect((await sud.run('partners', 'revoke', 'nord')).stdout).toContain(id)
-      expect((await sud.visitor.search({ keywords: [item.name] })).items).toEqual([])
+  // Both mostly wait, so they run at the same time. Only sud takes part in both, and it stays up.
+  describe.concurrent('sud buys from nord', () => {
+    it.sequential('a partner that is down before its hold sells nothing, and catches up later [U1, U2]', async () => {
+      const { sud, nord } = three()
+      const item = await nord.offer()
+      const buyer = await buyerWith(sud, [item, await sud.offer()])
+      const copy = await sud.find(item)
+      const meanwhile = await whileDown(nord, async () => {
+        const refused = await buyCart(buyer).catch((error) => error)
+        expect(refused).toMatchObject({ code: 'PARTNER_UNAVAILABLE' })
+        expect(await paymentsOf(sud, refused.body.purchaseId)).toEqual([])
+        await until(async () => (await buyer.getItem(copy.id)).unreachable === true)
+        await expect(buyer.addToCart(copy.id, 1)).rejects.toMatchObject({
+          code: 'PARTNER_UNAVAILABLE',
+        })
+        expect((await buyer.cart()).problems).toMatchObject([{ code: 'UNREACHABLE' }])
+        expect(await three().run('partners')).toMatchObject({
+          status: 1,
+          stdout: expect.stringMatching(/nord +no /),
+        })
+        return await nord.offer()
+      })
+      await sud.find(meanwhile)
+      expect((await buyCart(buyer)).state).toBe('completed')
     })
-    await sud.find(item)
-    await eventually(async () => expect(await salesOf(nord, item)).toHaveLength(1))
+
+    it.sequential('a partner that is down after its hold holds nobody up, and learns of the sale [U5]', async () => {
+      const { sud, nord } = three()
+      const item = await nord.offer()
+      const buyer = await buyerWith(sud, [item])
+      const { pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
+      await whileDown(nord, async () => {
+        expect(await pay()).toMatchObject({ state: 'completed' })
+        expect(await buyer.cart()).toMatchObject({ lines: [], purchaseId: null })
+        expect(await salesOf(nord, item)).toEqual([])
+        expect(await nord.partner('sud')).toMatchObject({ unitsHeld: 1 })
+      })
+      await eventually(async () => expect(await salesOf(nord, item)).toHaveLength(1))
+    })
+
+    it.sequential('revoking a partner that is gone withdraws its items, and names who has paid for them [U10]', async () => {
+      const { sud, nord } = three()
+      const item = await nord.offer()
+      const buyer = await buyerWith(sud, [item])
+      const { id, pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
+      await whileDown(nord, async () => {
+        await pay()
+        await until(
+          async () => (await sud.partner('nord'))?.isReachable === false,
+          'it is missed',
+          seldom,
+        )
+        expect((await sud.partners('revoke', 'nord')).stdout).toContain(id)
+        expect((await sud.visitor.search({ keywords: [item.name] })).items).toEqual([])
+      })
+      await sud.find(item)
+      await eventually(async () => expect(await salesOf(nord, item)).toHaveLength(1))
+    })
   })
 
-  it('what no store of the owner delivers is refunded [U10]', async () => {
-    const { sud, nord } = three()
-    const item = await nord.offer()
-    const [seller] = nord.sellers
-    const street = new Street(seller, nord.report.sellers)
-    try {
-      const store = await street.open({})
-      await seller.setStock(store.id, { itemId: item.id, online: 5 })
-      await store.link.catchUp()
-      const buyer = await buyerWith(sud, [item], 2)
-      const { id } = await buyCart(buyer)
-      await until(async () => (await seller.listStoreOrders()).items.length > 0)
-      await seller.endOrder((await seller.listStoreOrders()).items[0]?.id ?? 0, 'cancelled')
-      await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
-      expect(await paymentsOf(sud, id)).toMatchObject([{ refunded: 2 * lamp.price.amount }])
-    } finally {
-      street.close()
-    }
+  describe.concurrent('est buys from sud', () => {
+    it.sequential('the marketplace of the buyer dies while it charges: the owner agrees with the payment [U5]', async () => {
+      const { sud, est } = three()
+      const item = await sud.offer()
+      const buyer = await buyerWith(est, [item])
+      const { id, pay } = await heldPurchase(est, buyer, () => buyCart(buyer))
+      await whileDown(est, async () => void pay())
+      await until(async () => !isOpen((await buyer.getPurchase(id)).state), 'it has ended', seldom)
+      await until(async () => (await sud.partner('est'))?.unitsHeld === 0, 'it is settled', seldom)
+      const paid = (await paymentsOf(est, id)).filter(({ status }) => status === 'APPROVED').length
+      expect([(await salesOf(sud, item)).length, await sud.unitsOf(item)]).toEqual([paid, 5 - paid])
+    })
+
+    it.sequential('what no store of the owner delivers is refunded [U10]', async () => {
+      const { sud, est } = three()
+      const item = await sud.offer()
+      const [seller] = sud.sellers
+      const street = new Street(seller, sud.report.sellers)
+      try {
+        const store = await street.open({})
+        await seller.setStock(store.id, { itemId: item.id, online: 5 })
+        await store.link.catchUp()
+        const buyer = await buyerWith(est, [item], 2)
+        const { id } = await buyCart(buyer)
+        await until(async () => (await seller.listStoreOrders()).items.length > 0)
+        await seller.endOrder((await seller.listStoreOrders()).items[0]?.id ?? 0, 'cancelled')
+        await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
+        expect(await paymentsOf(est, id)).toMatchObject([{ refunded: 2 * lamp.price.amount }])
+      } finally {
+        street.close()
+      }
+    })
   })
 
   it('the statements of both sides agree with each other, with the payments and the sales [U11]', async () => {
