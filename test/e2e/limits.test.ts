@@ -2,7 +2,8 @@
  * The rules of limits and of expiring sessions (docs/domain.md), with low limits, a short timeout
  * and long names of items.
  */
-import { request } from 'node:http'
+import { once } from 'node:events'
+import { type ClientRequest, request } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { tokenHash } from '../../shop/sessions.ts'
@@ -27,6 +28,7 @@ const failedPurchasesMax = 2
 const sessionsMax = 8
 const itemsMax = 3
 const callsPerSecond = 20
+const requestsMax = 40
 
 const expiredSql = `SELECT expires_at_ms < unix_ms AS expired
   FROM state.sessions, state.group_time WHERE token_hash = $1`
@@ -42,6 +44,7 @@ beforeAll(async () => {
     RATE_LIMIT_FAILED_PURCHASES: String(failedPurchasesMax),
     RATE_LIMIT_WINDOW_SECONDS: '600',
     RATE_LIMIT_PER_SECOND: String(callsPerSecond),
+    REQUESTS_MAX: String(requestsMax),
     ARGON2_MEMORY_KIB: '1024',
     ITEM_NAME_MAX: '32',
     KEYWORDS_MAX: '5',
@@ -278,6 +281,45 @@ describe('limits', () => {
     ] as const) {
       expect(await post(where, '/v1/sessions', {}, from)).toMatchObject({ status: 400 })
     }
+  })
+
+  it('a server works on so many requests at a time, and on half as many of one address [L6]', async () => {
+    const { token = '' } = await newBuyer(cluster.report)
+    const server = at(cluster.report.buyers, 1)
+    const save = async (from: string) =>
+      (await post(server, '/v1/cart/save', {}, from, { token })).status
+    const oneTooMany = (from: string) =>
+      Array.from({ length: requestsMax / 2 + 1 }, () => save(from))
+    const calls: Promise<number>[] = []
+    // Without its database, the server finishes none of the requests that it takes.
+    cluster.signal('customers-0', 'SIGSTOP')
+    try {
+      for (const from of ['127.0.0.14', '127.0.0.15']) {
+        const more = oneTooMany(from)
+        calls.push(...more)
+        expect(await Promise.race(more)).toBe(503)
+      }
+      expect(await save('127.0.0.16')).toBe(503)
+    } finally {
+      cluster.signal('customers-0', 'SIGCONT')
+    }
+    expect((await Promise.all(calls)).sort()).toEqual([...Array(requestsMax).fill(200), 503, 503])
+    expect(await save('127.0.0.16')).toBe(200)
+  })
+
+  it("clients that send their requests slowly take nobody's place [L6]", async () => {
+    const server = at(cluster.report.buyers, 1)
+    const headers = { 'content-type': 'application/json', expect: '100-continue' }
+    const begin = (_: unknown, n: number): ClientRequest =>
+      request(`${server}/v1/sessions`, {
+        method: 'POST',
+        headers,
+        localAddress: `127.0.2.${n + 1}`,
+      })
+    const slow = Array.from({ length: 2 * requestsMax }, begin)
+    await Promise.all(slow.map((call) => once(call, 'continue')))
+    expect(await post(server, '/v1/sessions', {}, '127.0.0.17')).toMatchObject({ status: 400 })
+    for (const call of slow) call.on('error', () => undefined).destroy()
   })
 
   it('apply to the client that a trusted proxy names, which nobody can forge [L7]', async () => {

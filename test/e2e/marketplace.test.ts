@@ -6,12 +6,12 @@ import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../buyer/api.ts'
-import type { GroupStatus } from '../../replication/replicated-log.ts'
 import type { ApiProblem } from '../../shop/api-problem.ts'
 import { firstPort } from '../ports.ts'
 import { until } from '../until.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { differences } from './databases.ts'
+import { memberWithRole, untilReady } from './outages.ts'
 import {
   buyCart,
   goodCard,
@@ -36,9 +36,8 @@ afterAll(async () => {
   await cluster?.remove()
 })
 
-type Seen = { name: string; probe: { ready: boolean }; replication?: GroupStatus }
-
-const status = (): Seen[] => JSON.parse(cluster.agora(['status', '-o', 'json']).stdout)
+/** With rests, so that the clients leave the processor to the processes that start. */
+const traders = { sellers: 2, buyers: 4, restMs: 100 }
 
 async function expectEqualReplicas(): Promise<void> {
   expect(await differences(cluster, 'customers')).toEqual([])
@@ -64,21 +63,25 @@ describe('without faults', () => {
     const cardFile = join(dataDir, 'card.json')
     writeFileSync(passwordFile, `${password}\n`)
     writeFileSync(cardFile, JSON.stringify(goodCard))
-    const run = (...args: string[]): Record<string, unknown> => {
-      const { status, stdout, stderr } = cluster.agora([...args, '--json'])
-      expect(status, `${args.join(' ')}: ${stderr}`).toBe(0)
-      return JSON.parse(stdout)
+    const run = (role: string, ...script: string[]): Record<string, unknown>[] => {
+      const input = script.join('\n')
+      const { status, stdout, stderr } = cluster.agora([role, '--json'], { input })
+      const results = stdout.trim().split('\n')
+      expect([status, results.length], stderr).toEqual([0, script.length])
+      return results.map((line) => JSON.parse(line))
     }
-    const seller = uniqueName('s')
-    const buyer = uniqueName('b')
-    run('seller', 'create-account', seller, '--password-file', passwordFile)
-    const put = ['put', 'Desk Lamp', '--category', '4', '--price', '44.90', '--quantity', '5']
-    const item = run('seller', ...put, '--keyword', 'lamp', 'desk')
-    run('buyer', 'create-account', buyer, '--password-file', passwordFile)
-    const found = run('buyer', 'search', 'lamp', '--category', '4') as { items: { id: string }[] }
-    expect(found.items.map(({ id }) => id)).toContain(item.id)
-    run('buyer', 'add', String(item.id), '2')
-    const purchase = run('buyer', 'buy', '--card-file', cardFile)
+    const createAccount = `create-account ${uniqueName('u')} --password-file '${passwordFile}'`
+    const put = "put 'Desk Lamp' --category 4 --price 44.90 --quantity 5 --keyword lamp desk"
+    const [, item = {}] = run('seller', createAccount, put)
+    const [, found, , purchase = {}, buyer] = run(
+      'buyer',
+      createAccount,
+      'search lamp --category 4',
+      `add ${item.id} 2`,
+      `buy --card-file '${cardFile}'`,
+      'whoami',
+    )
+    expect(found).toMatchObject({ items: [{ id: item.id }] })
     expect(purchase).toMatchObject({
       state: 'completed',
       total: usd(8_980),
@@ -86,12 +89,12 @@ describe('without faults', () => {
       lines: [{ itemId: item.id, quantity: 2, price: usd(4_490) }],
     })
 
-    const sales = run('seller', 'sales') as { items: unknown[] }
-    expect(sales.items).toEqual([
+    const [sales, rating] = run('seller', 'sales', 'rating')
+    expect(sales?.items).toEqual([
       expect.objectContaining({ purchaseId: purchase.id, itemId: item.id, quantity: 2 }),
     ])
-    expect(run('seller', 'rating')).toMatchObject({ itemsSold: 2 })
-    expect(run('buyer', 'whoami')).toMatchObject({ itemsPurchased: 2 })
+    expect(rating).toMatchObject({ itemsSold: 2 })
+    expect(buyer).toMatchObject({ itemsPurchased: 2 })
     const paid = (await readLedger(cluster.report)).filter(
       ({ reference }) => reference === purchase.id,
     )
@@ -120,7 +123,8 @@ describe('without faults', () => {
   })
 
   it('status shows that all 19 processes are ready', () => {
-    const processes = status()
+    const { stdout } = cluster.agora(['status', '-o', 'json'])
+    const processes: { probe: { ready: boolean } }[] = JSON.parse(stdout)
     expect(processes).toHaveLength(19)
     expect(processes.every(({ probe }) => probe.ready)).toBe(true)
   })
@@ -139,39 +143,29 @@ describe('without faults', () => {
 })
 
 describe('while clients work', () => {
-  function productsMember(role: 'leader' | 'follower'): string {
-    const found = status().find(({ name, replication }) => {
-      const isLeader = replication?.protocolDetails.role === 'leader'
-      return name.startsWith('products-') && isLeader === (role === 'leader')
-    })
-    if (found === undefined) throw new Error(`No member of the products group is a ${role}`)
-    return found.name
-  }
-
   it('kill -9 of one process after another only delays calls, and nothing is lost', async () => {
-    workload = await startWorkload(cluster.report, { sellers: 2, buyers: 4 })
+    workload = await startWorkload(cluster.report, traders)
     await moreWork()
     for (const choose of [
       () => 'seller-0',
       () => 'buyer-1',
       () => 'payment',
-      () => productsMember('follower'),
-      () => productsMember('leader'),
+      () => memberWithRole(cluster, 'follower'),
+      () => memberWithRole(cluster, 'leader'),
       () => 'customers-2',
     ]) {
-      const name = choose()
+      const name = await choose()
       const { pid } = cluster.process(name)
       cluster.signal(name, 'SIGKILL')
       await until(() => (cluster.process(name).pid ?? pid) !== pid, `${name} is started again`)
-      const isReady = () => status().some((one) => one.name === name && one.probe.ready)
-      await until(isReady, `${name} is ready again`)
+      await untilReady(cluster, name)
       await moreWork()
     }
     await expectNothingLost()
   })
 
   it('kill -9 of everything at once loses no acknowledged write', async () => {
-    workload = await startWorkload(cluster.report, { sellers: 2, buyers: 4 })
+    workload = await startWorkload(cluster.report, traders)
     await until(() => (workload?.acknowledged ?? 0) > 100, 'the clients work')
     await cluster.killEverything()
     await Promise.all([cluster.start(), workload.stop()])
@@ -198,6 +192,7 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
   const { token } = buyer
   const servers = cluster.report.buyers
   const impatient = createBuyerClient({ servers, token, giveUpAfterMs: 9_000 })
+  const write = impatient.addToCart(item.id, 1).catch((error: unknown) => error)
   let refusal: unknown
   // Until the group has noticed, a call may also run out of time.
   const isExplained = async (): Promise<boolean> => {
@@ -206,7 +201,7 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
   }
   await until(isExplained, 'the refusal says why')
   expect(refusal).toMatchObject({ status: 503, code: 'UNAVAILABLE' })
-  await expect(impatient.addToCart(item.id, 1)).rejects.toThrow()
+  expect(await write).toBeInstanceOf(Error)
 
   for (const name of ['customers-2', 'customers-3', 'customers-4']) {
     expect(cluster.agora(['restart', name]).status).toBe(0)
