@@ -11,7 +11,7 @@ import { firstPort } from '../ports.ts'
 import { until } from '../until.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { differences } from './databases.ts'
-import { memberWithRole, untilReady } from './outages.ts'
+import { kill, memberWithRole, startAgain, untilReady } from './outages.ts'
 import {
   buyCart,
   goodCard,
@@ -29,7 +29,7 @@ let cluster: TestCluster
 let workload: Workload | undefined
 
 beforeAll(async () => {
-  cluster = await startCluster()
+  cluster = await startCluster({ environment: { ARGON2_MEMORY_KIB: '1024' } })
 })
 afterAll(async () => {
   await workload?.stop()
@@ -37,7 +37,7 @@ afterAll(async () => {
 })
 
 /** With rests, so that the clients leave the processor to the processes that start. */
-const traders = { sellers: 2, buyers: 4, restMs: 100 }
+const traders = { sellers: 1, buyers: 3, restMs: 150 }
 
 async function expectEqualReplicas(): Promise<void> {
   expect(await differences(cluster, 'customers')).toEqual([])
@@ -143,30 +143,25 @@ describe('without faults', () => {
 })
 
 describe('while clients work', () => {
-  it('kill -9 of one process after another only delays calls, and nothing is lost', async () => {
+  async function crash(...names: readonly string[]): Promise<void> {
+    for (const name of names) cluster.signal(name, 'SIGKILL')
+    // The supervisor starts them again.
+    await untilReady(cluster, ...names)
+    await moreWork()
+  }
+
+  it('kill -9 of the Raft leader, then of one process of each kind, only delays calls, and nothing is lost', async () => {
     workload = await startWorkload(cluster.report, traders)
     await moreWork()
-    for (const choose of [
-      () => 'seller-0',
-      () => 'buyer-1',
-      () => 'payment',
-      () => memberWithRole(cluster, 'follower'),
-      () => memberWithRole(cluster, 'leader'),
-      () => 'customers-2',
-    ]) {
-      const name = await choose()
-      const { pid } = cluster.process(name)
-      cluster.signal(name, 'SIGKILL')
-      await until(() => (cluster.process(name).pid ?? pid) !== pid, `${name} is started again`)
-      await untilReady(cluster, name)
-      await moreWork()
-    }
+    await crash(await memberWithRole(cluster, 'leader'))
+    const follower = await memberWithRole(cluster, 'follower')
+    await crash('customers-2', follower, 'seller-0', 'buyer-1', 'payment')
     await expectNothingLost()
   })
 
   it('kill -9 of everything at once loses no acknowledged write', async () => {
     workload = await startWorkload(cluster.report, traders)
-    await until(() => (workload?.acknowledged ?? 0) > 100, 'the clients work')
+    await moreWork()
     await cluster.killEverything()
     await Promise.all([cluster.start(), workload.stop()])
     // Calls may have failed while everything was down.
@@ -183,7 +178,7 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
     [1, 'customers-4'],
     [2, 'customers-3'],
   ] as const) {
-    expect(cluster.agora(['kill', name]).status).toBe(0)
+    kill(cluster, name)
     expect((await buyer.addToCart(item.id, 1)).lines[0]?.quantity).toBe(quantity)
     expect((await buyer.cart()).lines).toHaveLength(1)
   }
@@ -203,10 +198,9 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
   expect(refusal).toMatchObject({ status: 503, code: 'UNAVAILABLE' })
   expect(await write).toBeInstanceOf(Error)
 
-  for (const name of ['customers-2', 'customers-3', 'customers-4']) {
-    expect(cluster.agora(['restart', name]).status).toBe(0)
-  }
+  expect(cluster.agora(['restart', 'customers-2']).status).toBe(0)
+  await startAgain(cluster, 'customers-3', 'customers-4')
   // The refused write may have taken effect, but only once.
   expect([3, 4]).toContain((await buyer.addToCart(item.id, 1)).lines[0]?.quantity)
-  await expectEqualReplicas()
+  expect(await differences(cluster, 'customers')).toEqual([])
 })
