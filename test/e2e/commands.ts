@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { Command, Option } from 'commander'
 import { addCheckoutCommands } from '../../launcher/checkout/command-line.ts'
 import type { ClusterDirectory } from '../../launcher/cluster/directory.ts'
-import { findServers } from '../../launcher/cluster/servers.ts'
+import { findCurrency, findServers } from '../../launcher/cluster/servers.ts'
 import { addPartnersCommands } from '../../launcher/consortium/command-line.ts'
 import type { ServerFlags } from '../../shop/cli/run.ts'
 import type { AgoraRun } from './cluster.ts'
@@ -58,7 +58,11 @@ async function asUser(dataDir: string, name: PromptName, words: readonly string[
   const { runCli } = await prompts[name]()
   const role = name === 'buyer' ? 'buyer' : 'seller'
   const locate = (flags: ServerFlags) => findServers(role, { ...flags, dataDir })
-  return await runCli(words, { locate, stateDir: join(dataDir, 'sessions', 'agora') })
+  return await runCli(words, {
+    locate,
+    findCurrency: () => findCurrency({ dataDir }),
+    stateDir: join(dataDir, 'sessions', 'agora'),
+  })
 }
 
 async function asOperator(dataDir: string, words: readonly string[]): Promise<number> {
