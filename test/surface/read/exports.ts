@@ -2,9 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { firstPort } from '../../ports.ts'
 import { manifestOf } from './checkout.ts'
 
-/** `BuyerClient`, `BuyerClient.buy`, `type Money` */
+/** `createBuyerClient`, `createBuyerClient().buy`, `type Money` */
 export async function readExports(root: string): Promise<string[]> {
   const { main } = manifestOf(root)
   if (main === undefined) return []
@@ -12,9 +13,19 @@ export async function readExports(root: string): Promise<string[]> {
   const values = Object.entries(exported).flatMap(([name, value]) => [
     name,
     ...membersOf(value?.prototype).map((member) => `${name}.${member}`),
+    ...(/^create\w+Client$/.test(name) ? clientMembers(value) : []).map(
+      (one) => `${name}().${one}`,
+    ),
   ])
   const source = join(root, main.replace(/^dist\/(.*)\.js$/, '$1.ts'))
   return [...values, ...typesOf(source).map((name) => `type ${name}`)]
+}
+
+function clientMembers(create: (options: { servers: string[] }) => { close(): void }): string[] {
+  // It makes no call.
+  const client = create({ servers: [`http://127.0.0.1:${firstPort}`] })
+  client.close()
+  return membersOf(client)
 }
 
 /** Those of its base classes, too, unless they are JavaScript's own. */
