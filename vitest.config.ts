@@ -47,6 +47,7 @@ export default defineConfig({
         test: {
           ...limitsOf(5),
           name: 'integration',
+          isolate: false,
           include: ['test/integration/**/*.test.ts'],
           setupFiles: [fixedSeeds],
         },

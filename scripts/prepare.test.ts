@@ -14,8 +14,8 @@ import {
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { mountFailingDisk } from '../test/power-cut.ts'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { failingDiskFor } from '../test/power-cut.ts'
 import { until } from '../test/until.ts'
 
 /**
@@ -249,9 +249,7 @@ it('lets other users change no program, whatever the umask is', async () => {
 })
 
 it('leaves a whole build when the power fails', async (context) => {
-  const disk = mountFailingDisk()
-  if (disk === undefined) return context.skip('no disk can be mounted here')
-  onTestFinished(disk.unmount)
+  const disk = failingDiskFor(context)
   moveTo(join(disk.path, 'agora'))
   await succeeds(prepare())
   expect(readFileSync(join(disk.cutPower(), 'agora/dist/main.js.map'), 'utf8')).toBe('whole')
