@@ -47,6 +47,7 @@ it('the changelog has the same releases', () => {
   const changelog = readFileSync(assetPath('CHANGELOG.md'), 'utf8')
   const numbers = changelog.match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? []
   expect(releases().map(({ release }) => release)).toEqual(numbers.toReversed())
+  expect(JSON.parse(readFileSync(assetPath('package.json'), 'utf8')).version).toBe(numbers[0])
 })
 
 it('a rolling restart can begin at the latest release', () => {
