@@ -1,11 +1,17 @@
 /** Small clusters with unusual addresses, in an environment with a proxy that does not work. */
 import { hostname } from 'node:os'
-import { describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
 import { formatHostPort } from '../../common/host-port.ts'
 import { firstPort } from '../ports.ts'
 import { startCluster, type TestCluster } from '../e2e/cluster.ts'
 import { buyCart, lamp, newBuyer, newSeller, readLedger } from '../e2e/people.ts'
 import { ipv6, needs } from '../needs.ts'
+
+let cluster: TestCluster | undefined
+afterEach(async () => {
+  await cluster?.remove()
+  cluster = undefined
+})
 
 /** Nothing listens there. */
 const proxy = 'http://127.0.0.1:9'
@@ -16,18 +22,13 @@ const proxies = Object.fromEntries(
   ]),
 )
 
-/** The clusters run at the same time, each with a hundred ports. */
-let nextPort = firstPort
-
 /** Three members in each group, and one server of each role. They use the hosts in turn. */
 function addressesAt(hosts: readonly string[]): Record<string, string> {
-  const basePort = nextPort
-  nextPort += 100
   let count = 0
   const next = (): string => {
     const host = hosts[count % hosts.length] ?? ''
     count += 1
-    return formatHostPort({ host, port: basePort + 5 * count })
+    return formatHostPort({ host, port: firstPort + 5 * count })
   }
   const members = (): string => [0, 1, 2].map((id) => `${id}-${next()}`).join(',')
   return {
@@ -39,7 +40,7 @@ function addressesAt(hosts: readonly string[]): Record<string, string> {
   }
 }
 
-describe.concurrent('a cluster is ready, healthy and sells', () => {
+describe('a cluster is ready, healthy and sells', () => {
   it('with IPv6 addresses', needs(ipv6), () => sellsAt(['::1']))
 
   it('with host names', () => sellsAt(['localhost', hostname()]))
@@ -50,15 +51,11 @@ describe.concurrent('a cluster is ready, healthy and sells', () => {
 })
 
 async function sellsAt(hosts: readonly string[]): Promise<void> {
-  const cluster = await startCluster({
+  cluster = await startCluster({
     addresses: addressesAt(hosts),
     environment: { ...proxies, no_proxy: '', NO_PROXY: '', NODE_USE_ENV_PROXY: '1' },
   })
-  await expectToSell(cluster).finally(() => cluster.remove())
-}
-
-async function expectToSell(cluster: TestCluster): Promise<void> {
-  expect(await cluster.agoraMeanwhile(['status'])).toMatchObject({ status: 0 })
+  expect(cluster.agora(['status'])).toMatchObject({ status: 0 })
   const seller = await newSeller(cluster.report)
   const { item } = await seller.createItem(lamp)
   const buyer = await newBuyer(cluster.report)
