@@ -56,10 +56,19 @@ const selectTexts = new WeakMap<AnyTable, string>()
 const writeTexts = new Map<string, Map<string, string>>()
 const writeTextsMax = 1_024
 
+/** Names would not do: two applications in one process may have tables of the same name. */
+const tableNumbers = new Map<AnyTable, number>()
+
+function numberOf(table: AnyTable): number {
+  const number = tableNumbers.get(table) ?? tableNumbers.size
+  tableNumbers.set(table, number)
+  return number
+}
+
 function writeTextOf(changes: readonly TableChanges[], last: Statement): string {
   let shape = `${last.values.length}`
   for (const { table, put, removed } of changes) {
-    shape += ` ${table.name}${put.length > 0 ? '+' : ''}${removed.length > 0 ? '-' : ''}`
+    shape += ` ${numberOf(table)}${put.length > 0 ? '+' : ''}${removed.length > 0 ? '-' : ''}`
   }
   const known = writeTexts.get(last.text) ?? new Map<string, string>()
   writeTexts.set(last.text, known)
