@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join, relative, sep } from 'node:path'
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
@@ -74,11 +74,16 @@ function withBundledPackages(code, file) {
 /**
  * Messages, help and pages name the commands of a clone. They are replaced in the code, and not
  * when they are printed, because then the texts of users would change, too.
+ *
+ * Pages, and the command that connects a till, are read on other machines. There `npx` would fetch
+ * somebody else's package.
  */
-function withCommandsOfPackage(code) {
+function withCommandsOfPackage(code, file) {
+  const agora = relative(dist, file).startsWith(`web${sep}`) ? 'agora' : 'npx agora'
   return code
-    .replace(/(?<![\w.])\.\/agora(?![\w/-])/g, 'npx agora')
-    .replace(/\bnpm start\b( --(?= ))?/g, 'npx agora up')
+    .replace(/(?<![\w.])\.\/agora(?= till \S+ connect)/g, 'agora')
+    .replace(/(?<![\w.])\.\/agora(?![\w/-])/g, agora)
+    .replace(/\bnpm start\b( --(?= ))?/g, `${agora} up`)
 }
 
 function rewriteCode() {
@@ -86,7 +91,7 @@ function rewriteCode() {
     if (!entry.name.endsWith('.js')) continue
     const file = join(entry.parentPath, entry.name)
     const code = readFileSync(file, 'utf8')
-    const rewritten = withCommandsOfPackage(withBundledPackages(code, file))
+    const rewritten = withCommandsOfPackage(withBundledPackages(code, file), file)
     if (rewritten !== code) writeFileSync(file, rewritten)
   }
 }

@@ -119,6 +119,13 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
       expect(stderr).toContain("'./agora' is invalid")
     })
 
+    it('names no npx to people at other machines, where it would fetch another package', async () => {
+      const dist = 'node_modules/agora/dist'
+      expect(await market.run(`grep -rl 'agora seed' ${dist}/web`)).toContain('.js')
+      expect(await market.try(`grep -rl 'npx agora' ${dist}/web`)).toMatchObject({ stdout: '' })
+      expect(await market.run(`cat ${dist}/seller/stores/words.js`)).toContain('`agora till ')
+    })
+
     it('serves its pages and their scripts', async () => {
       const { buyers, sellers, clusterPage } = report
       for (const page of [...buyers, ...sellers, clusterPage, `${buyers[0]}/docs`]) {
