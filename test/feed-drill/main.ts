@@ -58,6 +58,8 @@ const webhookSecret = randomBytes(32).toString('base64')
 /** Longer than a claim, so that another portal takes over while this one still thinks it has it. */
 const portalPauseMs = 25_000
 const settleWithinMs = 300_000
+/** On a slow machine the faults go on until enough orders have met them. */
+const overtimeMaxMs = 600_000
 
 const others = new Map<string, Returning>()
 let running: TestCluster | undefined
@@ -110,9 +112,8 @@ async function drill(): Promise<FeedDrillReport> {
   const readers = await startReaders(cluster, traders.seller.token ?? '')
   await traders.putUp()
   const trading = traders.trade(flags.seed, flags.rate)
-  const causing = causeFaults(cluster)
-  const ending = causing.then(() => traders.untilEnough()).finally(() => traders.stop())
-  const [faults] = await Promise.all([causing, ending, trading])
+  const causing = causeFaults(cluster, () => traders.hasEnough).finally(() => traders.stop())
+  const [faults] = await Promise.all([causing, trading])
 
   console.log('Waiting until everything has settled ...')
   await cluster.agoraMeanwhile(['status', '--wait', String(settleWithinMs / 1_000)])
@@ -159,7 +160,10 @@ async function startReaders({ report }: TestCluster, token: string): Promise<Rea
 }
 
 /** Resolves with how often each kind has happened. The cluster restarts what was killed. */
-async function causeFaults(cluster: TestCluster): Promise<Record<string, number>> {
+async function causeFaults(
+  cluster: TestCluster,
+  hasEnough: () => boolean,
+): Promise<Record<string, number>> {
   const pidOf = (prefix: string): number | undefined => {
     const alive = cluster.processes().filter(({ name, pid }) => name.startsWith(prefix) && pid)
     return alive.length === 0 ? undefined : pick(alive, random).pid
@@ -192,7 +196,7 @@ async function causeFaults(cluster: TestCluster): Promise<Record<string, number>
       counts[kind] = (counts[kind] ?? 0) + 1
     }
     console.log(`${Object.values(counts).reduce((sum, count) => sum + count)} faults so far`)
-  } while (Date.now() < endAtMs)
+  } while (Date.now() < endAtMs + (hasEnough() ? 0 : overtimeMaxMs))
   await Promise.all(pauses)
   return counts
 }

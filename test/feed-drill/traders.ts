@@ -11,7 +11,6 @@ import { PortalClient, PortalError } from '../../partners/client.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
 import { allPages, buyCart, lamp, newBuyer, newSeller, usd } from '../e2e/people.ts'
-import { until } from '../until.ts'
 
 /** Some sell out soon, and some never. */
 const unitsPutUp = [5, 20, 50, 100, 300, 1_000, 3_000, 10_000, 100_000, 1_000_000]
@@ -85,12 +84,8 @@ export class Traders {
   }
 
   /** With few changes, or if nothing has sold out, the audit would prove little. */
-  untilEnough(): Promise<void> {
-    const { counts } = this
-    return until(
-      () => counts.acknowledged >= acknowledgedMin && counts.refused > 0,
-      `${acknowledgedMin} changes of orders are acknowledged, and one is refused`,
-    )
+  get hasEnough(): boolean {
+    return this.counts.acknowledged >= acknowledgedMin && this.counts.refused > 0
   }
 
   stop(): void {

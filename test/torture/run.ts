@@ -13,7 +13,7 @@ import { longestPauses, outagesOf, tooLong } from './checks/pauses.ts'
 import { type Everybody, gatherEverybody } from './clients/everybody.ts'
 import { History, type RecordedCall } from './clients/history.ts'
 import type { AnyKey } from './clients/key.ts'
-import { untilAllHasHappened } from './clients/progress.ts'
+import { stillMissing, untilAllHasHappened } from './clients/progress.ts'
 import { readRows, type TortureCluster } from './cluster/cluster.ts'
 import { kindsFor } from './faults/kinds.ts'
 import { causeFaults, type FaultRecord, textOf } from './faults/schedule.ts'
@@ -56,6 +56,7 @@ export type Run = {
 type Ending = { readonly audited?: Pick<Run, 'checks' | 'figures'>; readonly failure?: string }
 
 const lookEveryMs = 10_000
+const overtimeMaxMs = 600_000
 
 export class Torture {
   readonly #cluster: TortureCluster
@@ -137,7 +138,7 @@ export class Torture {
     const { settleWithin, rate } = this.#options
     const { items, carts, sessions } = everybody
     const endAtMs = this.#startMs + 60_000 * this.#options.minutes
-    await (this.#soak?.watchUntil(endAtMs, rate) ?? this.#causeFaultsUntil(endAtMs))
+    await (this.#soak?.watchUntil(endAtMs, rate) ?? this.#causeFaultsUntil(endAtMs, everybody))
     const calmSinceUnixMs = await this.#groupTimeMs()
     await untilAllHasHappened(everybody)
     this.#history.callsPerSecondMax = Infinity
@@ -157,12 +158,14 @@ export class Torture {
     return { audited: { checks: [...checks, pauses], figures } }
   }
 
-  #causeFaultsUntil(endAtMs: number): Promise<void> {
+  /** Or longer, so that each kind of trade meets faults, on a slow machine as well. */
+  #causeFaultsUntil(endAtMs: number, everybody: Everybody): Promise<void> {
     const { seed, faults, faultMax } = this.#options
+    const isAllThere = (): boolean => stillMissing(everybody).length === 0
     return causeFaults(this.#cluster, seededRandom(seed + 1), {
       kinds: kindsFor(this.#cluster).filter(({ name }) => faults?.includes(name) ?? true),
       timeline: this.#faults,
-      isEnough: () => performance.now() >= endAtMs,
+      isEnough: () => performance.now() >= endAtMs + (isAllThere() ? 0 : overtimeMaxMs),
       signal: this.#over.signal,
       onEnd: (fault) => {
         if (!this.#over.signal.aborted) console.log(textOf(fault, this.#startMs))

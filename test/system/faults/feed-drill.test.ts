@@ -30,7 +30,7 @@ async function expectDrillToPass(readers: readonly string[]): Promise<FeedDrillR
   expect(report.refused).toBeGreaterThan(0)
   for (const reader of readers) {
     expect(report.readers[reader]?.messages, reader).toBeGreaterThan(10)
-    expect(report.faults[`reader of ${reader}`], reader).toBe(1)
+    expect(report.faults[`reader of ${reader}`], reader).toBeGreaterThan(0)
   }
   return report
 }
@@ -40,7 +40,7 @@ it(
   needs(need('mosquitto', mosquitto !== undefined)),
   async () => {
     const { faults } = await expectDrillToPass([...readersAnywhere, 'own broker'])
-    expect(faults['own broker']).toBe(1)
+    expect(faults['own broker']).toBeGreaterThan(0)
   },
 )
 

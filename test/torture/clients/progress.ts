@@ -17,7 +17,8 @@ export async function untilAllHasHappened(everybody: Everybody): Promise<void> {
   )
 }
 
-function stillMissing({ market, trade, consortium }: Everybody): string[] {
+/** What the audit would have nothing of, if trading ended now. */
+export function stillMissing({ market, trade, consortium }: Everybody): string[] {
   const isBought = ({ called }: PurchaseAttempt): boolean => called.outcome.ok
   const isDeclined = ({ called: { outcome } }: PurchaseAttempt): boolean =>
     !outcome.ok && outcome.code === 'PAYMENT_DECLINED'
