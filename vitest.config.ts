@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
+import { LongestFirst } from './test/runner/order.ts'
 import { SkipReporter } from './test/runner/reporter.ts'
 
 // Tests call servers on this machine, which no proxy reaches. The workers inherit this.
@@ -29,6 +30,7 @@ export default defineConfig({
     // own.
     maxWorkers: Math.min(10, cores + 1),
     reporters: ['default', new SkipReporter()],
+    sequence: { sequencer: LongestFirst },
     projects: [
       {
         test: {
@@ -58,7 +60,15 @@ export default defineConfig({
       },
       {
         // What takes long, or needs other programs: browser, torture, upgrades, many seeds.
-        test: { ...limitsOf(15), name: 'system', include: ['test/system/**/*.test.ts'] },
+        test: {
+          ...limitsOf(15),
+          name: 'system',
+          include: ['test/system/**/*.test.ts'],
+          setupFiles: [fixedSeeds],
+          // Browsers and drills work in real time. In a crowd they take longer, and so cost more.
+          maxWorkers: Math.min(6, cores),
+          sequence: { groupOrder: 1 },
+        },
       },
     ],
   },
