@@ -5,11 +5,9 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ClusterDirectory, type ProcessRecord } from '../../launcher/cluster/directory.ts'
-import { sendSignal } from '../../launcher/processes/running.ts'
 import type { ReadyReport } from '../../launcher/processes/up.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { firstPort } from '../ports.ts'
-import { until } from '../until.ts'
 
 const launcherPath = 'dist/launcher/main.js'
 const launcher = assetPath(launcherPath)
@@ -30,8 +28,6 @@ export type TestCluster = {
   agora(args: readonly string[], options?: { input?: string }): AgoraRun
   /** The same without blocking this process. */
   agoraMeanwhile(args: readonly string[]): Promise<AgoraRun>
-  /** kill -9 of the supervisor, everything it started, and the PostgreSQL servers. */
-  killEverything(): Promise<void>
   /** Starts the stopped cluster again, with the same data. */
   start(): Promise<void>
   stop(): Promise<void>
@@ -150,12 +146,6 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     },
     agora,
     agoraMeanwhile,
-    killEverything: async () => {
-      const pids = processes().flatMap(({ pid }) => (pid === undefined ? [] : [pid]))
-      const all = [supervisor?.pid, ...databasePids(dataDir), ...pids]
-      for (const pid of all) if (pid !== undefined) sendSignal(pid, 'SIGKILL')
-      await until(() => all.every((pid) => pid === undefined || !isRunning(pid)))
-    },
     start,
     stop,
     remove: async () => {
@@ -165,26 +155,4 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
       rmSync(dataDir, { recursive: true, force: true })
     },
   }
-}
-
-/** From the pid files of the cluster's PostgreSQL servers. Follows symbolic links. */
-function databasePids(dataDir: string): number[] {
-  const find = spawnSync('find', ['-L', dataDir, '-maxdepth', '4', '-name', 'postmaster.pid'], {
-    encoding: 'utf8',
-  })
-  return find.stdout
-    .split('\n')
-    .filter((path) => path !== '')
-    .map((path) => Number(readFileSync(path, 'utf8').split('\n')[0]))
-}
-
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0)
-  } catch {
-    return false
-  }
-  // A zombie accepts signals until its parent has collected it.
-  const status = `/proc/${pid}/stat`
-  return !existsSync(status) || !/\) Z /.test(readFileSync(status, 'utf8'))
 }

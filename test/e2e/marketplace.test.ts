@@ -158,16 +158,6 @@ describe('while clients work', () => {
     await crash('customers-2', follower, 'seller-0', 'buyer-1', 'payment')
     await expectNothingLost()
   })
-
-  it('kill -9 of everything at once loses no acknowledged write', async () => {
-    workload = await startWorkload(cluster.report, traders)
-    await moreWork()
-    await cluster.killEverything()
-    await Promise.all([cluster.start(), workload.stop()])
-    // Calls may have failed while everything was down.
-    expect(await workload.audit()).toEqual([])
-    await expectEqualReplicas()
-  })
 })
 
 it('the customers group works without 2 of 5 members; without 3 it refuses, and says why', async () => {
@@ -187,7 +177,6 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
   const { token } = buyer
   const servers = cluster.report.buyers
   const impatient = createBuyerClient({ servers, token, giveUpAfterMs: 9_000 })
-  const write = impatient.addToCart(item.id, 1).catch((error: unknown) => error)
   let refusal: unknown
   // Until the group has noticed, a call may also run out of time.
   const isExplained = async (): Promise<boolean> => {
@@ -196,7 +185,7 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
   }
   await until(isExplained, 'the refusal says why')
   expect(refusal).toMatchObject({ status: 503, code: 'UNAVAILABLE' })
-  expect(await write).toBeInstanceOf(Error)
+  await expect(impatient.addToCart(item.id, 1)).rejects.toMatchObject({ status: 503 })
 
   expect(cluster.agora(['restart', 'customers-2']).status).toBe(0)
   await startAgain(cluster, 'customers-3', 'customers-4')

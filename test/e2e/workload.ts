@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
+import { pick, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../launcher/processes/up.ts'
 import type { SaleBody, SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../shop/api-problem.ts'
@@ -77,6 +78,8 @@ export async function startWorkload(
     }
   }
 
+  const random = seededRandom(1)
+
   const sell = async ({ client, items }: SellerMemory): Promise<void> => {
     while (!isStopped) {
       if (items.length < 6) {
@@ -84,8 +87,8 @@ export async function startWorkload(
         if (put !== undefined) items.push({ id: put.item.id, putUp: 40, price: lamp.price.amount })
         continue
       }
-      const item = items[Math.floor(Math.random() * items.length)] as Stock
-      if (Math.random() < 0.5) {
+      const item = pick(items, random)
+      if (random.next() < 0.5) {
         const changed = await attempt('change units', () => client.changeUnits(item.id, 3))
         if (changed !== undefined) item.putUp += 3
       } else {
@@ -100,7 +103,7 @@ export async function startWorkload(
   const buy = async ({ client, purchases }: BuyerMemory): Promise<void> => {
     while (!isStopped) {
       const stock = sellers.flatMap(({ items }) => items)
-      const item = stock[Math.floor(Math.random() * stock.length)]
+      const item = stock[Math.floor(random.next() * stock.length)]
       if (item === undefined) {
         await new Promise((resolve) => setTimeout(resolve, 20))
         continue

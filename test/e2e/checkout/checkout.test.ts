@@ -25,7 +25,7 @@ afterAll(async () => {
 const here = (): Market => market
 
 // test/system/crowds.test.ts does the same with hundreds.
-const crowd = { thieves: 4, cardsEach: 8, buyers: 20, purchasesEach: 2 }
+const crowd = { thieves: 4, cardsEach: 15, buyers: 20, purchasesEach: 2 }
 
 describe('the usual rules', () => cardTestingRules(here, crowd))
 describe('POST /checkout', () => bookstoreRules(here))

@@ -13,12 +13,9 @@ export function queueRules(market: () => Market): void {
     const username = uniqueName('b')
     const buyer = await newBuyer(market().report, username)
     expect((await buyer.me()).tier).toBe('standard')
-    if (tier !== 'standard') {
-      expect((await command(market(), 'tier', username, tier)).stdout).toContain(
-        `is now a ${tier} buyer`,
-      )
-      expect((await buyer.me()).tier).toBe(tier)
-    }
+    const { stdout } = await command(market(), 'tier', username, tier)
+    expect(stdout).toContain(`is now a ${tier} buyer`)
+    expect((await buyer.me()).tier).toBe(tier)
     const cart = await buyer.addToCart(itemId, 1)
     return {
       buyer,

@@ -1,8 +1,8 @@
-/** Partners order while a portal and the database die. `npm run drill:feed` kills much more. */
+/** Partners order while a portal and the leader die. `npm run drill:feed` kills much more. */
 import { expect, it } from 'vitest'
 import { until } from '../../until.ts'
 import type { TestCluster } from '../cluster.ts'
-import { kill, startAgain } from '../outages.ts'
+import { kill, memberWithRole, startAgain } from '../outages.ts'
 import { uniqueName } from '../people.ts'
 import { clientOf, keys, lines, partnerAt } from './portal.ts'
 
@@ -30,18 +30,19 @@ export function crashRules(cluster: () => TestCluster): void {
       return until(() => acknowledged.length > before + 10, 'the orders go on')
     }
     const portal = `order-portal-${orderPortals.indexOf(portals.portal)}`
+    const victims = [portal, await memberWithRole(cluster(), 'leader')]
     const killBoth = async (): Promise<void> => {
-      for (const name of [portal, 'products-0']) {
+      for (const name of victims) {
         await moreOrders()
         kill(cluster(), name)
       }
-      await startAgain(cluster(), 'products-0')
       await moreOrders()
     }
     const killing = killBoth().finally(() => {
       isOver = true
     })
     await Promise.all([killing, ...['open', 'open', 'delivered'].map(keepOrdering)])
+    await startAgain(cluster(), ...victims)
 
     const listed = await portals.ordersOf(CID)
     expect(listed.map(({ OID }) => OID)).toEqual(acknowledged.map(({ OID }) => OID).sort())

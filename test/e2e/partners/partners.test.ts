@@ -1,6 +1,7 @@
 /** The rules of the portals and of the feed in docs/domain.md, on a small cluster. */
-import { afterAll, beforeAll, describe } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../cluster.ts'
+import { differences } from '../databases.ts'
 import { commandLineTests } from './command-line.ts'
 import { crashRules } from './crashes.ts'
 import { operatorFeedRules } from './operator-feed.ts'
@@ -13,7 +14,7 @@ import { sellerFeedRules } from './seller-feed.ts'
 let cluster: TestCluster
 
 beforeAll(async () => {
-  const flags = ['--customers', '1', '--products', '1', '--sellers', '2', '--buyers', '1']
+  const flags = ['--customers', '1', '--products', '3', '--sellers', '2', '--buyers', '1']
   const environment = {
     PARTNER_KEYS: `${keys.partner},${keys.otherPartner}`,
     PARTNER_KEY: keys.partner,
@@ -41,4 +42,8 @@ describe.concurrent('meanwhile', () => {
 })
 describe('the command line', () => commandLineTests(here))
 describe('the feed of the operator', () => operatorFeedRules(here))
-describe('while a portal and the database die', () => crashRules(here))
+describe('while a portal and the leader die', () => crashRules(here))
+
+it('in the end, all replicas hold the same rows', async () => {
+  expect(await differences(cluster, 'products')).toEqual([])
+})

@@ -63,7 +63,7 @@ it('has every write after any history, with a crash anywhere in it', async () =>
     }
     expect((await reopen()).filter(({ index }) => index > model.trimmed)).toEqual(model.needed)
   })
-  await fc.assert(property, { numRuns: 20, seed: 1 })
+  await fc.assert(property, { numRuns: 20 })
 })
 
 it('moves to the database when the journal is full, and for an empty write', async () => {

@@ -110,7 +110,7 @@ describe('the log in PostgreSQL', () => {
         await storage.close()
         expect(entries.filter((entry) => entry.index > model.trimmed)).toEqual(model.needed)
       }),
-      { numRuns: 25, seed: 1 },
+      { numRuns: 25 },
     )
   })
 

@@ -128,7 +128,7 @@ test('every batch sees what the database holds', async () => {
       }
     },
   )
-  await fc.assert(property, { numRuns: 100, seed: 1 })
+  await fc.assert(property, { numRuns: 100 })
 })
 
 test('a batch does not read again what an earlier batch has read or written', async () => {

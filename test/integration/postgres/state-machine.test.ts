@@ -399,7 +399,7 @@ describe('replicas', () => {
         expect(await machine.hash()).toEqual(await singly.hash())
         await Promise.all([singly.end(), cut.end()])
       }),
-      { numRuns: 8, seed: 1 },
+      { numRuns: 8 },
     )
   })
 

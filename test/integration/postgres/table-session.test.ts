@@ -99,7 +99,7 @@ describe('a table session', () => {
         // toEqual ignores the order of keys, but other code may depend on it.
         expect(JSON.stringify(loaded)).toBe(JSON.stringify(cached))
       }),
-      { numRuns: 60, seed: 1 },
+      { numRuns: 60 },
     )
   })
 

@@ -25,7 +25,7 @@ async function start(customers: number, products: number): Promise<TestCluster> 
   const cluster = await startCluster({
     flags: [...sizes, '--sellers', '1', '--buyers', '1'],
     // Otherwise, sessions may end between the backup and the comparison.
-    environment: { SESSION_IDLE_SECONDS: '86400' },
+    environment: { SESSION_IDLE_SECONDS: '86400', ARGON2_MEMORY_KIB: '1024' },
   })
   clusters.push(cluster)
   return cluster

@@ -63,7 +63,7 @@ describe('the data of version 2', () => {
   })
 })
 
-// The integration tests have the versions in between. store/trade.ts there has made this data.
+// migrations.test.ts has the versions in between. test/integration/upgrade/store made this data.
 const version = oldestRestorable
 
 const ways = {

@@ -1,5 +1,5 @@
 /** Answers while parts of the marketplace are down, as the OpenAPI documents describe them. */
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import { type Answer, type CallOptions, newSession } from '../../../rest/caller.ts'
 import { tokenHash } from '../../../../shop/sessions.ts'
 import { until } from '../../../until.ts'
@@ -49,11 +49,8 @@ export function outageContract(market: () => Market): void {
       .filter(({ id }) => (id === 'sendReports') === (who === 'tills'))
   /** A purchase that begins in the first test, and is answered while the next ones wait. */
   let accepted: Promise<Answer> | undefined
-  /** They expire while the first tests wait for their time-outs, and are kept for 30 s. */
+  /** They expire while a test waits for its time-out, and are then kept for 30 s. */
   let unused: Awaited<ReturnType<Market['leaveSessionsAlone']>>
-  beforeAll(async () => {
-    unused = await market().leaveSessionsAlone()
-  })
   afterAll(() => signalAll(['payment'], 'SIGCONT'))
 
   it('a purchase that is under way locks the cart', async () => {
@@ -123,6 +120,7 @@ export function outageContract(market: () => Market): void {
 
   // Not for longer than a round: after 15 s, the connections are closed and the answer is 503.
   it('the operation of tills gives up in time when the products group is silent', async () => {
+    unused = await market().leaveSessionsAlone()
     await expectFromAll('504 DEADLINE_EXCEEDED', operationsOf('tills'), async (round) => {
       signalAll(products, 'SIGSTOP')
       return await round().finally(() => signalAll(products, 'SIGCONT'))

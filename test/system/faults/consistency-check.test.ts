@@ -16,15 +16,15 @@ import { SqlStateMachine } from '../../../replication/state-machine/sql-state-ma
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { withDatabase } from '../../e2e/databases.ts'
 import { eventually, until } from '../../until.ts'
-import { connectTo, emptiedDatabase, Places } from '../postgres/postgres-fixture.ts'
+import { connectTo, emptiedDatabase, Places } from '../../integration/postgres/postgres-fixture.ts'
 import {
   application,
   type Body,
   clock,
   command,
   ordered,
-} from '../postgres/state-machine-fixture.ts'
-import { startThree, type ThreeReplicas } from './three-replicas.ts'
+} from '../../integration/postgres/state-machine-fixture.ts'
+import { startThree, type ThreeReplicas } from '../../integration/replicas/three-replicas.ts'
 
 const tampering = {
   products: 'UPDATE state.items SET quantity = quantity + 1 WHERE serial = 1',

@@ -14,9 +14,15 @@ import { isRestored, oldestRestorable } from '../../../replication/state-machine
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
-import { freshDatabase, Places } from '../postgres/postgres-fixture.ts'
-import { command, ordered } from '../postgres/state-machine-fixture.ts'
-import { type Group, loadOldData, oldCommands, oldFile, oldVersions } from './old-data.ts'
+import { freshDatabase, Places } from '../../integration/postgres/postgres-fixture.ts'
+import { command, ordered } from '../../integration/postgres/state-machine-fixture.ts'
+import {
+  type Group,
+  loadOldData,
+  oldCommands,
+  oldFile,
+  oldVersions,
+} from '../../integration/upgrade/old-data.ts'
 
 const places = new Places()
 let postgres: Postgres

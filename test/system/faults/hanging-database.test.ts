@@ -7,7 +7,12 @@ import { createClient } from '../../../platform/rpc/channel.ts'
 import { callUnary, isServing } from '../../../platform/rpc/client.ts'
 import { withDatabase } from '../../e2e/databases.ts'
 import { until } from '../../until.ts'
-import { type GroupName, secret, startThree, type ThreeReplicas } from './three-replicas.ts'
+import {
+  type GroupName,
+  secret,
+  startThree,
+  type ThreeReplicas,
+} from '../../integration/replicas/three-replicas.ts'
 
 let group: ThreeReplicas | undefined
 let stopped: readonly number[] = []
