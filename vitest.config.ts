@@ -23,7 +23,7 @@ const limitsOf = (minutes: number) => ({
   expect: { poll: { timeout: 2 * minuteMs, interval: 10 } },
 })
 
-// `npm test` runs the first three projects, and `npm run test:system` the last one.
+// `npm test` runs the first three projects, and `npm run test:system` the others.
 export default defineConfig({
   test: {
     // More than cores, because many tests wait for processes and timers. Each has ports of its
@@ -64,10 +64,20 @@ export default defineConfig({
           ...limitsOf(15),
           name: 'system',
           include: ['test/system/**/*.test.ts'],
+          exclude: ['test/system/last/**'],
           setupFiles: [fixedSeeds],
           // Browsers and drills work in real time. In a crowd they take longer, and so cost more.
           maxWorkers: Math.min(6, cores),
           sequence: { groupOrder: 1 },
+        },
+      },
+      {
+        // Torture waits for each recovery. Beside another cluster it would take twice as long.
+        test: {
+          ...limitsOf(15),
+          name: 'system-last',
+          include: ['test/system/last/*.test.ts'],
+          sequence: { groupOrder: 2 },
         },
       },
     ],
