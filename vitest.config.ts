@@ -66,9 +66,6 @@ export default defineConfig({
           include: ['test/system/**/*.test.ts'],
           exclude: ['test/system/last/**'],
           setupFiles: [fixedSeeds],
-          // Browsers and drills work in real time. In a crowd they take longer, and so cost more.
-          maxWorkers: Math.min(6, cores),
-          sequence: { groupOrder: 1 },
         },
       },
       {
@@ -77,7 +74,7 @@ export default defineConfig({
           ...limitsOf(15),
           name: 'system-last',
           include: ['test/system/last/*.test.ts'],
-          sequence: { groupOrder: 2 },
+          sequence: { groupOrder: 1 },
         },
       },
     ],
