@@ -160,12 +160,13 @@ export class Torture {
 
   /** Or longer, so that each kind of trade meets faults, on a slow machine as well. */
   #causeFaultsUntil(endAtMs: number, everybody: Everybody): Promise<void> {
-    const { seed, faults, faultMax } = this.#options
-    const isAllThere = (): boolean => stillMissing(everybody).length === 0
+    const { seed, faults, faultMax, minutes } = this.#options
+    // A run without a duration (--patroni) has a given number of faults.
+    const goesOn = (): boolean => minutes > 0 && stillMissing(everybody).length > 0
     return causeFaults(this.#cluster, seededRandom(seed + 1), {
       kinds: kindsFor(this.#cluster).filter(({ name }) => faults?.includes(name) ?? true),
       timeline: this.#faults,
-      isEnough: () => performance.now() >= endAtMs + (isAllThere() ? 0 : overtimeMaxMs),
+      isEnough: () => performance.now() >= endAtMs + (goesOn() ? overtimeMaxMs : 0),
       signal: this.#over.signal,
       onEnd: (fault) => {
         if (!this.#over.signal.aborted) console.log(textOf(fault, this.#startMs))
