@@ -146,7 +146,7 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
   if (others.length > 0) say(`Kept what is not of a cluster: ${others.join(', ')}`)
 }
 
-function replicaFolders({ path, group }: ClusterDirectory): string[] {
+export function replicaFolders({ path, group }: ClusterDirectory): string[] {
   const prefix = new RegExp(`^(${group ?? 'customers|products'})\\d*-\\d+$`)
   return namesIn(path).filter((name) => prefix.test(name))
 }

@@ -5,8 +5,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ClusterDirectory, type ProcessRecord } from '../../launcher/cluster/directory.ts'
+import { replicaFolders, stopLeftovers } from '../../launcher/processes/down.ts'
 import type { ReadyReport } from '../../launcher/processes/up.ts'
 import { assetPath } from '../../platform/assets.ts'
+import { removePostgresData } from '../../platform/postgres/embedded/embedded-server.ts'
 import { firstPort } from '../ports.ts'
 
 const launcherPath = 'dist/launcher/main.js'
@@ -97,6 +99,15 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     await gone
   }
 
+  /** As `./agora down --purge`, without starting a process for it. */
+  const remove = async (): Promise<void> => {
+    await stop()
+    await stopLeftovers(directory)
+    // The folder of a replica may only link to its database.
+    for (const name of replicaFolders(directory)) await removePostgresData(join(dataDir, name))
+    rmSync(dataDir, { recursive: true, force: true })
+  }
+
   const processes = (): readonly ProcessRecord[] => directory.readRecord()?.processes ?? []
   const agora = (args: readonly string[], { input }: { input?: string } = {}): AgoraRun => {
     const run = spawnSync(process.execPath, [launcher, ...args], {
@@ -125,9 +136,7 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     await options.prepare?.(dataDir)
     await start()
   } catch (error) {
-    await stop()
-    agora(['down', '--purge'])
-    rmSync(dataDir, { recursive: true, force: true })
+    await remove()
     throw error
   }
   return {
@@ -148,11 +157,6 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     agoraMeanwhile,
     start,
     stop,
-    remove: async () => {
-      await stop()
-      const { status, stderr } = agora(['down', '--purge'])
-      if (status !== 0) throw new Error(`down --purge failed: ${stderr}`)
-      rmSync(dataDir, { recursive: true, force: true })
-    },
+    remove,
   }
 }
