@@ -123,7 +123,7 @@ describe('without faults', () => {
   })
 
   it('status shows that all 19 processes are ready', () => {
-    const { stdout } = cluster.agora(['status', '-o', 'json'])
+    const { stdout } = cluster.agora(['status', '-o', 'json', '--wait', '240'])
     const processes: { probe: { ready: boolean } }[] = JSON.parse(stdout)
     expect(processes).toHaveLength(19)
     expect(processes.every(({ probe }) => probe.ready)).toBe(true)

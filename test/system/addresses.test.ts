@@ -55,7 +55,7 @@ async function sellsAt(hosts: readonly string[]): Promise<void> {
     addresses: addressesAt(hosts),
     environment: { ...proxies, no_proxy: '', NO_PROXY: '', NODE_USE_ENV_PROXY: '1' },
   })
-  expect(cluster.agora(['status'])).toMatchObject({ status: 0 })
+  expect(cluster.agora(['status', '--wait', '240'])).toMatchObject({ status: 0 })
   const seller = await newSeller(cluster.report)
   const { item } = await seller.createItem(lamp)
   const buyer = await newBuyer(cluster.report)

@@ -61,7 +61,8 @@ it('starts what the manifest names, and leaves it alone at the next boot', async
     readdirSync(home()).flatMap((name) => (name.endsWith('.pid') ? [read(name)] : []))
   const first = pids()
   expect(first).toHaveLength(processes.length)
-  const status = await promisify(execFile)(join(home(), 'agora'), ['status', '-o', 'json'])
+  const words = ['status', '-o', 'json', '--wait', '240']
+  const status = await promisify(execFile)(join(home(), 'agora'), words)
   expect(JSON.parse(status.stdout)).toHaveLength(processes.length)
 
   expect(await bootstrap()).toBe('READY')

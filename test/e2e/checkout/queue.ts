@@ -5,7 +5,7 @@ import type { BuyerClient } from '../../../buyer/api.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
 import { goodCard, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
-import { until } from '../../until.ts'
+import { eventually, until } from '../../until.ts'
 import { type Market, offer, outcomeOf, paymentOf } from './market.ts'
 
 export function queueRules(market: () => Market): void {
@@ -54,7 +54,9 @@ export function queueRules(market: () => Market): void {
     expect((await Promise.all(now)).map(({ state, place }) => `${state} ${place}`)).toEqual(
       [2, 3, 4, 1].map((place) => `queued ${place}`),
     )
-    expect(agora(['status']).stdout).toContain('4 in the queue (1 premium, 2 standard, 1 guest)')
+    await eventually(() =>
+      expect(agora(['status']).stdout).toContain('4 in the queue (1 premium, 2 standard, 1 guest)'),
+    )
     const ids = queued.map(({ purchase }) => purchase.id)
     const [id = ''] = ids
     expect(await paymentOf(market(), id)).toMatchObject({ status: 'AUTHORIZED', amount: 1_000 })

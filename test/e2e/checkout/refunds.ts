@@ -1,7 +1,7 @@
 /** The rules of docs/domain.md about refunds. */
 import { expect, it } from 'vitest'
 import { followRefund } from '../../../shop/refunds.ts'
-import { until } from '../../until.ts'
+import { eventually, until } from '../../until.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
 import { buyCart, newBuyer, newSeller, password, uniqueName, usd } from '../people.ts'
@@ -112,7 +112,7 @@ export function interruptedRefundRules(market: () => Market): void {
     const names = ['buyer-0', 'buyer-1', 'payment']
     market().signal('payment', 'SIGSTOP')
     const { id } = await seller.refund(saleId, { quantity: 3, restock: true })
-    expect(agora(['status']).stdout).toContain('1 being refunded')
+    await eventually(() => expect(agora(['status']).stdout).toContain('1 being refunded'))
     kill(market(), ...names)
     expect((await seller.getRefund(id)).state).toBe('pending')
     await startAgain(market(), ...names)

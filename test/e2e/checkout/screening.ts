@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { invalidRulesNote, usualRules } from '../../../buyer/config.ts'
 import { refusedMessage } from '../../../common/purchase-states.ts'
-import { until } from '../../until.ts'
+import { eventually, until } from '../../until.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
 import { newBuyer, newSeller, usd } from '../people.ts'
@@ -43,8 +43,10 @@ export function screeningRules(market: () => Market): void {
     const saysSo = async (url: string) =>
       (await (await fetch(`${url}/readyz`)).text()).includes(invalidRulesNote)
     for (const url of market().report.buyers) await until(() => saysSo(url), 'the server says so')
-    expect(agora(['status']).stdout.split(invalidRulesNote).length - 1).toBe(2)
-    expect(agora(['doctor']).stdout).toContain(invalidRulesNote)
+    await eventually(() =>
+      expect(agora(['status']).stdout.split(invalidRulesNote).length - 1).toBe(2),
+    )
+    await eventually(() => expect(agora(['doctor']).stdout).toContain(invalidRulesNote))
     for (const what of ['buyer-0', '--rolling']) {
       expect(agora(['restart', what]).stderr).toContain('Nothing was restarted')
     }
@@ -66,7 +68,7 @@ export function screeningRules(market: () => Market): void {
     expect((await screening('list')).stdout).toMatch(
       new RegExp(`${bad.id}.*\\n${good.id}.*refused at`),
     )
-    expect(market().agora(['status']).stdout).toContain('2 under review')
+    await eventually(() => expect(market().agora(['status']).stdout).toContain('2 under review'))
     // So no server has the cards any more.
     kill(market(), 'buyer-0', 'buyer-1')
     await startAgain(market(), 'buyer-0', 'buyer-1')

@@ -147,8 +147,10 @@ it('a new group that is not complete says so everywhere, and forms once it is co
   const shown = await cluster.agoraMeanwhile(['members', 'customers'])
   expect(shown.status).toBe(1)
   expect(shown.stdout).toContain('the group is new and forms once all 3 members run')
-  const { stdout } = await cluster.agoraMeanwhile(['status'])
-  expect(stdout).toMatch(new RegExp(`customers-0 .* NOT READY .*${reason.source}`))
+  await eventually(async () => {
+    const { stdout } = await cluster.agoraMeanwhile(['status'])
+    expect(stdout).toMatch(new RegExp(`customers-0 .* NOT READY .*${reason.source}`))
+  })
   const log = () => readFileSync(cluster.directory.logPath('customers-0'), 'utf8')
   await until(() => reason.test(log()), 'the log says so')
   const saidByUp = () => new RegExp(`^customers: ${reason.source}`, 'm').test(cluster.said())

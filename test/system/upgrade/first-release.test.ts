@@ -12,6 +12,7 @@ import { assetPath, packageRoot } from '../../../platform/assets.ts'
 import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
 import { goodCard, password, usd } from '../../e2e/people.ts'
 import { needs } from '../../needs.ts'
+import { eventually } from '../../until.ts'
 import { expectOneEffect, type Keyed, useEveryKey } from './older/keys.ts'
 import { buildRelease, environmentFor, history, type Release } from './release.ts'
 
@@ -84,7 +85,7 @@ Stop and start the marketplace instead; all data is kept: ./agora down, and then
 did before.\n`,
     })
     expect(pids()).toEqual(before)
-    expect(release.agora(cluster, ['status']).status).toBe(0)
+    await eventually(() => expect(release.agora(cluster, ['status']).status).toBe(0))
   })
 
   it('is stopped and started by this version', async () => {
