@@ -9,7 +9,7 @@ for (const name of Object.keys(process.env)) {
   if (/^(https?|all)_proxy$|^NODE_USE_ENV_PROXY$/i.test(name)) delete process.env[name]
 }
 
-// As ./agora does it: with Node 22 and later, the processes that tests start compile less.
+// As ./agora does it: the processes that tests start compile less.
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, 'dist', '.compiled')
 
 const minuteMs = 60_000

@@ -1,6 +1,6 @@
-// Replaces each program in dist/ with one file that holds all of its code. Node then starts it without
-// finding and reading a thousand modules. Names stay as they are, so stack traces can be read.
-// Meanwhile, Vite builds the pages.
+// Puts all code of each program into one file in dist/, which platform/bundle.ts runs. Node then
+// starts it without finding and reading a thousand modules. Names stay as they are, so stack traces
+// can be read. Meanwhile, Vite builds the pages.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { dirname, join, relative } from 'node:path'
@@ -39,18 +39,37 @@ const leaveOut = {
   },
 }
 
-/** An import of Node's own modules loads all that they offer: `http` brings a WebSocket client. */
-const requireBuiltins = {
-  name: 'require built-in modules',
+/** Native code, and what few processes ever load. */
+const external = ['@node-rs/argon2', 'sharp', 'pg-native', '@inquirer/prompts', '@grpc/reflection']
+
+/** A bundle is one function, which can have no import statements. */
+const requireExternals = {
+  name: 'require what is not bundled',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^[a-z]/ }, ({ path, kind }) =>
-      kind === 'import-statement' && isBuiltin(path) ? { path, namespace: 'built-in' } : undefined,
+    onResolve({ filter: /^[a-z@]/ }, ({ path, kind }) =>
+      kind === 'import-statement' && (isBuiltin(path) || external.includes(path))
+        ? { path, namespace: 'required' }
+        : undefined,
     )
-    onLoad({ filter: /./, namespace: 'built-in' }, ({ path }) => ({
-      contents: `module.exports = process.getBuiltinModule('${path}')`,
+    onLoad({ filter: /./, namespace: 'required' }, ({ path }) => ({
+      contents: `module.exports = require('${path}')`,
     }))
   },
 }
+
+/** Node 20 has no `navigator`. Without one, pg loads all of `fetch` to find out where it runs. */
+const head = `(async function (importMeta, importModule) {
+'use strict';
+const navigator = globalThis.navigator ?? { userAgent: 'Node.js' };
+const require = process.getBuiltinModule('module').createRequire(importMeta.url);
+const inNodeModules = (folder) => {
+  const places = require.resolve.paths(folder).map((modules) => modules + '/' + folder);
+  return places.find((place) => require('node:fs').existsSync(place)) ?? places[0];
+};`
+
+const program = `import { runBundle } from '../platform/bundle.js'
+await runBundle(import.meta, (name) => import(name))
+`
 
 const programs = build({
   absWorkingDir: root,
@@ -68,17 +87,11 @@ const programs = build({
   platform: 'node',
   format: 'esm',
   target: 'node20',
-  // Native code, and what few processes ever load.
-  external: ['@node-rs/argon2', 'sharp', 'pg-native', '@inquirer/prompts', '@grpc/reflection'],
-  // For CommonJS packages.
-  banner: {
-    js: `const require = process.getBuiltinModule('module').createRequire(import.meta.url);
-const inNodeModules = (folder) => {
-  const places = require.resolve.paths(folder).map((modules) => modules + '/' + folder);
-  return places.find((place) => require('node:fs').existsSync(place)) ?? places[0];
-};`,
-  },
-  plugins: [keepDirname, leaveOut, requireBuiltins],
+  external,
+  banner: { js: head },
+  footer: { js: '})' },
+  define: { 'import.meta': 'importMeta' },
+  plugins: [keepDirname, leaveOut, requireExternals],
   legalComments: 'none',
   logLevel: 'error',
   write: false,
@@ -89,8 +102,14 @@ const [{ outputFiles }] = await Promise.all([programs, pages])
 /** With a single such character, even in a comment, Node needs twice the memory for the whole text. */
 const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`
 
-// A running cluster may start one of them at any moment.
-for (const { path, text } of outputFiles) {
-  writeFileSync(`${path}.new`, text.replace(/[\u0080-\uffff]/g, escaped))
+/** A running cluster may start a program at any moment. */
+function replace(path, text) {
+  writeFileSync(`${path}.new`, text)
   renameSync(`${path}.new`, path)
+}
+
+for (const { path, text } of outputFiles) {
+  const code = text.replace(/[\u0080-\uffff]/g, escaped).replaceAll(' import("', ' importModule("')
+  replace(path.replace(/js$/, 'bundle.cjs'), code)
+  replace(path, program)
 }

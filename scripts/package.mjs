@@ -88,7 +88,7 @@ function withCommandsOfPackage(code, file) {
 
 function rewriteCode() {
   for (const entry of readdirSync(dist, { recursive: true, withFileTypes: true })) {
-    if (!entry.name.endsWith('.js')) continue
+    if (!/\.c?js$/.test(entry.name)) continue
     const file = join(entry.parentPath, entry.name)
     const code = readFileSync(file, 'utf8')
     const rewritten = withCommandsOfPackage(withBundledPackages(code, file), file)

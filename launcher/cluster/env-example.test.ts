@@ -26,6 +26,7 @@ const listed = new Map(
 const common = new Set([
   'HOME',
   'NODE_COMPILE_CACHE',
+  'NODE_DISABLE_COMPILE_CACHE',
   'PATH',
   'SUDO_UID',
   'TERM',

@@ -1,7 +1,6 @@
 /** `./agora members products add|promote|remove|replace|transfer-leadership`, step by step. */
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { confirm } from '@inquirer/prompts'
 import { formatHostPort, type HostPort, type Member } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
@@ -240,6 +239,7 @@ async function stopRemovedMember(
 
 async function confirmDeletion(path: string): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return false
+  const { confirm } = await import('@inquirer/prompts')
   return await confirm(
     { message: `Delete its data in ${path}?`, default: false },
     { output: process.stderr },

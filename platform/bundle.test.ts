@@ -1,0 +1,60 @@
+import { spawnSync } from 'node:child_process'
+import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { afterEach, beforeEach, expect, it } from 'vitest'
+import { assetPath } from './assets.ts'
+
+let folder: string
+const at = (...names: string[]) => join(folder, ...names)
+const cacheFiles = () =>
+  readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => path.includes('agora-'))
+    .map((path) => at(path))
+
+const build = (code: string) =>
+  writeFileSync(at('main.bundle.cjs'), `(async function (importMeta, importModule) { ${code} })`)
+
+function run(settings: object = { NODE_COMPILE_CACHE: at('cache') }): string {
+  const env = { ...settings }
+  const { stdout, stderr } = spawnSync(process.execPath, [at('main.js')], { env, encoding: 'utf8' })
+  return stdout + stderr
+}
+
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'bundle-'))
+  const runner = pathToFileURL(assetPath('dist/platform/bundle.js'))
+  writeFileSync(at('package.json'), '{"type":"module"}')
+  writeFileSync(
+    at('main.js'),
+    `import { runBundle } from '${runner}'
+    await runBundle(import.meta, (name) => import(name))`,
+  )
+  build("console.log('one')")
+})
+afterEach(() => rmSync(folder, { recursive: true }))
+
+it('compiles a program once, and again when it has changed or the cache is damaged', () => {
+  expect(run()).toBe('one\n')
+  const [file = ''] = cacheFiles()
+  const writtenAt = statSync(file).mtimeMs
+  expect(run()).toBe('one\n')
+  expect(statSync(file).mtimeMs).toBe(writtenAt)
+
+  build("console.log('two')")
+  expect(run()).toBe('two\n')
+
+  const damaged = readFileSync(file, 'latin1').replace('two', 'tw0')
+  expect(damaged).toContain('tw0')
+  writeFileSync(file, damaged, 'latin1')
+  expect(run()).toBe('two\n')
+})
+
+it('writes nothing without a folder that it may and can use', () => {
+  const folders = [{}, { NODE_COMPILE_CACHE: at('cache'), NODE_DISABLE_COMPILE_CACHE: '1' }]
+  for (const settings of [...folders, { NODE_COMPILE_CACHE: at('main.js', 'cache') }]) {
+    expect(run(settings)).toBe('one\n')
+  }
+  expect(cacheFiles()).toEqual([])
+})
