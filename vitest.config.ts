@@ -21,6 +21,8 @@ const limitsOf = (minutes: number) => ({
   testTimeout: minutes * minuteMs,
   hookTimeout: minutes * minuteMs,
   expect: { poll: { timeout: 2 * minuteMs, interval: 10 } },
+  // Garbage is collected less often, and without threads that would wait for a core.
+  execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=32', '--single-threaded-gc'],
 })
 
 // `npm test` runs the first three projects, and `npm run test:system` the others.

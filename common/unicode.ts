@@ -87,6 +87,8 @@ export function usernameProblem(username: string): string | undefined {
  * and JSON stays the same JSON.
  */
 export function escapeHidden(text: string): string {
+  // Most lines of a log. Compiling the pattern would slow down the start of every process.
+  if (!/[^ -~]/.test(text)) return text
   return text.replace(hiddenCharacter, (hidden) => {
     const units = Array.from({ length: hidden.length }, (_, index) => hidden.charCodeAt(index))
     return units.map((unit) => `\\u${unit.toString(16).padStart(4, '0')}`).join('')

@@ -29,7 +29,7 @@ beforeEach(() => {
   writeFileSync(
     at('main.js'),
     `import { runBundle } from '${runner}'
-    await runBundle(import.meta, (name) => import(name))`,
+    await runBundle(import.meta)`,
   )
   build("console.log('one')")
 })

@@ -14,11 +14,11 @@ const { crc32 } = process.getBuiltinModule('zlib')
 const warmAfterMs = 20_000
 const checksumBytes = 4
 
-type Import = (name: string) => Promise<unknown>
-type Program = (meta: ImportMeta, importModule: Import) => Promise<void>
+/** Its imports are relative to this file. */
+type Program = (meta: ImportMeta, importModule: (name: string) => unknown) => Promise<void>
 
-/** `meta` and `importModule` are those of the file NAME.js. The code is in NAME.bundle.cjs. */
-export async function runBundle(meta: ImportMeta, importModule: Import): Promise<void> {
+/** `meta` is that of the file NAME.js. The code is in NAME.bundle.cjs. */
+export async function runBundle(meta: ImportMeta): Promise<void> {
   const filename = meta.filename.replace(/js$/, 'bundle.cjs')
   const source = fs.readFileSync(filename)
   const path = cachePath(filename)
@@ -31,7 +31,7 @@ export async function runBundle(meta: ImportMeta, importModule: Import): Promise
   if (path !== undefined && script.cachedDataRejected !== false) {
     saveWhenWarm(script, path, crc32(source))
   }
-  await (script.runInThisContext() as Program)(meta, importModule)
+  await (script.runInThisContext() as Program)(meta, (name) => import(name))
 }
 
 /** Each command of `./agora` runs other functions, and so has its own file. */

@@ -8,6 +8,7 @@ import { build } from 'esbuild'
 import { build as buildPages } from 'vite'
 
 const root = join(import.meta.dirname, '..')
+const runner = join(root, 'dist/platform/bundle.js')
 
 /**
  * Some packages read files that lie beside their code. They must still find them, also where Agora
@@ -57,6 +58,27 @@ const requireExternals = {
   },
 }
 
+/** In a bundle, what is required runs only then. */
+const loadLater = {
+  name: 'load later',
+  setup({ onResolve, onLoad }) {
+    // Its patterns for emoji would take a tenth of each start of the command line.
+    onResolve({ filter: /^string-width$/, namespace: 'file' }, ({ path }) => ({
+      path,
+      namespace: 'later',
+    }))
+    onLoad({ filter: /./, namespace: 'later' }, ({ path }) => ({
+      contents: `export default (...given) => require('${path}').default(...given)`,
+      resolveDir: root,
+    }))
+    // esbuild does not follow createRequire.
+    onLoad({ filter: /platform.certificates\.ts$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8').replaceAll("= load('", "= require('"),
+      loader: 'ts',
+    }))
+  },
+}
+
 /** Node 20 has no `navigator`. Without one, pg loads all of `fetch` to find out where it runs. */
 const head = `(async function (importMeta, importModule) {
 'use strict';
@@ -67,8 +89,8 @@ const inNodeModules = (folder) => {
   return places.find((place) => require('node:fs').existsSync(place)) ?? places[0];
 };`
 
-const program = `import { runBundle } from '../platform/bundle.js'
-await runBundle(import.meta, (name) => import(name))
+const programAt = (path) => `import { runBundle } from '${relative(dirname(path), runner)}'
+await runBundle(import.meta)
 `
 
 const programs = build({
@@ -81,6 +103,8 @@ const programs = build({
     'seller/server.ts',
     'buyer/server.ts',
     'partners/server.ts',
+    'deploy/cloudlab/main.ts',
+    'bench/group/replica.ts',
   ],
   outdir: 'dist',
   bundle: true,
@@ -91,7 +115,7 @@ const programs = build({
   banner: { js: head },
   footer: { js: '})' },
   define: { 'import.meta': 'importMeta' },
-  plugins: [keepDirname, leaveOut, requireExternals],
+  plugins: [keepDirname, leaveOut, requireExternals, loadLater],
   legalComments: 'none',
   logLevel: 'error',
   write: false,
@@ -111,5 +135,5 @@ function replace(path, text) {
 for (const { path, text } of outputFiles) {
   const code = text.replace(/[\u0080-\uffff]/g, escaped).replaceAll(' import("', ' importModule("')
   replace(path.replace(/js$/, 'bundle.cjs'), code)
-  replace(path, program)
+  replace(path, programAt(path))
 }

@@ -4,12 +4,13 @@ import stringWidth from 'string-width'
 /** Returns lines that are at most `width` wide. */
 export type Fit = (text: string, width: number) => readonly string[]
 
-const graphemes = new Intl.Segmenter()
+let graphemes: Intl.Segmenter | undefined
 
 /** The longest beginning that fits. It ends between characters as people see them. */
 function beginningOf(text: string, width: number): string {
   let kept = ''
   let keptWidth = 0
+  graphemes ??= new Intl.Segmenter()
   for (const { segment } of graphemes.segment(text)) {
     keptWidth += stringWidth(segment)
     if (keptWidth > width && kept !== '') break
