@@ -5,16 +5,27 @@ import { advice, compare, recorded } from '../surface/record.ts'
 import { readRunning } from '../surface/running/running.ts'
 import type { Output } from '../surface/running/shell.ts'
 
-let running: Awaited<ReturnType<typeof readRunning>>
+const parts = ['json', 'metrics'] as const
+type Running = Awaited<ReturnType<typeof readRunning>>
+
+let running: Running
+let again: Running | undefined
 beforeAll(async () => {
   running = await readRunning(packageRoot)
+  const differences = parts.flatMap((part) => Object.values(compare(part, running[part])).flat())
+  if (differences.length === 0 || running.failures.length > 0) return
+  // Some keys come and go with the timing of the machine. What differs twice is no such chance.
+  console.log(`These differ from the record, so the tour is repeated:\n${differences.join('\n')}`)
+  again = await readRunning(packageRoot)
 })
 
-it.each(['json', 'metrics'] as const)('the surface is as recorded: %s', (part) => {
+it.each(parts)('the surface is as recorded: %s', (part) => {
   expect(running.failures).toEqual([])
-  const { vanished, unrecorded } = compare(part, running[part])
-  expect.soft(vanished, advice.vanished).toEqual([])
-  expect.soft(unrecorded, advice.unrecorded).toEqual([])
+  const [first, second] = [compare(part, running[part]), compare(part, (again ?? running)[part])]
+  for (const kind of ['vanished', 'unrecorded'] as const) {
+    const inBoth = first[kind].filter((fact) => second[kind].includes(fact))
+    expect.soft(inBoth, advice[kind]).toEqual([])
+  }
 })
 
 it('the record has the keys of every command that prints JSON', () => {

@@ -69,18 +69,24 @@ export async function readRunning(root: string) {
 async function watchFailure(shell: Shell, cluster: TestCluster): Promise<void> {
   const status = () => shell.run('status', ['status', '-o', 'json'])
   const members = (group: string) => shell.run(`members ${group}`, ['members', group, '--json'])
-  await shell.until(status, (all) =>
-    all.every(({ replication }: Output) => replication === undefined || replication.lastCheck),
+  // On a busy machine a probe may run out of time, and then says nothing about its process.
+  const answering = (all: Output): Output[] => all.flatMap((one: Output) => one.replication ?? [])
+  await shell.until(status, (all) => answering(all).filter((one) => one.lastCheck).length === 6)
+  await shell.until(
+    () => members('products'),
+    (group) => group.leader !== undefined && group.members.every((one: Output) => !one.problem),
   )
-  await members('products')
   await cluster.agoraMeanwhile(['kill', 'customers-2'])
   await shell.until(
     () => members('customers'),
-    (group) => group.views[0]?.members.length === 2 && group.members[2].notHeardBy.length > 0,
+    ({ views, members: [first, second, third] }) =>
+      views[0]?.members.length === 2 &&
+      third.notHeardBy.length > 0 &&
+      !(first.problem || second.problem),
   )
   const fatal = { level: 60, time: new Date().toISOString(), msg: 'the disk is on fire' }
   appendFileSync(cluster.directory.logPath('customers-2'), `${JSON.stringify(fatal)}\n`)
-  await status()
+  await shell.until(status, (all) => answering(all).length === 5)
   await shell.run('doctor', ['doctor', '--json'])
 }
 
