@@ -16,11 +16,13 @@ const minuteMs = 60_000
 const cores = availableParallelism()
 const fixedSeeds = 'test/seeds/fast-check.ts'
 
-/** Tests wait for conditions. These limits end tests that hang, on slow machines as well. */
-const limitsOf = (minutes: number) => ({
+/** Tests wait for conditions. `minutes` ends those that hang, on slow machines as well. */
+const settingsFor = (minutes: number) => ({
   testTimeout: minutes * minuteMs,
   hookTimeout: minutes * minuteMs,
   expect: { poll: { timeout: 2 * minuteMs, interval: 10 } },
+  // Files of one worker share their modules: loading them again would take much of the time.
+  isolate: false,
   // Garbage is collected less often, and without threads that would wait for a core.
   execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=32', '--single-threaded-gc'],
 })
@@ -36,10 +38,8 @@ export default defineConfig({
     projects: [
       {
         test: {
-          ...limitsOf(2),
+          ...settingsFor(2),
           name: 'unit',
-          // Files of one worker share their modules: loading them again takes most of the time.
-          isolate: false,
           setupFiles: [fixedSeeds, 'test/runner/watchdog.ts'],
           provide: { blockedMaxMs: 2 * minuteMs },
           include: ['**/*.test.ts'],
@@ -49,21 +49,20 @@ export default defineConfig({
       {
         // One replica or group in a test's own process, with real PostgreSQL and real sockets.
         test: {
-          ...limitsOf(5),
+          ...settingsFor(5),
           name: 'integration',
-          isolate: false,
           include: ['test/integration/**/*.test.ts'],
           setupFiles: [fixedSeeds],
         },
       },
       {
         // The rules of the marketplace, on whole clusters.
-        test: { ...limitsOf(5), name: 'e2e', include: ['test/e2e/**/*.test.ts'] },
+        test: { ...settingsFor(5), name: 'e2e', include: ['test/e2e/**/*.test.ts'] },
       },
       {
         // What takes long, or needs other programs: browser, torture, upgrades, many seeds.
         test: {
-          ...limitsOf(15),
+          ...settingsFor(15),
           name: 'system',
           include: ['test/system/**/*.test.ts'],
           exclude: ['test/system/last/**'],
@@ -73,7 +72,7 @@ export default defineConfig({
       {
         // Torture waits for each recovery. Beside another cluster it would take twice as long.
         test: {
-          ...limitsOf(15),
+          ...settingsFor(15),
           name: 'system-last',
           include: ['test/system/last/*.test.ts'],
           sequence: { groupOrder: 1 },

@@ -14,6 +14,7 @@ import { pictureRules, shelfRules } from './rules/pictures.ts'
 import { purchaseRules } from './rules/purchases.ts'
 import { repeatRules } from './rules/repeats.ts'
 import { sessionRules } from './rules/sessions.ts'
+import { stoppingRules } from './rules/stopping.ts'
 
 let cluster: TestCluster
 
@@ -42,6 +43,7 @@ describe('finding things', () => findingRules(here))
 describe('the cart', () => cartRules(here))
 describe('a purchase', () => purchaseRules(here))
 describe('a repeated request', () => repeatRules(here))
+describe('a server that stops', () => stoppingRules(here))
 
 it('in the end, all replicas of a group hold the same rows', async () => {
   expect(await differences(cluster, 'customers')).toEqual([])

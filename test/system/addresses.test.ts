@@ -22,7 +22,7 @@ const proxies = Object.fromEntries(
   ]),
 )
 
-/** Three members in each group, and one server of each role. They use the hosts in turn. */
+/** Two members in each group, so that each needs the other. All use the hosts in turn. */
 function addressesAt(hosts: readonly string[]): Record<string, string> {
   let count = 0
   const next = (): string => {
@@ -30,7 +30,7 @@ function addressesAt(hosts: readonly string[]): Record<string, string> {
     count += 1
     return formatHostPort({ host, port: firstPort + 5 * count })
   }
-  const members = (): string => [0, 1, 2].map((id) => `${id}-${next()}`).join(',')
+  const members = (): string => [0, 1].map((id) => `${id}-${next()}`).join(',')
   return {
     SELLER_SERVERS: next(),
     BUYER_SERVERS: next(),

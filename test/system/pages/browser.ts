@@ -22,8 +22,11 @@ export type Windows = {
   open(url: string): Promise<Page>
 }
 
-/** A browser for the tests of this suite. After each, it closes the windows and reports faults. */
-export function useWindows(): Windows {
+/**
+ * A browser for the tests of this suite. After each, it closes the windows and reports faults.
+ * Motion is reduced, because without a GPU a spinner keeps a core busy.
+ */
+export function useWindows(reducedMotion: 'reduce' | 'no-preference' = 'reduce'): Windows {
   let browser: Browser
   const faults: string[] = []
   beforeAll(async () => {
@@ -36,7 +39,7 @@ export function useWindows(): Windows {
   afterAll(() => browser?.close())
   return {
     async open(url) {
-      const page = await browser.newPage({ viewport: desktop, locale: 'en-US' })
+      const page = await browser.newPage({ viewport: desktop, locale: 'en-US', reducedMotion })
       page.setDefaultTimeout(timeoutMs)
       onFault(page, (fault) => faults.push(fault))
       await page.goto(url)

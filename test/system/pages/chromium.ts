@@ -34,6 +34,7 @@ const args = [
   // Without a GPU, Chromium would emulate one.
   '--disable-gpu',
   `--disable-features=${unwantedFeatures.join(',')}`,
+  '--js-flags=--single-threaded-gc',
   '--disable-quic',
   '--no-proxy-server',
   // Whatever it still tries, it finds no other machine.

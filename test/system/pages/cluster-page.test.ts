@@ -39,7 +39,7 @@ async function findLeader(products: Locator): Promise<string> {
 
 describe('the cluster page', needs(browser), () => {
   let cluster: TestCluster
-  const windows = useWindows()
+  const windows = useWindows('no-preference')
   async function open(): Promise<Page> {
     const page = await windows.open(cluster.report.clusterPage)
     await page.evaluate(fewFrames)

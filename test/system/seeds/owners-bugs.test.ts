@@ -1,8 +1,8 @@
 import { describe, it } from 'vitest'
-import { expectBugFound } from '../planted.ts'
-import { bugs } from './bugs.ts'
-import { run } from './run.ts'
-import { scenarios } from './scenario.ts'
+import { expectBugFound } from '../../purchases/planted.ts'
+import { bugs } from '../../purchases/owners/bugs.ts'
+import { run } from '../../purchases/owners/run.ts'
+import { scenarios } from '../../purchases/owners/scenario.ts'
 
 describe('the property test of purchases with several owners finds each planted bug', () => {
   it.each(Object.entries(bugs))('%s', async (name, bug) => {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { expectFound } from '../../seeds/pinned.ts'
-import type { SimulationOptions } from '../options.ts'
-import { failsCheck } from '../report.ts'
-import type { SequencerBug } from './bugs.ts'
-import { createInvariantChecks } from './checks.ts'
-import { sequencerProtocol } from './protocol.ts'
+import type { SimulationOptions } from '../../simulation/options.ts'
+import { failsCheck } from '../../simulation/report.ts'
+import type { SequencerBug } from '../../simulation/sequencer/bugs.ts'
+import { createInvariantChecks } from '../../simulation/sequencer/checks.ts'
+import { sequencerProtocol } from '../../simulation/sequencer/protocol.ts'
 
 /** Faults of one kind, often enough to trigger a bug. */
 const busy: Partial<SimulationOptions> = { clients: 8, operations: 400, thinkMaxMs: 20 }

@@ -13,10 +13,10 @@ import {
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { failingDiskFor } from '../test/power-cut.ts'
-import { until } from '../test/until.ts'
+import { assetPath } from '../../platform/assets.ts'
+import { failingDiskFor } from '../power-cut.ts'
+import { until } from '../until.ts'
 
 /**
  * Like npm, it keeps a package that is there, even if it is cut off, and writes its list last. In
@@ -63,7 +63,7 @@ const log = (): string => (existsSync(at('log')) ? readFileSync(at('log'), 'utf8
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'agora-prepare-'))
   for (const folder of ['scripts', 'bin']) mkdirSync(at(folder))
-  cpSync(fileURLToPath(new URL('prepare.mjs', import.meta.url)), at('scripts/prepare.mjs'))
+  cpSync(assetPath('scripts/prepare.mjs'), at('scripts/prepare.mjs'))
   for (const step of ['generate-proto-types', 'bundle'])
     writeFileSync(at(`scripts/${step}.mjs`), '')
   writeFileSync(at('scripts/package.mjs'), pack)
