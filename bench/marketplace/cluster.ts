@@ -175,12 +175,15 @@ function targetOf(cluster: Cluster): Target {
 /** Every election begins with a new term. */
 async function countElections(cluster: Cluster): Promise<number> {
   if (cluster.config.engines.products === 'postgres') return 0
-  const terms = (await readStatus(cluster)).flatMap(({ replication }) => {
-    const term = replication?.protocolDetails.term
-    return typeof term === 'number' ? [term] : []
-  })
-  if (terms.length === 0) throw new Error('No member of the products group reports its term.')
-  return Math.max(...terms)
+  // On a busy machine, all members may be too slow for one probe.
+  for (let tries = 0; tries < 10; tries += 1) {
+    const terms = (await readStatus(cluster)).flatMap(({ replication }) => {
+      const term = replication?.protocolDetails.term
+      return typeof term === 'number' ? [term] : []
+    })
+    if (terms.length > 0) return Math.max(...terms)
+  }
+  throw new Error('No member of the products group reports its term.')
 }
 
 /** All clients have one address, so limits by address are off. */
