@@ -57,7 +57,7 @@ function figure(output, pattern) {
 }
 
 /** One search, in a folder of its own: `violation` is undefined when there is none. */
-function search(bounds, optimization) {
+function search(bounds, [compiler, ...optimization]) {
   const folder = mkdtempSync(join(tmpdir(), 'agora-model-'))
   try {
     for (const file of readdirSync(modelFolder).filter((name) => name.endsWith('.pml'))) {
@@ -66,14 +66,8 @@ function search(bounds, optimization) {
     const defined = definitions(bounds)
     const translated = must(folder, 'spin', ['-a', ...defined, 'view-change.pml'])
     if (/error/i.test(translated)) throw new Error(`spin -a ${defined.join(' ')}:\n${translated}`)
-    const compiler = [
-      optimization,
-      '-w',
-      '-DSAFETY',
-      '-DNOREDUCE',
-      `-DMEMLIM=${memoryLimitMebibytes}`,
-    ]
-    must(folder, 'gcc', [...compiler, '-o', 'pan', 'pan.c'])
+    const flags = ['-w', '-DSAFETY', '-DNOREDUCE', '-DNOFAIR', `-DMEMLIM=${memoryLimitMebibytes}`]
+    must(folder, compiler, [...optimization, ...flags, '-o', 'pan', 'pan.c'])
     const startedAt = performance.now()
     // -E: a bounded model ends, which is not an error.
     const { output } = run(folder, './pan', ['-E', `-m${maxDepth}`, '-w22'])
@@ -113,7 +107,7 @@ function report(name, { states, depth, seconds }, verdict) {
 
 function checkClean({ name, bounds, isLarge }) {
   // -O2 takes seconds longer to compile. Only a large search wins them back.
-  const result = search(bounds, isLarge ? '-O2' : '-O1')
+  const result = search(bounds, ['gcc', isLarge ? '-O2' : '-O1'])
   const isClean = result.violation === undefined && result.incomplete === undefined
   report(name, result, isClean ? 'exhausted, no violation' : 'NOT CLEAN')
   if (result.incomplete !== undefined) console.log(`    not exhausted: ${result.incomplete}`)
@@ -121,9 +115,11 @@ function checkClean({ name, bounds, isLarge }) {
   return isClean
 }
 
+/** Most planted bugs are found in a moment. Compiling is what takes time, least with tcc. */
+const quickCompiler = spawnSync('tcc', ['-v']).status === 0 ? ['tcc'] : ['gcc', '-O0']
+
 function checkPlanted({ rule, bug, bounds }) {
-  // Found in a moment: compiling is what takes time.
-  const result = search({ ...bounds, BUG: true, [`BUG_${bug}`]: true }, '-O0')
+  const result = search({ ...bounds, BUG: true, [`BUG_${bug}`]: true }, quickCompiler)
   const { violation } = result
   const verdict = violation === undefined ? 'NOT FOUND' : `found by ${violation.invariant}`
   report(`without "${rule}"`, result, verdict)

@@ -1,4 +1,4 @@
-/** `npm run model`. It needs only a processor, and gets what torture leaves of it. */
+/** `npm run model`. It needs only one core, and so disturbs torture little. */
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
@@ -9,8 +9,8 @@ it('the model of the view change has no violation, and each planted bug causes o
   ...needs(program('spin'), program('gcc')),
   timeout: 30 * 60_000,
 }, async () => {
-  const words = [process.execPath, assetPath('test/model/check.mjs')]
-  const { stdout } = await promisify(execFile)('nice', words).catch((error) =>
+  const words = [assetPath('test/model/check.mjs')]
+  const { stdout } = await promisify(execFile)(process.execPath, words).catch((error) =>
     expect.fail(error.stdout + error.stderr),
   )
   expect(stdout).toMatch(/^model: ([1-9]\d*) of \1 clean, ([1-9]\d*) of \2 planted bugs found$/m)

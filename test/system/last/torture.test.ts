@@ -10,7 +10,7 @@ import type { TortureReport } from '../../torture/report/report.ts'
  * With this seed, half of the faults overlap with others, and no kill finds its victims switched
  * off. The rate leaves processor time for the processes that start again.
  */
-const flags = ['--seed', '3053', '--minutes', '2', '--rate', '50']
+const flags = ['--seed', '3053', '--minutes', '2', '--rate', '40', '--fault-max', '4']
 const timeout = 30 * 60_000
 const missing = missingForHosts()
 
