@@ -227,7 +227,7 @@ describe('nothing ends early [S5]', () => {
         await expectWholeAgain(group)
         expect(group.correctedMs).toBe(0)
       }),
-      { numRuns: 200 },
+      { numRuns: 80 },
     )
   })
 })

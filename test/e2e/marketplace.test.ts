@@ -11,7 +11,7 @@ import { firstPort } from '../ports.ts'
 import { until } from '../until.ts'
 import { startCluster, type TestCluster } from './cluster.ts'
 import { differences } from './databases.ts'
-import { kill, memberWithRole, startAgain, untilReady } from './outages.ts'
+import { kill, memberWithRole, untilReady } from './outages.ts'
 import {
   buyCart,
   goodCard,
@@ -160,6 +160,7 @@ describe('while clients work', () => {
   })
 })
 
+// test/system/faults/members-customers.test.ts brings a group back from this state.
 it('the customers group works without 2 of 5 members; without 3 it refuses, and says why', async () => {
   const seller = await newSeller(cluster.report)
   const buyer = await newBuyer(cluster.report)
@@ -173,7 +174,7 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
     expect((await buyer.cart()).lines).toHaveLength(1)
   }
 
-  expect(cluster.agora(['kill', 'customers-2']).status).toBe(0)
+  kill(cluster, 'customers-2')
   const { token } = buyer
   const servers = cluster.report.buyers
   const impatient = createBuyerClient({ servers, token, giveUpAfterMs: 9_000 })
@@ -186,10 +187,4 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
   await until(isExplained, 'the refusal says why')
   expect(refusal).toMatchObject({ status: 503, code: 'UNAVAILABLE' })
   await expect(impatient.addToCart(item.id, 1)).rejects.toMatchObject({ status: 503 })
-
-  expect(cluster.agora(['restart', 'customers-2']).status).toBe(0)
-  await startAgain(cluster, 'customers-3', 'customers-4')
-  // The refused write may have taken effect, but only once.
-  expect([3, 4]).toContain((await buyer.addToCart(item.id, 1)).lines[0]?.quantity)
-  expect(await differences(cluster, 'customers')).toEqual([])
 })

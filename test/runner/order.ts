@@ -2,7 +2,8 @@
 import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 /** Vitest knows how long files take only after a run, and a fresh clone has had none. */
-const longest = /\/test\/system\/(package|upgrade\/rolling|pages\/pages|surface)\.test\.ts$/
+const longest =
+  /\/(system\/(package|upgrade\/rolling|pages\/pages|surface)|e2e\/(marketplace|limits|checkout\/delays))\.test\.ts$/
 
 export class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -22,21 +22,22 @@ const proxies = Object.fromEntries(
   ]),
 )
 
-/** Two members in each group, so that each needs the other. All use the hosts in turn. */
-function addressesAt(hosts: readonly string[]): Record<string, string> {
+/** One server of each role, and three members for datagrams. They use the hosts in turn. */
+function addressesAt(hosts: readonly string[], products: number): Record<string, string> {
   let count = 0
   const next = (): string => {
     const host = hosts[count % hosts.length] ?? ''
     count += 1
     return formatHostPort({ host, port: firstPort + 5 * count })
   }
-  const members = (): string => [0, 1].map((id) => `${id}-${next()}`).join(',')
+  const members = (length: number): string =>
+    Array.from({ length }, (_, id) => `${id}-${next()}`).join(',')
   return {
     SELLER_SERVERS: next(),
     BUYER_SERVERS: next(),
     PAYMENT_URL: `http://${next()}/payment`,
-    CUSTOMER_DBS: members(),
-    PRODUCT_DBS: members(),
+    CUSTOMER_DBS: members(3),
+    PRODUCT_DBS: members(products),
   }
 }
 
@@ -46,13 +47,13 @@ describe('a cluster is ready, healthy and sells', () => {
   it('with host names', () => sellsAt(['localhost', hostname()]))
 
   it('with all kinds of addresses', needs(ipv6), () => {
-    return sellsAt(['127.0.0.1', '::1', 'localhost', '127.0.0.2'])
+    return sellsAt(['127.0.0.1', '::1', 'localhost', '127.0.0.2'], 3)
   })
 })
 
-async function sellsAt(hosts: readonly string[]): Promise<void> {
+async function sellsAt(hosts: readonly string[], products = 1): Promise<void> {
   cluster = await startCluster({
-    addresses: addressesAt(hosts),
+    addresses: addressesAt(hosts, products),
     environment: { ...proxies, no_proxy: '', NO_PROXY: '', NODE_USE_ENV_PROXY: '1' },
   })
   expect(cluster.agora(['status', '--wait', '240'])).toMatchObject({ status: 0 })

@@ -27,22 +27,15 @@ async function attempt(call: Caller, { token, from, itemId, card }: Attempt): Pr
 /** That limit would stop the thieves, too. The rules must do it alone. */
 export const withoutFailureLimit = { RATE_LIMIT_FAILED_PURCHASES: '0' }
 
-export type Crowd = {
-  readonly thieves: number
-  readonly cardsEach: number
-  /** The honest ones. A multiple of ten. */
-  readonly buyers: number
-  readonly purchasesEach: number
+async function callerOf({ report: { buyers } }: Market): Promise<Caller> {
+  return createCaller(buyers, await readContract(buyers[0] ?? ''))
 }
 
-export function cardTestingRules(market: () => Market, crowd: Crowd): void {
-  const caller = async (): Promise<Caller> => {
-    const { buyers } = market().report
-    return createCaller(buyers, await readContract(buyers[0] ?? ''))
-  }
+export function thiefRules(market: () => Market): void {
+  const crowd = { thieves: 4, cardsEach: 15 }
 
   it('stop 95 % of the attempts to test cards after the fifth card [G7]', async () => {
-    const call = await caller()
+    const call = await callerOf(market())
     const seller = await newSeller(market().report)
     const cheap = await Promise.all(
       [50, 100, 199, 450].map((amount) => offer(seller, { price: usd(amount), quantity: 1_000 })),
@@ -66,9 +59,13 @@ export function cardTestingRules(market: () => Market, crowd: Crowd): void {
     const stopped = later.filter((outcome) => outcome === 'PURCHASE_REFUSED').length
     expect(stopped / later.length).toBeGreaterThanOrEqual(0.95)
   })
+}
+
+export function honestRules(market: () => Market): void {
+  const crowd = { buyers: 100, purchasesEach: 3 }
 
   it('stop none of the honest purchases of the demo items [G7]', async () => {
-    const call = await caller()
+    const call = await callerOf(market())
     const seller = await newSeller(market().report)
     const demo = demoSellers().flatMap(({ items }) => items)
     const results = await seller.createItems(

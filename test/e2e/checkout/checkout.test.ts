@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../databases.ts'
 import { bookstoreRules, pendingOrderRules, sessionsMax } from './bookstore.ts'
-import { cardTestingRules, withoutFailureLimit } from './card-testing.ts'
+import { thiefRules, withoutFailureLimit } from './card-testing.ts'
 import { type Market, openMarket } from './market.ts'
 import { interruptedRefundRules, refundRules } from './refunds.ts'
 import { screeningRules } from './screening.ts'
@@ -24,10 +24,7 @@ afterAll(async () => {
 
 const here = (): Market => market
 
-// test/system/crowds.test.ts does the same with hundreds.
-const crowd = { thieves: 4, cardsEach: 15, buyers: 20, purchasesEach: 2 }
-
-describe('the usual rules', () => cardTestingRules(here, crowd))
+describe('the usual rules', () => thiefRules(here))
 describe('POST /checkout', () => bookstoreRules(here))
 // These mostly wait, so they run at the same time.
 describe.concurrent('POST /checkout', () => pendingOrderRules(here))

@@ -1,5 +1,4 @@
 /** The rules of docs/domain.md about several products groups. The cluster begins with one. */
-import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { Street } from '../../../bench/stores/street.ts'
 import type { BuyerClient } from '../../../buyer/api.ts'
@@ -265,40 +264,4 @@ it('the feed has a position for each group, and sellers follow their own [H7]', 
   expect((await sellers[1].listChanges({ cursor: own.cursor })).items).toMatchObject([
     { key: ids[1] },
   ])
-})
-
-it('a replica of the second group is wiped and replaced [H1]', async () => {
-  const wiped = await cluster.agoraMeanwhile(['wipe', 'products2-1'])
-  expect(wiped.stderr).toContain('./agora members products2 replace 1')
-  expect((await cluster.agoraMeanwhile(['members', 'products2', 'replace', '1'])).status).toBe(0)
-  const members = () => cluster.agoraMeanwhile(['members', 'products2', '--json'])
-  await until(
-    async () => JSON.parse((await members()).stdout).leader !== undefined,
-    'it has a leader',
-  )
-})
-
-it('a backup has all groups, and no start may leave one out [H1]', async () => {
-  const ids = await offer({ quantity: 7 })
-  const file = join(cluster.report.dataDir, 'backup.gz')
-  expect(await cluster.agoraMeanwhile(['backup', file])).toMatchObject({ status: 0 })
-  await cluster.stop()
-  expect(cluster.agora(['up', '--product-groups', '1']).stderr).toContain('not taken away')
-  const small = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
-  const restored = await startCluster({
-    flags: small,
-    environment: { ...environment, PRODUCT_GROUPS: '3' },
-  })
-  try {
-    expect(await restored.agoraMeanwhile(['restore', file])).toMatchObject({ status: 0 })
-    const buyer = await newBuyer(restored.report)
-    await until(async () => !(await buyer.search()).incomplete, 'all groups have built their index')
-    expect((await buyer.search({ limit: 100 })).items.map(({ id }) => id)).toEqual(
-      expect.arrayContaining(ids),
-    )
-    await buyer.buy(await cartOf(buyer, ids), goodCard)
-    expect(await unitsOf(buyer, ids)).toEqual([5, 5])
-  } finally {
-    await restored.remove()
-  }
 })

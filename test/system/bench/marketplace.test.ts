@@ -6,7 +6,7 @@ import { bench } from './command.ts'
 
 describe('./agora bench', needs(linux), () => {
   it('measures only its own marketplace, and stops it when interrupted', async () => {
-    const words = ['--clients', '1', '--seconds', '1', '--warm-up', '1', '--repeat', '100']
+    const words = '--clients 1 --items 50 --seconds 1 --warm-up 1 --repeat 100'.split(' ')
     // Nothing answers there.
     const run = bench(words, { SELLER_SERVERS: `127.0.0.1:${firstPort + 1_900}` })
     const clusters = () => run.files().filter((name) => name.startsWith('agora-bench'))

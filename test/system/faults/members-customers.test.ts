@@ -58,7 +58,7 @@ async function moreWork(): Promise<void> {
 }
 
 it('members die, return and lose their disks, and no call fails', async () => {
-  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 100 })
+  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 200 })
   await moreWork()
 
   await succeeds('kill', 'customers-2')
@@ -69,14 +69,8 @@ it('members die, return and lose their disks, and no call fails', async () => {
   await until(async () => String(await missing()) === '0,1', 'neither of them hears it', seldom)
   const shown = JSON.parse((await succeeds('members', 'customers', '--json')).stdout)
   expect(shown).toMatchObject({ group: 'customers', writable: true, views: [{ entered: [0, 1] }] })
-  await moreWork()
-  await succeeds('restart', 'customers-2')
-  await until(() => areTheView([0, 1, 2]), 'it is in the view again', seldom)
-  await moreWork()
 
-  // A member that is held down loses its disk. It returns by itself once it is started.
-  await succeeds('kill', 'customers-2')
-  await until(() => areTheView([0, 1]), 'the others go on without it', seldom)
+  // It loses its disk while it is held down. It returns by itself once it is started.
   expect((await succeeds('wipe', 'customers-2')).stderr).toContain('It stays down')
   expect(cluster.process('customers-2').state).toBe('down')
   await moreWork()

@@ -65,7 +65,7 @@ async function moreWork(): Promise<void> {
 }
 
 it('members are added, removed and replaced, and leadership moves; no call fails', async () => {
-  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 100 })
+  workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 200 })
   await moreWork()
 
   expect(await change('add', `3-${addedAddress}`)).toContain('member 3 is a voter')

@@ -54,11 +54,12 @@ describe('the cluster page', needs(browser), () => {
       SEQUENCER_FAILURE_TIMEOUT_MS: '1500',
     }
     const environment = { ...patient, ARGON2_MEMORY_KIB: '1024' }
-    cluster = await startCluster({ flags: ['--sellers', '1', '--buyers', '1'], environment })
+    const flags = ['--customers', '5', '--products', '3', '--sellers', '1', '--buyers', '1']
+    cluster = await startCluster({ flags, environment })
   })
   afterAll(() => cluster?.remove())
 
-  it('follows a write through each protocol into five databases, step by step', async () => {
+  it('follows a write through each protocol into all databases, step by step', async () => {
     const page = await open()
     await see(page, 'Try this (1 of')
     await see(page, 'leads in term')
@@ -70,7 +71,7 @@ describe('the cluster page', needs(browser), () => {
     for (const group of ['Products', 'Customers'] as const) {
       const steps = panel(page, group).getByRole('list', { name: 'Steps of the write' })
       const whole = new RegExp(
-        `A server hands.*${stages[group].source}.*on disk.*no crash can undo.*answers the server.*All 5 databases`,
+        `A server hands.*${stages[group].source}.*on disk.*no crash can undo.*answers the server.*All ${group === 'Products' ? 3 : 5} databases`,
       )
       // A busy machine may need longer for the last database than the page waits.
       const sendAndRead = async () => {

@@ -4,6 +4,6 @@ import { run } from '../../purchases/owners/run.ts'
 import { scenarios } from '../../purchases/owners/scenario.ts'
 import { expectRulesKept } from '../../purchases/property.ts'
 
-it('purchases with several owners keep the rules in 80 runs', async () => {
-  await expectRulesKept(scenarios, run, { seed: 2, numRuns: 80, endOnFailure: true })
+it('purchases with several owners keep the rules in 30 runs', async () => {
+  await expectRulesKept(scenarios, run, { seed: 2, numRuns: 30, endOnFailure: true })
 })

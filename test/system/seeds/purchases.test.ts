@@ -7,14 +7,14 @@ import { run } from '../../purchases/run.ts'
 import { scenarios } from '../../purchases/scenario.ts'
 import { storeScenarios } from '../../purchases/stores/plan.ts'
 
-it('purchases keep the rules in 400 runs, which reach every state', async () => {
-  const reached = await expectRulesKept(scenarios, run, { seed: 2, numRuns: 400 })
+it('purchases keep the rules in 150 runs, which reach every state', async () => {
+  const reached = await expectRulesKept(scenarios, run, { seed: 2, numRuns: 150 })
   expect(reached).toEqual([...purchaseStates, 'refund completed', 'refund failed'].sort())
 })
 
-it('stores keep the rules in 300 runs, in which orders reach every state', async () => {
+it('stores keep the rules in 100 runs, in which orders reach every state', async () => {
   // Shrinking these scenarios can take many minutes.
-  const runs = { seed: 2, numRuns: 300, endOnFailure: true }
+  const runs = { seed: 2, numRuns: 100, endOnFailure: true }
   const reached = await expectRulesKept(storeScenarios, run, runs)
   const all = [...storeOrderStates, 'refused', 'unanswered', 'gone', 'seller']
   expect(reached).toEqual(expect.arrayContaining(all.map((one) => `order ${one}`)))

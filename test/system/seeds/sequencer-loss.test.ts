@@ -8,8 +8,8 @@ import {
 
 /** Runs five members with the same load and seed, with and without loss. */
 function compare(options: Omit<LossRunOptions, 'loss'>, loss: number) {
-  const none = runLossy({ ...options, loss: 0 })
-  const lossy = runLossy({ ...options, loss })
+  const none = runLossy({ ...options, loss: 0, measureMs: 100 })
+  const lossy = runLossy({ ...options, loss, measureMs: 200 })
   return { none, lossy, ratio: lossy.commandsPerSecond / none.commandsPerSecond }
 }
 
@@ -45,12 +45,13 @@ describe('five members that lose datagrams', () => {
   }
 
   it('continue at 20 %, and request hardly any part in vain', () => {
-    const result = runLossy({ seed: 3, loss: 0.2, submitters: 5, outstanding: 10 })
+    const load = { seed: 3, submitters: 5, outstanding: 10 }
+    const result = runLossy({ ...load, loss: 0.2, measureMs: 200 })
     expect(result.commandsPerSecond).toBeGreaterThan(1_000)
     expect(result.askedPerCommand).toBeGreaterThan(0)
     expect(unneededShare(result)).toBeLessThan(0.05)
     // Repair must not cause a storm of datagrams.
-    const none = runLossy({ seed: 3, loss: 0, submitters: 5, outstanding: 10 })
+    const none = runLossy({ ...load, loss: 0, measureMs: 100 })
     expect(result.datagramsPerCommand).toBeLessThan(2 * none.datagramsPerCommand)
   })
 

@@ -14,7 +14,7 @@ import { isRestored, oldestRestorable } from '../../../replication/state-machine
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
-import { freshDatabase, Places } from '../../integration/postgres/postgres-fixture.ts'
+import { emptiedDatabase, Places } from '../../integration/postgres/postgres-fixture.ts'
 import { command, ordered } from '../../integration/postgres/state-machine-fixture.ts'
 import {
   type Group,
@@ -28,13 +28,13 @@ const places = new Places()
 let postgres: Postgres
 const clients: Client[] = []
 beforeAll(async () => {
-  postgres = await places.start(await places.dataDir())
+  postgres = await places.scratch()
 })
 afterEach(() => Promise.all(clients.splice(0).map((client) => client.end())))
 afterAll(() => places.clean())
 
 async function emptyDatabase(): Promise<Client> {
-  const client = await freshDatabase(postgres)
+  const client = await emptiedDatabase(postgres, `migrated_${clients.length}`)
   clients.push(client)
   return client
 }
@@ -64,20 +64,13 @@ const cases = oldVersions.flatMap((version) =>
 
 describe.each(cases)('data of version $version of the $group group', (one) => {
   const { version, group, application } = one
-  it('gets the tables of a new database', async () => {
-    const [old, fresh] = [await emptyDatabase(), await emptyDatabase()]
-    await loadOldData(old, group, version)
-    await SqlStateMachine.open(old, application())
-    await SqlStateMachine.open(fresh, application())
-    expect(await shape(old)).toEqual(await shape(fresh))
-  })
-
   // During a rolling upgrade, one replica migrates now and another one later.
-  it('ends up with the rows of a replica that has applied the same commands as this version', async () => {
+  it('gets the tables of a new database, and the rows of a replica that applies the same commands', async () => {
     const [old, fresh] = [await emptyDatabase(), await emptyDatabase()]
     await loadOldData(old, group, version)
     const migrated = await SqlStateMachine.open(old, application())
     const replayed = await SqlStateMachine.open(fresh, application())
+    expect(await shape(old)).toEqual(await shape(fresh))
     const commands = oldCommands<never>(group, version)
     for (const index of new Set(commands.map((entry) => entry.index))) {
       const batch = commands.filter((entry) => entry.index === index)

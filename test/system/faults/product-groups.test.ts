@@ -1,0 +1,60 @@
+/** What an operator does with several products groups. test/e2e/owners has the trade. */
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import { groupOfItem } from '../../../common/product-groups.ts'
+import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
+import { goodCard, lamp, newBuyer, newSeller } from '../../e2e/people.ts'
+import { until } from '../../until.ts'
+
+const environment = { ARGON2_MEMORY_KIB: '1024', PAYMENT_APPROVAL_RATE: '1' }
+let cluster: TestCluster
+
+beforeAll(async () => {
+  const flags = '--customers 1 --products 3 --product-groups 2 --sellers 1 --buyers 1'.split(' ')
+  cluster = await startCluster({ flags, environment })
+})
+afterAll(() => cluster?.remove())
+
+/** Each new seller is in the next group. */
+async function offer(): Promise<string> {
+  const seller = await newSeller(cluster.report)
+  return (await seller.createItem({ ...lamp, quantity: 7 })).item.id
+}
+
+it('a replica of the second group is wiped and replaced [H1]', async () => {
+  const wiped = await cluster.agoraMeanwhile(['wipe', 'products2-1'])
+  expect(wiped.stderr).toContain('./agora members products2 replace 1')
+  expect((await cluster.agoraMeanwhile(['members', 'products2', 'replace', '1'])).status).toBe(0)
+  const members = () => cluster.agoraMeanwhile(['members', 'products2', '--json'])
+  await until(
+    async () => JSON.parse((await members()).stdout).leader !== undefined,
+    'it has a leader',
+  )
+})
+
+it('a backup has all groups, and no start may leave one out [H1]', async () => {
+  const ids = [await offer(), await offer()]
+  expect(ids.map(groupOfItem).sort()).toEqual([1, 2])
+  const file = join(cluster.report.dataDir, 'backup.gz')
+  expect(await cluster.agoraMeanwhile(['backup', file])).toMatchObject({ status: 0 })
+  await cluster.stop()
+  expect(cluster.agora(['up', '--product-groups', '1']).stderr).toContain('not taken away')
+  const small = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
+  const restored = await startCluster({
+    flags: small,
+    environment: { ...environment, PRODUCT_GROUPS: '3' },
+  })
+  try {
+    expect(await restored.agoraMeanwhile(['restore', file])).toMatchObject({ status: 0 })
+    const buyer = await newBuyer(restored.report)
+    await until(async () => !(await buyer.search()).incomplete, 'all groups have built their index')
+    expect((await buyer.search({ limit: 100 })).items.map(({ id }) => id)).toEqual(
+      expect.arrayContaining(ids),
+    )
+    for (const id of ids) await buyer.addToCart(id, 2)
+    await buyer.buy(await buyer.cart(), goodCard)
+    for (const id of ids) expect((await buyer.getItem(id)).quantity).toBe(5)
+  } finally {
+    await restored.remove()
+  }
+})
