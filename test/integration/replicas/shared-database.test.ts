@@ -68,10 +68,13 @@ it.each<GroupName>(['customers', 'products'])(
     expect(await countIn(client, tables[name])).toBe(written)
     // Each has its own request id, and the first clocks have none.
     expect(await countIn(client, 'state.results')).toBe(written)
-    const seen = await Promise.all([0, 1, 2].map((id) => group.status(id)))
-    for (const { protocol, writable, members } of seen) {
-      expect([protocol, writable, members.length]).toEqual(['postgres', true, 3])
-    }
+    // The writes may have gone on before the last process has its connection again.
+    await eventually(async () => {
+      const seen = await Promise.all([0, 1, 2].map((id) => group.status(id)))
+      for (const { protocol, writable, members } of seen) {
+        expect([protocol, writable, members.length]).toEqual(['postgres', true, 3])
+      }
+    })
     expect([...group.fatal]).toEqual([])
     await Promise.all([admin.end(), client.end()])
   },

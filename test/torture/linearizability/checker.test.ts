@@ -106,7 +106,7 @@ it('agrees with trying every order, and shrinks only to what is still wrong', ()
     expect(small).not.toEqual([])
     expect(byEveryOrder(model.initial, small)).toBe(false)
   })
-  fc.assert(property, { numRuns: 8_000, seed: 1 })
+  fc.assert(property, { numRuns: 20_000, seed: 1 })
   expect(Math.min(counts.linearizable, counts['not linearizable'])).toBeGreaterThan(4_000)
 })
 
