@@ -1,9 +1,20 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import {
+  chmodSync,
+  chownSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { needs, root } from '../test/needs.ts'
 import { assetPath } from './assets.ts'
 
 let folder: string
@@ -49,6 +60,32 @@ it('compiles a program once, and again when it has changed or the cache is damag
   expect(damaged).toContain('tw0')
   writeFileSync(file, damaged, 'latin1')
   expect(run()).toBe('two\n')
+})
+
+/** The file of the cache after `change` and another run. */
+function fileAfter(change: (file: string) => void) {
+  run()
+  const [file = ''] = cacheFiles()
+  change(file)
+  expect(run()).toBe('one\n')
+  return statSync(file)
+}
+
+it('replaces a file that others can write', () => {
+  expect(fileAfter((file) => chmodSync(file, 0o666)).mode & 0o777).toBe(0o600)
+})
+
+it('replaces a file of another user', needs(root), () => {
+  expect(fileAfter((file) => chownSync(file, 65_534, 65_534)).uid).toBe(0)
+})
+
+it('does not write through a link', () => {
+  writeFileSync(at('precious'), 'keep this')
+  fileAfter((file) => {
+    rmSync(file)
+    symlinkSync(at('precious'), file)
+  })
+  expect(readFileSync(at('precious'), 'utf8')).toBe('keep this')
 })
 
 it('writes nothing without a folder that it may and can use', () => {

@@ -10,9 +10,14 @@ const fs = process.getBuiltinModule('fs')
 const { dirname } = process.getBuiltinModule('path')
 const { crc32 } = process.getBuiltinModule('zlib')
 
-/** A server has answered its first requests by then. */
-const warmAfterMs = 20_000
+/**
+ * A server has answered its first requests by then. Saving stops a process for a moment, so those
+ * that have started together do it at different times.
+ */
+const warmAfterMs = 15_000 + 30_000 * Math.random()
 const checksumBytes = 4
+
+type Cache = { readonly path: string; readonly sourceChecksum: number }
 
 /** Its imports are relative to this file. */
 type Program = (meta: ImportMeta, importModule: (name: string) => unknown) => Promise<void>
@@ -21,50 +26,59 @@ type Program = (meta: ImportMeta, importModule: (name: string) => unknown) => Pr
 export async function runBundle(meta: ImportMeta): Promise<void> {
   const filename = meta.filename.replace(/js$/, 'bundle.cjs')
   const source = fs.readFileSync(filename)
-  const path = cachePath(filename)
-  const cachedData = path === undefined ? undefined : readCache(path, source)
+  const cache = cacheOf(filename, source)
+  const cachedData = cache && read(cache)
   const { Script } = process.getBuiltinModule('vm')
   const script = new Script(source.toString('latin1'), {
     filename,
     ...(cachedData && { cachedData }),
   })
-  if (path !== undefined && script.cachedDataRejected !== false) {
-    saveWhenWarm(script, path, crc32(source))
-  }
+  if (cache !== undefined && cachedData === undefined) saveWhenWarm(script, cache)
   await (script.runInThisContext() as Program)(meta, (name) => import(name))
 }
 
 /** Each command of `./agora` runs other functions, and so has its own file. */
-function cachePath(filename: string): string | undefined {
+function cacheOf(filename: string, source: Buffer): Cache | undefined {
   const { NODE_COMPILE_CACHE: folder, NODE_DISABLE_COMPILE_CACHE: isOff } = process.env
   if (!folder || isOff) return undefined
-  const { version, execArgv, argv } = process
-  const key = crc32([filename, argv[2], version, execArgv, process.getuid?.()].join(' '))
-  return `${folder}/agora-${key.toString(16)}`
+  const engine = process.getBuiltinModule('v8').cachedDataVersionTag()
+  const key = crc32([filename, process.argv[2], engine, process.getuid?.()].join(' '))
+  return { path: `${folder}/agora-${key.toString(16)}`, sourceChecksum: crc32(source) }
 }
 
 /** V8 notices neither a damaged file, nor another source of the same length. */
-function readCache(path: string, source: Buffer): Buffer | undefined {
+function read({ path, sourceChecksum }: Cache): Buffer | undefined {
+  let descriptor: number | undefined
   try {
-    const file = fs.readFileSync(path)
+    descriptor = fs.openSync(path, fs.constants.O_RDONLY | fs.constants.O_NONBLOCK)
+    // Whoever can write this file decides what runs.
+    const { uid, mode } = fs.fstatSync(descriptor)
+    if (uid !== process.getuid?.() || (mode & 0o022) !== 0) return undefined
+    const file = fs.readFileSync(descriptor)
     const code = file.subarray(checksumBytes)
-    return file.readUInt32BE() === crc32(code, crc32(source)) ? code : undefined
+    return file.readUInt32BE() === crc32(code, sourceChecksum) ? code : undefined
   } catch {
     return undefined
+  } finally {
+    if (descriptor !== undefined) fs.closeSync(descriptor)
   }
 }
 
-function saveWhenWarm(script: Script, path: string, sourceChecksum: number): void {
+function write({ path, sourceChecksum }: Cache, code: Buffer): void {
+  const checksum = Buffer.alloc(checksumBytes)
+  checksum.writeUInt32BE(crc32(code, sourceChecksum))
+  fs.mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
+  // A new file, so that a link in its place is not followed.
+  fs.rmSync(path, { force: true })
+  fs.writeFileSync(path, Buffer.concat([checksum, code]), { flag: 'wx', mode: 0o600 })
+}
+
+function saveWhenWarm(script: Script, cache: Cache): void {
   const save = (exitCode: number): void => {
     process.off('exit', save)
-    // A command that fails has often not come far.
-    if (exitCode !== 0) return
-    const code = script.createCachedData()
-    const checksum = Buffer.alloc(checksumBytes)
-    checksum.writeUInt32BE(crc32(code, sourceChecksum))
     try {
-      fs.mkdirSync(dirname(path), { recursive: true, mode: 0o700 })
-      fs.writeFileSync(path, Buffer.concat([checksum, code]), { mode: 0o600 })
+      // A command that fails has often not come far. Another process may have been first.
+      if (exitCode === 0 && read(cache) === undefined) write(cache, script.createCachedData())
     } catch {
       // The next process compiles again.
     }

@@ -135,7 +135,10 @@ function keyId(key: KeyObject): Buffer {
   return createHash('sha256').update(encoded).digest().subarray(0, 20)
 }
 
-/** Only when it is needed: most processes get their certificate from the one that starts them. */
+/**
+ * Only when it is needed: most processes get their certificate from the one that starts them.
+ * scripts/bundle.mjs finds the calls of `load` by their text.
+ */
 function loadLibrary() {
   const load = createRequire(import.meta.url)
   const x509: typeof import('@peculiar/asn1-x509') = load('@peculiar/asn1-x509')

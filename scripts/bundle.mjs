@@ -133,7 +133,9 @@ function replace(path, text) {
 }
 
 for (const { path, text } of outputFiles) {
-  const code = text.replace(/[\u0080-\uffff]/g, escaped).replaceAll(' import("', ' importModule("')
+  const code = text
+    .replace(/[\u0080-\uffff]/g, escaped)
+    .replace(/(?<![\w.$])import\("/g, 'importModule("')
   replace(path.replace(/js$/, 'bundle.cjs'), code)
   replace(path, programAt(path))
 }

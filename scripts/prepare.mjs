@@ -152,7 +152,7 @@ function sourcesChangedAt(folder) {
 function removeStale(built, source) {
   for (const entry of readdirSync(built, { withFileTypes: true })) {
     const path = join(built, entry.name)
-    const origin = join(source, entry.name.replace(/\.js(\.map)?$/, '.ts'))
+    const origin = join(source, entry.name.replace(/\.(js|js\.map|bundle\.cjs)$/, '.ts'))
     // Vite empties its own folder.
     if (origin === pages) continue
     if (entry.isDirectory()) removeStale(path, origin)
