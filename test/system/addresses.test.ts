@@ -22,7 +22,7 @@ const proxies = Object.fromEntries(
   ]),
 )
 
-/** One server of each role, and three members for datagrams. They use the hosts in turn. */
+/** One server of each role, and three replicas of customers. All use the hosts in turn. */
 function addressesAt(hosts: readonly string[], products: number): Record<string, string> {
   let count = 0
   const next = (): string => {

@@ -49,9 +49,3 @@ it('the aliases in the JSON have the values of their keys', () => {
   const fine = doctor.find(({ level }: Output) => level === 'ok')
   expect(fine).toMatchObject({ verdict: 'well', seen: fine.found })
 })
-
-it('the drill of the tour loses no write', () => {
-  const [done] = running.seen['bench broadcast drills'].drills
-  expect(done).toMatchObject({ name: 'member-pause', missing: 0, repeated: 0 })
-  expect(done.writes).toBeGreaterThan(0)
-})

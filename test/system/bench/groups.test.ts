@@ -1,5 +1,6 @@
 /** `./agora bench` of one replicated group: what it measures, and that it leaves nothing behind. */
 import { describe, expect, it } from 'vitest'
+import type { DoneDrill } from '../../../bench/drills/report.ts'
 import type { MeasuredLoad } from '../../../bench/group/load.ts'
 import { linux, needs } from '../../needs.ts'
 import { until } from '../../until.ts'
@@ -62,4 +63,16 @@ describe('./agora bench raft', needs(linux), () => {
     expect(run.said.err).not.toContain('warming up')
     expectNothingLeft(run)
   })
+})
+
+it('./agora bench broadcast drills no-quorum loses no write', needs(linux), async () => {
+  const drill = 'no-quorum'
+  const small = ['--members', '3', '--clients', '3', '--rounds', '1', '--json']
+  const run = bench(['broadcast', 'drills', drill, ...small])
+  // 1: a time limit was missed, which depends on the machine.
+  expect([0, 1], run.said.err).toContain(await run.ended)
+  const [done] = (JSON.parse(run.said.out) as { drills: DoneDrill[] }).drills
+  expect(done).toMatchObject({ name: drill, missing: 0, repeated: 0 })
+  expect(done?.writes).toBeGreaterThan(0)
+  expectNothingLeft(run)
 })

@@ -1,4 +1,4 @@
-/** A backup of a busy marketplace, restored into one of another size. */
+/** A backup of a busy marketplace, restored into others of another size. */
 import { mkdtempSync, rmSync, statSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -138,33 +138,39 @@ describe('a backup of a busy marketplace', () => {
     await end(cluster)
   })
 
-  it('fills a marketplace with more replicas', async () => {
-    const cluster = await start(3, 5)
-    // It would finish the purchase that was under way.
-    expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
-    const kept = cluster.agora(['restore', '--keep-payments', path])
-    expect([kept.status, kept.stderr]).toEqual([2, expect.stringContaining('lacks payments')])
-    expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr: '' })
-    const restored = await backUp(cluster)
-    expect(lasting(restored.contents)).toEqual(lasting(contents))
-    for (const group of ['customers', 'products'] as const) {
-      expect(await differences(cluster, group)).toEqual([])
-    }
-    const again = cluster.agora(['restore', path])
-    expect([again.status, again.stderr]).toEqual([
-      2,
-      expect.stringContaining('restored here already'),
-    ])
+  it.each([
+    [1, 5],
+    [3, 1],
+  ])(
+    'fills a marketplace with %i replicas of customers and %i of products',
+    async (customers, products) => {
+      const cluster = await start(customers, products)
+      // It would finish the purchase that was under way.
+      expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
+      const kept = cluster.agora(['restore', '--keep-payments', path])
+      expect([kept.status, kept.stderr]).toEqual([2, expect.stringContaining('lacks payments')])
+      expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr: '' })
+      const restored = await backUp(cluster)
+      expect(lasting(restored.contents)).toEqual(lasting(contents))
+      for (const group of ['customers', 'products'] as const) {
+        expect(await differences(cluster, group)).toEqual([])
+      }
+      const again = cluster.agora(['restore', path])
+      expect([again.status, again.stderr]).toEqual([
+        2,
+        expect.stringContaining('restored here already'),
+      ])
 
-    expect(cluster.agora(['restart', 'buyer-0']).status).toBe(0)
-    const buyer = createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs: 60_000 })
-    await buyer.login({ username, password })
-    const stateOf = async () => (await buyer.listPurchases()).items[0]?.state
-    await until(async () => /completed|failed/.test((await stateOf()) ?? ''), 'it is settled')
-    const settled = await backUp(cluster)
-    expect([openPurchases(settled.contents), halfPurchases(settled.contents)]).toEqual([0, []])
-    const found = await buyer.search({ keywords: ['lamp'] })
-    expect(found.items.length).toBeGreaterThan(0)
-    await end(cluster)
-  })
+      expect(cluster.agora(['restart', 'buyer-0']).status).toBe(0)
+      const buyer = createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs: 60_000 })
+      await buyer.login({ username, password })
+      const stateOf = async () => (await buyer.listPurchases()).items[0]?.state
+      await until(async () => /completed|failed/.test((await stateOf()) ?? ''), 'it is settled')
+      const settled = await backUp(cluster)
+      expect([openPurchases(settled.contents), halfPurchases(settled.contents)]).toEqual([0, []])
+      const found = await buyer.search({ keywords: ['lamp'] })
+      expect(found.items.length).toBeGreaterThan(0)
+      await end(cluster)
+    },
+  )
 })

@@ -4,6 +4,7 @@
  */
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
+import { createBuyerClient } from '../../../buyer/api.ts'
 import { existingCluster } from '../../../launcher/cluster/cluster.ts'
 import { connectToCustomers, withConnection } from '../../../launcher/members/group.ts'
 import type {
@@ -96,11 +97,11 @@ it('members die, return and lose their disks, and no call fails', async () => {
 it('a lost disk counts in no quorum until it is restored', async () => {
   const seller = await newSeller(cluster.report)
   const buyer = await newBuyer(cluster.report)
-  const { item } = await seller.createItem(lamp)
+  const { item } = await seller.createItem({ ...lamp, quantity: 20 })
   await succeeds('kill', 'customers-2')
   await until(() => areTheView([0, 1]), 'the others go on without it', seldom)
   await succeeds('wipe', 'customers-2')
-  await buyer.addToCart(item.id, 1)
+  await buyer.addToCart(item.id, 10)
   await succeeds('kill', 'customers-1')
   await succeeds('restart', 'customers-2')
   await until(
@@ -118,13 +119,17 @@ it('a lost disk counts in no quorum until it is restored', async () => {
     )
     expect(lacking.members[2]).toMatchObject({ condition: 'recovering', receivedUpTo: -1 })
   })
+  const { token } = buyer
+  const servers = cluster.report.buyers
+  const impatient = createBuyerClient({ servers, token, giveUpAfterMs: 9_000 })
+  await expect(impatient.addToCart(item.id, 1)).rejects.toMatchObject({ status: 503 })
   const spare = await cluster.agoraMeanwhile(['wipe', 'customers-0'])
   expect(spare).toMatchObject({ status: 1, stderr: expect.stringContaining('is not wiped') })
 
   await succeeds('restart', 'customers-1')
   await until(() => areTheView([0, 1, 2]), 'all are in one view', seldom)
-  expect((await buyer.cart()).lines[0]?.quantity).toBe(1)
-  expect((await buyer.addToCart(item.id, 1)).lines[0]?.quantity).toBe(2)
+  // The refused write may have taken effect, but only once.
+  expect([11, 12]).toContain((await buyer.addToCart(item.id, 1)).lines[0]?.quantity)
   expect(await differences(cluster, 'customers')).toEqual([])
 })
 

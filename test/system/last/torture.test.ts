@@ -7,8 +7,8 @@ import { torture } from '../../torture/for-tests.ts'
 import type { TortureReport } from '../../torture/report/report.ts'
 
 /**
- * With this seed, half of the faults overlap with others, and no kill finds its victims switched
- * off. The rate leaves processor time for the processes that start again.
+ * With this seed, many faults overlap with others. The rate leaves processor time for the processes
+ * that start again.
  */
 const flags = ['--seed', '3053', '--minutes', '2', '--rate', '40', '--fault-max', '4']
 const timeout = 30 * 60_000
