@@ -1,11 +1,11 @@
 /**
  * Runs a program that scripts/bundle.mjs has built. If NODE_COMPILE_CACHE names a folder, its
  * compiled code is kept there. Node's own cache needs Node 22, and has only the top level of each
- * file. This one has every function that a process has run, and saves a quarter of its start.
+ * file. This one has every function that a process has run.
  */
 import type { Script } from 'node:vm'
 
-// An import of Node's own modules would load all that they offer.
+// `import` would load everything that these modules export.
 const fs = process.getBuiltinModule('fs')
 const { dirname } = process.getBuiltinModule('path')
 const { crc32 } = process.getBuiltinModule('zlib')
@@ -77,7 +77,7 @@ function saveWhenWarm(script: Script, cache: Cache): void {
   const save = (exitCode: number): void => {
     process.off('exit', save)
     try {
-      // A command that fails has often not come far. Another process may have been first.
+      // A failed command has often run little code. Another process may have saved already.
       if (exitCode === 0 && read(cache) === undefined) write(cache, script.createCachedData())
     } catch {
       // The next process compiles again.
