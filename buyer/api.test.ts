@@ -1,7 +1,7 @@
 import { createServer, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
-import { ApiProblem } from '../shop/api-problem.ts'
+import { ApiProblem } from '../roles/api-problem.ts'
 import { createBuyerClient } from './api.ts'
 import type { PurchaseBody } from './bodies.ts'
 

@@ -9,16 +9,16 @@ import {
   type AccountClient,
   createAccountClient,
   type WriteOptions,
-} from '../shop/account-client.ts'
-import { ApiProblem } from '../shop/api-problem.ts'
-import { sleep } from '../shop/client-runtime.ts'
-import type { CategoryBody, ItemBody, PageBody, PageQuery } from '../shop/bodies.ts'
+} from '../roles/account-client.ts'
+import { ApiProblem } from '../roles/api-problem.ts'
+import { sleep } from '../roles/client-runtime.ts'
+import type { CategoryBody, ItemBody, PageBody, PageQuery } from '../roles/bodies.ts'
 import {
   type ApiClient,
   type ClientOptions,
   createApiClient,
   pathWithQuery,
-} from '../shop/http-client.ts'
+} from '../roles/http-client.ts'
 import type {
   BuyerBody,
   CartBody,

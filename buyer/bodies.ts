@@ -1,11 +1,11 @@
 /**
- * Request and response bodies that only buyers have. The others are in shop/bodies.ts.
+ * Request and response bodies that only buyers have. The others are in roles/bodies.ts.
  */
 import { z } from 'zod'
 import { type ErrorCode, errorTable } from '../common/errors.ts'
 import { tiers } from '../common/fair-queue.ts'
 import { purchaseStates } from '../common/purchase-states.ts'
-import { accountFields, item, money, rating, refund, soldBy } from '../shop/bodies.ts'
+import { accountFields, item, money, rating, refund, soldBy } from '../roles/bodies.ts'
 
 const itemId = z.string().meta({ examples: ['3-1042'] })
 const units = z

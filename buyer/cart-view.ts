@@ -2,7 +2,7 @@
 import { formatMoney, type Money } from '../common/money.ts'
 import { type CartReply__Output, cartVersion } from '../db-customers/api.ts'
 import type { Item__Output } from '../db-products/api.ts'
-import { moneyOf } from '../shop/wire.ts'
+import { moneyOf } from '../roles/wire.ts'
 import type { CartBody, CartLineBody, CartProblemCode } from './bodies.ts'
 
 type CartLine = CartReply__Output['lines'][number]

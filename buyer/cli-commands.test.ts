@@ -9,7 +9,7 @@ import {
   mug,
   shirt,
   usd,
-} from '../shop/testing/command-line.ts'
+} from '../roles/testing/command-line.ts'
 import { sorts } from './bodies.ts'
 import { runCli } from './cli.ts'
 

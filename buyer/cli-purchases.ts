@@ -6,9 +6,9 @@ import { formatMoney } from '../common/money.ts'
 import { isOpen } from '../common/purchase-states.ts'
 import { readSecret, validateWith } from '../platform/terminal/secrets.ts'
 import { readTextOrInput } from '../platform/text-file.ts'
-import { wholeNumber } from '../shop/cli/accounts.ts'
-import type { CliContext } from '../shop/cli/context.ts'
-import { UsageError } from '../shop/cli/failures.ts'
+import { wholeNumber } from '../roles/cli/accounts.ts'
+import type { CliContext } from '../roles/cli/context.ts'
+import { UsageError } from '../roles/cli/failures.ts'
 import {
   describeFields,
   printPage,
@@ -16,9 +16,9 @@ import {
   say,
   type ShownColumn,
   shownTime,
-} from '../shop/cli/output.ts'
-import { examples } from '../shop/cli/program.ts'
-import { ApiProblem } from '../shop/api-problem.ts'
+} from '../roles/cli/output.ts'
+import { examples } from '../roles/cli/program.ts'
+import { ApiProblem } from '../roles/api-problem.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from './api.ts'
 import { needsAccepting, sayBoughtTogether, sayProblems, unitsIn } from './cli-cart.ts'
 import { buyWithProgress, waitingFor } from './cli-waiting.ts'

@@ -1,12 +1,12 @@
 /** The command that searches, and the table of what it finds. */
 import { type Command, Option } from 'commander'
 import { formatMoney } from '../common/money.ts'
-import { wholeNumber } from '../shop/cli/accounts.ts'
-import { categoryFrom, categoryHelp } from '../shop/cli/categories.ts'
-import type { CliContext } from '../shop/cli/context.ts'
-import { amountFrom, itemColumns, sellerText } from '../shop/cli/items.ts'
-import { printPage, type ShownColumn, say } from '../shop/cli/output.ts'
-import { examples } from '../shop/cli/program.ts'
+import { wholeNumber } from '../roles/cli/accounts.ts'
+import { categoryFrom, categoryHelp } from '../roles/cli/categories.ts'
+import type { CliContext } from '../roles/cli/context.ts'
+import { amountFrom, itemColumns, sellerText } from '../roles/cli/items.ts'
+import { printPage, type ShownColumn, say } from '../roles/cli/output.ts'
+import { examples } from '../roles/cli/program.ts'
 import type { BuyerClient, SearchQuery } from './api.ts'
 import type { FoundItemBody } from './bodies.ts'
 

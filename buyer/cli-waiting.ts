@@ -4,9 +4,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Card } from '../common/card.ts'
-import type { CliContext } from '../shop/cli/context.ts'
-import { asTyped } from '../shop/cli/context.ts'
-import { say } from '../shop/cli/output.ts'
+import type { CliContext } from '../roles/cli/context.ts'
+import { asTyped } from '../roles/cli/context.ts'
+import { say } from '../roles/cli/output.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from './api.ts'
 
 const FIRST_LOOK_MS = 1_000

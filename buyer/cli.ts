@@ -1,11 +1,11 @@
-/** `./agora buyer`. The commands that buyers and sellers share are in shop/cli. */
+/** `./agora buyer`. The commands that buyers and sellers share are in roles/cli. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
-import { addAccountCommands } from '../shop/cli/accounts.ts'
-import { learnCategories } from '../shop/cli/categories.ts'
-import type { CliContext } from '../shop/cli/context.ts'
-import { commandsOf } from '../shop/cli/program.ts'
-import { type CliDefinition, type CliEnvironment, runCommandLine } from '../shop/cli/run.ts'
+import { addAccountCommands } from '../roles/cli/accounts.ts'
+import { learnCategories } from '../roles/cli/categories.ts'
+import type { CliContext } from '../roles/cli/context.ts'
+import { commandsOf } from '../roles/cli/program.ts'
+import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { type BuyerClient, createBuyerClient } from './api.ts'
 import { addCartCommands, unitsIn } from './cli-cart.ts'
 import { addPurchaseCommands } from './cli-purchases.ts'

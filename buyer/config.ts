@@ -3,7 +3,7 @@ import { consortiumConfig } from '../consortium/config.ts'
 import { paymentConfig } from '../payment-soap/config.ts'
 import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
-import { shopConfig } from '../shop/config.ts'
+import { shopConfig } from '../roles/config.ts'
 
 export const usualRules = assetPath('buyer/screening/rules.yaml')
 /** What /readyz says, and so `./agora status`. */

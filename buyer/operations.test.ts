@@ -5,8 +5,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../common/errors.ts'
 import type { CartReply__Output } from '../db-customers/api.ts'
-import type { Customers, WriteContext } from '../shop/groups.ts'
-import { createSessions } from '../shop/sessions.ts'
+import type { Customers, WriteContext } from '../roles/groups.ts'
+import { createSessions } from '../roles/sessions.ts'
 import {
   account,
   type FakeGroups,
@@ -14,8 +14,8 @@ import {
   goneGroups,
   goodSession,
   item,
-} from '../shop/testing/fake-groups.ts'
-import { badFields, type Served, sendExamples, serve, TOKEN } from '../shop/testing/serve.ts'
+} from '../roles/testing/fake-groups.ts'
+import { badFields, type Served, sendExamples, serve, TOKEN } from '../roles/testing/serve.ts'
 import { addBuyerOperations } from './operations.ts'
 import { createBuy } from './purchase/buy.ts'
 import type { Checkout } from './purchase/checkout.ts'

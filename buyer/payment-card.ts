@@ -9,7 +9,7 @@ import {
   typedDigits,
   typedExpiration,
 } from '../common/card.ts'
-import { text } from '../shop/fields.ts'
+import { text } from '../roles/fields.ts'
 
 /** Cards are printed with blanks between the digits. */
 const number = z

@@ -1,7 +1,7 @@
 /** The commands that read or use a running marketplace: the prompts of its people, and the feed. */
 import { type Command, Option } from 'commander'
 import { stateFolder } from '../platform/terminal/state-folder.ts'
-import type { ServerFlags } from '../shop/cli/run.ts'
+import type { ServerFlags } from '../roles/cli/run.ts'
 import { existingCluster } from './cluster/cluster.ts'
 import { findCurrency, findPortals, findServers } from './cluster/servers.ts'
 
@@ -27,11 +27,11 @@ export function addPromptCommands(program: Command): void {
     })
   }
   add('till', async (words, stateDir) => {
-    const { runCli } = await import('../stores/cli/run.ts')
+    const { runCli } = await import('../till/cli/run.ts')
     return await runCli(words, { locate: (flags) => findServers('seller', flags), stateDir })
   }).description("open the prompt of a store's till, or run one of its commands")
   add('partner', async (words, stateDir) => {
-    const { runCli } = await import('../partners/cli/run.ts')
+    const { runCli } = await import('../portals/cli/run.ts')
     return await runCli(words, { locate: findPortals, stateDir })
   })
 }

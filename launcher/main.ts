@@ -13,10 +13,10 @@ import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { allowClosedOutput, exitAfterOutput } from '../platform/terminal/output-end.ts'
 import { write } from '../platform/terminal/style.ts'
 import { EncodingError } from '../platform/text-file.ts'
-import { UsageError } from '../shop/cli/failures.ts'
-import { say } from '../shop/cli/output.ts'
-import { serverOptions } from '../shop/cli/program.ts'
-import type { ServerFlags } from '../shop/cli/run.ts'
+import { UsageError } from '../roles/cli/failures.ts'
+import { say } from '../roles/cli/output.ts'
+import { serverOptions } from '../roles/cli/program.ts'
+import type { ServerFlags } from '../roles/cli/run.ts'
 import {
   existingCluster,
   joinedCluster,

@@ -2,12 +2,12 @@
 import { AppError, isRetryable } from '../common/errors.ts'
 import { createCustomersFeed } from '../db-customers/api.ts'
 import { createProductsFeed } from '../db-products/api.ts'
-import { changeAsJson, followEverything } from '../partners/feed/everything.ts'
+import { changeAsJson, followEverything } from '../portals/feed/everything.ts'
 import { createLogger } from '../platform/log.ts'
 import { type ExitCode, exitCodes } from '../platform/terminal/exit-codes.ts'
 import { outputClosed } from '../platform/terminal/output-end.ts'
 import { write } from '../platform/terminal/style.ts'
-import { say } from '../shop/cli/output.ts'
+import { say } from '../roles/cli/output.ts'
 import type { Cluster } from './cluster/cluster.ts'
 
 /** One line of JSON for each change. Runs until its output is closed, or the feed refuses. */

@@ -7,9 +7,9 @@ import { resolve } from 'node:path'
 import { assetPath } from '../platform/assets.ts'
 import { processEnvironment } from '../platform/config.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
-import type { Role } from '../shop/cli/context.ts'
-import { say } from '../shop/cli/output.ts'
-import type { ServerFlags } from '../shop/cli/run.ts'
+import type { Role } from '../roles/cli/context.ts'
+import { say } from '../roles/cli/output.ts'
+import type { ServerFlags } from '../roles/cli/run.ts'
 
 type ClientsOptions = ServerFlags & { readonly number: number }
 

@@ -102,7 +102,8 @@ const programs = build({
     'payment-soap/server.ts',
     'seller/server.ts',
     'buyer/server.ts',
-    'partners/server.ts',
+    // Running clusters start the portals by this path.
+    { in: 'portals/server.ts', out: 'partners/server' },
     'deploy/cloudlab/main.ts',
     'bench/group/replica.ts',
   ],

@@ -153,8 +153,8 @@ function removeStale(built, source) {
   for (const entry of readdirSync(built, { withFileTypes: true })) {
     const path = join(built, entry.name)
     const origin = join(source, entry.name.replace(/\.(js|js\.map|bundle\.cjs)$/, '.ts'))
-    // Vite empties its own folder.
-    if (origin === pages) continue
+    // Vite empties its own folder. bundle.mjs builds the program of the portals into the other.
+    if (origin === pages || origin === join(root, 'partners')) continue
     if (entry.isDirectory()) removeStale(path, origin)
     else if (origin.endsWith('.ts') && !existsSync(origin)) rmSync(path)
   }

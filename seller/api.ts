@@ -8,8 +8,8 @@ import {
   type AccountClient,
   createAccountClient,
   type WriteOptions,
-} from '../shop/account-client.ts'
-import { batchLimits } from '../shop/batch-limits.ts'
+} from '../roles/account-client.ts'
+import { batchLimits } from '../roles/batch-limits.ts'
 import type {
   CategoryBody,
   ItemBody,
@@ -17,13 +17,13 @@ import type {
   PageQuery,
   RatingBody,
   RefundBody,
-} from '../shop/bodies.ts'
+} from '../roles/bodies.ts'
 import {
   type ApiAnswer,
   type ClientOptions,
   createApiClient,
   pathWithQuery,
-} from '../shop/http-client.ts'
+} from '../roles/http-client.ts'
 import type { BatchResult, CatalogueItem, EditResult, SaleBody, SellerBody } from './bodies.ts'
 import type { ChangePageBody } from './changes/bodies.ts'
 import type { BatchEdit, ItemEdit, ItemRequest } from './items/requests.ts'

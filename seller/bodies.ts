@@ -1,6 +1,6 @@
-/** Response bodies that only sellers get. The others are in shop/bodies.ts. */
+/** Response bodies that only sellers get. The others are in roles/bodies.ts. */
 import { z } from 'zod'
-import { type AccountBody, item, money } from '../shop/bodies.ts'
+import { type AccountBody, item, money } from '../roles/bodies.ts'
 
 export type SellerBody = AccountBody
 

@@ -12,7 +12,7 @@ import {
   mug,
   shirt as shirtForBuyers,
   usd,
-} from '../shop/testing/command-line.ts'
+} from '../roles/testing/command-line.ts'
 import { runCli } from './cli.ts'
 
 const seller = (answers: Answers) => commandLine('seller', runCli, answers)

@@ -1,6 +1,6 @@
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { itemLimits } from '../common/listings.ts'
-import { shopConfig } from '../shop/config.ts'
+import { shopConfig } from '../roles/config.ts'
 
 export type SellerConfig = ReturnType<typeof sellerConfig>
 

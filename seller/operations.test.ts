@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../common/errors.ts'
-import { addAccountOperations } from '../shop/account-operations.ts'
-import * as bodies from '../shop/bodies.ts'
-import { createPasswords } from '../shop/passwords.ts'
-import { createSessions } from '../shop/sessions.ts'
+import { addAccountOperations } from '../roles/account-operations.ts'
+import * as bodies from '../roles/bodies.ts'
+import { createPasswords } from '../roles/passwords.ts'
+import { createSessions } from '../roles/sessions.ts'
 import {
   account,
   type FakeGroups,
@@ -11,9 +11,9 @@ import {
   goneGroups,
   goodSession,
   item,
-} from '../shop/testing/fake-groups.ts'
-import { badFields, type Served, sendExamples, serve } from '../shop/testing/serve.ts'
-import { accountBody } from '../shop/wire.ts'
+} from '../roles/testing/fake-groups.ts'
+import { badFields, type Served, sendExamples, serve } from '../roles/testing/serve.ts'
+import { accountBody } from '../roles/wire.ts'
 import { addSellerOperations } from './operations.ts'
 
 const config = {

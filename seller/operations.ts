@@ -7,10 +7,10 @@ import { AppError } from '../common/errors.ts'
 import { fitsVersion9, type Sale__Output } from '../db-products/api.ts'
 import type { Api } from '../platform/http/api.ts'
 import { clientAddressOf } from '../platform/http/rate-limit.ts'
-import * as bodies from '../shop/bodies.ts'
-import { addCategories } from '../shop/categories.ts'
-import * as field from '../shop/fields.ts'
-import { writeContext } from '../shop/groups.ts'
+import * as bodies from '../roles/bodies.ts'
+import { addCategories } from '../roles/categories.ts'
+import * as field from '../roles/fields.ts'
+import { writeContext } from '../roles/groups.ts'
 import {
   etagHeader,
   etagOf,
@@ -19,7 +19,7 @@ import {
   pageBody,
   ratingBody,
   timeOf,
-} from '../shop/wire.ts'
+} from '../roles/wire.ts'
 import { type SaleBody, sale } from './bodies.ts'
 import { addBatches } from './items/batch.ts'
 import { addCatalogue } from './items/catalogue.ts'

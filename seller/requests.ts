@@ -1,8 +1,8 @@
 /** What the operations that put items up or change them have in common. */
 import type { Request } from 'express'
 import { type Idempotency, idempotencyOf } from '../platform/http/idempotency.ts'
-import type { Groups } from '../shop/groups.ts'
-import type { Session, Sessions } from '../shop/sessions.ts'
+import type { Groups } from '../roles/groups.ts'
+import type { Session, Sessions } from '../roles/sessions.ts'
 import type { SellerConfig } from './config.ts'
 
 export type SellerOptions = {

@@ -3,7 +3,7 @@
  */
 import { Command } from 'commander'
 import { seedGenerated } from '../../launcher/demo/seed.ts'
-import { PortalClient } from '../../partners/client.ts'
+import { PortalClient } from '../../portals/client.ts'
 import { positive, say, someOf, untilInterrupted, writeReport } from '../command-line.ts'
 import { describeMachine, formatRatios, median, table } from '../report.ts'
 import { NewCluster, type Setup, type Target } from './cluster.ts'

@@ -11,7 +11,7 @@ import type { Cluster } from '../../launcher/cluster/cluster.ts'
 import { serverUrls } from '../../launcher/cluster/plan.ts'
 import { createLogger } from '../../platform/log.ts'
 import { createSellerClient } from '../../seller/api.ts'
-import { ApiProblem } from '../../shop/api-problem.ts'
+import { ApiProblem } from '../../roles/api-problem.ts'
 import { median } from '../report.ts'
 
 export type SpikeOptions = {

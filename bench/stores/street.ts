@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { SellerClient } from '../../seller/api.ts'
 import type { StoreSettings } from '../../seller/stores/bodies.ts'
-import { connectTill, type OpenTill, openTill } from '../../stores/connect.ts'
+import { connectTill, type OpenTill, openTill } from '../../till/connect.ts'
 
 export type RunningStore = OpenTill & {
   readonly id: number

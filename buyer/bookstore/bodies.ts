@@ -1,6 +1,6 @@
 /** The request and the answer of POST /checkout, as the bookstore's own pages know them. */
 import { z } from 'zod'
-import * as field from '../../shop/fields.ts'
+import * as field from '../../roles/fields.ts'
 import { paymentCard } from '../payment-card.ts'
 
 const { name, number, expiration, securityCode } = paymentCard.shape

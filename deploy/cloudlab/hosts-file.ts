@@ -4,8 +4,8 @@
  */
 import { parseHostPort } from '../../common/host-port.ts'
 import { type Group, localAddresses } from '../../launcher/cluster/plan.ts'
-import { type PortalKind, portalVariables } from '../../partners/config.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { type PortalKind, portalVariables } from '../../portals/config.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 
 export type Host = {
   /** As in the address lists: IPv6 has brackets. */

@@ -10,7 +10,7 @@ import { loadConfig } from '../../platform/config.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
 import { write } from '../../platform/terminal/style.ts'
 import { readText } from '../../platform/text-file.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import { clusterSettings, type HostsFile, parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import { clusterSettings, parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
 

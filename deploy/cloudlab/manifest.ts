@@ -1,7 +1,7 @@
 /** Makes a hosts file from the manifest of a CloudLab experiment, which `geni-get manifest` prints. */
 import sax from 'sax'
 import { generousLimits } from '../../bench/marketplace/cluster.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 
 type Machine = { readonly name: string; address?: string; login?: string }
 

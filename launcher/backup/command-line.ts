@@ -2,8 +2,8 @@
 import type { Command } from 'commander'
 import { AppError, errorTable } from '../../common/errors.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { say } from '../../shop/cli/output.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { say } from '../../roles/cli/output.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import { type Cluster, operatorCluster } from '../cluster/cluster.ts'
 
 const exitCodesHelp = `

@@ -13,7 +13,7 @@ import { createGunzip, createGzip } from 'node:zlib'
 import { refuseNewer } from '../../common/newer-data.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import type { TableShape } from '../../replication/transfer/export-files.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import type { ReplicaGroup } from '../cluster/plan.ts'
 import { linesOf } from './lines.ts'
 

@@ -2,7 +2,7 @@
 import type { RestoreTarget } from '../../replication/backup/service.ts'
 import { oldestRestorable } from '../../replication/state-machine/restore.ts'
 import { schemaDifference } from '../../replication/transfer/state-schema.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import type { ReplicaGroup } from '../cluster/plan.ts'
 import { type Header, stateVersionOf } from './file.ts'
 

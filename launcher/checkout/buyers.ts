@@ -2,9 +2,9 @@
 import { randomBytes } from 'node:crypto'
 import { AppError } from '../../common/errors.ts'
 import { usernameKey } from '../../common/unicode.ts'
-import { printResult } from '../../shop/cli/output.ts'
-import { followRefund, refundText } from '../../shop/refunds.ts'
-import { refundBody } from '../../shop/wire.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { followRefund, refundText } from '../../roles/refunds.ts'
+import { refundBody } from '../../roles/wire.ts'
 import { type Desk, newWrite, soon } from './desk.ts'
 
 /** Repeating it is harmless: then nothing is left to refund. */

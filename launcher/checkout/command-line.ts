@@ -1,7 +1,7 @@
 /** The operator's commands about purchases: `./agora screening`, `refund` and `tier`. */
 import { Argument, type Command, Option } from 'commander'
 import { tiers } from '../../common/fair-queue.ts'
-import { wholeNumber } from '../../shop/cli/accounts.ts'
+import { wholeNumber } from '../../roles/cli/accounts.ts'
 import type { Desk } from './desk.ts'
 
 type Flags = { readonly dataDir?: string; readonly json?: boolean }

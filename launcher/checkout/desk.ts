@@ -7,9 +7,9 @@ import { type BrowsePurchasesRequest, createCustomersClient } from '../../db-cus
 import { connectToProductGroups } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/log.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { ApiProblem } from '../../shop/api-problem.ts'
-import { say } from '../../shop/cli/output.ts'
-import type { Groups } from '../../shop/groups.ts'
+import { ApiProblem } from '../../roles/api-problem.ts'
+import { say } from '../../roles/cli/output.ts'
+import type { Groups } from '../../roles/groups.ts'
 import { operatorCluster } from '../cluster/cluster.ts'
 
 export type Desk = Groups & { readonly json: boolean; readonly currency: string }

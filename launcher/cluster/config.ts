@@ -5,7 +5,7 @@
 import { buyerConfig } from '../../buyer/config.ts'
 import { customersReplicaConfig } from '../../db-customers/config.ts'
 import { productsReplicaConfig } from '../../db-products/config.ts'
-import { partnersConfig } from '../../partners/config.ts'
+import { partnersConfig } from '../../portals/config.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
 import { sellerConfig } from '../../seller/config.ts'

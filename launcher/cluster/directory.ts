@@ -20,7 +20,7 @@ import {
   whyForeign,
 } from '../../platform/private-folder.ts'
 import { readText } from '../../platform/text-file.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import { type Group, programs } from './plan.ts'
 
 /**

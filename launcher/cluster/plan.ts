@@ -11,7 +11,7 @@ import {
   productGroupOf,
   productPortOffset,
 } from '../../common/product-groups.ts'
-import { type PortalKind, portalName, portsOf } from '../../partners/config.ts'
+import { type PortalKind, portalName, portsOf } from '../../portals/config.ts'
 import { paymentAddress } from '../../payment-soap/config.ts'
 import { assetPath } from '../../platform/assets.ts'
 import type { TlsFiles } from '../../platform/config.ts'

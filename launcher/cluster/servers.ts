@@ -3,12 +3,12 @@
  * other machines: a client reads no secret of the cluster, and creates nothing.
  */
 import { parseHostPort } from '../../common/host-port.ts'
-import type { PortalClientOptions } from '../../partners/client.ts'
+import type { PortalClientOptions } from '../../portals/client.ts'
 import { currencyConfig, loadConfigOrExit, processEnvironment } from '../../platform/config.ts'
 import { readText } from '../../platform/text-file.ts'
-import type { Role, ServerAddresses } from '../../shop/cli/context.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
-import type { ServerFlags } from '../../shop/cli/run.ts'
+import type { Role, ServerAddresses } from '../../roles/cli/context.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import type { ServerFlags } from '../../roles/cli/run.ts'
 import { existingDirectory, openDirectory } from './directory.ts'
 import { defaultShape, localAddresses } from './plan.ts'
 

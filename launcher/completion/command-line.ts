@@ -83,8 +83,8 @@ export function addCompletionCommand(program: Command): void {
     .action(async (shell: Shell) => {
       const { commands: seller } = await import('../../seller/cli.ts')
       const { commands: buyer } = await import('../../buyer/cli.ts')
-      const { commands: partner } = await import('../../partners/cli/run.ts')
-      const { commands: till } = await import('../../stores/cli/run.ts')
+      const { commands: partner } = await import('../../portals/cli/run.ts')
+      const { commands: till } = await import('../../till/cli/run.ts')
       const outer = commandTree(program, { flagsPassDown: false })
       const tree = [seller(), buyer(), partner(), till()].reduce(withCommand, outer)
       // In base64, because each shell has its own quoting rules. Compressed, because Linux takes

@@ -9,7 +9,7 @@ import { inflateSync } from 'node:zlib'
 import type { CommandNode } from '../../platform/terminal/command-tree.ts'
 import { completeWords, findCommand } from '../../platform/terminal/complete-words.ts'
 import { stateFolder } from '../../platform/terminal/state-folder.ts'
-import { SeenIds } from '../../shop/cli/seen-ids.ts'
+import { SeenIds } from '../../roles/cli/seen-ids.ts'
 
 const [commands = '', ...words] = process.argv.slice(2)
 const bytes = Buffer.from(commands, 'base64url')

@@ -10,7 +10,7 @@ import {
   type RaftMemberStatus,
   memberOf,
 } from '../../replication/operator/raft-status.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import { type Cluster, productsOf } from '../cluster/cluster.ts'
 import { formatMembers } from '../cluster/member-changes.ts'
 import { runningSupervisor } from '../processes/running.ts'

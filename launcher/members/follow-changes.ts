@@ -1,5 +1,5 @@
 /** Applies the changes that `./agora members` writes to members.json to a running cluster. */
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import { type Cluster, withMemberChanges } from '../cluster/cluster.ts'
 import { readChangesFile } from '../cluster/member-changes.ts'
 

@@ -8,7 +8,7 @@ import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { type Change, progressOf } from '../../replication/operator/progress.ts'
 import { type RaftGroupStatus, memberOf } from '../../replication/operator/raft-status.ts'
 import type { GroupAction } from '../../replication/replicated-log.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import type { ProductsConnection } from './group.ts'
 
 export type WaitOptions = {

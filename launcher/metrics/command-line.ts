@@ -1,7 +1,7 @@
 /** `./agora metrics` and `./agora cluster-page`: small servers that show how a cluster is doing. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { type HostPort, parseHostPort } from '../../common/host-port.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import { existingCluster } from '../cluster/cluster.ts'
 
 export function addMonitoringCommands(

@@ -2,7 +2,7 @@
 import { connectionProblem } from '../../platform/connection.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { isDatabaseGroup } from '../cluster/plan.ts'
 import {

@@ -9,7 +9,7 @@ import {
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { AlreadyRunning } from '../../platform/postgres/replica-lock.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 import { trialDirectories } from '../consortium/trial-folders.ts'
 import {

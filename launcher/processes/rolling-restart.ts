@@ -4,7 +4,7 @@
  * machine can follow the other.
  */
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import { type Cluster, isOnOneMachine } from '../cluster/cluster.ts'
 import { type Group, teamOf } from '../cluster/plan.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'

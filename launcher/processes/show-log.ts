@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync } from 'node:fs'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'
 
 /** Resolves with the exit code. `follow`: goes on as the log grows. */

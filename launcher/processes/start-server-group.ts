@@ -4,7 +4,7 @@
  */
 import { formatHostPort } from '../../common/host-port.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import { rulesProblems } from '../checkout/rules-file.ts'
 import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster/cluster.ts'
 import type { ClusterDirectory } from '../cluster/directory.ts'

@@ -3,7 +3,7 @@ import { type MemberId, quorumOf } from '../../common/member.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import type { SequencerGroupStatus } from '../../replication/operator/sequencer-status.ts'
 import type { RaftGroupStatus } from '../../replication/operator/raft-status.ts'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 
 const onlyCopy = 'it is the only voting member of its group, and there is no other copy of its data'
 

@@ -1,6 +1,6 @@
 /** What keeps a cluster from working, and waiting until nothing does. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { say } from '../../shop/cli/output.ts'
+import { say } from '../../roles/cli/output.ts'
 import { type Group, isDatabaseGroup, programs } from '../cluster/plan.ts'
 import { describeProcess } from './format-status.ts'
 import type { ProcessStatus } from './status.ts'

@@ -1,7 +1,7 @@
 /** The changes of items and sales, as sellers get them. */
 import { z } from 'zod'
 import type { Change } from '../../db-products/api.ts'
-import { item, page } from '../../shop/bodies.ts'
+import { item, page } from '../../roles/bodies.ts'
 import { sale } from '../bodies.ts'
 
 const op = z

@@ -1,13 +1,13 @@
 /** `./agora seller edit`: changes any fields of an item with one request. */
 import { type Command, Option } from 'commander'
 import { type DetailName, detailNames, detailRules } from '../../common/item-details.ts'
-import type { ItemBody } from '../../shop/bodies.ts'
-import { categoryFrom, categoryHelp } from '../../shop/cli/categories.ts'
-import { asTyped } from '../../shop/cli/context.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
-import { amountFrom } from '../../shop/cli/items.ts'
-import { printResult } from '../../shop/cli/output.ts'
-import { examples } from '../../shop/cli/program.ts'
+import type { ItemBody } from '../../roles/bodies.ts'
+import { categoryFrom, categoryHelp } from '../../roles/cli/categories.ts'
+import { asTyped } from '../../roles/cli/context.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { amountFrom } from '../../roles/cli/items.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { examples } from '../../roles/cli/program.ts'
 import type { ItemEdit } from '../api.ts'
 import {
   addDetailFlags,

@@ -9,9 +9,9 @@ import {
 } from '../../common/item-details.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { readTextOrInput } from '../../platform/text-file.ts'
-import { ApiProblem } from '../../shop/api-problem.ts'
-import type { CliContext } from '../../shop/cli/context.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
+import { ApiProblem } from '../../roles/api-problem.ts'
+import type { CliContext } from '../../roles/cli/context.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import type { SellerClient } from '../api.ts'
 
 export type Context = CliContext<SellerClient>

@@ -3,8 +3,8 @@ import { randomBytes } from 'node:crypto'
 import { Option as Flag, InvalidArgumentError } from 'commander'
 import { OPTIONS_MAX, type Option, VARIANTS_MAX } from '../../common/listings.ts'
 import { tidyName } from '../../common/unicode.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
-import { slugOf } from '../../shop/cli/seen-ids.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { slugOf } from '../../roles/cli/seen-ids.ts'
 
 /** An option with all values that were typed for it. None for `Size=`. */
 export type Choice = { readonly name: string; readonly values: readonly string[] }

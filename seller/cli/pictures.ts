@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs'
 import type { Command } from 'commander'
 import { PICTURES_MAX } from '../../common/listings.ts'
-import { ApiProblem } from '../../shop/api-problem.ts'
-import type { ItemBody } from '../../shop/bodies.ts'
-import { wholeNumber } from '../../shop/cli/accounts.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
-import { printResult, say } from '../../shop/cli/output.ts'
-import { examples } from '../../shop/cli/program.ts'
+import { ApiProblem } from '../../roles/api-problem.ts'
+import type { ItemBody } from '../../roles/bodies.ts'
+import { wholeNumber } from '../../roles/cli/accounts.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
+import { examples } from '../../roles/cli/program.ts'
 import type { Context } from './item-flags.ts'
 
 type Picture = { readonly file: string; readonly base64: string }

@@ -1,6 +1,6 @@
 /** Prints the outcome of an import: one line of counts as the result, and the rest as messages. */
 import { oneLine, styled } from '../../platform/terminal/style.ts'
-import { printResult, say } from '../../shop/cli/output.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
 import type { Outcome } from './run.ts'
 import { counted, problemsToShow, recognised, sectionsOf } from './summary.ts'
 

@@ -1,6 +1,6 @@
 /** Puts up or edits any number of items, in batches. */
 import { detailNames, detailRules } from '../../common/item-details.ts'
-import { batchLimits } from '../../shop/batch-limits.ts'
+import { batchLimits } from '../../roles/batch-limits.ts'
 import type { ItemRequest, SellerClient } from '../api.ts'
 import type { BatchResult, EditResult } from '../bodies.ts'
 import type { PlannedEdit } from './plan/plan.ts'

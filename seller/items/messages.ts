@@ -5,7 +5,7 @@ import { detailsIn } from '../../common/item-details.ts'
 import { pictureHashIn } from '../../common/pictures.ts'
 import type { Edit, ItemReply__Output } from '../../db-products/api.ts'
 import { invalid, type RouteReply } from '../../platform/http/route.ts'
-import { etagOf, ownItemBody } from '../../shop/wire.ts'
+import { etagOf, ownItemBody } from '../../roles/wire.ts'
 import type { ItemEdit, ItemRequest } from './requests.ts'
 
 const conditions = { new: 'NEW', used: 'USED' } as const

@@ -15,7 +15,7 @@ import {
 } from '../../common/listings.ts'
 import { isPictureHash, pictureHashIn, picturePath } from '../../common/pictures.ts'
 import { codePointLength } from '../../common/unicode.ts'
-import * as field from '../../shop/fields.ts'
+import * as field from '../../roles/fields.ts'
 
 export type ItemRules = { readonly currency: string; readonly itemLimits: ItemLimits }
 

@@ -1,10 +1,10 @@
 /** `./agora seller refund`. */
 import type { Command } from 'commander'
-import { wholeNumber } from '../../shop/cli/accounts.ts'
-import type { CliContext } from '../../shop/cli/context.ts'
-import { printResult } from '../../shop/cli/output.ts'
-import { examples } from '../../shop/cli/program.ts'
-import { followRefund, refundText } from '../../shop/refunds.ts'
+import { wholeNumber } from '../../roles/cli/accounts.ts'
+import type { CliContext } from '../../roles/cli/context.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { examples } from '../../roles/cli/program.ts'
+import { followRefund, refundText } from '../../roles/refunds.ts'
 import type { SellerClient } from '../api.ts'
 
 export function addRefundCommand(program: Command, context: () => CliContext<SellerClient>): void {

@@ -1,8 +1,8 @@
 /** The methods of a seller's client that are about stores. Most can throw STORE_NOT_FOUND. */
 import type { ReceiptBody, StockBody, StoreBody, StoreOrderBody } from '../../common/stores.ts'
-import type { WriteOptions } from '../../shop/account-client.ts'
-import type { PageBody, PageQuery } from '../../shop/bodies.ts'
-import { type ApiClient, type ApiRequest, pathWithQuery } from '../../shop/http-client.ts'
+import type { WriteOptions } from '../../roles/account-client.ts'
+import type { PageBody, PageQuery } from '../../roles/bodies.ts'
+import { type ApiClient, type ApiRequest, pathWithQuery } from '../../roles/http-client.ts'
 import type { StoreKeyBody, StoreSettings } from './bodies.ts'
 
 /** A number that is left out stays as it is. */

@@ -13,8 +13,8 @@ import {
   type TillAnswer,
   type TillRequest,
 } from '../../common/stores.ts'
-import { item, money } from '../../shop/bodies.ts'
-import * as field from '../../shop/fields.ts'
+import { item, money } from '../../roles/bodies.ts'
+import * as field from '../../roles/fields.ts'
 
 const time = item.shape.createdAt
 const count = (description: string) =>

@@ -2,14 +2,20 @@
 import type { Command } from 'commander'
 import { formatMoney } from '../../common/money.ts'
 import type { ReceiptBody, StockBody, StoreBody, StoreOrderBody } from '../../common/stores.ts'
-import type { PageBody } from '../../shop/bodies.ts'
+import type { PageBody } from '../../roles/bodies.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
-import { wholeNumber } from '../../shop/cli/accounts.ts'
-import { asTyped, type CliContext } from '../../shop/cli/context.ts'
-import { UsageError } from '../../shop/cli/failures.ts'
-import { nameColumn } from '../../shop/cli/items.ts'
-import { printResult, printTable, type ShownColumn, say, shownTime } from '../../shop/cli/output.ts'
-import { examples } from '../../shop/cli/program.ts'
+import { wholeNumber } from '../../roles/cli/accounts.ts'
+import { asTyped, type CliContext } from '../../roles/cli/context.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { nameColumn } from '../../roles/cli/items.ts'
+import {
+  printResult,
+  printTable,
+  type ShownColumn,
+  say,
+  shownTime,
+} from '../../roles/cli/output.ts'
+import { examples } from '../../roles/cli/program.ts'
 import type { SellerClient } from '../api.ts'
 import type { StoreKeyBody } from './bodies.ts'
 import { connectCommand, stateOf, whereIs } from './words.ts'

@@ -9,7 +9,7 @@ import { addCheckoutCommands } from '../../launcher/checkout/command-line.ts'
 import type { ClusterDirectory } from '../../launcher/cluster/directory.ts'
 import { findCurrency, findServers } from '../../launcher/cluster/servers.ts'
 import { addPartnersCommands } from '../../launcher/consortium/command-line.ts'
-import type { ServerFlags } from '../../shop/cli/run.ts'
+import type { ServerFlags } from '../../roles/cli/run.ts'
 import type { AgoraRun } from './cluster.ts'
 
 type Running = { readonly directory: ClusterDirectory }
@@ -17,7 +17,7 @@ type Running = { readonly directory: ClusterDirectory }
 const prompts = {
   seller: () => import('../../seller/cli.ts'),
   buyer: () => import('../../buyer/cli.ts'),
-  till: () => import('../../stores/cli/run.ts'),
+  till: () => import('../../till/cli/run.ts'),
 }
 
 type PromptName = keyof typeof prompts

@@ -9,7 +9,7 @@ import { paymentConfig, paymentTls } from '../../payment-soap/config.ts'
 import { loadConfig } from '../../platform/config.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
-import type { PageBody } from '../../shop/bodies.ts'
+import type { PageBody } from '../../roles/bodies.ts'
 
 export const password = 'correct horse battery'
 /** Longer than users would wait, so that a slow machine fails no test. */

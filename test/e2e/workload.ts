@@ -7,7 +7,7 @@ import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
 import { pick, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../launcher/processes/up.ts'
 import type { SaleBody, SellerClient } from '../../seller/api.ts'
-import { ApiProblem } from '../../shop/api-problem.ts'
+import { ApiProblem } from '../../roles/api-problem.ts'
 import { allPages, goodCard, lamp, newBuyer, newSeller, readLedger, usd } from './people.ts'
 
 export type Workload = {

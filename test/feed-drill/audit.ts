@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { customersFeed } from '../../db-customers/feed.ts'
 import { productsFeed } from '../../db-products/feed.ts'
-import { messageOf } from '../../partners/feed/topics.ts'
+import { messageOf } from '../../portals/feed/topics.ts'
 import type { ChangeRow } from '../../replication/feed/feed.ts'
 import { changeBody } from '../../seller/changes/bodies.ts'
 import { withDatabase } from '../e2e/databases.ts'

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { connect } from 'mqtt'
 import { Webhook } from 'standardwebhooks'
 import { parseHostPort } from '../../common/host-port.ts'
-import { PortalClient } from '../../partners/client.ts'
+import { PortalClient } from '../../portals/client.ts'
 import { addTo, type Entry, entriesOf, type Received } from './journal.ts'
 
 export type ReaderPlan = {

@@ -7,9 +7,9 @@ import { isDeepStrictEqual } from 'node:util'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../launcher/processes/up.ts'
-import { PortalClient, PortalError } from '../../partners/client.ts'
+import { PortalClient, PortalError } from '../../portals/client.ts'
 import type { SellerClient } from '../../seller/api.ts'
-import { ApiProblem } from '../../shop/api-problem.ts'
+import { ApiProblem } from '../../roles/api-problem.ts'
 import { allPages, buyCart, lamp, newBuyer, newSeller, usd } from '../e2e/people.ts'
 
 /** Some sell out soon, and some never. */

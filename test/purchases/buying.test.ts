@@ -8,9 +8,9 @@ import { AppError } from '../../common/errors.ts'
 import { purchases } from '../../db-customers/tables.ts'
 import { items } from '../../db-products/tables.ts'
 import type { PaymentResult } from '../../payment-soap/client.ts'
-import type { Customers } from '../../shop/groups.ts'
-import { createSessions } from '../../shop/sessions.ts'
-import { type Served, serve } from '../../shop/testing/serve.ts'
+import type { Customers } from '../../roles/groups.ts'
+import { createSessions } from '../../roles/sessions.ts'
+import { type Served, serve } from '../../roles/testing/serve.ts'
 import { card, openMarket, turnsOf } from './market.ts'
 
 const config = {

@@ -6,8 +6,8 @@ import { CLAIM_SECONDS } from '../../buyer/purchase/timing.ts'
 import { AppError } from '../../common/errors.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { purchases } from '../../db-customers/tables.ts'
-import { tokenHash } from '../../shop/sessions.ts'
-import { TOKEN } from '../../shop/testing/serve.ts'
+import { tokenHash } from '../../roles/sessions.ts'
+import { TOKEN } from '../../roles/testing/serve.ts'
 import { card, openMarket, turnsOf } from './market.ts'
 
 type Call = readonly [method: string, requestId: string | undefined]

@@ -6,7 +6,7 @@ import type {
   DatabaseGroup,
   News,
 } from '../../launcher/cluster-page/events.ts'
-import { createApiClient, pathWithQuery } from '../../shop/http-client.ts'
+import { createApiClient, pathWithQuery } from '../../roles/http-client.ts'
 import { keyFromAddress, readSettings } from '../kit/settings.ts'
 
 export const settings = readSettings<ClusterPageSettings>()

@@ -2,7 +2,7 @@
 import { batch, signal } from '@preact/signals'
 import { createSellerClient } from '../../seller/api.ts'
 import type { ChangeBody } from '../../seller/changes/bodies.ts'
-import type { ItemBody } from '../../shop/bodies.ts'
+import type { ItemBody } from '../../roles/bodies.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
 import { clientOptions, moneyText } from '../kit/market.ts'

@@ -1,4 +1,4 @@
-/** shop/client-runtime.ts for browsers. The build puts this file in its place. */
+/** roles/client-runtime.ts for browsers. The build puts this file in its place. */
 import axios from 'axios'
 
 export const randomInt = (min: number, max: number): number =>

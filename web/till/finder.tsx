@@ -1,7 +1,7 @@
 /** Finds the items of a store by name or id. A scanner that types an id and Enter works, too. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import type { Shelf } from '../../stores/view.ts'
+import type { Shelf } from '../../till/view.ts'
 import { Field } from '../kit/components.tsx'
 
 const SHOWN_MAX = 60

@@ -1,9 +1,9 @@
 /** The online orders that this store is offered or has accepted. */
 import { PackageCheck } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import type { FloorOrder } from '../../stores/floor.ts'
-import type { OrderAction } from '../../stores/till.ts'
-import type { TillView } from '../../stores/view.ts'
+import type { FloorOrder } from '../../till/floor.ts'
+import type { OrderAction } from '../../till/till.ts'
+import type { TillView } from '../../till/view.ts'
 import { Badge, Button, Dialog, Empty } from '../kit/components.tsx'
 import { Heading, toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

@@ -1,7 +1,7 @@
 /** A receipt that can be printed, and the list of the latest ones. */
 import { Printer, ReceiptText } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import type { Receipt, TillView } from '../../stores/view.ts'
+import type { Receipt, TillView } from '../../till/view.ts'
 import { Button, Dialog, Empty } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { isolated, listed } from '../kit/words.ts'

@@ -1,7 +1,7 @@
 /** What lies in the store, and counting it. */
 import { useState } from 'preact/hooks'
 import { unitsOn } from '../../common/stores.ts'
-import type { Shelf, TillView } from '../../stores/view.ts'
+import type { Shelf, TillView } from '../../till/view.ts'
 import { Badge, Button, Dialog, Field, Form, Notice } from '../kit/components.tsx'
 import { Heading, toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'

@@ -1,6 +1,6 @@
 /** The rules of docs/domain.md about refunds. */
 import { expect, it } from 'vitest'
-import { followRefund } from '../../../shop/refunds.ts'
+import { followRefund } from '../../../roles/refunds.ts'
 import { eventually, until } from '../../until.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'

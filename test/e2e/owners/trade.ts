@@ -4,7 +4,7 @@ import { Street } from '../../../bench/stores/street.ts'
 import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { SaleBody } from '../../../seller/api.ts'
-import type { ItemBody } from '../../../shop/bodies.ts'
+import type { ItemBody } from '../../../roles/bodies.ts'
 import { eventually, seldom, until } from '../../until.ts'
 import {
   allPages,

@@ -1,7 +1,7 @@
 /** The rules of the portals. Each call goes to another portal than the one before. */
 import { Client, credentials, Metadata } from '@grpc/grpc-js'
 import { expect, it } from 'vitest'
-import { adminPortal, IDEMPOTENCY_METADATA, KEY_METADATA } from '../../../partners/protos.ts'
+import { adminPortal, IDEMPOTENCY_METADATA, KEY_METADATA } from '../../../portals/protos.ts'
 import type { TestCluster } from '../cluster.ts'
 import { buyCart, goodCard, lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { clientOf, codeOf, keys, lines, partnerAt } from './portal.ts'

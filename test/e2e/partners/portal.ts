@@ -1,5 +1,5 @@
 /** A partner for tests. Its writes resolve with the error code of their Reply. */
-import { PortalClient, PortalError } from '../../../partners/client.ts'
+import { PortalClient, PortalError } from '../../../portals/client.ts'
 import type { TestCluster } from '../cluster.ts'
 import { uniqueName } from '../people.ts'
 

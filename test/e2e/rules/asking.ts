@@ -2,9 +2,9 @@
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import type { ReadyReport } from '../../../launcher/processes/up.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
-import { ApiProblem } from '../../../shop/api-problem.ts'
-import type { ItemBody } from '../../../shop/bodies.ts'
-import { type ApiAnswer, type ApiRequest, createApiClient } from '../../../shop/http-client.ts'
+import { ApiProblem } from '../../../roles/api-problem.ts'
+import type { ItemBody } from '../../../roles/bodies.ts'
+import { type ApiAnswer, type ApiRequest, createApiClient } from '../../../roles/http-client.ts'
 import { lamp, password, uniqueName } from '../people.ts'
 
 export type Asked = {

@@ -1,7 +1,7 @@
 /** Rules of orders, sellers and listings in a search (docs/domain.md), through a cluster. */
 import { expect, it } from 'vitest'
 import type { SearchQuery } from '../../../buyer/bodies.ts'
-import type { ItemBody } from '../../../shop/bodies.ts'
+import type { ItemBody } from '../../../roles/bodies.ts'
 import type { TestCluster } from '../cluster.ts'
 import { allPages, newBuyer, newSeller, usd } from '../people.ts'
 import { putUp } from './asking.ts'

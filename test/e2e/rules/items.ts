@@ -1,8 +1,8 @@
 /** Rules of items, money and search (docs/domain.md), through the servers of a cluster. */
 import { expect, it } from 'vitest'
 import type { ItemRequest } from '../../../seller/api.ts'
-import type { ApiProblem } from '../../../shop/api-problem.ts'
-import type { ItemBody } from '../../../shop/bodies.ts'
+import type { ApiProblem } from '../../../roles/api-problem.ts'
+import type { ItemBody } from '../../../roles/bodies.ts'
 import type { TestCluster } from '../cluster.ts'
 import { allPages, buyCart, lamp, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
 import { ask, codeOf, putUp } from './asking.ts'

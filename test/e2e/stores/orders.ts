@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { measureSpread } from '../../../bench/stores/measures.ts'
 import type { RunningStore } from '../../../bench/stores/street.ts'
-import type { OrderAction } from '../../../stores/till.ts'
+import type { OrderAction } from '../../../till/till.ts'
 import { eventually, seldom, until } from '../../until.ts'
 import type { Town } from './town.ts'
 

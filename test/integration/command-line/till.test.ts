@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import { lamp, stockedTill } from '../../../stores/testing.ts'
+import { lamp, stockedTill } from '../../../till/testing.ts'
 import { until } from '../../until.ts'
 import { salesIn, startSelling, stock } from './till-process.ts'
 

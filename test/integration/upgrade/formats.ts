@@ -18,7 +18,7 @@ import type { Incarnation } from '../../../replication/sequencer/view.ts'
 import { stateSchemaSql } from '../../../replication/state-machine/state-tables.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { encodeEntries } from '../../../replication/storage/framing.ts'
-import { journalVersion } from '../../../stores/journal.ts'
+import { journalVersion } from '../../../till/journal.ts'
 
 type Format = { readonly version: number; readonly shape: readonly string[] }
 
@@ -51,7 +51,7 @@ export const formats: Readonly<Record<string, Format>> = {
   till: {
     version: journalVersion,
     shape: [
-      ...typesIn('stores/books.ts'),
+      ...typesIn('till/books.ts'),
       ...typesIn('common/stores.ts', /^(Units|Report|ShelfUnits|Till(Answer|News|Order|Shelf))$/),
     ],
   },

@@ -1,6 +1,6 @@
 /** The page of a till, and the stores at the seller's desk. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { serveTillPage } from '../../../stores/page-server.ts'
+import { serveTillPage } from '../../../till/page-server.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../until.ts'
 import { follow, logIn, look, press, see, seeLater, useWindows } from './browser.ts'

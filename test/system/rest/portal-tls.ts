@@ -1,7 +1,7 @@
 /** The portals of a cluster with certificates. */
 import { connectAsync } from 'mqtt'
 import { expect, it } from 'vitest'
-import { PortalClient } from '../../../partners/client.ts'
+import { PortalClient } from '../../../portals/client.ts'
 import type { TestCluster } from '../../e2e/cluster.ts'
 
 export function portalTests(given: () => { readonly cluster: TestCluster; readonly ca: string }) {

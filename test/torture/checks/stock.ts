@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import type { SaleBody } from '../../../seller/api.ts'
-import type { RefundBody } from '../../../shop/bodies.ts'
+import type { RefundBody } from '../../../roles/bodies.ts'
 import { allPages } from '../../e2e/people.ts'
 import type { Offer } from '../clients/market.ts'
 import type { Partner } from '../clients/trade.ts'

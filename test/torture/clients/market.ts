@@ -8,7 +8,7 @@ import { type BuyerClient, createBuyerClient, type PurchaseBody } from '../../..
 import type { CartBody } from '../../../buyer/bodies.ts'
 import { pick } from '../../../common/random.ts'
 import type { SellerClient } from '../../../seller/api.ts'
-import type { ItemBody, PageBody } from '../../../shop/bodies.ts'
+import type { ItemBody, PageBody } from '../../../roles/bodies.ts'
 import { goodCard, lamp, newSeller, usd } from '../../e2e/people.ts'
 import type { Called, Span } from './history.ts'
 import { type Login, withOwnRandom, type Round, type Stage, signUp } from './people.ts'

@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type RunningStore, Street, serveOrders } from '../../../bench/stores/street.ts'
 import { AppError } from '../../../common/errors.ts'
 import { pick } from '../../../common/random.ts'
-import type { Receipt } from '../../../stores/view.ts'
+import type { Receipt } from '../../../till/view.ts'
 import type { MarketSize, Offer } from './market.ts'
 import { withOwnRandom, type Round, type Stage } from './people.ts'
 

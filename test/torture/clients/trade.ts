@@ -1,9 +1,9 @@
 /** Those who move the market's units in other ways: a seller who refunds, and business partners. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pick } from '../../../common/random.ts'
-import { PortalClient } from '../../../partners/client.ts'
+import { PortalClient } from '../../../portals/client.ts'
 import type { SellerClient } from '../../../seller/api.ts'
-import type { RefundBody } from '../../../shop/bodies.ts'
+import type { RefundBody } from '../../../roles/bodies.ts'
 import { partnerKey } from '../cluster/settings.ts'
 import type { Offer } from './market.ts'
 import { withOwnRandom, type Round, type Stage } from './people.ts'

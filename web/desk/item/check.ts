@@ -5,8 +5,8 @@ import type { FieldProblem } from '../../../common/errors.ts'
 import { itemLimits } from '../../../common/listings.ts'
 import type { ItemEdit, ItemRequest } from '../../../seller/api.ts'
 import { itemEdit, itemRequest } from '../../../seller/items/requests.ts'
-import { unitsForSale } from '../../../shop/fields.ts'
-import { ApiProblem } from '../../../shop/api-problem.ts'
+import { unitsForSale } from '../../../roles/fields.ts'
+import { ApiProblem } from '../../../roles/api-problem.ts'
 import { priceHint, settings } from '../../kit/market.ts'
 
 export const limits = settings.itemLimits ?? itemLimits

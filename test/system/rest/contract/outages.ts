@@ -1,7 +1,7 @@
 /** Answers while parts of the marketplace are down, as the OpenAPI documents describe them. */
 import { afterAll, expect, it } from 'vitest'
 import { type Answer, type CallOptions, newSession } from '../../../rest/caller.ts'
-import { tokenHash } from '../../../../shop/sessions.ts'
+import { tokenHash } from '../../../../roles/sessions.ts'
 import { until } from '../../../until.ts'
 import { withDatabase } from '../../../e2e/databases.ts'
 import { goodCard, lamp } from '../../../e2e/people.ts'

@@ -4,7 +4,7 @@ import { customersGroupConfig } from '../db-customers/config.ts'
 import { productsGroupConfig } from '../db-products/config.ts'
 import { currencyConfig, type ProcessConfig, secretConfig } from '../platform/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
-import { readCategoryNames } from '../shop/config.ts'
+import { readCategoryNames } from '../roles/config.ts'
 
 export type PortalKind = 'admin' | 'order'
 export type PartnersConfig = ProcessConfig & ReturnType<typeof partnersConfig>

@@ -2,8 +2,8 @@
 import { progress } from '../../platform/terminal/progress.ts'
 import { styled, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
-import { printResult, say } from '../../shop/cli/output.ts'
-import type { CliEnvironment } from '../../shop/cli/run.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
+import type { CliEnvironment } from '../../roles/cli/run.ts'
 import type { OpenTill } from '../connect.ts'
 import { counted, type Status, statusOf } from '../view.ts'
 

@@ -4,8 +4,8 @@ import { loadService } from '../platform/rpc/proto.ts'
 import type { FeedDefinition } from './feed/gen/index.ts'
 import type { AdminPortalDefinition, OrderPortalDefinition } from './gen/index.ts'
 
-export const portalsProto = 'partners/portals.proto'
-export const watchProto = 'partners/feed/watch.proto'
+export const portalsProto = 'portals/portals.proto'
+export const watchProto = 'portals/feed/watch.proto'
 
 export const adminPortal = () => loadService<AdminPortalDefinition>(portalsProto, 'AdminPortal')
 export const orderPortal = () => loadService<OrderPortalDefinition>(portalsProto, 'OrderPortal')
