@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { ClusterDirectory } from '../launcher/cluster/directory.ts'
+import { ClusterDirectory } from '../cluster/directory.ts'
 import {
   findProcesses,
   processorTimeIsKnown,

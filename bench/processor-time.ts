@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ClusterDirectory } from '../launcher/cluster/directory.ts'
+import type { ClusterDirectory } from '../cluster/directory.ts'
 import { findCluster } from '../platform/postgres/embedded/cluster-location.ts'
 import { findPostmaster } from '../platform/postgres/embedded/postmaster.ts'
 

@@ -2,8 +2,8 @@
 import { type Command, Option } from 'commander'
 import { stateFolder } from '../platform/terminal/state-folder.ts'
 import type { ServerFlags } from '../roles/cli/run.ts'
-import { existingCluster } from './cluster/cluster.ts'
-import { findCurrency, findPortals, findServers } from './cluster/servers.ts'
+import { existingCluster } from '../cluster/cluster.ts'
+import { findCurrency, findPortals, findServers } from '../cluster/servers.ts'
 
 export function addPromptCommands(program: Command): void {
   /** Only the role's own program knows its commands and flags. */
@@ -45,7 +45,7 @@ export function addFeedCommand(addClusterCommand: (name: string, says: string) =
     .option('--cursor <cursor>', 'go on after a cursor that it has printed')
     .addHelpText('after', '\nExit code 5: the cursor is too old. See docs/feed.md.')
     .action(async (flags) => {
-      const { printFeed } = await import('./print-feed.ts')
+      const { printFeed } = await import('../operator/print-feed.ts')
       const cursor = flags.new ? 'now' : (flags.cursor ?? '')
       process.exitCode = await printFeed(existingCluster(flags.dataDir), cursor)
     })

@@ -23,20 +23,20 @@ import {
   operatorCluster,
   plannedCluster,
   type Cluster,
-} from './cluster/cluster.ts'
-import { ownDirectory, openDirectory } from './cluster/directory.ts'
-import { type Group, programs } from './cluster/plan.ts'
-import { findServers } from './cluster/servers.ts'
-import { addBackupCommands } from './backup/command-line.ts'
-import { addCheckoutCommands } from './checkout/command-line.ts'
+} from '../cluster/cluster.ts'
+import { ownDirectory, openDirectory } from '../cluster/directory.ts'
+import { type Group, programs } from '../cluster/plan.ts'
+import { findServers } from '../cluster/servers.ts'
+import { addBackupCommands } from '../operator/backup/command-line.ts'
+import { addCheckoutCommands } from '../operator/purchases/command-line.ts'
 import { addFeedCommand, addPromptCommands } from './clients.ts'
 import { addCompletionCommand } from './completion/command-line.ts'
-import { addPartnersCommands } from './consortium/command-line.ts'
-import { firstOfTrial } from './consortium/trial-folders.ts'
-import { addMembersCommands } from './members/command-line.ts'
-import { addMonitoringCommands } from './metrics/command-line.ts'
-import type { ProcessCommand } from './processes/control.ts'
-import { addUpCommand, parseCount } from './processes/up-command.ts'
+import { addPartnersCommands } from '../operator/consortium/command-line.ts'
+import { firstOfTrial } from '../cluster/consortium/trial-folders.ts'
+import { addMembersCommands } from '../cluster/members/command-line.ts'
+import { addMonitoringCommands } from '../cluster/metrics/command-line.ts'
+import type { ProcessCommand } from '../cluster/processes/control.ts'
+import { addUpCommand, parseCount } from '../cluster/processes/up-command.ts'
 import { describeVersion } from './version.ts'
 
 const program = new Command('agora')
@@ -79,7 +79,7 @@ addUpCommand(addClusterCommand)
 addClusterCommand('down', 'stop the cluster, or what is left of it')
   .option('--purge', 'delete all its data, too')
   .action(async ({ dataDir, purge }) => {
-    const { down } = await import('./processes/down.ts')
+    const { down } = await import('../cluster/processes/down.ts')
     process.exitCode = await down(openDirectory(dataDir), { purge: purge === true })
   })
 
@@ -102,11 +102,11 @@ addClusterCommand('status', 'show the state of all processes')
       '32 a portal is down. Without a cluster: 15.',
   )
   .action(async ({ dataDir, output, watch, wait }) => {
-    const { nothingWorks, readStatus, statusExitCode } = await import('./status/status.ts')
-    const { formatStatus } = await import('./status/format-status.ts')
-    const { printResult } = await import('./status/print.ts')
-    const { untilWhole } = await import('./status/problems.ts')
-    const { withPurchases } = await import('./status/purchases.ts')
+    const { nothingWorks, readStatus, statusExitCode } = await import('../cluster/status/status.ts')
+    const { formatStatus } = await import('../cluster/status/format-status.ts')
+    const { printResult } = await import('../cluster/status/print.ts')
+    const { untilWhole } = await import('../cluster/status/problems.ts')
+    const { withPurchases } = await import('../cluster/status/purchases.ts')
     // Also if there is no cluster.
     process.exitCode = nothingWorks
     const cluster = existingCluster(dataDir)
@@ -126,8 +126,10 @@ addClusterCommand('doctor', 'check this machine and the cluster, and say how to 
   .option('--json', 'print the results as JSON')
   .addHelpText('after', '\nExit code: 0, or 1 if there are errors.')
   .action(async ({ dataDir, json }) => {
-    const { checkAll } = await import('./doctor/doctor.ts')
-    const { doctorExitCode, findingsAsJson, formatFindings } = await import('./doctor/finding.ts')
+    const { checkAll } = await import('../cluster/doctor/doctor.ts')
+    const { doctorExitCode, findingsAsJson, formatFindings } = await import(
+      '../cluster/doctor/finding.ts'
+    )
     const findings = await checkAll(plannedCluster(dataDir))
     const text = json === true ? findingsAsJson(findings) : formatFindings(findings)
     write('stdout', `${text}\n`)
@@ -170,7 +172,7 @@ const processCommands: Readonly<Record<Exclude<ProcessCommand, 'restart'>, strin
 for (const [name, description] of Object.entries(processCommands)) {
   addClusterCommand(`${name} <process>`, description).action(
     async (target: string, { dataDir }) => {
-      const { controlProcess } = await import('./processes/control.ts')
+      const { controlProcess } = await import('../cluster/processes/control.ts')
       const directory = ownDirectory(dataDir)
       process.exitCode = await controlProcess(directory, name as ProcessCommand, target)
     },
@@ -188,13 +190,13 @@ addClusterCommand('restart [process]', 'restart a process, or start it again aft
   )
   .action(async (target: string | undefined, { dataDir, rolling, wipe: isWiped, timeout }) => {
     if (target?.startsWith('buyer') ?? rolling) {
-      const { whyNoRestart } = await import('./checkout/rules-file.ts')
+      const { whyNoRestart } = await import('../cluster/processes/rules-file.ts')
       const problem = await whyNoRestart(plannedCluster(dataDir), target)
       if (problem !== undefined) throw new UsageError(problem)
     }
     if (rolling) {
       if (isWiped) throw new UsageError('Use either --rolling or --wipe.')
-      const { restartRolling } = await import('./processes/rolling-restart.ts')
+      const { restartRolling } = await import('../cluster/processes/rolling-restart.ts')
       const options = { only: target, timeoutMs: timeout * 1_000 }
       process.exitCode = await restartRolling(existingCluster(dataDir), options)
       return
@@ -202,7 +204,7 @@ addClusterCommand('restart [process]', 'restart a process, or start it again aft
     if (target === undefined) {
       throw new UsageError('Which process? To restart all, one by one: ./agora restart --rolling')
     }
-    const { controlProcess } = await import('./processes/control.ts')
+    const { controlProcess } = await import('../cluster/processes/control.ts')
     process.exitCode = isWiped
       ? await wipeReplica(operatorCluster(dataDir), target, { restart: true })
       : await controlProcess(ownDirectory(dataDir), 'restart', target)
@@ -222,7 +224,7 @@ async function wipeReplica(
   name: string,
   options: { readonly restart: boolean },
 ): Promise<number> {
-  const { wipe } = await import('./processes/wipe.ts')
+  const { wipe } = await import('../cluster/processes/wipe.ts')
   return await wipe(cluster, name, options)
 }
 
@@ -234,7 +236,7 @@ addPartnersCommands(program, dataDirOption)
 addClusterCommand('logs <process>', 'show the log of a process')
   .option('-f, --follow', 'continue as the log grows')
   .action(async (target: string, { dataDir, follow }) => {
-    const { showLog } = await import('./processes/show-log.ts')
+    const { showLog } = await import('../cluster/processes/show-log.ts')
     process.exitCode = await showLog(ownDirectory(dataDir), target, { follow: follow === true })
   })
 
@@ -244,7 +246,7 @@ addClusterCommand(
 )
   .argument('<group>', 'seller, buyer, customers, products, payment or partners', parseGroup)
   .action(async (group: Group, { dataDir }) => {
-    const { startServerGroup } = await import('./processes/start-server-group.ts')
+    const { startServerGroup } = await import('../cluster/processes/start-server-group.ts')
     process.exitCode = await startServerGroup(joinedCluster(dataDir), group)
   })
 
@@ -268,7 +270,7 @@ function addClientCommand(name: string, description: string): Command {
 addClientCommand('seed', 'add demo sellers and items to a running marketplace')
   .option('--items <n>', 'add this many generated items instead, for tests', parseCount)
   .action(async (flags: ServerFlags & { readonly items?: number }) => {
-    const { runSeed } = await import('./demo/seed.ts')
+    const { runSeed } = await import('../demo/seed.ts')
     process.exitCode = await runSeed(findServers('seller', flags), flags.items)
   })
 

@@ -5,7 +5,7 @@
 import { type ChildProcess, fork } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'
-import { nodeFlags } from '../../launcher/processes/runtime.ts'
+import { nodeFlags } from '../../cluster/processes/runtime.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { positive, untilInterrupted, writeReport } from '../command-line.ts'
 import { describeMachine } from '../report.ts'

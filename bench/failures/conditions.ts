@@ -2,7 +2,7 @@
  * The four conditions under which `./agora bench failures` measures, and whom each of them kills.
  */
 import { pick, type Random } from '../../common/random.ts'
-import { readStatus } from '../../launcher/status/status.ts'
+import { readStatus } from '../../cluster/status/status.ts'
 import type { Target } from '../marketplace/cluster.ts'
 import type { Crowd } from '../marketplace/crowd.ts'
 

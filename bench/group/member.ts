@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises'
 import pg from 'pg'
 import type { Member } from '../../common/host-port.ts'
-import { sendSignal } from '../../launcher/processes/running.ts'
+import { sendSignal } from '../../cluster/processes/running.ts'
 import { clientConfig } from '../../platform/postgres/connections.ts'
 import {
   removePostgresData,

@@ -2,7 +2,7 @@
  * `./agora bench feed`: how long a new reader of the feed needs, and what it costs those who write.
  */
 import { Command } from 'commander'
-import { seedGenerated } from '../../launcher/demo/seed.ts'
+import { seedGenerated } from '../../demo/seed.ts'
 import { PortalClient } from '../../portals/client.ts'
 import { positive, say, someOf, untilInterrupted, writeReport } from '../command-line.ts'
 import { describeMachine, formatRatios, median, table } from '../report.ts'

@@ -1,7 +1,7 @@
 /** What measured sellers and buyers do. Each calls one operation after the other, for ever. */
 import type { BuyerClient, SearchQuery } from '../../buyer/api.ts'
 import { pick, type Random } from '../../common/random.ts'
-import { drawWord, generatedItem } from '../../launcher/demo/generated.ts'
+import { drawWord, generatedItem } from '../../demo/generated.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import type { ItemBody } from '../../roles/bodies.ts'
 

@@ -2,7 +2,7 @@
  * Measures marketplaces in turns, because the speed of a machine changes by the minute. All of them
  * are started first. While one is measured, the others are paused.
  */
-import { seed, seedGenerated } from '../../launcher/demo/seed.ts'
+import { seed, seedGenerated } from '../../demo/seed.ts'
 import { StopList } from '../../replication/replica/engine.ts'
 import { say } from '../command-line.ts'
 import type { Run } from '../report.ts'

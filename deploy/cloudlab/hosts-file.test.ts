@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
-import { clusterConfig } from '../../launcher/cluster/config.ts'
+import { clusterConfig } from '../../cluster/config.ts'
 import { loadConfig } from '../../platform/config.ts'
 import { clusterSettings, parseHosts } from './hosts-file.ts'
 

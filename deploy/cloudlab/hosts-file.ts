@@ -3,7 +3,7 @@
  * makes the settings from it that all machines share.
  */
 import { parseHostPort } from '../../common/host-port.ts'
-import { type Group, localAddresses } from '../../launcher/cluster/plan.ts'
+import { type Group, localAddresses } from '../../cluster/plan.ts'
 import { type PortalKind, portalVariables } from '../../portals/config.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 

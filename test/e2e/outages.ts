@@ -2,12 +2,12 @@
  * Kills processes of a cluster and brings them back, as `./agora kill` and `restart` do. It runs in
  * the test's own process, because each run of the command line takes up to a second.
  */
-import { existingCluster } from '../../launcher/cluster/cluster.ts'
-import type { ClusterDirectory } from '../../launcher/cluster/directory.ts'
-import { planCluster } from '../../launcher/cluster/plan.ts'
-import { killProcess } from '../../launcher/processes/control.ts'
-import { waitUntilReady } from '../../launcher/processes/readiness.ts'
-import { readReplication } from '../../launcher/status/status.ts'
+import { existingCluster } from '../../cluster/cluster.ts'
+import type { ClusterDirectory } from '../../cluster/directory.ts'
+import { planCluster } from '../../cluster/plan.ts'
+import { killProcess } from '../../cluster/processes/control.ts'
+import { waitUntilReady } from '../../cluster/processes/readiness.ts'
+import { readReplication } from '../../cluster/status/status.ts'
 import { until } from '../until.ts'
 
 type Running = { readonly directory: ClusterDirectory }

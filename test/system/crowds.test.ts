@@ -1,7 +1,7 @@
 /** The checkout with hundreds of purchases. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runSpike } from '../../bench/spike/spike.ts'
-import { existingCluster } from '../../launcher/cluster/cluster.ts'
+import { existingCluster } from '../../cluster/cluster.ts'
 import { honestRules, withoutFailureLimit } from '../e2e/checkout/card-testing.ts'
 import { type Market, openMarket } from '../e2e/checkout/market.ts'
 import { kill } from '../e2e/outages.ts'

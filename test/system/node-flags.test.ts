@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { nodeAdvice, nodeFlags } from '../../launcher/processes/runtime.ts'
+import { nodeAdvice, nodeFlags } from '../../cluster/processes/runtime.ts'
 import { need, needs } from '../needs.ts'
 
 const isRecommended = nodeAdvice(process.versions.node) === undefined

@@ -3,8 +3,8 @@ import { chmodSync, chownSync, existsSync, mkdtempSync, readFileSync, rmSync } f
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
-import { demoPassword } from '../../launcher/demo/items.ts'
-import type { ReadyReport } from '../../launcher/processes/up.ts'
+import { demoPassword } from '../../demo/items.ts'
+import type { ReadyReport } from '../../cluster/processes/up.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { assetPath } from '../../platform/assets.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'

@@ -1,11 +1,6 @@
 /** The page's own server: its events, its buttons, and the writes that it makes for us. */
 import { signal } from '@preact/signals'
-import type {
-  Action,
-  ClusterPageSettings,
-  DatabaseGroup,
-  News,
-} from '../../launcher/cluster-page/events.ts'
+import type { Action, ClusterPageSettings, DatabaseGroup, News } from '../../cluster/page/events.ts'
 import { createApiClient, pathWithQuery } from '../../roles/http-client.ts'
 import { keyFromAddress, readSettings } from '../kit/settings.ts'
 

@@ -6,7 +6,7 @@ import {
   eventsSince,
   keptMs,
   type News,
-} from '../../launcher/cluster-page/events.ts'
+} from '../../cluster/page/events.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { followWrites } from './story/journey.ts'
 import { readNews } from './server.ts'

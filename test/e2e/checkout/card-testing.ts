@@ -1,7 +1,7 @@
 /** The rules that Agora ships, against thieves who test cards, and with honest buyers. */
 import { expect, it } from 'vitest'
 import { pick, seededRandom } from '../../../common/random.ts'
-import { demoSellers } from '../../../launcher/demo/items.ts'
+import { demoSellers } from '../../../demo/items.ts'
 import { type Caller, createCaller, newSession } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
 import { goodCard, newSeller, usd } from '../people.ts'

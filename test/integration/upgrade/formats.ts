@@ -4,8 +4,8 @@ import { z } from 'zod'
 import { assert } from '../../../common/assert.ts'
 import { detailNames } from '../../../common/item-details.ts'
 import { memberId } from '../../../common/member.ts'
-import { formatVersion as backupVersion } from '../../../launcher/backup/file.ts'
-import { directoryVersion } from '../../../launcher/cluster/directory.ts'
+import { formatVersion as backupVersion } from '../../../operator/backup/file.ts'
+import { directoryVersion } from '../../../cluster/directory.ts'
 import { ledgerVersion } from '../../../payment-soap/ledger.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { sessionFileVersion } from '../../../platform/terminal/session-file.ts'
@@ -46,7 +46,7 @@ export const formats: Readonly<Record<string, Format>> = {
   Raft: binary(samples.raft, typesIn('replication/raft/hard-state.ts')),
   sequencer: binary(samples.sequencer, typesIn('replication/sequencer/log/disk-format.ts')),
   log: binary(samples.log, []),
-  backup: { version: backupVersion, shape: typesIn('launcher/backup/file.ts') },
+  backup: { version: backupVersion, shape: typesIn('operator/backup/file.ts') },
   ledger: { version: ledgerVersion, shape: typesIn('payment-soap/records.ts', /^Line|Record$/) },
   till: {
     version: journalVersion,
@@ -61,10 +61,7 @@ export const formats: Readonly<Record<string, Format>> = {
   },
   directory: {
     version: directoryVersion,
-    shape: [
-      ...typesIn('launcher/cluster/directory.ts', /Record$/),
-      ...typesIn('launcher/cluster/member-changes.ts'),
-    ],
+    shape: [...typesIn('cluster/directory.ts', /Record$/), ...typesIn('cluster/member-changes.ts')],
   },
 }
 

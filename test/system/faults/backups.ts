@@ -2,8 +2,8 @@
 import type { PurchaseState } from '../../../common/purchase-states.ts'
 import type { PurchaseRow } from '../../../db-customers/tables.ts'
 import type { ReservationRow } from '../../../db-products/tables.ts'
-import { readBackup, type Row } from '../../../launcher/backup/file.ts'
-import type { DatabaseGroup } from '../../../launcher/cluster/plan.ts'
+import { readBackup, type Row } from '../../../operator/backup/file.ts'
+import type { DatabaseGroup } from '../../../cluster/plan.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 
 export type BackupContents = {

@@ -5,8 +5,8 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import { existingCluster } from '../../../launcher/cluster/cluster.ts'
-import { connectToCustomers, withConnection } from '../../../launcher/members/group.ts'
+import { existingCluster } from '../../../cluster/cluster.ts'
+import { connectToCustomers, withConnection } from '../../../cluster/members/group.ts'
 import type {
   SequencerMemberStatus,
   SequencerGroupStatus,

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { existingCluster } from '../../../launcher/cluster/cluster.ts'
-import { connectToProducts, withConnection } from '../../../launcher/members/group.ts'
+import { existingCluster } from '../../../cluster/cluster.ts'
+import { connectToProducts, withConnection } from '../../../cluster/members/group.ts'
 import type {
   RaftGroupStatus,
   RaftMemberStatus,

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { readContents } from '../../../launcher/backup/restore.ts'
+import { readContents } from '../../../operator/backup/restore.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
 import { needs } from '../../needs.ts'
 import { firstPort } from '../../ports.ts'

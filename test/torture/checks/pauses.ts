@@ -3,7 +3,7 @@
  * more of a group than it can spare, clients wait until these processes are ready again. That time
  * is an outage, and does not count.
  */
-import { isDatabaseGroup, type PlannedProcess } from '../../../launcher/cluster/plan.ts'
+import { isDatabaseGroup, type PlannedProcess } from '../../../cluster/plan.ts'
 import type { FaultRecord } from '../faults/schedule.ts'
 import type { RecordedCall, Span } from '../clients/history.ts'
 

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import { pick } from '../../../common/random.ts'
-import type { ReadyReport } from '../../../launcher/processes/up.ts'
+import type { ReadyReport } from '../../../cluster/processes/up.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { decliningCard, goodCard, lamp } from '../../e2e/people.ts'
 import { until } from '../../until.ts'

@@ -1,9 +1,9 @@
 /** The cluster that a torture run disturbs, on one machine or on several. */
 import type { QueryResultRow } from 'pg'
-import type { DatabaseGroup, PlannedProcess } from '../../../launcher/cluster/plan.ts'
-import { waitUntilReady } from '../../../launcher/processes/readiness.ts'
-import { sendSignal } from '../../../launcher/processes/running.ts'
-import type { ReadyReport } from '../../../launcher/processes/up.ts'
+import type { DatabaseGroup, PlannedProcess } from '../../../cluster/plan.ts'
+import { waitUntilReady } from '../../../cluster/processes/readiness.ts'
+import { sendSignal } from '../../../cluster/processes/running.ts'
+import type { ReadyReport } from '../../../cluster/processes/up.ts'
 import { withDatabase } from '../../e2e/databases.ts'
 import type { FaultKind } from '../faults/kinds.ts'
 import type { Machine } from './machine.ts'

@@ -4,14 +4,9 @@ import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Namespaces } from '../../../bench/corosync/namespaces.ts'
 import { clusterSettings, parseHosts } from '../../../deploy/cloudlab/hosts-file.ts'
-import { clusterConfig } from '../../../launcher/cluster/config.ts'
-import { ClusterDirectory } from '../../../launcher/cluster/directory.ts'
-import {
-  isDatabaseGroup,
-  planCluster,
-  portalAddresses,
-  serverUrls,
-} from '../../../launcher/cluster/plan.ts'
+import { clusterConfig } from '../../../cluster/config.ts'
+import { ClusterDirectory } from '../../../cluster/directory.ts'
+import { isDatabaseGroup, planCluster, portalAddresses, serverUrls } from '../../../cluster/plan.ts'
 import { loadConfig, processEnvironment } from '../../../platform/config.ts'
 import { type TortureCluster, readyOrThrow } from './cluster.ts'
 import { hostsFile, type Layout } from './layout.ts'

@@ -1,7 +1,7 @@
 /** What an operator does to a marketplace that is in use, with the commands of docs/. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pick, type Random } from '../../../common/random.ts'
-import type { DatabaseGroup } from '../../../launcher/cluster/plan.ts'
+import type { DatabaseGroup } from '../../../cluster/plan.ts'
 import { type Host, namesAt, namesIn, type TortureCluster } from '../cluster/cluster.ts'
 import type { FaultKind, InjectedFault } from './kinds.ts'
 

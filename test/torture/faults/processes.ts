@@ -1,8 +1,8 @@
 /** Faults of single processes. */
 import { join } from 'node:path'
 import { pick, type Random, shuffled } from '../../../common/random.ts'
-import { sendSignal } from '../../../launcher/processes/running.ts'
-import { readReplication } from '../../../launcher/status/status.ts'
+import { sendSignal } from '../../../cluster/processes/running.ts'
+import { readReplication } from '../../../cluster/status/status.ts'
 import { findCluster } from '../../../platform/postgres/embedded/cluster-location.ts'
 import { findPostmaster } from '../../../platform/postgres/embedded/postmaster.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { childrenOf, postmasterIn, readMemoryMiB } from '../../../bench/processor-time.ts'
-import { isDatabaseGroup } from '../../../launcher/cluster/plan.ts'
+import { isDatabaseGroup } from '../../../cluster/plan.ts'
 import { withDatabase } from '../../e2e/databases.ts'
 import type { TortureCluster } from '../cluster/cluster.ts'
 

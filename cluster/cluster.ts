@@ -1,0 +1,239 @@
+/**
+ * The settings of a cluster, found through its data directory. The environment comes first, then
+ * what `./agora up` recorded, then the defaults. So `./agora status` finds a cluster wherever `up`
+ * put it.
+ */
+import { existsSync } from 'node:fs'
+import { isLoopback, type Member } from '../common/host-port.ts'
+import {
+  groupNumbers,
+  productDbsVariable,
+  productGroupName,
+  SLOTS,
+} from '../common/product-groups.ts'
+import { loadConfig, loadConfigOrExit, processEnvironment } from '../platform/config.ts'
+import { PartialSecretError, parsePart } from '../platform/cluster-key.ts'
+import { secretFor } from '../platform/cluster-secret.ts'
+import { ConfigError } from '../platform/config-reader.ts'
+import { exitCodes } from '../platform/terminal/exit-codes.ts'
+import { readText } from '../platform/text-file.ts'
+import { UsageError } from '../roles/cli/failures.ts'
+import { type ClusterConfig, clusterConfig } from './config.ts'
+import { type ClusterDirectory, ownDirectory, openDirectory } from './directory.ts'
+import { madeWith } from './made-with.ts'
+import {
+  applyMemberChanges,
+  formatMembers,
+  MemberChangesError,
+  readMemberChanges,
+} from './member-changes.ts'
+import { type ClusterShape, defaultShape, type Group, localAddresses, planCluster } from './plan.ts'
+
+export type Cluster = {
+  readonly directory: ClusterDirectory
+  readonly config: ClusterConfig
+  /** Contains the secret. See environmentOf(). */
+  readonly environment: Readonly<Record<string, string>>
+  /** The products group that a command is about. Default: the first. */
+  readonly productGroup?: number
+}
+
+/** The products group that a command is about. */
+export function productsOf({ config, productGroup: number = 1 }: Cluster) {
+  const members = config.productGroups[number - 1] ?? []
+  return { number, name: productGroupName(number), variable: productDbsVariable(number), members }
+}
+
+/** The cluster, for a command about another products group. Throws UsageError. */
+export function aboutProducts(cluster: Cluster, productGroup: number): Cluster {
+  const { length } = cluster.config.productGroups
+  if (productGroup <= length) return { ...cluster, productGroup }
+  throw new UsageError(
+    `There is no ${productGroupName(productGroup)}: PRODUCT_GROUPS is ${length}.`,
+  )
+}
+
+/** The environment for the processes of a group, with their part of the secret. */
+export function environmentOf(
+  { environment, config }: Cluster,
+  group: Group,
+): Readonly<Record<string, string>> {
+  return { ...environment, CLUSTER_SECRET: secretFor(group, config.clusterSecret) }
+}
+
+/**
+ * For `up`. A shape on the command line decides the addresses, whatever the environment says.
+ * Without one, the environment decides, then the shape that the data was made with, then the
+ * default shape. Throws UsageError.
+ */
+export function newCluster(dataDir: string | undefined, shape: Partial<ClusterShape>): Cluster {
+  refuseSharedDatabase()
+  const directory = openDirectory(dataDir)
+  const made = orExit(() => madeWith(directory))
+  // If it is not valid, the configuration says so.
+  const given = Number(processEnvironment().PRODUCT_GROUPS)
+  const groups = groupNumbers(SLOTS).includes(given) ? { productGroups: given } : {}
+  const complete = { ...defaultShape, ...made?.shape, ...groups, ...shape }
+  const addresses = localAddresses(complete)
+  const settings = { ...addresses, CURRENCY: made?.currency ?? '', ...trialSettings(directory) }
+  const { partners, productGroups, ...others } = shape
+  const isPortals = (name: string): boolean => name.endsWith('_PORTALS')
+  // Adding portals or groups moves nothing else.
+  const isOpen = (name: string): boolean =>
+    name === 'PRODUCT_GROUPS'
+      ? productGroups === undefined
+      : Object.keys(others).length === 0 && !(isPortals(name) && partners !== undefined)
+  const fromEnvironment = addressVariables.filter(isOpen)
+  return loadCluster(directory, settings, { fromEnvironment, secret: () => directory.secret() })
+}
+
+/**
+ * Call this before you start several replicas: each needs its own database, unless the database is
+ * the group's engine. Often DATABASE_URL is meant for another program, whose data must stay as it
+ * is. Throws UsageError.
+ */
+export function refuseSharedDatabase(): void {
+  const given = processEnvironment()
+  const engine = engineVariables.find((name) => given[name] === 'postgres')
+  if (engine !== undefined && !given.DATABASE_URL) {
+    throw new UsageError(`${engine} is postgres, but DATABASE_URL is not set. It must name that PostgreSQL, as in
+  DATABASE_URL=postgres://agora@db1,db2,db3/agora`)
+  }
+  if (engine !== undefined || !given.DATABASE_URL) return
+  throw new UsageError(`DATABASE_URL is set, but this command starts several replicas, and each needs its own database.
+  If it is set in your shell: unset DATABASE_URL
+  If not, remove it from the file .env in Agora's folder.`)
+}
+
+/** For `start-server-group`: it begins or joins the cluster of this configuration. */
+export function joinedCluster(dataDir: string | undefined): Cluster {
+  const directory = openDirectory(dataDir)
+  return knownCluster(directory, () => {
+    const known = directory.readSecret()
+    if (known !== undefined || isOnOneMachine(plannedCluster(dataDir))) return directory.secret()
+    throw new UsageError(`CLUSTER_SECRET is not set. This cluster has several machines, which recognise each other by it.
+  To make one:            openssl rand -base64 32
+  Then, on each machine:  set it as CLUSTER_SECRET, in the environment or in .env`)
+  })
+}
+
+export function isOnOneMachine({ config }: Pick<Cluster, 'config'>): boolean {
+  return planCluster(config).every(({ host }) => isLoopback(host))
+}
+
+/** For commands that need a cluster. They create nothing. Throws UsageError if there is none. */
+export function existingCluster(dataDir: string | undefined): Cluster {
+  return knownCluster(
+    openDirectory(dataDir),
+    // If the processes have it from their environment, the configuration says that it is missing.
+    () => ownDirectory(dataDir).readSecret() ?? '',
+  )
+}
+
+/** For commands that change a group. A part of the secret does not allow it. */
+export function operatorCluster(dataDir: string | undefined): Cluster {
+  const cluster = existingCluster(dataDir)
+  const part = parsePart(cluster.config.clusterSecret)
+  if (part !== undefined) throw new PartialSecretError(part)
+  return cluster
+}
+
+/** For `doctor`, which also works before the first start. */
+export function plannedCluster(dataDir: string | undefined): Cluster {
+  const directory = openDirectory(dataDir)
+  return knownCluster(directory, () => directory.readSecret() ?? 'there is no secret yet')
+}
+
+/** What the running cluster has recorded comes before the defaults. */
+function knownCluster(directory: ClusterDirectory, secret: () => string): Cluster {
+  const settings: Record<string, string> = localAddresses(defaultShape)
+  const recorded = directory.recordedEnvironment()
+  // Other variables could make Node run another program.
+  for (const name of [...addressVariables, ...sharedVariables]) {
+    settings[name] = recorded[name] ?? settings[name] ?? ''
+  }
+  return loadCluster(directory, settings, { fromEnvironment: addressVariables, secret })
+}
+
+const addressVariables = [
+  'SELLER_SERVERS',
+  'BUYER_SERVERS',
+  'PAYMENT_URL',
+  'ADMIN_PORTALS',
+  'ORDER_PORTALS',
+  'CUSTOMER_DBS',
+  'PRODUCT_GROUPS',
+  ...groupNumbers(SLOTS).map(productDbsVariable),
+]
+
+const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
+
+/** Other terminals must use the same as the processes. */
+const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'PARTNERS']
+
+function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string, string> {
+  if (!existsSync(path)) return {}
+  const { MARKETPLACE_NAME = '', PARTNERS = '' } = JSON.parse(readText(path))
+  return { MARKETPLACE_NAME, PARTNERS }
+}
+
+type LoadOptions = {
+  /** The addresses that the environment may set. */
+  readonly fromEnvironment: readonly string[]
+  /** Called if the environment has none. */
+  readonly secret: () => string
+}
+
+function loadCluster(
+  directory: ClusterDirectory,
+  settings: Readonly<Record<string, string>>,
+  { fromEnvironment, secret }: LoadOptions,
+): Cluster {
+  const given = processEnvironment()
+  const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
+  for (const name of [...fromEnvironment, ...sharedVariables]) {
+    environment[name] = given[name] || (environment[name] ?? '')
+  }
+  environment.CLUSTER_SECRET = given.CLUSTER_SECRET || secret()
+  const config = loadConfigOrExit(clusterConfig, { ...given, ...environment })
+  // Other terminals find it in cluster.json, even if it is the default.
+  environment.CURRENCY = config.currency
+  return orExit(() => withMemberChanges({ directory, config, environment }))
+}
+
+/** If the configuration or members.json is not valid, the user is told, and the process ends. */
+function orExit<T>(read: () => T): T {
+  try {
+    return read()
+  } catch (error) {
+    if (!(error instanceof ConfigError || error instanceof MemberChangesError)) throw error
+    process.stderr.write(`${error.message}\n`)
+    process.exit(exitCodes.usage)
+  }
+}
+
+/**
+ * The cluster with the members that `./agora members` has added, moved and removed. Throws
+ * ConfigError if they do not fit the other addresses, MemberChangesError if the changes cannot be
+ * read.
+ */
+export function withMemberChanges(cluster: Cluster): Cluster {
+  let changed = cluster
+  for (const [place, members] of cluster.config.productGroups.entries()) {
+    const changes = readMemberChanges(cluster.directory, place + 1)
+    if (changes.size === 0) continue
+    changed = withProductMembers(
+      aboutProducts(changed, place + 1),
+      applyMemberChanges(members, changes),
+    )
+  }
+  return changed
+}
+
+/** The cluster with these members of its products group. Throws ConfigError. */
+export function withProductMembers(cluster: Cluster, members: readonly Member[]): Cluster {
+  const { variable } = productsOf(cluster)
+  const environment = { ...cluster.environment, [variable]: formatMembers(members) }
+  const config = loadConfig(clusterConfig, { ...processEnvironment(), ...environment })
+  return { directory: cluster.directory, config, environment }
+}

@@ -1,0 +1,101 @@
+/** Checks the ports before a cluster runs, and its processes, connections and clocks while it does. */
+import { invalidRulesNote } from '../../buyer/config.ts'
+import { parseHostPort } from '../../common/host-port.ts'
+import { howToCheckRules, rulesProblems, withInvalidRules } from '../processes/rules-file.ts'
+import { openHome } from '../../consortium/http.ts'
+import { readOverview } from '../../consortium/operator.ts'
+import { createLogger } from '../../platform/log.ts'
+import type { Cluster } from '../cluster.ts'
+import { isDatabaseGroup, teamOf, type PlannedProcess } from '../plan.ts'
+import { portProblems } from '../processes/ports.ts'
+import { describeProcess } from '../status/format-status.ts'
+import { type ProcessStatus, readStatus, statusExitCode } from '../status/status.ts'
+import { checkConnections } from './connections.ts'
+import { error, type Finding, ok, warning } from './finding.ts'
+
+const clockToleranceMs = 1_000
+
+export async function checkCluster(
+  cluster: Cluster,
+  local: readonly PlannedProcess[],
+): Promise<Finding[]> {
+  const status = await readStatus(cluster)
+  // A busy process may not answer in time.
+  const isRunning = ({ pid, probe }: ProcessStatus): boolean => pid !== undefined || probe.answered
+  const running = new Set(status.filter(isRunning).map(({ name }) => name))
+  const runsHere = local.some(({ name }) => running.has(name))
+  const ports = runsHere ? [] : [checkPorts(await portProblems(local), local.length)]
+  const hasBuyers = local.some(({ group }) => group === 'buyers')
+  const rules = (hasBuyers ? rulesProblems(cluster) : []).map((problem) =>
+    error('screening', problem, 'mend the file, or unset SCREENING_RULES'),
+  )
+  if (running.size === 0) return [...ports, ...rules, ok('cluster', 'not started')]
+  return [
+    ...ports,
+    ...rules,
+    ...checkProcesses(status),
+    ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
+    ...(await checkConnections(cluster, status)),
+    ...checkClocks(status),
+    ...(await checkPartners(cluster)),
+  ]
+}
+
+async function checkPartners({ config }: Cluster): Promise<Finding[]> {
+  if (config.partners.length === 0) return []
+  const home = openHome(config, createLogger({ name: 'doctor', level: 'silent' }))
+  // If the groups do not answer, the findings about their processes say why.
+  const { partners = [] } = await readOverview(home)
+    .catch(() => ({ partners: [] }))
+    .finally(home.close)
+  return partners.map(({ name, problem }) =>
+    problem === null
+      ? ok(name, 'can be reached')
+      : warning(name, problem, 'see ./agora partners, and docs/consortium.md'),
+  )
+}
+
+export function checkPorts(problems: readonly string[], processes: number): Finding {
+  if (problems.length === 0) return ok('ports', `free for ${processes} processes`)
+  const advice = 'stop the programs that use them, or choose other ports: ./agora up --base-port N'
+  return error('ports', problems.join(' '), advice)
+}
+
+/** One finding if all are ready, else one for each process that is not. */
+export function checkProcesses(status: readonly ProcessStatus[]): Finding[] {
+  const problems = status
+    .map((process) => ({ process, ...describeProcess(process) }))
+    .filter(({ state }) => state !== 'ready')
+  if (problems.length === 0) return [ok('cluster', `all ${status.length} processes are ready`)]
+  const isServing = statusExitCode(status) === 0
+  return problems.map(({ process, state, details }) => {
+    const { name, group } = process
+    const found = [state.toLowerCase(), ...details].join(', ')
+    // A database group works without some of its members.
+    const isWritable = status.some(
+      (one) => teamOf(one) === teamOf(process) && one.replication?.writable,
+    )
+    const level = isServing || (isDatabaseGroup(group) && isWritable) ? warning : error
+    return level(name, found, `see its log: ./agora logs ${name}`)
+  })
+}
+
+/** Compares the clocks of the machines that run replicas, and that of this one. */
+export function checkClocks(status: readonly ProcessStatus[]): Finding[] {
+  const aheadMs = new Map<string, number>()
+  for (const { address, clockAheadMs } of status) {
+    if (clockAheadMs !== undefined)
+      aheadMs.set(parseHostPort(address)?.host ?? address, clockAheadMs)
+  }
+  if (aheadMs.size === 0) return []
+  aheadMs.set('this machine', 0)
+  const sorted = [...aheadMs.values()].sort((a, b) => a - b)
+  const usualMs = sorted[Math.floor(sorted.length / 2)] ?? 0
+  const wrong = [...aheadMs].filter(([, ms]) => Math.abs(ms - usualMs) > clockToleranceMs)
+  if (wrong.length === 0) return [ok('clocks', 'agree on all machines')]
+  return wrong.map(([machine, ms]) => {
+    const seconds = (Math.abs(ms - usualMs) / 1_000).toFixed(1)
+    const found = `${machine} is ${seconds} s ${ms < usualMs ? 'behind' : 'ahead of'} the others`
+    return warning('clocks', found, 'synchronize the clocks of all machines (NTP)')
+  })
+}

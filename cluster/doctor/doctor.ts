@@ -1,0 +1,34 @@
+/**
+ * `./agora doctor`: checks this machine and the cluster, and says how to solve the problems that it
+ * finds. It does not change the cluster.
+ */
+import { type Cluster, isOnOneMachine } from '../cluster.ts'
+import { ownDatabaseUrl } from '../../replication/replica/config.ts'
+import { isDatabaseGroup, planCluster } from '../plan.ts'
+import { onThisMachine } from '../processes/ports.ts'
+import { checkCertificates } from './certificates.ts'
+import { checkCluster } from './cluster.ts'
+import { checkDataDirectory, checkSecrets } from './data-directory.ts'
+import type { Finding } from './finding.ts'
+import { checkMachine } from './machine.ts'
+import { checkSharedDatabase } from './shared-database.ts'
+import { checkSystem, thisSystem } from './system.ts'
+
+export async function checkAll(cluster: Cluster): Promise<Finding[]> {
+  const { config, directory } = cluster
+  const plans = planCluster(config)
+  const local = await onThisMachine(plans)
+  const replicas = local.filter(
+    ({ group }) => isDatabaseGroup(group) && config.engines[group] === 'replicas',
+  )
+  const databases = ownDatabaseUrl(config) === undefined ? replicas.length : 0
+  return [
+    ...checkSystem(thisSystem(), { ports: local.map(({ port }) => port), databases }),
+    ...(await checkMachine({ processes: local.length, databases })),
+    ...(await checkDataDirectory(directory, databases)),
+    ...checkSecrets(cluster),
+    ...(await checkSharedDatabase(config)),
+    await checkCertificates(config.tls, { isNeeded: !isOnOneMachine(cluster) }),
+    ...(await checkCluster(cluster, local)),
+  ]
+}

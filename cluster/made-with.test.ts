@@ -1,0 +1,135 @@
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { memberId } from '../common/member.ts'
+import { secretDigest } from '../replication/replica/data-settings.ts'
+import { existingCluster, newCluster } from './cluster.ts'
+import { ClusterDirectory } from './directory.ts'
+import { dataProblems } from './made-with.ts'
+import { writeMemberChange } from './member-changes.ts'
+import type { ClusterShape } from './plan.ts'
+
+let directory: ClusterDirectory
+beforeEach(() => {
+  directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-made-')))
+})
+afterEach(() => {
+  vi.unstubAllEnvs()
+  rmSync(directory.path, { recursive: true, force: true })
+})
+
+const small = { customers: 3, products: 1, sellers: 2, buyers: 1, basePort: 23_000 }
+
+/** What a cluster of this shape leaves behind. */
+function run(shape: Partial<ClusterShape>, { isRecorded = true } = {}): void {
+  const { config, environment } = newCluster(directory.path, shape)
+  const replicas = [
+    ...config.customerDbs.map(({ id }) => `customers-${id}`),
+    ...config.productDbs.map(({ id }) => `products-${id}`),
+  ]
+  for (const name of replicas) {
+    mkdirSync(join(directory.path, name, 'postgres'), { recursive: true })
+  }
+  const digest = secretDigest(config.clusterSecret)
+  const record = { supervisorPid: 0, startedAtUnixMs: 0, environment, processes: [] }
+  if (isRecorded) directory.writeRecord({ ...record, secretDigest: digest })
+}
+
+const next = (shape: Partial<ClusterShape> = {}) => newCluster(directory.path, shape)
+const problems = (shape: Partial<ClusterShape> = {}) => dataProblems(next(shape)).join('\n')
+const addresses = ({ environment }: ReturnType<typeof next>) => {
+  const { SELLER_SERVERS, BUYER_SERVERS, CUSTOMER_DBS, PRODUCT_DBS } = environment
+  return { SELLER_SERVERS, BUYER_SERVERS, CUSTOMER_DBS, PRODUCT_DBS }
+}
+
+describe('up without a shape', () => {
+  it('continues with the shape of the data', () => {
+    const before = addresses(next(small))
+    run(small)
+    expect(addresses(next())).toEqual(before)
+    expect(problems()).toBe('')
+  })
+
+  it('finds the groups by their folders if there is no record', () => {
+    run({ customers: 3, products: 3 }, { isRecorded: false })
+    rmSync(join(directory.path, 'customers-2'), { recursive: true })
+    expect(next().config.customerDbs).toHaveLength(3)
+    expect(next().config.productDbs).toHaveLength(3)
+    expect(problems()).toBe('')
+  })
+
+  it('keeps the members that were added and removed', () => {
+    run({ ...small, products: 3 })
+    writeMemberChange(directory, memberId(1), null)
+    writeMemberChange(directory, memberId(5), '127.0.0.1:24205')
+    expect(next().config.productDbs.map(({ id }) => id)).toEqual([0, 2, 5])
+    expect(problems()).toBe('')
+    expect(problems({ products: 3 })).toBe('')
+  })
+
+  it('starts the default shape if there is no data', () => {
+    run(small)
+    for (const name of ['customers-0', 'customers-1', 'customers-2', 'products-0']) {
+      rmSync(join(directory.path, name), { recursive: true })
+    }
+    // A disk for a replica, without data.
+    mkdirSync(join(directory.path, 'customers-0', 'lost+found'), { recursive: true })
+    expect(next().config.customerDbs).toHaveLength(5)
+    expect(problems({ customers: 1 })).toBe('')
+  })
+})
+
+describe('up with data', () => {
+  it('may have other servers and other ports', () => {
+    run(small)
+    const moved = next({ sellers: 5, buyers: 3, basePort: 24_000 })
+    expect(moved.config.sellerServers).toHaveLength(5)
+    expect(moved.config.customerDbs.map(({ port }) => port)).toEqual([25_080, 25_085, 25_090])
+    expect(dataProblems(moved)).toEqual([])
+  })
+
+  it.each([1, 5])('refuses to start %i customers replicas instead of 3', (customers) => {
+    run(small)
+    expect(problems({ customers })).toMatch(/was made with the customers replicas 0, 1, 2,/)
+    expect(problems({ customers })).toMatch(/begin anew: .*--purge$/)
+  })
+
+  it('refuses another number of products replicas', () => {
+    run(small)
+    expect(problems({ products: 3 })).toMatch(/products replicas 0, and this start has 0, 1, 2\./)
+  })
+
+  it('refuses another secret, unless it is said to be new', () => {
+    run(small)
+    vi.stubEnv('CLUSTER_SECRET', 'quite another secret')
+    expect(problems()).toMatch(/made with another CLUSTER_SECRET/)
+    vi.stubEnv('CLUSTER_SECRET_CHANGED', 'yes')
+    expect(problems()).toBe('')
+  })
+
+  it('keeps its currency, and refuses another [M4]', () => {
+    vi.stubEnv('CURRENCY', 'JPY')
+    run(small)
+    vi.stubEnv('CURRENCY', '')
+    expect(next().config.currency).toBe('JPY')
+    expect(existingCluster(directory.path).config.currency).toBe('JPY')
+    vi.stubEnv('CURRENCY', 'USD')
+    expect(problems()).toMatch(/has prices in JPY, and CURRENCY is USD\. Set CURRENCY=JPY/)
+  })
+})
+
+it.each([
+  { before: 'postgres', now: '', needed: 'postgres' },
+  { before: '', now: 'postgres', needed: 'replicas' },
+])('up refuses another engine than $needed', ({ before, now, needed }) => {
+  const use = (engine: string): void => {
+    vi.stubEnv('CUSTOMERS_ENGINE', engine)
+    vi.stubEnv('DATABASE_URL', engine && 'postgres://agora@db1/agora')
+  }
+  use(before)
+  run(small)
+  expect(problems()).toBe('')
+  use(now)
+  expect(problems()).toContain(`made with CUSTOMERS_ENGINE=${needed}`)
+})

@@ -1,0 +1,147 @@
+/**
+ * What the data of a directory was made with. `./agora up` continues with the same groups and the
+ * same currency, and refuses to start others.
+ */
+import { existsSync, lstatSync, readdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { parseMember } from '../common/host-port.ts'
+import { type MemberId, memberId } from '../common/member.ts'
+import {
+  groupNumbers,
+  productDbsVariable,
+  productGroupName,
+  productGroupOf,
+  SLOTS,
+} from '../common/product-groups.ts'
+import { contradictions, otherSecret, secretDigest } from '../replication/replica/data-settings.ts'
+import type { Cluster } from './cluster.ts'
+import type { ClusterDirectory } from './directory.ts'
+import { applyMemberChanges, readMemberChanges } from './member-changes.ts'
+import { type ClusterShape, localAddresses, type ReplicaGroup, replicaGroups } from './plan.ts'
+
+export type MadeWith = {
+  /** What `up` starts if it is not told anything else. */
+  readonly shape: Partial<ClusterShape>
+  readonly members: Readonly<Partial<Record<ReplicaGroup['name'], readonly MemberId[]>>>
+  /** Undefined: an older version has not recorded it, or cluster.json was deleted. */
+  readonly currency: string | undefined
+  readonly secretDigest: string | undefined
+}
+
+/** Undefined: there is no data. */
+export function madeWith(directory: ClusterDirectory): MadeWith | undefined {
+  const folders = existsSync(directory.path) ? readdirSync(directory.path) : []
+  // The folder of a replica may be a disk of its own, which is there before and after the data.
+  const hasData = (name: string): boolean =>
+    lstatSync(join(directory.path, name, 'postgres'), { throwIfNoEntry: false }) !== undefined
+  const idsIn = (group: string): number[] =>
+    folders
+      .filter((name) => name.startsWith(`${group}-`) && hasData(name))
+      .flatMap((name) => new RegExp(`^${group}-(\\d+)$`).exec(name)?.[1] ?? [])
+      .map(Number)
+  if (idsIn('customers').length + idsIn('products').length === 0) return undefined
+  const record = directory.readRecord()
+  const recorded = record?.environment ?? {}
+  const membersOf = (variable: string) =>
+    (recorded[variable] ?? '').split(',').flatMap((text) => parseMember(text) ?? [])
+  const customers = membersOf('CUSTOMER_DBS').map(({ id }) => id)
+  const productsIn = (group: number): MemberId[] => {
+    const listed = membersOf(productDbsVariable(group))
+    // Without a record, the folders tell who the members are.
+    const found = idsIn(productGroupName(group)).map((id) => ({
+      id: memberId(id),
+      host: '',
+      port: 0,
+    }))
+    const changes = readMemberChanges(directory, group)
+    return applyMemberChanges(listed.length > 0 ? listed : found, changes).map(({ id }) => id)
+  }
+  const first = {
+    customers: customers.length > 0 ? customers : fixedGroup(idsIn('customers')),
+    products: productsIn(1),
+  }
+  const others = groupNumbers(SLOTS).filter((group) => group > 1 && productsIn(group).length > 0)
+  const groups = others.length > 0 && {
+    productGroups: Math.max(...others),
+    otherProducts: Object.fromEntries(others.map((group) => [group, productsIn(group)])),
+  }
+  return {
+    shape: { ...serversIn(recorded), ...first, ...groups },
+    members: {
+      ...first,
+      ...Object.fromEntries(others.map((group) => [productGroupName(group), productsIn(group)])),
+    },
+    currency: recorded.CURRENCY,
+    secretDigest: record?.secretDigest,
+  }
+}
+
+/** The folder of a lost disk may be missing, but the size of such a group is odd. */
+function fixedGroup(folders: readonly number[]): MemberId[] {
+  const size = Math.max(...folders, 0) + 1
+  return Array.from({ length: size + ((size + 1) % 2) }, (_, id) => memberId(id))
+}
+
+/** Empty if `up` has not chosen the addresses itself. */
+function serversIn(recorded: Readonly<Record<string, string>>): Partial<ClusterShape> {
+  const { SELLER_SERVERS = '', BUYER_SERVERS = '', ADMIN_PORTALS = '' } = recorded
+  const [sellers, buyers] = [SELLER_SERVERS, BUYER_SERVERS].map((list) => list.split(',').length)
+  const basePort = Number(/^127\.0\.0\.1:(\d+)/.exec(SELLER_SERVERS)?.[1])
+  if (sellers === undefined || buyers === undefined || Number.isNaN(basePort)) return {}
+  const portals = ADMIN_PORTALS === '' ? {} : { partners: ADMIN_PORTALS.split(',').length }
+  const shape = { sellers, buyers, basePort, ...portals }
+  const chosen = localAddresses({ ...shape, customers: 1, products: 1 })
+  const isSame = chosen.SELLER_SERVERS === SELLER_SERVERS && chosen.BUYER_SERVERS === BUYER_SERVERS
+  return isSame ? shape : {}
+}
+
+const beginAnew = 'To delete the data and begin anew: ./agora down --purge'
+
+/**
+ * With another engine, a group would begin empty. New accounts would then get the ids of old ones,
+ * and with them their items in the other group.
+ */
+export function engineProblems({ config, directory }: Cluster): string[] {
+  const recorded = directory.recordedEnvironment()
+  if (recorded.CUSTOMER_DBS === undefined) return []
+  const problems = Object.entries(config.engines).flatMap(([group, engine]) => {
+    const variable = `${group.toUpperCase()}_ENGINE`
+    const before = recorded[variable] || 'replicas'
+    if (before === engine) return []
+    return `This marketplace was made with ${variable}=${before}. Set that to continue with its data.`
+  })
+  return problems.length === 0 ? [] : [...problems, beginAnew]
+}
+
+/** Why this cluster must not use the data in its directory. */
+export function dataProblems(cluster: Cluster): string[] {
+  const { config, directory } = cluster
+  const ofEngines = engineProblems(cluster)
+  if (ofEngines.length > 0) return ofEngines
+  const made = madeWith(directory)
+  if (made === undefined) return []
+  const data = `The data in ${directory.path}`
+  const problems = replicaGroups(config).flatMap(({ kind, name, members }) => {
+    const before = made.members[name]?.join(', ') ?? ''
+    const ids = members.map(({ id }) => id).join(', ')
+    if (before === '' || before === ids) return []
+    const variable =
+      kind === 'customers' ? 'CUSTOMER_DBS' : productDbsVariable(productGroupOf(name))
+    return (
+      `${data} was made with the ${name} replicas ${before}, and this start has ${ids}. Leave ` +
+      `out --${kind} and ${variable} to continue with it.`
+    )
+  })
+  const { productGroups = 1 } = made.shape
+  if (config.productGroups.length < productGroups) {
+    problems.push(
+      `${data} has items in ${productGroups} products groups. Groups can be added, but not taken ` +
+        'away. Leave out --product-groups and PRODUCT_GROUPS to continue with it.',
+    )
+  }
+  problems.push(...contradictions(data, { currency: made.currency }, { currency: config.currency }))
+  const isOtherSecret =
+    made.secretDigest !== undefined && made.secretDigest !== secretDigest(config.clusterSecret)
+  if (isOtherSecret && !config.clusterSecretChanged) problems.push(otherSecret(data))
+  return problems.length === 0 ? [] : [...problems, beginAnew]
+}

@@ -1,0 +1,165 @@
+/** The commands and flags of `./agora members`. */
+import { type Command, InvalidArgumentError, Option } from 'commander'
+import { type HostPort, type Member, parseHostPort, parseMember } from '../../common/host-port.ts'
+import { type MemberId, memberId } from '../../common/member.ts'
+import {
+  groupNumbers,
+  productGroupName,
+  productGroupOf,
+  SLOTS,
+} from '../../common/product-groups.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { aboutProducts, type Cluster, operatorCluster } from '../cluster.ts'
+import type { ReplicaGroup } from '../plan.ts'
+import type { WaitOptions } from './request-change.ts'
+import { addUnsupportedCommands, sharingMembers } from './unsupported.ts'
+
+const showHelp = `
+Exit code: 0 the group takes writes, 1 it does not.`
+
+const changeHelp = `
+The command reports progress until the change is finished. If it is interrupted, the group
+continues by itself.
+Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 4 no such member, 5 already a member,
+7 not reachable, or not finished in time.`
+
+type Commands = typeof import('./change-members.ts')
+
+type Flags = {
+  readonly dataDir: string
+  readonly wait: boolean
+  readonly timeout: number
+}
+
+export function addMembersCommands(program: Command, dataDirOption: () => Option): void {
+  const members = program
+    .command('members')
+    .description('show the members of a database group; add, remove or replace members')
+    .addHelpText(
+      'after',
+      '\nTo change the products group: ./agora members products --help\n' +
+        'Further products groups are called products2, products3 and so on.',
+    )
+  addUnsupportedCommands(addShow(members, 'customers', dataDirOption))
+  for (const number of groupNumbers(SLOTS)) {
+    addChanges(addShow(members, productGroupName(number), dataDirOption), number, dataDirOption)
+  }
+}
+
+function addChanges(products: Command, number: number, dataDirOption: () => Option): void {
+  const addChange = (name: string, description: string): Command =>
+    products
+      .command(name)
+      .description(description)
+      .option('--no-wait', 'return once the group has agreed, before the change is finished')
+      .option('--timeout <seconds>', 'how long to wait until it is finished', parseSeconds, 600)
+      .addOption(dataDirOption())
+      .addHelpText('after', changeHelp)
+  const run = async (
+    { dataDir, wait, timeout }: Flags,
+    command: (commands: Commands, cluster: Cluster, waiting: WaitOptions) => Promise<number>,
+  ): Promise<void> => {
+    const waiting = { wait, timeoutMs: timeout * 1_000 }
+    const cluster = aboutProducts(operatorCluster(dataDir), number)
+    if (cluster.config.engines.products === 'postgres') {
+      process.stderr.write(`${sharingMembers}\n`)
+      process.exitCode = exitCodes.error
+      return
+    }
+    const commands = await import('./change-members.ts')
+    process.exitCode = await command(commands, cluster, waiting)
+  }
+
+  addChange('add', 'add a member; also starts its process if it runs on this machine')
+    .argument('<member>', 'its id and address, such as 5-127.0.0.1:6205', parseNewMember)
+    .option('--learner', 'without a vote, until it is promoted')
+    .action((member: Member, flags: Flags & { learner?: boolean }) =>
+      run(flags, (commands, cluster, waiting) =>
+        commands.addMember(cluster, member, { ...waiting, learner: flags.learner === true }),
+      ),
+    )
+  addChange('promote', 'give a learner a vote')
+    .argument('<id>', 'the member', parseId)
+    .action((id: MemberId, flags: Flags) =>
+      run(flags, (commands, cluster, waiting) => commands.promoteMember(cluster, id, waiting)),
+    )
+  addChange('remove', 'remove a member, running or not, and stop its process')
+    .argument('<id>', 'the member', parseId)
+    .option('--purge', 'also delete its data, without asking')
+    .action((id: MemberId, flags: Flags & { purge?: boolean }) =>
+      run(flags, (commands, cluster, waiting) =>
+        commands.removeMember(cluster, id, { ...waiting, purge: flags.purge === true }),
+      ),
+    )
+  addChange('replace', 'admit a member again after it has lost its disk, or at a new address')
+    .argument('<id>', 'the member', parseId)
+    .option('--address <host:port>', 'its new address, if it has one', parseAddress)
+    .action((id: MemberId, flags: Flags & { address?: HostPort }) =>
+      run(flags, (commands, cluster, waiting) =>
+        commands.replaceMember(cluster, id, { ...waiting, address: flags.address }),
+      ),
+    )
+  addChange('transfer-leadership', 'make another member the leader')
+    .option('--to <id>', 'the new leader; default: the member with the most recent log', parseId)
+    .action((flags: Flags & { to?: MemberId }) =>
+      run(flags, (commands, cluster, waiting) =>
+        commands.transferLeadership(cluster, flags.to, waiting),
+      ),
+    )
+}
+
+function addShow(
+  members: Command,
+  group: ReplicaGroup['name'],
+  dataDirOption: () => Option,
+): Command {
+  const number = productGroupOf(group)
+  return members
+    .command(group, { hidden: number > 1 })
+    .description(`show the members of the ${group} group`)
+    .enablePositionalOptions()
+    .addOption(
+      new Option('-o, --output <format>', 'output format')
+        .choices(['table', 'json'])
+        .default('table'),
+    )
+    .option('--json', 'the same as -o json')
+    .option('--watch', 'repeat every second')
+    .addOption(dataDirOption())
+    .addHelpText('after', showHelp)
+    .action(async ({ dataDir, output, json, watch }) => {
+      const { showMembers } = await import('./show.ts')
+      const cluster = aboutProducts(operatorCluster(dataDir), number)
+      const options = { json: json === true || output === 'json', watch: watch === true }
+      process.exitCode = await showMembers(
+        cluster,
+        group === 'customers' ? group : 'products',
+        options,
+      )
+    })
+}
+
+function parseNewMember(text: string): Member {
+  const member = parseMember(text)
+  if (member === undefined) throw new InvalidArgumentError('Expected id-host:port.')
+  return member
+}
+
+function parseId(text: string): MemberId {
+  if (!/^\d{1,2}$/.test(text)) throw new InvalidArgumentError('Expected the id of a member.')
+  return memberId(Number(text))
+}
+
+function parseAddress(text: string): HostPort {
+  const address = parseHostPort(text)
+  if (address === undefined) throw new InvalidArgumentError('Expected host:port.')
+  return address
+}
+
+function parseSeconds(text: string): number {
+  const seconds = Number(text)
+  if (!Number.isInteger(seconds) || seconds < 1) {
+    throw new InvalidArgumentError('Expected a whole number, 1 or more.')
+  }
+  return seconds
+}

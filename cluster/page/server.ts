@@ -1,0 +1,134 @@
+/**
+ * The server of the cluster page. It watches the cluster only while a browser shows the page.
+ * `./agora up` runs it with buttons, `./agora cluster-page` without.
+ */
+import { isIP } from 'node:net'
+import type { Express, RequestHandler } from 'express'
+import { z } from 'zod'
+import { AppError } from '../../common/errors.ts'
+import { type HostPort, isLoopback } from '../../common/host-port.ts'
+import { deriveKey, signText } from '../../platform/cluster-key.ts'
+import { createHttpApp } from '../../platform/http/app.ts'
+import { listenHttp } from '../../platform/http/listen.ts'
+import { requireKey, servePages } from '../../platform/http/pages/pages.ts'
+import { route } from '../../platform/http/route.ts'
+import { createLogger } from '../../platform/log.ts'
+import { createMetrics } from '../../platform/metrics.ts'
+import { createRequestLog } from '../../platform/request-log.ts'
+import { ApiProblem } from '../../roles/api-problem.ts'
+import type { Cluster } from '../cluster.ts'
+import { serverUrls } from '../plan.ts'
+import { demoWrites } from './demo-writes.ts'
+import { actions, type ClusterPageSettings } from './events.ts'
+import { ClusterWatch } from './watch.ts'
+
+export type ClusterPage = {
+  /** With the key for the buttons, if it has them. */
+  readonly url: string
+  close(): Promise<void>
+}
+
+/** A browser asks several times a second, and once a minute if the page has long been hidden. */
+const idleTimeoutMs = 90_000
+const groups = ['customers', 'products'] as const
+
+export async function serveClusterPage(
+  cluster: Cluster,
+  { address, hasControls }: { readonly address: HostPort; readonly hasControls: boolean },
+): Promise<ClusterPage> {
+  const { config } = cluster
+  const logger = createLogger({ name: 'cluster-page', level: 'warn' })
+  const requestLog = createRequestLog(logger)
+  const watch = watchOnDemand(cluster, (err) =>
+    requestLog.warnings.warn('watch', { err }, 'cannot watch the cluster'),
+  )
+  const controls = hasControls ? createControls(cluster, watch.current) : undefined
+  const settings: ClusterPageSettings = {
+    hasControls,
+    groupsWithoutProtocol: groups.filter((group) => config.engines[group] === 'postgres'),
+    shopUrl: config.siteUrls.buyer[0] ?? serverUrls(config).buyers[0] ?? '',
+  }
+  const http = {
+    requestLog,
+    metrics: createMetrics({ process: 'cluster-page', defaults: false }),
+    readiness: async () => ({ ready: true, checks: {} }),
+  }
+  const app = createHttpApp(http, (routes) => {
+    if (isLoopback(address.host)) routes.use(refuseOtherNames)
+    const query = z.object({ id: z.string().default(''), from: z.coerce.number().default(0) })
+    routes.get(
+      '/v1/events',
+      route({ query }, async (input) => ({ body: watch.current().news(input.query) })),
+    )
+    controls?.serve(routes)
+    servePages(routes, 'cluster', () => ({ settings, otherOrigins: [] }))
+  })
+  const server = await listenHttp(app, { ...address, logger })
+  return {
+    url: controls ? `${server.url}/#key=${controls.key}` : server.url,
+    async close() {
+      await server.close(0)
+      watch.stop()
+      controls?.close()
+    },
+  }
+}
+
+function watchOnDemand(cluster: Cluster, onError: (error: unknown) => void) {
+  let watch: ClusterWatch | undefined
+  let idle: NodeJS.Timeout | undefined
+  const stop = (): void => {
+    clearTimeout(idle)
+    watch?.stop()
+    watch = undefined
+  }
+  const current = (): ClusterWatch => {
+    clearTimeout(idle)
+    idle = setTimeout(stop, idleTimeoutMs).unref()
+    watch ??= new ClusterWatch(cluster, onError)
+    return watch
+  }
+  return { current, stop }
+}
+
+/** The buttons need a key, or else any user of this machine and any web site could kill processes. */
+function createControls(cluster: Cluster, watch: () => ClusterWatch) {
+  const secret = (name: string): string =>
+    signText(deriveKey(cluster.config.clusterSecret, 'cluster-page'), name).slice(0, 16)
+  const key = secret('key')
+  const writes = demoWrites(cluster, {
+    username: `cluster-page-${secret('username').slice(0, 6)}`,
+    password: secret('password'),
+  })
+  const lacksKey = 'The buttons need the whole address that npm start has printed, with its key'
+  const serve = (routes: Express): void => {
+    const action = z.object({ process: z.string(), action: z.enum(actions) })
+    routes.post(
+      '/v1/actions',
+      route({ body: action }, async ({ request, body }) => {
+        requireKey(request, key, lacksKey)
+        await watch().act(body.process, body.action)
+        return {}
+      }),
+    )
+    routes.post(
+      '/v1/writes',
+      route({ body: z.object({ group: z.enum(groups) }) }, async ({ request, body }) => {
+        requireKey(request, key, lacksKey)
+        const startedAtMs = performance.now()
+        const failure = await writes.write(body.group).then(
+          () => null,
+          (error) => (error instanceof ApiProblem ? error.detail : Promise.reject(error)),
+        )
+        return { body: { failure, tookMs: performance.now() - startedAtMs } }
+      }),
+    )
+  }
+  return { key, serve, close: writes.close }
+}
+
+/** Prevents DNS rebinding: any web site can give its own name the address 127.0.0.1. */
+const refuseOtherNames: RequestHandler = ({ hostname = '' }, _response, next) => {
+  if (hostname === 'localhost' || isIP(hostname.replace(/^\[|\]$/g, '')) !== 0) return next()
+  throw new AppError('FORBIDDEN', { message: 'Open this page as 127.0.0.1 or as localhost' })
+}

@@ -1,0 +1,96 @@
+import {
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { ClusterDirectory, openDirectory } from '../directory.ts'
+import { down } from './down.ts'
+
+let folder = ''
+let printed = vi.spyOn(process.stderr, 'write')
+beforeEach(() => {
+  printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  folder = mkdtempSync(join(tmpdir(), 'agora-down-'))
+})
+afterEach(() => {
+  vi.restoreAllMocks()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+function write(...files: string[]): void {
+  for (const file of files) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true })
+    writeFileSync(join(folder, file), 'x')
+  }
+}
+
+/** Files and empty folders. */
+const found = (): string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    // Newer Nodes follow links.
+    .filter(({ parentPath }) => !lstatSync(parentPath).isSymbolicLink())
+    .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
+    .filter((path, _, all) => !all.some((other) => other.startsWith(`${path}/`)))
+    .toSorted()
+
+const purge = () => down(new ClusterDirectory(folder), { purge: true })
+
+describe('down --purge', () => {
+  const foreign = [
+    'cluster.json',
+    'customers-1/contract.pdf',
+    'customers-1/postgres/dump.sql',
+    'drills/payment',
+    'logs/payment.log',
+    'members.json',
+    'payment/ledger.jsonl',
+  ]
+
+  it('deletes nothing where no cluster was started', async () => {
+    write(...foreign)
+    expect(await purge()).toBe(0)
+    expect(found()).toEqual(foreign)
+    expect(printed.mock.calls.join('')).toContain('Nothing was deleted')
+  })
+
+  it('deletes what a cluster wrote, and nothing else', async () => {
+    const others = ['customers-1/contract.pdf', 'logs/nginx.log', 'payment/invoice']
+    write(...others, 'customers-1/postgres/x', 'customers-1/postgres.log', 'customers-1/incoming/x')
+    write('logs/buyer-0.log', 'logs/buyer-0.log.4', 'payment/ledger.jsonl', 'members.json')
+    const directory = new ClusterDirectory(folder)
+    directory.secret()
+    directory.holdDown('seller-3')
+    expect(await purge()).toBe(0)
+    expect(found()).toEqual(others)
+    expect(await purge()).toBe(0)
+    expect(found()).toEqual(others)
+  })
+
+  it('deletes the folder if nothing else is in it', async () => {
+    new ClusterDirectory(folder).create()
+    write('products-0/postgres/x', 'logs/products-0.log')
+    expect(await purge()).toBe(0)
+    expect(() => readdirSync(folder)).toThrow('ENOENT')
+  })
+
+  it('keeps links to other disks, and empties what they lead to', async () => {
+    write('disk/postgres/x', 'others/products-1/postgres/x')
+    symlinkSync(join(folder, 'others'), join(folder, 'data'))
+    symlinkSync(join(folder, 'disk'), join(folder, 'others', 'customers-0'))
+    const directory = new ClusterDirectory(join(folder, 'data'))
+    directory.secret()
+    expect(await down(directory, { purge: true })).toBe(0)
+    expect(found()).toEqual(['data', 'disk', 'others/customers-0'])
+  })
+})
+
+it.each(['', ' '])('a data directory must have a name (not "%s")', (dataDir) => {
+  expect(() => openDirectory(dataDir)).toThrow('--data-dir is empty')
+})

@@ -1,0 +1,96 @@
+/**
+ * Watches the database groups while a cluster starts. Reports why a group takes no writes, and
+ * finds replicas that run but do not belong to their group.
+ */
+import type { MemberId } from '../../common/member.ts'
+import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
+import { aboutProducts, type Cluster } from '../cluster.ts'
+import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
+import { formatList } from '../members/format.ts'
+
+/** Most starts are over by then, and looking slows them down. */
+const firstLookMs = 6_000
+const lookEveryMs = 1_000
+/** In every group, the members need a moment to find each other. */
+const looksBeforeReport = 5
+
+export type GroupWatch = {
+  /** Why this replica does not belong to its group, and what to do; undefined if it does. */
+  reasonOutside(name: string): string | undefined
+  stop(): void
+}
+
+/** `timeoutMs`: how long the start may take. */
+export function watchGroups(
+  cluster: Cluster,
+  say: (line: string) => void,
+  timeoutMs: number,
+): GroupWatch {
+  const { engines } = cluster.config
+  const products = groupNumbers(cluster.config.productGroups.length).map((number) => {
+    const name = productGroupName(number)
+    const report = problemReporter((reason, missing) => {
+      const who = missing.length === 0 ? '' : ` No answer from ${formatList('member', missing)}.`
+      say(`${name}: ${reason}${who}`)
+    })
+    return { name, report, ...connectToProducts(aboutProducts(cluster, number)) }
+  })
+  const customers =
+    engines.customers === 'postgres'
+      ? connectToSharing(cluster, 'customers')
+      : connectToCustomers(cluster)
+  const reportCustomers = problemReporter((reason) => say(`customers: ${reason}`))
+  const outside = new Map<string, string | undefined>()
+  let isStopped = false
+  const look = async (): Promise<void> => {
+    const [customersState, productsStates] = await Promise.all([
+      customers.look(),
+      Promise.all(products.map(async (group) => ({ ...group, state: await group.look() }))),
+    ])
+    if (isStopped) return
+    outside.clear()
+    reportCustomers(customersState)
+    for (const { name, report, state } of productsStates) {
+      // Without a leader, the group is still being formed, and no member is outside it.
+      const members = state.leader === undefined ? [] : state.members
+      for (const member of members) outside.set(`${name}-${member.id}`, member.outside)
+      report(state)
+    }
+    timer = setTimeout(look, lookEveryMs)
+  }
+  let timer = setTimeout(look, Math.min(firstLookMs, timeoutMs / 3))
+  return {
+    reasonOutside: (name) => outside.get(name),
+    stop: () => {
+      isStopped = true
+      clearTimeout(timer)
+      for (const one of [...products, customers]) one.close()
+    },
+  }
+}
+
+type GroupState = {
+  readonly writable: boolean
+  readonly reason: string
+  readonly members: readonly { readonly id: MemberId; readonly problem: string }[]
+}
+
+/**
+ * Reports why a group takes no writes once this has lasted for a while, and again when other
+ * members are missing. As long as no member answers, the group is just being started.
+ */
+export function problemReporter(
+  report: (reason: string, missing: readonly MemberId[]) => void,
+): (state: GroupState) => void {
+  let looks = 0
+  let missingBefore = ''
+  return ({ writable, reason, members }) => {
+    const missing = members.filter(({ problem }) => problem !== '').map(({ id }) => id)
+    const isProblem = !writable && missing.length < members.length
+    if (String(missing) !== missingBefore || !isProblem) looks = 0
+    missingBefore = String(missing)
+    if (!isProblem) return
+    looks += 1
+    if (looks === looksBeforeReport) report(reason, missing)
+  }
+}

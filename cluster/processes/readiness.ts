@@ -1,0 +1,162 @@
+/** Asks processes whether they are ready: servers over HTTP, replicas by gRPC health checks. */
+import { once } from 'node:events'
+import { connect } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { isAxiosError } from 'axios'
+import { AppError } from '../../common/errors.ts'
+import type { HostPort } from '../../common/host-port.ts'
+import { paymentTls, type Trusted } from '../../payment-soap/config.ts'
+import { createHttpClient } from '../../platform/http/client.ts'
+import type { ReadinessReport } from '../../platform/http/probes.ts'
+import { createClient } from '../../platform/rpc/channel.ts'
+import { isServing } from '../../platform/rpc/client.ts'
+import { readText } from '../../platform/text-file.ts'
+import type { PlannedProcess } from '../plan.ts'
+
+export type Probe = {
+  readonly ready: boolean
+  /** True also if the answer was "not ready". */
+  readonly answered: boolean
+  /** Why it is not ready; empty if it is. */
+  readonly reason: string
+  /** What a server that is ready says besides. */
+  readonly notes?: readonly string[]
+  readonly tookMs: number
+}
+type Answer = Pick<Probe, 'answered' | 'reason' | 'notes'>
+
+const probeTimeoutMs = 2_000
+const silence = `no answer within ${probeTimeoutMs / 1_000} s`
+const probeEveryMs = 150
+const slowMs = 10_000
+
+/** Never rejects: what goes wrong is the reason. */
+export async function probe(plan: PlannedProcess): Promise<Probe> {
+  const { host, port, readyUrl } = plan
+  const startedAtMs = performance.now()
+  const answer = await (readyUrl === undefined
+    ? probeReplica({ host, port }, plan)
+    : probeServer(readyUrl, trustedBy(plan)))
+  return { ...answer, ready: answer.reason === '', tookMs: performance.now() - startedAtMs }
+}
+
+/** What a client of this server trusts. */
+export function trustedBy({
+  group,
+  readyUrl = '',
+  tls,
+  secret,
+}: PlannedProcess): Trusted | undefined {
+  if (group === 'payment') return paymentTls(readyUrl, tls, secret)?.trusted
+  return tls && { ca: readText(tls.caPath) }
+}
+
+async function probeServer(url: string, trusted: Trusted | undefined): Promise<Answer> {
+  const { http, close } = createHttpClient({ ...trusted, anyStatus: true })
+  try {
+    const { status, data } = await http.get(url, { timeout: probeTimeoutMs })
+    const checks: ReadinessReport['checks'] = data?.checks ?? {}
+    const notes = Object.entries(checks).flatMap(([name, { ready, detail }]) =>
+      ready ? detail || [] : `${name} does not answer`,
+    )
+    if (status === 200) return { answered: true, reason: '', notes }
+    const details = data === undefined ? '' : `: ${JSON.stringify(data)}`
+    return { answered: true, reason: `answers ${status}${details}` }
+  } catch (error) {
+    const isSilent = isAxiosError(error) && error.code === 'ECONNABORTED'
+    const message = error instanceof Error ? error.message : String(error)
+    return { answered: false, reason: isSilent ? silence : message }
+  } finally {
+    close()
+  }
+}
+
+async function probeReplica(address: HostPort, plan: PlannedProcess): Promise<Answer> {
+  // A new client for each probe, because a used one waits before it connects again.
+  const client = createClient(address, plan)
+  try {
+    const isReady = await isServing(client, probeTimeoutMs)
+    return { answered: true, reason: isReady ? '' : 'is catching up with its group' }
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    const isSilent = error.code === 'DEADLINE_EXCEEDED'
+    return { answered: false, reason: isSilent ? silence : error.message }
+  } finally {
+    client.close()
+  }
+}
+
+/**
+ * Undefined unless the port refuses connections. This costs far less than a probe, and processes that
+ * start need the processor.
+ */
+async function refusalOf({ host, port }: HostPort) {
+  const socket = connect({ host, port })
+  try {
+    await once(socket, 'connect', { signal: AbortSignal.timeout(probeEveryMs) })
+    return undefined
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException
+    return code === 'ECONNREFUSED' ? { ready: false, reason: message || code } : undefined
+  } finally {
+    socket.destroy()
+  }
+}
+
+export type WaitOptions = {
+  readonly timeoutMs: number
+  /** Ends the waiting when it is aborted. */
+  readonly signal: AbortSignal
+  readonly onReady?: (plan: PlannedProcess, ready: number, total: number) => void
+  /** Called once for a process that is not ready after 10 s. */
+  readonly onSlow?: (plan: PlannedProcess, reason: string) => void
+  /** Why a process cannot become ready without the user's help. It is then not waited for. */
+  readonly blockedBy?: (plan: PlannedProcess) => string | undefined
+}
+
+export type NotReady = {
+  readonly plan: PlannedProcess
+  readonly reason: string
+  /** It runs, but cannot become ready without the user's help. */
+  readonly isBlocked: boolean
+}
+
+/** Resolves with the processes that are not ready in time. */
+export async function waitUntilReady(
+  plans: readonly PlannedProcess[],
+  { timeoutMs, signal, onReady, onSlow, blockedBy }: WaitOptions,
+): Promise<NotReady[]> {
+  const startedAtMs = performance.now()
+  const giveUpAtMs = startedAtMs + timeoutMs
+  let ready = 0
+  const waitFor = async (plan: PlannedProcess): Promise<NotReady[]> => {
+    let isReported = false
+    for (;;) {
+      const answer = (await refusalOf(plan)) ?? (await probe(plan))
+      if (answer.ready) {
+        ready += 1
+        onReady?.(plan, ready, plans.length)
+        return []
+      }
+      if (!isReported && performance.now() > startedAtMs + slowMs) {
+        isReported = true
+        onSlow?.(plan, answer.reason)
+      }
+      const block = blockedBy?.(plan)
+      if (block !== undefined) return [{ plan, reason: block, isBlocked: true }]
+      if (signal.aborted || performance.now() > giveUpAtMs) {
+        return [{ plan, reason: answer.reason, isBlocked: false }]
+      }
+      await sleep(probeEveryMs)
+    }
+  }
+  // Probes slow down a start. So unless it takes long, replicas are asked one after the other, and
+  // only then the servers, which need them.
+  const isLate = sleep(Math.min(slowMs, timeoutMs), undefined, { ref: false })
+  const waits: Promise<NotReady[]>[] = []
+  for (const plan of plans) {
+    waits.push(waitFor(plan))
+    if (plan.readyUrl === undefined) await Promise.race([waits.at(-1), isLate])
+  }
+  return (await Promise.all(waits)).flat()
+}

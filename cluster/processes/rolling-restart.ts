@@ -1,0 +1,131 @@
+/**
+ * `./agora restart --rolling`: restarts the processes of this machine one after the other, while
+ * people use the marketplace. Each waits until its whole group works, on all machines. So one
+ * machine can follow the other.
+ */
+import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { say } from '../../roles/cli/output.ts'
+import { type Cluster, isOnOneMachine } from '../cluster.ts'
+import { type Group, teamOf } from '../plan.ts'
+import { groupProblems, whatRemains } from '../status/problems.ts'
+import { type ProcessStatus, readStatus } from '../status/status.ts'
+import { stopForRestart, supervisedProcesses } from './control.ts'
+import { rollingObstacle } from './rolling-obstacle.ts'
+import { isRunning, type RecordedProcess } from './running.ts'
+
+export type RollingOptions = {
+  /** Only this group (`buyer` or `buyers`), or only this process. */
+  readonly only: string | undefined
+  /** How long to wait for a process and its group. */
+  readonly timeoutMs: number
+}
+
+/** As in an upgrade: servers may call what only the new version of a service knows. */
+const order: readonly Group[] = [
+  'customers',
+  'products',
+  'payment',
+  'sellers',
+  'buyers',
+  'partners',
+]
+
+/** Resolves with the exit code. */
+export async function restartRolling(
+  cluster: Cluster,
+  { only, timeoutMs }: RollingOptions,
+): Promise<ExitCode> {
+  const obstacle = await rollingObstacle(cluster.config, stopAndStart(cluster))
+  if (obstacle !== undefined) {
+    say(obstacle)
+    return exitCodes.error
+  }
+  const supervised = supervisedProcesses(cluster.directory)
+  if (typeof supervised === 'number') return supervised
+  const targets = supervised.filter(
+    ({ process: { name, group, state } }) =>
+      state !== 'stopping' &&
+      (only === undefined ||
+        [name, teamOf({ name, group }), group, group.replace(/s$/, '')].includes(only)),
+  )
+  if (targets.length === 0) {
+    const names = new Set(supervised.map(({ process }) => process.name))
+    say(`There is no ${only} on this machine. The processes are: ${[...names].join(' ')}`)
+    return exitCodes.notFound
+  }
+  let done = 0
+  for (const group of order) {
+    const ofGroup = targets.filter(({ process }) => process.group === group)
+    if (ofGroup.length === 0) continue
+    for (const target of inOrder(ofGroup, await readStatus(cluster, group))) {
+      const { name } = target.process
+      const startedAtMs = performance.now()
+      const problem = await restart(cluster, target, timeoutMs)
+      if (problem !== undefined) {
+        say(`${problem}\nOnce this is solved, run the command again.`)
+        return exitCodes.error
+      }
+      done += 1
+      const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+      const count = targets.length > 1 ? ` (${done} of ${targets.length})` : ''
+      say(`${name} is running again after ${seconds} s${count}.`)
+    }
+  }
+  return exitCodes.ok
+}
+
+function stopAndStart(cluster: Cluster): string {
+  const down = `./agora down${cluster.directory.flag}`
+  if (!isOnOneMachine(cluster)) return `${down} on all machines, and only then start them again`
+  return `${down}, and then start it as you did before`
+}
+
+/** Those that do not work come first. The leader comes last, so that it hands over only once. */
+function inOrder(
+  targets: readonly RecordedProcess[],
+  members: readonly ProcessStatus[],
+): RecordedProcess[] {
+  const problems = groupProblems(members)
+  const rank = ({ process: { name } }: RecordedProcess): number => {
+    if (problems.has(name)) return 0
+    const status = members.find((member) => member.name === name)
+    return status?.replication?.protocolDetails.role === 'leader' ? 2 : 1
+  }
+  return targets.toSorted((a, b) => rank(a) - rank(b))
+}
+
+/** Resolves with what went wrong, for the user. Undefined: the process and its group work. */
+async function restart(
+  cluster: Cluster,
+  target: RecordedProcess,
+  timeoutMs: number,
+): Promise<string | undefined> {
+  const { part, process } = target
+  const { name, group } = process
+  const problemsNow = async (): Promise<Map<string, string>> =>
+    groupProblems(
+      (await readStatus(cluster, group)).filter((one) => teamOf(one) === teamOf(process)),
+    )
+
+  const missing = await whatRemains(timeoutMs, async () => {
+    const problems = await problemsNow()
+    problems.delete(name)
+    return problems
+  })
+  if (missing !== undefined)
+    return `${name} was not restarted, because others are missing:\n${missing}`
+
+  stopForRestart(target)
+  const notBack = await whatRemains(timeoutMs, async () => {
+    const next = part.findProcess(name)
+    // A server finishes its requests while the next process takes new ones.
+    const isReplaced = next?.state === 'running' && next.pid !== process.pid
+    // Until all earlier ones have ended, one of them may be what answers.
+    const isAlone = part.processes().filter((one) => one.name === name).length === 1
+    if (isReplaced && isAlone && !isRunning(part, process)) return await problemsNow()
+    return new Map([[name, 'it has not started again']])
+  })
+  if (notBack === undefined) return undefined
+  return `${name} was restarted, but its group does not work as before:\n${notBack}
+Its log: ${part.logPath(name)}`
+}

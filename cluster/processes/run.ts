@@ -1,0 +1,71 @@
+/** Runs processes until the user stops them, for `./agora up` and `./agora start-server-group`. */
+import { processIdentity } from '../../platform/postgres/processes.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { secretDigest } from '../../replication/replica/data-settings.ts'
+import type { Cluster } from '../cluster.ts'
+import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
+import type { PlannedProcess } from '../plan.ts'
+import { isOpenToAll, settingsWithSecrets } from '../settings-file.ts'
+import { Supervisor, type SupervisorOptions } from './supervisor.ts'
+
+export type RunOptions = SupervisorOptions & {
+  readonly plans: readonly PlannedProcess[]
+  /**
+   * Waits until the processes are ready. If it resolves with false or rejects, all are stopped.
+   */
+  readonly getReady: (supervisor: Supervisor, stopping: AbortSignal) => Promise<boolean>
+}
+
+/** Tells other commands which processes run. `cluster` may change while they do. */
+export function recordIn(
+  directory: ClusterDirectory,
+  cluster: () => Cluster,
+): (processes: readonly ProcessRecord[]) => void {
+  const supervisor = {
+    supervisorPid: process.pid,
+    supervisorIdentity: processIdentity(process.pid),
+    startedAtUnixMs: Date.now(),
+  }
+  return (processes) => {
+    const { environment: all, config } = cluster()
+    const { CLUSTER_SECRET: _, ...environment } = all
+    const data = { environment, secretDigest: secretDigest(config.clusterSecret) }
+    directory.writeRecord({ ...supervisor, ...data, processes })
+  }
+}
+
+/** Resolves with the exit code. Whatever goes wrong, no process is left running. */
+export async function runUntilStopped(options: RunOptions): Promise<number> {
+  const { plans, getReady, say } = options
+  const stopping = new AbortController()
+  const isOnTerminal = process.stdout.isTTY || process.stderr.isTTY
+  const stopped = new Promise<boolean>((resolve, reject) => {
+    const stop = (): void => {
+      stopping.abort()
+      resolve(true)
+    }
+    for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, stop)
+    process.on('SIGHUP', () => {
+      // The terminal has closed. Whoever uses nohup wants this to go on, but Node undoes what nohup
+      // has set. So the sign is that nothing is printed to the terminal.
+      if (isOnTerminal) stop()
+    })
+    process.on('uncaughtException', reject)
+  })
+  const settings = settingsWithSecrets()
+  if (settings !== undefined && isOpenToAll(settings)) {
+    say(`Other users of this machine can read the secrets in ${settings}: chmod o= ${settings}`)
+  }
+  const supervisor = new Supervisor(options)
+  try {
+    supervisor.start(plans)
+    const isReady = await Promise.race([getReady(supervisor, stopping.signal), stopped])
+    if (isReady) await stopped
+    return isReady ? exitCodes.ok : exitCodes.error
+  } finally {
+    stopping.abort()
+    say('Stopping all processes ...')
+    await supervisor.stop()
+    say('All processes have stopped.')
+  }
+}

@@ -1,0 +1,81 @@
+/**
+ * `./agora start-server-group GROUP`: for clusters on several machines. Runs the processes of one
+ * group whose addresses belong to this machine. All machines need the same configuration.
+ */
+import { formatHostPort } from '../../common/host-port.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { say } from '../../roles/cli/output.ts'
+import { rulesProblems } from './rules-file.ts'
+import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster.ts'
+import type { ClusterDirectory } from '../directory.ts'
+import { engineProblems } from '../made-with.ts'
+import { type Group, isDatabaseGroup, type PlannedProcess, planCluster } from '../plan.ts'
+import { stopLeftovers } from './down.ts'
+import { onThisMachine, portProblems } from './ports.ts'
+import { waitUntilReady } from './readiness.ts'
+import { recordIn, runUntilStopped } from './run.ts'
+import { runningSupervisor } from './running.ts'
+
+const readyTimeoutMs = 120_000
+
+/** Why the group cannot start. Also stops what an earlier run has left behind. */
+async function startProblems(
+  own: ClusterDirectory,
+  plans: readonly PlannedProcess[],
+): Promise<string[]> {
+  const supervisor = runningSupervisor(own)
+  if (supervisor !== undefined) {
+    const command = `./agora start-server-group ${own.group}`
+    return [`${command} already runs in ${own.path} (process ${supervisor}).`]
+  }
+  const { stopped, elsewhere } = await stopLeftovers(own)
+  if (stopped.length > 0) say(`Stopped what an earlier run had left: ${stopped.join(', ')}`)
+  return elsewhere === undefined ? await portProblems(plans) : [elsewhere]
+}
+
+/** Resolves with the exit code once the user has stopped it. */
+export async function startServerGroup(cluster: Cluster, group: Group): Promise<number> {
+  const { directory } = cluster
+  const processes = planCluster(cluster.config).filter((plan) => plan.group === group)
+  const plans = await onThisMachine(processes)
+  if (plans.length === 0) {
+    say(`No ${group} address belongs to this machine:`)
+    for (const plan of processes) say(`  ${plan.name} ${formatHostPort(plan)}`)
+    return exitCodes.usage
+  }
+  if (isDatabaseGroup(group) && plans.length > 1) refuseSharedDatabase()
+  const own = directory.ofGroup(group)
+  const problems = [
+    ...engineProblems(cluster),
+    ...(group === 'buyers' ? rulesProblems(cluster) : []),
+    ...(await startProblems(own, plans)),
+  ]
+  if (problems.length > 0) {
+    for (const problem of problems) say(problem)
+    return exitCodes.error
+  }
+  directory.create()
+  return await runUntilStopped({
+    directory,
+    plans,
+    say,
+    environment: () => environmentOf(cluster, group),
+    save: recordIn(own, () => cluster),
+    getReady: async (_, signal) => {
+      for (const plan of plans) {
+        const { name } = plan
+        say(`Starting ${name} at ${formatHostPort(plan)}. Its log: ${directory.logPath(name)}`)
+      }
+      const onReady = ({ name }: { name: string }, ready: number, total: number): void =>
+        say(`${name} is ready (${ready} of ${total}).`)
+      const onSlow = ({ name }: { name: string }, reason: string): void =>
+        say(`${name} is not ready yet: ${reason}\nIts log says more.`)
+      const waiting = { timeoutMs: readyTimeoutMs, signal, onReady, onSlow }
+      const notReady = await waitUntilReady(plans, waiting)
+      for (const { plan, reason } of signal.aborted ? [] : notReady) {
+        say(`${plan.name} is not ready: ${reason}`)
+      }
+      return true
+    },
+  })
+}

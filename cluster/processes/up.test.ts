@@ -1,0 +1,88 @@
+import {
+  chmodSync,
+  chownSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { firstPort } from '../../test/ports.ts'
+import { isAlive } from '../../platform/postgres/processes.ts'
+import { newCluster } from '../cluster.ts'
+import { ClusterDirectory } from '../directory.ts'
+import { runUntilStopped } from './run.ts'
+import { up } from './up.ts'
+import { needs, root } from '../../test/needs.ts'
+
+let folder = ''
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'agora-up-'))
+})
+afterEach(() => {
+  vi.restoreAllMocks()
+  rmSync(folder, { recursive: true, force: true })
+})
+
+describe('up', () => {
+  it('starts nothing if the ready file cannot be written', async () => {
+    const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    const cluster = newCluster(folder, { basePort: 24_000 })
+    const readyFile = join(folder, 'missing', 'ready.json')
+    expect(await up(cluster, { json: false, readyFile, readyTimeoutMs: 1 })).toBe(1)
+    expect(printed.mock.calls.join('')).toMatch(
+      /ready file cannot be written.*\nNothing was started/,
+    )
+    expect(cluster.directory.readRecord()).toBeUndefined()
+  })
+
+  // Only root can create the files of another user.
+  it('starts nothing if the ready file is of somebody else', needs(root), async () => {
+    const printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+    const shared = join(folder, 'shared')
+    mkdirSync(shared)
+    chmodSync(shared, 0o1777)
+    const readyFile = join(shared, 'ready.json')
+    writeFileSync(readyFile, '{"buyers":["http://127.0.0.1:1"]}')
+    chownSync(readyFile, 61_001, 61_001)
+    const cluster = newCluster(folder, { basePort: 24_000 })
+    expect(await up(cluster, { json: false, readyFile, readyTimeoutMs: 1 })).toBe(1)
+    expect(printed.mock.calls.join('')).toContain(`${readyFile} belongs to user 61001`)
+  })
+
+  it('does not report a cluster as ready that is stopped during its start', async () => {
+    const shape = { customers: 1, products: 1, sellers: 1, buyers: 1, basePort: firstPort }
+    const readyFile = join(folder, 'ready.json')
+    vi.spyOn(process.stderr, 'write').mockImplementation((text) => {
+      if (String(text).startsWith('Starting')) setImmediate(() => process.emit('SIGINT'))
+      return true
+    })
+    const options = { json: false, readyFile, readyTimeoutMs: 600_000 }
+    expect(await up(newCluster(folder, shape), options)).toBe(0)
+    expect(existsSync(readyFile)).toBe(false)
+  })
+
+  it('stops the processes if something fails after the start', async () => {
+    const directory = new ClusterDirectory(folder)
+    directory.create()
+    const argv = ['-e', 'setInterval(() => {}, 1000)']
+    const address = { host: '127.0.0.1', port: 1 }
+    let pid: number | undefined
+    const run = runUntilStopped({
+      directory,
+      plans: [{ name: 'payment', group: 'payment', ...address, argv, tls: undefined, secret: '' }],
+      environment: () => ({}),
+      say: () => undefined,
+      getReady: async (supervisor) => {
+        pid = supervisor.processes()[0]?.pid
+        throw new Error('the disk is full')
+      },
+    })
+    await expect(run).rejects.toThrow('the disk is full')
+    expect(pid).toBeDefined()
+    expect(isAlive(pid ?? 0)).toBe(false)
+  })
+})

@@ -1,0 +1,255 @@
+/** `./agora up`: starts a whole cluster on this machine and keeps it running until Ctrl-C. */
+import { accessSync, constants, existsSync, statSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import { usualRules } from '../../buyer/config.ts'
+import { formatHostPort } from '../../common/host-port.ts'
+import { paymentAddress } from '../../payment-soap/config.ts'
+import { writeFileAtomically } from '../../platform/atomic-file.ts'
+import { whyForeign } from '../../platform/private-folder.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { canRedraw } from '../../platform/terminal/style.ts'
+import { say } from '../../roles/cli/output.ts'
+import { rulesProblems } from './rules-file.ts'
+import { type Cluster, environmentOf } from '../cluster.ts'
+import type { ProcessRecord } from '../directory.ts'
+import { dataProblems } from '../made-with.ts'
+import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../plan.ts'
+import type { ClusterPage } from '../page/server.ts'
+import type { PartnersPage } from '../consortium/page.ts'
+import { followMemberChanges } from '../members/follow-changes.ts'
+import { stopLeftovers } from './down.ts'
+import { watchGroups } from './group-problems.ts'
+import { portProblems } from './ports.ts'
+import { waitUntilReady } from './readiness.ts'
+import { recordIn, runUntilStopped } from './run.ts'
+import { runningParts, runningSupervisor } from './running.ts'
+import { nodeAdvice } from './runtime.ts'
+
+/** What `--json` and `--ready-file` print. */
+export type ReadyReport = {
+  readonly sellers: readonly string[]
+  readonly buyers: readonly string[]
+  readonly payment: string
+  /** With the key for its buttons. */
+  readonly clusterPage: string
+  /** With its key. Only with PARTNERS. */
+  readonly partnersPage?: string
+  /** As `host:port`. Empty without --partners. */
+  readonly adminPortals: readonly string[]
+  readonly orderPortals: readonly string[]
+  readonly brokers: readonly string[]
+  readonly customers: readonly string[]
+  readonly products: readonly string[]
+  readonly processes: readonly { name: string; pid: number; port: number }[]
+  readonly dataDir: string
+}
+
+export type UpOptions = {
+  readonly json: boolean
+  readonly readyFile: string | undefined
+  readonly readyTimeoutMs: number
+  /** Called when all processes are ready, before the user is told. */
+  readonly beforeReady?: () => Promise<void>
+}
+
+/** Resolves with the exit code once everything has stopped again. */
+export async function up(cluster: Cluster, options: UpOptions): Promise<number> {
+  const { directory } = cluster
+  const plans = planCluster(cluster.config)
+  const problems = await startProblems(cluster, plans, options)
+  if (problems.length > 0) {
+    for (const problem of problems) say(problem)
+    say('Nothing was started.')
+    return exitCodes.error
+  }
+  const advice = nodeAdvice(process.versions.node)
+  if (advice !== undefined) say(advice)
+  const startedAtUnixMs = Date.now()
+  let current = cluster
+  let page: ClusterPage | undefined
+  let partnersPage: PartnersPage | undefined
+  const running = runUntilStopped({
+    directory,
+    plans,
+    say,
+    environment: (group) => environmentOf(current, group),
+    save: recordIn(directory, () => current),
+    getReady: async (supervisor, signal) => {
+      say(`Starting ${plans.length} processes. Data and logs: ${directory.path}`)
+      followMemberChanges(cluster, {
+        signal,
+        apply: (changed) => {
+          current = changed
+          return supervisor.update(planCluster(changed.config))
+        },
+      })
+      if (!(await allReady(cluster, plans, { timeoutMs: options.readyTimeoutMs, signal }))) {
+        return false
+      }
+      page = await openClusterPage(cluster)
+      if (cluster.config.partners.length > 0) {
+        partnersPage = await (await import('../consortium/page.ts')).servePartnersPage(cluster)
+      }
+      if (!signal.aborted) await options.beforeReady?.()
+      // Somebody has stopped the cluster during its start: it must not be reported as ready.
+      if (signal.aborted) return true
+      const report = {
+        ...readyReport(cluster, supervisor.processes(), page.url),
+        ...(partnersPage && { partnersPage: partnersPage.url }),
+      }
+      if (options.readyFile !== undefined) {
+        writeFileAtomically(options.readyFile, `${JSON.stringify(report, undefined, 2)}\n`)
+      }
+      if (options.json) process.stdout.write(`${JSON.stringify(report)}\n`)
+      announce(report, cluster, Date.now() - startedAtUnixMs)
+      return true
+    },
+  })
+  return await running.finally(() => Promise.all([page?.close(), partnersPage?.close()]))
+}
+
+/** Only for this machine. The marketplace does not need it, so any port will do if its own is taken. */
+async function openClusterPage(cluster: Cluster): Promise<ClusterPage> {
+  const { serveClusterPage } = await import('../page/server.ts')
+  const serveAt = (port: number) =>
+    serveClusterPage(cluster, { address: { host: '127.0.0.1', port }, hasControls: true })
+  return await serveAt(paymentAddress(cluster.config.paymentUrl).port + 1).catch(() => serveAt(0))
+}
+
+/** Why the cluster cannot start. Also stops what an earlier cluster has left behind. */
+async function startProblems(
+  cluster: Cluster,
+  plans: readonly PlannedProcess[],
+  { readyFile }: UpOptions,
+): Promise<string[]> {
+  const { directory } = cluster
+  const [running] = runningParts(directory)
+  if (running !== undefined) {
+    const supervisor = runningSupervisor(running)
+    return [
+      `A cluster is already running in ${directory.path} (process ${supervisor}). ` +
+        'To stop it: ./agora down',
+    ]
+  }
+  const unwritable = readyFile === undefined ? undefined : whyUnwritable(readyFile)
+  if (unwritable !== undefined) return [`The ready file cannot be written: ${unwritable}`]
+  const unfit = [...dataProblems(cluster), ...rulesProblems(cluster)]
+  if (unfit.length > 0) return unfit
+  directory.create()
+  const { stopped, elsewhere } = await stopLeftovers(directory)
+  if (stopped.length > 0) say(`Stopped what an earlier run had left: ${stopped.join(', ')}`)
+  if (elsewhere !== undefined) return [elsewhere]
+  const ports = await portProblems(plans)
+  return ports.length === 0
+    ? []
+    : [...ports, 'Stop the programs that use them, or choose other ports with --base-port.']
+}
+
+function whyUnwritable(file: string): string | undefined {
+  const foreign = whyForeign(file)
+  if (foreign !== undefined) return foreign
+  try {
+    accessSync(dirname(resolve(file)), constants.W_OK)
+    return existsSync(file) && statSync(file).isDirectory() ? `${file} is a folder` : undefined
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error)
+  }
+}
+
+/** Tells the user how far the start is. False if a process is not ready in time. */
+async function allReady(
+  cluster: Cluster,
+  plans: readonly PlannedProcess[],
+  waiting: { readonly timeoutMs: number; readonly signal: AbortSignal },
+): Promise<boolean> {
+  const { directory } = cluster
+  const heldDown = plans.filter(({ name }) => directory.isHeldDown(name))
+  for (const { name } of heldDown) {
+    say(`${name} stays down after ./agora kill. To start it: ./agora restart ${name}`)
+  }
+  const isTTY = canRedraw(process.stderr)
+  const groups = watchGroups(cluster, say, waiting.timeoutMs)
+  const notReady = await waitUntilReady(
+    plans.filter((plan) => !heldDown.includes(plan)),
+    {
+      ...waiting,
+      blockedBy: ({ name }) => groups.reasonOutside(name),
+      onReady: ({ name }, ready, total) => {
+        if (isTTY) process.stderr.write(`\r\u001b[K${ready} of ${total} ready (${name})`)
+        else if (ready === total || ready % 5 === 0) say(`${ready} of ${total} ready`)
+      },
+    },
+  )
+  groups.stop()
+  if (isTTY) process.stderr.write('\r\u001b[K')
+  if (waiting.signal.aborted) return true
+  for (const { plan, reason, isBlocked } of notReady) {
+    if (isBlocked) say(`${plan.name} runs, but does not belong to its group. ${reason}`)
+    else say(`${plan.name} is not ready: ${reason}. Its log: ${directory.logPath(plan.name)}`)
+  }
+  return notReady.every(({ isBlocked }) => isBlocked)
+}
+
+function readyReport(
+  { config, directory }: Cluster,
+  processes: readonly ProcessRecord[],
+  clusterPage: string,
+): ReadyReport {
+  return {
+    ...serverUrls(config),
+    payment: config.paymentUrl,
+    clusterPage,
+    ...portalAddresses(config),
+    customers: config.customerDbs.map(formatHostPort),
+    products: config.productDbs.map(formatHostPort),
+    processes: processes.flatMap(({ name, pid, port }) =>
+      pid === undefined ? [] : [{ name, pid, port }],
+    ),
+    dataDir: directory.path,
+  }
+}
+
+function announce(report: ReadyReport, { config }: Cluster, tookMs: number): void {
+  const rules = config.screeningRules === usualRules ? 'the usual rules' : config.screeningRules
+  const partners = report.partnersPage ? `\n  partners page    ${report.partnersPage}` : ''
+  say(`
+Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
+  seller servers   ${shortUrls(report.sellers)}   (REST API: /docs)
+  buyer servers    ${shortUrls(report.buyers)}   (REST API: /docs)
+  payment          ${report.payment}   (SOAP)${portalLines(report)}
+  screening        ${rules}
+
+Open in a browser:
+  the shop         ${report.buyers[0]}
+  seller's desk    ${report.sellers[0]}
+  cluster page     ${report.clusterPage}${partners}
+
+Or try, in another terminal in this folder:
+  ./agora seed                  add demo items, if you have not used --seed
+  ./agora buyer                 create an account, search and buy
+  ./agora seller                offer an item for sale
+  ./agora status                show the state of all processes
+  ./agora kill products-0       kill a database replica, and go on shopping
+  ./agora restart products-0    start it again
+  ./agora members products      show the members of a database group
+
+Ctrl-C stops everything. The data is kept for the next start.`)
+}
+
+function portalLines({ adminPortals, orderPortals, brokers }: ReadyReport): string {
+  const lines = [
+    ['admin portals', adminPortals, 'gRPC; try ./agora partner'],
+    ['order portals', orderPortals, 'gRPC'],
+    ['brokers', brokers, 'MQTT'],
+  ] as const
+  return lines
+    .filter(([, addresses]) => addresses.length > 0)
+    .map(([name, addresses, hint]) => `\n  ${name.padEnd(17)}${shortUrls(addresses)}   (${hint})`)
+    .join('')
+}
+
+/** `http://127.0.0.1:5000 :5005`: the host is printed once. */
+function shortUrls(urls: readonly string[]): string {
+  const host = urls[0]?.replace(/:\d+$/, '') ?? ''
+  return urls.map((url, index) => (index === 0 ? url : url.replace(`${host}:`, ':'))).join(' ')
+}

@@ -1,0 +1,119 @@
+/**
+ * `./agora wipe REPLICA`: deletes all data of a database replica and starts it again, as if its
+ * disk had been replaced. Refused if the group cannot spare this disk.
+ */
+import { type MemberId, memberId } from '../../common/member.ts'
+import { productGroupOf } from '../../common/product-groups.ts'
+import { waitFor } from '../../platform/postgres/processes.ts'
+import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { memberOf } from '../../replication/operator/raft-status.ts'
+import { say } from '../../roles/cli/output.ts'
+import { aboutProducts, type Cluster, productsOf } from '../cluster.ts'
+import { isDatabaseGroup } from '../plan.ts'
+import { connectToCustomers, connectToProducts, withConnection } from '../members/group.ts'
+import { deleteReplicaData } from '../members/member-process.ts'
+import { findRecorded, waitForRestart } from './control.ts'
+import { isRunning, type RecordedProcess, signalProcess } from './running.ts'
+import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
+
+const killAfterMs = 10_000
+const killedAfterMs = 5_000
+const returnWait = { timeoutMs: 60_000, pollMs: 200 }
+
+/** Resolves with the exit code. `restart` also starts a replica that `./agora kill` holds down. */
+export async function wipe(
+  whole: Cluster,
+  name: string,
+  { restart }: { readonly restart: boolean },
+): Promise<ExitCode> {
+  const { directory } = whole
+  const found = findRecorded(directory, name)
+  if (typeof found === 'number') return found
+  const cluster = aboutProducts(whole, productGroupOf(name))
+  const { group } = found.process
+  if (!isDatabaseGroup(group)) {
+    say(`${name} has no database. Only replicas of customers and products can be wiped.`)
+    return exitCodes.error
+  }
+  if (cluster.config.engines[group] === 'postgres') {
+    say(`${name} has no data of its own. It uses the PostgreSQL that DATABASE_URL names.`)
+    return exitCodes.error
+  }
+  const id = memberId(Number(name.split('-')[1]))
+  const need = await (group === 'products'
+    ? withConnection(connectToProducts(cluster), ({ look }) =>
+        whyStillNeeded(async () => whyProductsNeed(id, await look())),
+      )
+    : withConnection(connectToCustomers(cluster), ({ look }) =>
+        whyStillNeeded(async () => whyCustomersNeed(id, await look())),
+      ))
+  if (need !== undefined) {
+    say(`${name} is not wiped: ${need}`)
+    return exitCodes.error
+  }
+  const staysDown = directory.isHeldDown(name) && !restart
+  say(`Deleting all data of ${name} ...`)
+  if (!(await stopAndHoldDown(found))) {
+    say(`${name} does not stop. Nothing was deleted. To start it again: ./agora restart ${name}`)
+    return exitCodes.error
+  }
+  await deleteReplicaData(cluster, name)
+  if (staysDown) {
+    say(`Its disk is empty. It stays down. To start it: ./agora restart ${name}`)
+    return exitCodes.ok
+  }
+  directory.release(name)
+  const code = await waitForRestart(found)
+  if (code !== exitCodes.ok) return code
+  return await (group === 'products' ? isOutside(cluster, id) : hasReturned(cluster, id))
+}
+
+/** Waits until a products replica knows that the group must admit it again. */
+async function isOutside(cluster: Cluster, id: MemberId): Promise<ExitCode> {
+  const { name } = productsOf(cluster)
+  const isDone = await withConnection(connectToProducts(cluster), ({ look }) =>
+    waitFor(async () => memberOf(await look(), id)?.outside !== undefined, returnWait),
+  )
+  if (!isDone) {
+    say(`It does not answer yet. Its log: ${cluster.directory.logPath(`${name}-${id}`)}`)
+    return exitCodes.error
+  }
+  say('Its disk is empty. It does not count as a member until you confirm that its data is lost:')
+  say(`  ./agora members ${name} replace ${id}`)
+  return exitCodes.ok
+}
+
+/** A customers replica fetches the data from the others, and returns by itself. */
+async function hasReturned(cluster: Cluster, id: MemberId): Promise<ExitCode> {
+  say(
+    'Its disk is empty. It copies the data from the other members, and counts as a member after that.',
+  )
+  const startedAtMs = performance.now()
+  const isDone = await withConnection(connectToCustomers(cluster), ({ look }) =>
+    waitFor(async () => (await look()).views[0]?.entered.includes(id) === true, returnWait),
+  )
+  const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+  if (isDone) {
+    say(`customers-${id} has returned to its group after ${seconds} s.`)
+    return exitCodes.ok
+  }
+  say(`It has not returned after ${seconds} s. It continues by itself.`)
+  say('To see how far it is: ./agora members customers')
+  return exitCodes.unavailable
+}
+
+/** False if it does not stop. */
+async function stopAndHoldDown({ part, process: { name } }: RecordedProcess): Promise<boolean> {
+  part.holdDown(name)
+  const running = part.findProcess(name)
+  const signal = (what: NodeJS.Signals): void =>
+    void (running !== undefined && signalProcess(part, running, what))
+  signal('SIGTERM')
+  // A paused process sees SIGTERM only once it runs again.
+  signal('SIGCONT')
+  const hasStopped = (): boolean =>
+    part.findProcess(name)?.state === 'down' && (running === undefined || !isRunning(part, running))
+  if (await waitFor(hasStopped, { timeoutMs: killAfterMs })) return true
+  signal('SIGKILL')
+  return await waitFor(hasStopped, { timeoutMs: killedAfterMs })
+}

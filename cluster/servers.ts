@@ -1,0 +1,84 @@
+/**
+ * Finds the servers for `./agora buyer`, `./agora seller` and `./agora partner`. They may be on
+ * other machines: a client reads no secret of the cluster, and creates nothing.
+ */
+import { parseHostPort } from '../common/host-port.ts'
+import type { PortalClientOptions } from '../portals/client.ts'
+import { currencyConfig, loadConfigOrExit, processEnvironment } from '../platform/config.ts'
+import { readText } from '../platform/text-file.ts'
+import type { Role, ServerAddresses } from '../roles/cli/context.ts'
+import { UsageError } from '../roles/cli/failures.ts'
+import type { ServerFlags } from '../roles/cli/run.ts'
+import { existingDirectory, openDirectory } from './directory.ts'
+import { defaultShape, localAddresses } from './plan.ts'
+
+const variables = { seller: 'SELLER_SERVERS', buyer: 'BUYER_SERVERS' } as const
+
+/**
+ * The flags come first, then the environment, then what the cluster recorded in the data
+ * directory, then the default addresses of a cluster on this machine. Throws UsageError.
+ */
+export function findServers(role: Role, flags: ServerFlags): ServerAddresses {
+  // With --server the marketplace may be another one than that of Agora's .env.
+  const environment = flags.server === undefined ? processEnvironment() : process.env
+  const variable = variables[role]
+  const given = flags.server ?? (environment[variable] || undefined)
+  const caPath = flags.ca ?? (environment.TLS_CA || undefined)
+  const ca = caPath === undefined ? undefined : readText(caPath)
+  const scheme = ca === undefined ? 'http' : 'https'
+  const name = flags.server === undefined ? variable : '--server'
+  const addresses = given ?? recordedServers(role, flags.dataDir)
+  const servers = addresses
+    .split(/[\s,]+/)
+    .filter((address) => address !== '')
+    .map((address) => baseUrl(address, scheme, name))
+  if (servers.length === 0) throw new UsageError(`${name} is empty. Expected http://host:port.`)
+  return { servers: [...new Set(servers)], ca }
+}
+
+/** From the environment, or else from what the cluster has recorded. */
+export function findCurrency({ dataDir }: ServerFlags): string {
+  const CURRENCY =
+    processEnvironment().CURRENCY || openDirectory(dataDir).recordedEnvironment().CURRENCY
+  return loadConfigOrExit(currencyConfig, { CURRENCY }).currency
+}
+
+/**
+ * In the same order as findServers(), but a cluster has no portals by default. Throws UsageError.
+ */
+export function findPortals(flags: ServerFlags): PortalClientOptions {
+  const environment = flags.server === undefined ? processEnvironment() : process.env
+  const listedIn = ({ ADMIN_PORTALS = '', ORDER_PORTALS = '' }: typeof environment): string =>
+    `${ADMIN_PORTALS} ${ORDER_PORTALS}`.trim()
+  const addresses =
+    flags.server ??
+    (listedIn(environment) || listedIn(existingDirectory(flags.dataDir).recordedEnvironment()))
+  const portals = addresses.split(/[\s,]+/).filter((address) => address !== '')
+  if (portals.length === 0) {
+    throw new UsageError(
+      'There are no portals. Start them: npm start -- --partners. Or name one: --server',
+    )
+  }
+  const wrong = portals.find((address) => parseHostPort(address) === undefined)
+  if (wrong) throw new UsageError(`${wrong} is not the address of a portal. Expected host:port.`)
+  const caPath = flags.ca ?? environment.TLS_CA
+  const key = environment.PARTNER_KEY || undefined
+  if (key && !/^[\x21-\x7e]+$/.test(key)) throw new UsageError('PARTNER_KEY is not a key.')
+  return { portals, key, ca: caPath ? readText(caPath) : undefined }
+}
+
+function recordedServers(role: Role, dataDir: string | undefined): string {
+  const recorded = existingDirectory(dataDir).recordedEnvironment()
+  const addresses = { ...localAddresses(defaultShape), ...recorded }
+  return addresses[variables[role]] ?? ''
+}
+
+/** Accepts `host:port` and what a browser shows: `http://host:port/docs`. */
+function baseUrl(address: string, scheme: string, name: string): string {
+  const url = /^[a-z]+:\/\//i.test(address) ? address : `${scheme}://${address}`
+  if (URL.canParse(url) && /^https?:\/\/[^/]+(\/|\/docs\/?)?$/i.test(url))
+    return new URL(url).origin
+  throw new UsageError(
+    `${name}: ${address} is not the address of a server. Expected http://host:port.`,
+  )
+}

@@ -1,0 +1,118 @@
+/**
+ * `./agora seed`: adds the demo sellers and their items to a marketplace, through its REST
+ * servers.
+ */
+import { assert } from '../common/assert.ts'
+import { exitCodes } from '../platform/terminal/exit-codes.ts'
+import { progress } from '../platform/terminal/progress.ts'
+import { createSellerClient, type SellerClient } from '../seller/api.ts'
+import { sendItems } from '../seller/import/send.ts'
+import { ApiProblem } from '../roles/api-problem.ts'
+import type { ServerAddresses } from '../roles/cli/context.ts'
+import { reportFailure } from '../roles/cli/failures.ts'
+import { say } from '../roles/cli/output.ts'
+import { generatedItem } from './generated.ts'
+import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
+import { stock } from './stock.ts'
+
+const itemsPerWarehouse = 10_000
+
+/** Adds the demo items, or else `count` generated ones. Resolves with the exit code. */
+export async function runSeed(sellers: ServerAddresses, count?: number): Promise<number> {
+  try {
+    await (count === undefined
+      ? seed(sellers, { withPictures: true })
+      : seedGenerated(sellers, count))
+    return exitCodes.ok
+  } catch (error) {
+    const exitCode = reportFailure(error, { json: false, inPrompt: false, role: 'seller' })
+    const flag = count === undefined ? '' : ` --items ${count}`
+    say(`Not all demo items were added. To add the others: ./agora seed${flag}`)
+    return exitCode
+  }
+}
+
+/**
+ * Adds nothing if the demo items are already there. `takes`: which demo sellers, by their place.
+ */
+export async function seed(
+  { servers, ca }: ServerAddresses,
+  { withPictures = false, takes = (_seller: number): boolean => true } = {},
+): Promise<void> {
+  const onCall = (): (() => void) => progress.begin(() => 'Adding the demo items')
+  const startedAtMs = performance.now()
+  const sellers = demoSellers().filter((_, place) => takes(place))
+  const add = async (seller: DemoSeller): Promise<number> => {
+    const client = createSellerClient({ servers, ca, onCall })
+    try {
+      const currency = await logIn(client, { username: seller.username, name: seller.name })
+      const added = await stock(client, seller.offers, { currency, withPictures })
+      await client.logout()
+      return added
+    } finally {
+      client.close()
+    }
+  }
+  const [first] = sellers
+  // Alone, so that the first item always gets the id 2-1, which the examples in the help use.
+  const counts = [
+    first === undefined ? 0 : await add({ ...first, offers: first.offers.slice(0, 1) }),
+  ]
+  counts.push(...(await Promise.all(sellers.map(add))))
+  const items = counts.reduce((sum, count) => sum + count, 0)
+  const seconds = ((performance.now() - startedAtMs) / 1000).toFixed(1)
+  say(
+    items === 0
+      ? 'The demo items are already there.'
+      : `Added ${items} demo items in ${seconds} s. ` +
+          `Their sellers are ${sellers.map(({ username }) => username).join(', ')}; ` +
+          `the password of each is ${demoPassword}.`,
+  )
+}
+
+/** Creates the account if it is missing. Resolves with the currency of the marketplace. */
+async function logIn(client: SellerClient, seller: { username: string; name: string }) {
+  try {
+    await client.createAccount({ ...seller, password: demoPassword })
+  } catch (error) {
+    if (!(error instanceof ApiProblem && error.code === 'USERNAME_TAKEN')) throw error
+  }
+  return (await client.login({ username: seller.username, password: demoPassword })).currency
+}
+
+/** Adds those of the first `count` generated items that are not there yet. */
+export async function seedGenerated(
+  { servers, ca }: ServerAddresses,
+  count: number,
+  signal = new AbortController().signal,
+): Promise<void> {
+  const startedAtMs = performance.now()
+  const counts = { created: 0, existing: 0, invalid: 0 }
+  const done = () => `${counts.created + counts.existing} of ${count} items`
+  const client = createSellerClient({ servers, ca, signal: () => signal })
+  const end = progress.begin(done)
+  try {
+    for (let first = 0, seller = 1; first < count; first += itemsPerWarehouse, seller += 1) {
+      if (first > 0 && first % 100_000 === 0) say(done())
+      const account = { username: `warehouse-${seller}`, name: `Warehouse ${seller}` }
+      const currency = await logIn(client, account)
+      const length = Math.min(itemsPerWarehouse, count - first)
+      const all = Array.from({ length }, (_, n) => ({ item: generatedItem(first + n, currency) }))
+      await sendItems(client, all, ({ status }) => {
+        counts[status] += 1
+      })
+      await client.logout()
+    }
+  } finally {
+    end()
+    client.close()
+  }
+  assert(counts.invalid === 0, 'generated items are valid')
+  const seconds = (performance.now() - startedAtMs) / 1_000
+  const before = counts.existing > 0 ? ` ${counts.existing} were already there.` : ''
+  say(
+    `Added ${counts.created} items in ${seconds.toFixed(1)} s, ` +
+      `${Math.round(counts.created / seconds)} a second.${before} ` +
+      `Their sellers are warehouse-1 and so on; the password of each is ${demoPassword}.`,
+  )
+}

@@ -1,0 +1,59 @@
+/** The commands `./agora backup` and `./agora restore`. */
+import type { Command } from 'commander'
+import { AppError, errorTable } from '../../common/errors.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { say } from '../../roles/cli/output.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
+
+const exitCodesHelp = `
+Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does not answer.`
+
+export function addBackupCommands(
+  addClusterCommand: (nameAndArguments: string, description: string) => Command,
+): void {
+  addClusterCommand('backup', 'copy the whole marketplace into a file while it is used')
+    .argument('<file>', 'a new file; the usual ending is .gz')
+    .addHelpText(
+      'after',
+      `\nSays nothing when it succeeds, unless a person is watching.${exitCodesHelp}`,
+    )
+    .action(async (file: string, { dataDir }) => {
+      const { backup } = await import('./backup.ts')
+      const cluster = clusterWithReplicas(dataDir)
+      process.exitCode = await exitCodeOf(() => backup(cluster, file))
+    })
+  addClusterCommand('restore', 'fill a new, running marketplace from a backup')
+    .argument('<file>', 'what ./agora backup has written')
+    .option('--keep-payments', 'the payment service still has its ledger: leave it as it is')
+    .addHelpText(
+      'after',
+      `\nIt may have other numbers of replicas. If it is interrupted, repeat it.${exitCodesHelp}`,
+    )
+    .action(async (file: string, { dataDir, keepPayments = false }) => {
+      const { restore } = await import('./restore.ts')
+      const cluster = clusterWithReplicas(dataDir)
+      process.exitCode = await exitCodeOf(() => restore(cluster, file, { keepPayments }))
+    })
+}
+
+/** Throws UsageError if a group has an engine that makes its own backups. */
+function clusterWithReplicas(dataDir: string | undefined): Cluster {
+  const cluster = operatorCluster(dataDir)
+  const { customers, products } = cluster.config.engines
+  if (customers === 'replicas' && products === 'replicas') return cluster
+  throw new UsageError(
+    'A group keeps its data in a PostgreSQL of yours. Use the backups of PostgreSQL for it.',
+  )
+}
+
+async function exitCodeOf(work: () => Promise<void>): Promise<number> {
+  try {
+    await work()
+    return exitCodes.ok
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    say(error.message)
+    return errorTable[error.code].retry === undefined ? exitCodes.error : exitCodes.unavailable
+  }
+}

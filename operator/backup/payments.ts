@@ -1,0 +1,74 @@
+/** Reads the ledger of the payment service, and fills an empty one. */
+import { json } from 'node:stream/consumers'
+import type { Readable } from 'node:stream'
+import { AppError } from '../../common/errors.ts'
+import { API_KEY_HEADER } from '../../payment-soap/client.ts'
+import { paymentTls } from '../../payment-soap/config.ts'
+import { ledgerPath, type ListedPayment } from '../../payment-soap/ledger-copy.ts'
+import { createHttpClient, type HttpClient } from '../../platform/http/client.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+
+const timeoutMs = 10_000
+/** Payments and their refunds. */
+const batchMax = 200
+
+/** For a line of a backup, and for a request when they are restored. */
+export function* inBatches(payments: readonly ListedPayment[]): Generator<ListedPayment[]> {
+  const batch: ListedPayment[] = []
+  let size = 0
+  for (const payment of payments) {
+    batch.push(payment)
+    size += 1 + (payment.refunds?.length ?? 0)
+    if (size < batchMax) continue
+    size = 0
+    yield batch.splice(0)
+  }
+  if (batch.length > 0) yield batch
+}
+
+export class PaymentLedger {
+  readonly #client: HttpClient
+  readonly #url: string
+  readonly #headers: Readonly<Record<string, string>>
+
+  constructor({ config }: Cluster) {
+    const { payment, paymentUrl, tls } = config
+    this.#client = createHttpClient(paymentTls(paymentUrl, tls, payment.clusterSecret)?.trusted)
+    this.#url = new URL(ledgerPath, paymentUrl).href
+    this.#headers = { [API_KEY_HEADER]: payment.apiKey }
+  }
+
+  /** Resolves when it is fixed which payments are read. They follow. Rejects with an AppError. */
+  async open(
+    timeout = timeoutMs,
+  ): Promise<{ readonly payments: Promise<readonly ListedPayment[]> }> {
+    const options = { headers: this.#headers, responseType: 'stream', timeout } as const
+    const { data } = await this.#asked(this.#client.http.get<Readable>(this.#url, options))
+    const read = json(data) as Promise<{ readonly payments: readonly ListedPayment[] }>
+    const payments = this.#asked(read).then((ledger) => ledger.payments)
+    // Whoever takes another snapshot instead does not wait for it.
+    payments.catch(() => undefined)
+    return { payments }
+  }
+
+  /** Repeating it is harmless. Rejects with an AppError. */
+  async add(payments: readonly ListedPayment[]): Promise<void> {
+    const options = { headers: this.#headers, timeout: timeoutMs }
+    await this.#asked(this.#client.http.post(this.#url, { payments }, options))
+  }
+
+  close(): void {
+    this.#client.close()
+  }
+
+  async #asked<T>(answer: Promise<T>): Promise<T> {
+    try {
+      return await answer
+    } catch (error) {
+      // The request, with its key, must not get into a log.
+      const reason = error instanceof Error ? error.message : String(error)
+      const message = `The payment service at ${this.#url} does not answer as expected: ${reason}`
+      throw new AppError('PAYMENT_UNAVAILABLE', { definite: false, message })
+    }
+  }
+}

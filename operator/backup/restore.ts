@@ -1,0 +1,173 @@
+/**
+ * `./agora restore FILE`: fills an empty marketplace, of whatever size, from a backup.
+ *
+ * First the payments, then products, then customers: nobody can log in before everything is there.
+ * Each group gets all its rows at once. If it is interrupted, the same command continues.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { assert } from '../../common/assert.ts'
+import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
+import { progress } from '../../platform/terminal/progress.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { say } from '../../roles/cli/output.ts'
+import type { Cluster } from '../../cluster/cluster.ts'
+import { summaryOf } from './backup.ts'
+import { fillCommand, rowsCommands } from './commands.ts'
+import { type Header, readBackup, type Totals } from './file.ts'
+import { requireFit } from './fit.ts'
+import { callAllGroups, type GroupCalls } from './group-calls.ts'
+import { inBatches, PaymentLedger } from './payments.ts'
+
+type Contents = {
+  readonly header: Header
+  readonly totals: Totals
+  readonly payments: readonly ListedPayment[]
+}
+
+/** Requests under way at a time. */
+const parallel = 8
+const rowsLimits = { timeoutMs: 20_000, patienceMs: 120_000 }
+/** All replicas write all rows, and index them. */
+const groupLimits = { timeoutMs: 3_600_000, patienceMs: 3_600_000 }
+
+/** Throws UsageError if the backup does not fit this marketplace, or AppError. */
+export async function restore(
+  cluster: Cluster,
+  path: string,
+  { keepPayments }: { readonly keepPayments: boolean },
+): Promise<void> {
+  const startedAtMs = performance.now()
+  let doing = `Reading ${path}`
+  const done = progress.begin(() => doing)
+  // The order in which they are filled.
+  const groups = callAllGroups(cluster).reverse()
+  const ledger = new PaymentLedger(cluster)
+  try {
+    const contents = await readContents(path)
+    const { header } = contents
+    const empty = await groupsToFill(groups, header)
+    doing = 'Restoring the payments'
+    await (keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
+    await sendRows(path, header, empty, (rows) => {
+      doing = `Sending the rows: ${rows} of ${rowsIn(contents.totals)}`
+    })
+    for (const group of empty) {
+      doing = `Filling the ${group.group} group`
+      await fill(group, contents)
+    }
+    if (!process.stderr.isTTY) return
+    const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+    say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
+  } finally {
+    done()
+    for (const one of [...groups, ledger]) one.close()
+  }
+}
+
+/** Reads the whole file, so that damage is found before anything is restored. */
+export async function readContents(path: string): Promise<Contents> {
+  let header: Header | undefined
+  let totals: Totals = {}
+  const payments: ListedPayment[] = []
+  for await (const line of readBackup(path)) {
+    if ('format' in line) header = line
+    else if ('payments' in line) payments.push(...line.payments)
+    else if ('totals' in line) totals = line.totals
+  }
+  assert(header !== undefined, 'a backup begins with its header')
+  return { header, totals, payments }
+}
+
+function rowsIn(totals: Totals): number {
+  return Object.entries(totals).reduce((sum, [name, n]) => sum + (name === 'payments' ? 0 : n), 0)
+}
+
+/** An interrupted restore may have filled the first one already. Throws UsageError. */
+async function groupsToFill(groups: readonly GroupCalls[], header: Header): Promise<GroupCalls[]> {
+  const needed = Object.keys(header.tables).length - 1
+  if (groups.length - 1 < needed) {
+    throw new UsageError(
+      `The backup has ${needed} products groups. ` +
+        `Start a new marketplace with PRODUCT_GROUPS=${needed}.`,
+    )
+  }
+  const empty: GroupCalls[] = []
+  let isBegun = false
+  for (const calls of groups) {
+    const target = await calls.describeTarget(header.id)
+    // The marketplace may have more groups than the backup.
+    if (header.tables[calls.group] === undefined && target.isEmpty) continue
+    if (header.tables[calls.group]) requireFit(header, calls.group, target)
+    if (target.isRestored) isBegun = true
+    else if (target.isEmpty) empty.push(calls)
+    else {
+      const effect = isBegun
+        ? 'so this marketplace stays half restored. Do not use it'
+        : 'and nothing was changed'
+      throw new UsageError(
+        `The ${calls.group} group has data already, ${effect}. Restore into a new marketplace.`,
+      )
+    }
+  }
+  if (empty.length > 0) return empty
+  throw new UsageError(
+    'This backup was restored here already, and nothing was changed. To undo what has happened ' +
+      'since, restore into a new marketplace.',
+  )
+}
+
+/** A ledger that is kept may have more than the backup, but not less. */
+async function requirePayments(
+  ledger: PaymentLedger,
+  payments: readonly ListedPayment[],
+): Promise<void> {
+  const present = new Set((await (await ledger.open()).payments).map((one) => one.reference))
+  const missing = payments.find(({ reference }) => !present.has(reference))
+  if (missing === undefined) return
+  throw new UsageError(
+    `The payment service lacks payments of the backup, such as ${missing.reference}, and nothing ` +
+      'was changed. Leave out --keep-payments.',
+  )
+}
+
+/** An interrupted restore may have added some already. */
+async function fillLedger(
+  ledger: PaymentLedger,
+  payments: readonly ListedPayment[],
+): Promise<void> {
+  const expected = new Map(payments.map((payment) => [payment.reference, payment]))
+  const present = await (await ledger.open()).payments
+  const other = present.find((one) => !isDeepStrictEqual(one, expected.get(one.reference)))
+  if (other !== undefined) {
+    throw new UsageError(
+      `The payment service has payments that are not in the backup, such as ${other.reference}, ` +
+        'and nothing was changed. Start it with an empty ledger, or keep its own: --keep-payments',
+    )
+  }
+  for (const some of inBatches(payments)) await ledger.add(some)
+}
+
+async function sendRows(
+  path: string,
+  { id }: Header,
+  groups: readonly GroupCalls[],
+  onSent: (rows: number) => void,
+): Promise<void> {
+  const commands = rowsCommands(path, id)
+  let sent = 0
+  const worker = async (): Promise<void> => {
+    for await (const { group, requestId, body } of commands) {
+      const calls = groups.find((one) => one.group === group)
+      if (calls === undefined) continue
+      await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, rowsLimits)
+      sent += body.rows.length
+      onSent(sent)
+    }
+  }
+  await Promise.all(Array.from({ length: parallel }, worker))
+}
+
+async function fill(calls: GroupCalls, { header, totals }: Contents): Promise<void> {
+  const { requestId, body } = fillCommand(header, totals, calls.group)
+  await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, groupLimits)
+}

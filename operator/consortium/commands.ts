@@ -1,0 +1,195 @@
+/** `./agora partners` and its commands. Each sets the exit code. */
+import { once } from 'node:events'
+import { AppError, errorTable, isRetryable } from '../../common/errors.ts'
+import { isLoopback } from '../../common/host-port.ts'
+import { formatMoney } from '../../common/money.ts'
+import { formatPartner } from '../../consortium/config.ts'
+import { openHome } from '../../consortium/http.ts'
+import type { Home } from '../../consortium/link.ts'
+import * as operator from '../../consortium/operator.ts'
+import { claimedSigner, identityOf } from '../../consortium/signatures.ts'
+import {
+  balanceText,
+  catalogueText,
+  type Overview,
+  type PartnerView,
+  revokedText,
+  type Statement,
+} from '../../consortium/views.ts'
+import { createLogger } from '../../platform/log.ts'
+import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
+import { type Column, formatTable } from '../../platform/terminal/table.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
+import { operatorCluster } from '../../cluster/cluster.ts'
+import { serverUrls } from '../../cluster/plan.ts'
+
+type Flags = { readonly dataDir?: string; readonly json?: boolean }
+
+const usualUnitsMax = 1_000
+const unchecked = 'cannot be checked: PARTNERS no longer has this key'
+
+const print = ({ json = false }: Flags, result: unknown, text: string): void =>
+  printResult({ json }, result, text)
+
+const table = <Row>(rows: readonly Row[], columns: readonly Column<Row>[]): string =>
+  formatTable(rows, columns, { width: terminalWidth() })
+
+async function atHome({ dataDir }: Flags, work: (home: Home) => Promise<number>): Promise<void> {
+  const logger = createLogger({ name: 'operator', level: 'silent' })
+  const home = openHome(operatorCluster(dataDir).config, logger)
+  try {
+    process.exitCode = await work(home)
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    say(error.message)
+    if (isRetryable(error)) say('Check the cluster: ./agora status')
+    process.exitCode = exitCodeOfStatus(errorTable[error.code].http)
+  } finally {
+    home.close()
+  }
+}
+
+export function show(flags: Flags): Promise<void> {
+  return atHome(flags, async (home) => {
+    const overview = await operator.readOverview(home)
+    print(flags, overview, overviewText(overview))
+    return overview.partners.every(({ isReachable }) => isReachable)
+      ? exitCodes.ok
+      : exitCodes.error
+  })
+}
+
+function overviewText({ name, month, currency, partners }: Overview): string {
+  if (partners.length === 0) {
+    return `This marketplace has no partners.
+  To try three that trade with each other:  ./agora up --consortium 3
+  To add one:                               see docs/consortium.md
+  For the portals of business partners:     ./agora partner`
+  }
+  const money = (amount: number) => formatMoney({ amount, currency })
+  const columns: Column<PartnerView>[] = [
+    { title: 'partner', value: (one) => one.name },
+    { title: 'reachable', value: (one) => (one.isReachable ? 'yes' : 'no') },
+    { title: 'catalogue', value: catalogueText },
+    { title: 'items', value: (one) => String(one.items), align: 'right' },
+    { title: 'units held', value: (one) => `${one.unitsHeld} of ${one.unitsMax}`, align: 'right' },
+    { title: 'we owe', value: (one) => money(one.weOwe), align: 'right' },
+    { title: 'it owes', value: (one) => money(one.theyOwe), align: 'right' },
+  ]
+  const problems = partners.flatMap((one) => (one.problem ? `${one.name}: ${one.problem}` : []))
+  return [
+    table(partners, columns),
+    '',
+    `This is ${name}. The amounts are those of ${month}.`,
+    ...problems,
+  ].join('\n')
+}
+
+export function key(flags: Flags): void {
+  const { config } = operatorCluster(flags.dataDir)
+  if (config.marketplaceName === '') {
+    throw new UsageError(
+      'First choose the name by which partners will know you: set MARKETPLACE_NAME in .env.',
+    )
+  }
+  const { name, publicKey } = identityOf(config.marketplaceName, config.clusterSecret)
+  const urls = config.siteUrls.buyer.length > 0 ? config.siteUrls.buyer : serverUrls(config).buyers
+  const entry = { name, urls, publicKey, unitsMax: usualUnitsMax }
+  if (urls.every((url) => isLoopback(new URL(url).hostname))) {
+    say('These addresses work only on this machine. For others, see docs/several-machines.md.')
+  }
+  say(`Give this line to your partner, for its PARTNERS. It has no secret.
+The partner must be able to reach these addresses.
+The number is how many of its units you may hold at a time. It can choose another one.`)
+  print(flags, entry, formatPartner(entry))
+}
+
+export function statement(
+  name: string,
+  flags: Flags & { readonly month: string; readonly list?: boolean },
+): Promise<void> {
+  return atHome(flags, async (home) => {
+    const found = await operator.readStatement(home, name, flags.month)
+    const list = flags.list ? `${table(found.purchases, purchaseColumns(name))}\n\n` : ''
+    print(flags, found, list + statementText(found))
+    if (found.theirs === null) return exitCodes.unavailable
+    return found.differences.length > 0 ? exitCodes.conflict : exitCodes.ok
+  })
+}
+
+const purchaseColumns = (partner: string): Column<Statement['purchases'][number]>[] => [
+  { title: 'purchase', value: (one) => one.purchaseId },
+  { title: 'owner', value: (one) => (one.side === 'buying' ? partner : 'we') },
+  { title: 'our list', value: (one) => one.ours },
+]
+
+function statementText(statement: Statement): string {
+  const { partner, month, currency, ours, theirs, problem, differences } = statement
+  const money = (amount: number) => formatMoney({ amount, currency })
+  const totals = table(['buying', 'selling'] as const, [
+    {
+      title: month,
+      value: (side) => (side === 'buying' ? `we owe ${partner}` : `${partner} owes us`),
+    },
+    { title: 'purchases', value: (side) => String(ours[side].purchases), align: 'right' },
+    { title: 'units', value: (side) => String(ours[side].units), align: 'right' },
+    { title: 'our list', value: (side) => money(ours[side].amount), align: 'right' },
+    {
+      title: 'its list',
+      value: (side) => (theirs ? money(theirs[side].amount) : '?'),
+      align: 'right',
+    },
+  ])
+  const lines = [totals, '', balanceText(statement, money)]
+  if (problem !== null) return [...lines, `The lists were not compared: ${problem}`].join('\n')
+  if (differences.length === 0)
+    return [...lines, 'Both lists agree, purchase by purchase.'].join('\n')
+  const named = table(differences, [
+    ...purchaseColumns(partner),
+    { title: 'its list', value: (one) => one.theirs },
+  ])
+  const hint = `Items have the ids of their owner.
+A purchase of the last seconds may still be on its way.
+To see what ${partner} has signed: ./agora partners evidence ${partner} PURCHASE`
+  return [...lines, 'The lists differ:', '', named, '', hint].join('\n')
+}
+
+export function evidence(name: string, purchaseId: string, flags: Flags): Promise<void> {
+  return atHome(flags, async (home) => {
+    const all = await operator.readEvidence(home, name, purchaseId.replace(`${name}/`, ''))
+    const texts = all.messages.map(({ request, answer, isSigned }) => {
+      const at = new Date(
+        claimedSigner({ request, ...(answer && { answer }) })?.atMs ?? 0,
+      ).toISOString()
+      return [
+        `${at}  ${isSigned ? `signed by ${name}` : unchecked}`,
+        `  ${answer ? 'we' : name} sent: ${request.method} ${request.target} ${request.body}`,
+        ...(answer ? [`  ${name} answered: ${answer.body}`] : []),
+      ]
+        .map((line, place) => (place === 0 ? line : `  ${oneLine(line).trim()}`))
+        .join('\n')
+    })
+    const state = `Its state in our books: ${all.states.join(', ')}.`
+    const said = texts.length > 0 ? texts : [`${name} has signed nothing about this purchase.`]
+    print(flags, all, [...said, state].join('\n\n'))
+    return exitCodes.ok
+  })
+}
+
+export function revoke(name: string, flags: Flags & { readonly force?: boolean }): Promise<void> {
+  return atHome(flags, async (home) => {
+    const freed = await operator.revoke(home, name, { force: flags.force === true })
+    print(flags, freed, revokedText(name, freed))
+    return exitCodes.ok
+  })
+}
+
+export async function page({ dataDir }: Flags): Promise<void> {
+  const { servePartnersPage } = await import('../../cluster/consortium/page.ts')
+  const served = await servePartnersPage(operatorCluster(dataDir))
+  say(`The page about partners: ${served.url}\nCtrl-C ends it.`)
+  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
+  await served.close()
+}
