@@ -312,7 +312,7 @@ program
   .passThroughOptions()
   .argument('[words...]')
   .action(async (words: string[]) => {
-    const { runTorture } = await import('../test/torture/main.ts')
+    const { runTorture } = await import('../torture/main.ts')
     process.exitCode = await runTorture(words)
   })
 

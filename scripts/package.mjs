@@ -42,16 +42,6 @@ function addTypes() {
   }
 }
 
-/** Of the tests, users need only what `agora torture` runs. */
-function leaveOutTests() {
-  const tests = join(dist, 'test')
-  const needed = withImports(join(tests, 'torture', 'main.js'), '.js')
-    .map((file) => relative(tests, file))
-    .filter((path) => !path.startsWith('..'))
-  const rules = ['*', '!*/', ...needed.map((path) => `!/${path.replaceAll('\\', '/')}`)]
-  writeFileSync(join(tests, '.npmignore'), `${rules.join('\n')}\n`)
-}
-
 function bundlePackages() {
   return build({
     absWorkingDir: root,
@@ -103,7 +93,6 @@ async function markAsPacked() {
 }
 
 addTypes()
-leaveOutTests()
 rewriteCode()
 await bundlePackages()
 await markAsPacked()

@@ -11,6 +11,7 @@ import { down } from '../../cluster/processes/down.ts'
 import { sendSignal } from '../../cluster/processes/running.ts'
 import { type Cluster, existingCluster } from '../../cluster/cluster.ts'
 import { clusterConfig } from '../../cluster/config.ts'
+import { generousLimits } from '../../cluster/generous-limits.ts'
 import { planCluster, portalAddresses, serverUrls } from '../../cluster/plan.ts'
 import { readStatus } from '../../cluster/status/status.ts'
 import { loadConfig, processEnvironment } from '../../platform/config.ts'
@@ -185,12 +186,3 @@ async function countElections(cluster: Cluster): Promise<number> {
   }
   throw new Error('No member of the products group reports its term.')
 }
-
-/** All clients have one address, so limits by address are off. */
-export const generousLimits = {
-  RATE_LIMIT_ACCOUNTS: '0',
-  RATE_LIMIT_FAILED_LOGINS: '0',
-  RATE_LIMIT_FAILED_PURCHASES: '0',
-  IDEMPOTENCY_KEYS_PER_DAY: '0',
-  RATE_LIMIT_PER_SECOND: '0',
-} as const

@@ -1,6 +1,6 @@
 /**
  * What deploy.sh does on which machine, and in which order. Here the machines are folders, and
- * bootstrap.sh only notes its steps. test/torture runs the real one.
+ * bootstrap.sh only notes its steps. torture runs the real one.
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import * as fs from 'node:fs'

@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
 import { ApiProblem } from '../../roles/api-problem.ts'
-import { History } from '../torture/clients/history.ts'
-import { parseFlags } from '../torture/command-line.ts'
+import { History } from '../../torture/clients/history.ts'
+import { parseFlags } from '../../torture/command-line.ts'
 import { type DrillFlags, drillPurchases } from './drill.ts'
 
 /** The flags of each run of torture, which ends with the next of `exitCodes`. */

@@ -18,6 +18,6 @@ const program = new Command('drill:purchases')
   .allowExcessArguments()
   .parse()
 
-const { runTorture } = await import('../torture/main.ts')
+const { runTorture } = await import('../../torture/main.ts')
 // Clients may still be at work.
 process.exit(await drillPurchases(program.opts<DrillFlags>(), program.args, runTorture))

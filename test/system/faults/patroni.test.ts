@@ -1,7 +1,7 @@
 /** A short `./agora torture --patroni`. */
 import { expect, it } from 'vitest'
-import { missingForPatroni } from '../../torture/cluster/patroni.ts'
-import { torture } from '../../torture/for-tests.ts'
+import { missingForPatroni } from '../../../torture/cluster/patroni.ts'
+import { torture } from '../../run-torture.ts'
 import { needs } from '../../needs.ts'
 
 it(

@@ -1,10 +1,10 @@
 /** Two minutes of `./agora torture`. It goes on until each kind of fault has had its turn. */
 import { expect, it } from 'vitest'
 import { needs } from '../../needs.ts'
-import { missingForHosts } from '../../torture/cluster/namespaces.ts'
-import { kindNames, kindsAnywhere } from '../../torture/faults/kinds.ts'
-import { torture } from '../../torture/for-tests.ts'
-import type { TortureReport } from '../../torture/report/report.ts'
+import { missingForHosts } from '../../../torture/cluster/namespaces.ts'
+import { kindNames, kindsAnywhere } from '../../../torture/faults/kinds.ts'
+import { torture } from '../../run-torture.ts'
+import type { TortureReport } from '../../../torture/report/report.ts'
 
 /**
  * With this seed, many faults overlap with others. The rate leaves processor time for the processes

@@ -1,0 +1,173 @@
+/**
+ * The audit at the end of a torture run. Stock, payments, histories and replicas must agree with
+ * each other, and with what clients were told.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
+import { differences } from '../../test/e2e/databases.ts'
+import { allPages, readLedger } from '../../test/e2e/people.ts'
+import type { Side } from '../clients/consortium.ts'
+import type { Everybody } from '../clients/everybody.ts'
+import type { RecordedCall } from '../clients/history.ts'
+import type { Login } from '../clients/people.ts'
+import { closeTheDay } from '../clients/tills.ts'
+import { readRows, type TortureCluster } from '../cluster/cluster.ts'
+import {
+  amountOf,
+  answersAgree,
+  expectEqual,
+  fairPrices,
+  freshSearches,
+  isCompleted,
+  paymentsAgree,
+  settledInTime,
+  unitsOf,
+} from './agreement.ts'
+import { type Check, counted, explained } from './check.ts'
+import { auditConsortium } from './consortium.ts'
+import { readOrders, salesAgree, unitsAddUp, writesAreThere } from './stock.ts'
+import { auditStores } from './stores.ts'
+
+const pollMs = 200
+/** A waiting order is looked at once a minute. */
+const ordersWithinMs = 90_000
+
+export type AuditOptions = {
+  /** The end of the last fault, in group time. All purchases must be settled soon after it. */
+  readonly calmSinceUnixMs: number
+  readonly settleWithinMs: number
+  readonly calls: readonly RecordedCall[]
+}
+
+export async function audit(
+  cluster: TortureCluster,
+  { market, trade, consortium }: Everybody,
+  { calmSinceUnixMs, settleWithinMs, calls }: AuditOptions,
+): Promise<{ checks: Check[]; figures: Record<string, number> }> {
+  const late = await untilSettled(cluster, settleWithinMs)
+  await closeTheDay(market.stores, ordersWithinMs + settleWithinMs)
+  late.push(...(await untilSettled(cluster, settleWithinMs)))
+
+  const counts: string[] = []
+  const purchases: PurchaseBody[] = []
+  for (const { login, client } of market.shoppers) {
+    purchases.push(...(await purchasesOf(client, login, counts)))
+  }
+  const orders = await readOrders(trade.partners)
+  const books = { offers: market.offers, purchases, delivered: orders.lines }
+  const [units, sales] = [await unitsAddUp(books), await salesAgree(books)]
+  const writes = await writesAreThere(books, trade.refunds)
+  const stores = await auditStores(market.stores, purchases)
+  // Tills that go on reporting would keep the replicas from holding still.
+  market.stores.street.close()
+
+  const [ours, theirs] = consortium.sides
+  const ofSide = ({ buyer, login }: Side) => purchasesOf(buyer, login, [])
+  const trades = await auditConsortium(consortium, cluster.neighbour, ofSide)
+  const [imports, exports] = [await ofSide(ours), await ofSide(theirs)]
+  const all = [...purchases, ...imports]
+  const payments = [
+    ...paymentsAgree(all, await readLedger(cluster.report)),
+    ...paymentsAgree(exports, await readLedger(theirs.report)),
+  ]
+  const attempts = [market, ours, theirs].flatMap((some) => some.attempts)
+  const answers = answersAgree(attempts, [...all, ...exports])
+  const replicas = await replicasDiffer(cluster)
+  // By now every replica has applied everything.
+  const held = await nothingHeld(cluster)
+
+  const completed = all.filter(isCompleted)
+  const lines = completed.flatMap((purchase) => purchase.lines)
+  const figures = {
+    purchases: completed.length,
+    'failed purchases': all.length - completed.length,
+    refunds: completed.flatMap(({ refunds }) => refunds).length,
+    'orders of partners': trade.partners.reduce((sum, one) => sum + one.delivered.size, 0),
+    'purchases across marketplaces': [...imports, ...exports].filter(isCompleted).length,
+    ...stores.figures,
+  }
+  const told = (...names: string[]): string =>
+    Object.entries(figures)
+      .flatMap(([name, count]) => (names.includes(name) ? counted(count, name) : []))
+      .join(', ')
+  const rows: [claim: string, covered: string, wrong: readonly string[]][] = [
+    [
+      'Every acknowledged write is there',
+      `${told('purchases', 'refunds', 'orders of partners')}, prices and votes`,
+      [...answers, ...writes, ...orders.wrong],
+    ],
+    [
+      'Units add up',
+      counted(unitsOf([...lines, ...orders.lines]), 'units sold online'),
+      [...units, ...held, ...counts],
+    ],
+    ['Money adds up', counted(amountOf(lines), 'cents charged'), [...payments, ...sales]],
+    ['Stores agree with their tills', told('receipts', 'orders delivered'), stores.wrong],
+    ['Both marketplaces agree', told('purchases across marketplaces'), trades],
+    [
+      'No price is stale',
+      `${counted(market.searches.length, 'searches')}, and each purchase`,
+      [
+        ...fairPrices(market.offers, market.attempts),
+        ...freshSearches(market.offers, market.searches),
+      ],
+    ],
+    [
+      `Purchases end within ${settleWithinMs / 1_000} s after the faults`,
+      told('purchases', 'failed purchases'),
+      [...late, ...settledInTime(all, calmSinceUnixMs, settleWithinMs)],
+    ],
+  ]
+  if (replicas)
+    rows.push(['All replicas hold the same rows', 'every table of both groups', replicas])
+  const checks = rows.map(([claim, covered, wrong]) => {
+    return { claim, covered, findings: wrong.map((text) => explained(text, calls)) }
+  })
+  return { checks, figures }
+}
+
+/** Adds to `wrong` if the buyer's count of items is not that of these purchases (P15). */
+async function purchasesOf(client: BuyerClient, login: Login, wrong: string[]) {
+  // The audit may take longer than a session lasts.
+  await client.login(login)
+  const own = await allPages(await client.listPurchases({ limit: 100 }), (next) =>
+    client.nextPage<PurchaseBody>(next),
+  )
+  const lines = own.filter(isCompleted).flatMap((purchase) => purchase.lines)
+  const kept = lines.reduce((sum, { quantity, refunded }) => sum + quantity - refunded, 0)
+  const { itemsPurchased } = await client.me()
+  expectEqual(wrong, `${login.username}'s count of items purchased`, itemsPurchased, kept)
+  return own
+}
+
+/** P12. It reads the database, because a request of a client could help a purchase along. */
+async function untilSettled(cluster: TortureCluster, settleWithinMs: number): Promise<string[]> {
+  for (const giveUpAtMs = performance.now() + settleWithinMs; ; await sleep(pollMs)) {
+    const open = await readOpen(cluster).catch(() => ['the database cannot be read'])
+    if (open.length > 0 && performance.now() < giveUpAtMs) continue
+    return open.map((one) => `after ${settleWithinMs} ms, ${one}`)
+  }
+}
+
+/** Orders first: each is closed only when its refund is there. */
+async function readOpen(cluster: TortureCluster): Promise<string[]> {
+  const open = (table: string) =>
+    `SELECT id, state FROM state.${table} WHERE state NOT IN ('completed', 'failed')`
+  const orders = `SELECT id, state FROM state.store_orders WHERE state = 'refunding'`
+  return [
+    ...(await readRows(cluster, 'products', orders)),
+    ...(await readRows(cluster, 'customers', `${open('purchases')} UNION ${open('refunds')}`)),
+  ].map(({ id, state }) => `${id} is ${state}`)
+}
+
+/** Undefined if the groups share one PostgreSQL. */
+async function replicasDiffer(cluster: TortureCluster): Promise<string[] | undefined> {
+  if (cluster.shared !== undefined) return undefined
+  return [...(await differences(cluster, 'customers')), ...(await differences(cluster, 'products'))]
+}
+
+async function nothingHeld(cluster: TortureCluster): Promise<string[]> {
+  const sql = 'SELECT serial, held FROM state.items WHERE held <> 0'
+  const rows = await readRows(cluster, 'products', sql)
+  return rows.map(({ serial, held }) => `${held} units of item ${serial} are still reserved`)
+}

@@ -1,0 +1,60 @@
+/** What all kinds of clients in a torture run share. */
+import { createBuyerClient } from '../../buyer/api.ts'
+import { pick, type Random, seededRandom } from '../../common/random.ts'
+import type { ReadyReport } from '../../cluster/processes/up.ts'
+import { createSellerClient } from '../../seller/api.ts'
+import type { AccountClient } from '../../roles/account-client.ts'
+import type { ClientOptions } from '../../roles/http-client.ts'
+import { password } from '../../test/e2e/people.ts'
+import type { History } from './history.ts'
+
+export type Stage = {
+  readonly report: ReadyReport
+  readonly history: History
+  readonly random: Random
+}
+
+/** What one person does, again and again until the run ends. */
+export type Round = () => Promise<void>
+
+/** With choices of their own, so that these depend less on what the others do. */
+export function withOwnRandom<Own extends Stage>(stage: Own): Own {
+  return { ...stage, random: seededRandom(stage.random.integer(0, 2 ** 31)) }
+}
+
+export type Login = { readonly username: string; readonly password: string }
+
+export async function signUp(client: AccountClient<unknown>, username: string): Promise<Login> {
+  await client.createAccount({ username, password })
+  await client.login({ username, password })
+  return { username, password }
+}
+
+/**
+ * Sends each request once, to a server that it picks at random. Normal clients avoid failing ones.
+ */
+export class AnyServer {
+  readonly #random: Random
+  readonly #sellers
+  readonly #buyers
+
+  constructor({ report, random }: Stage) {
+    const once = (url: string): ClientOptions => ({
+      servers: [url],
+      attemptsMax: 1,
+      giveUpAfterMs: 3_000,
+    })
+    this.#random = random
+    this.#sellers = report.sellers.map((url) => createSellerClient(once(url)))
+    this.#buyers = report.buyers.map((url) => createBuyerClient(once(url)))
+  }
+
+  /** Make the call at once: the next caller sets another token. */
+  seller(token: string | undefined) {
+    return Object.assign(pick(this.#sellers, this.#random), { token })
+  }
+
+  buyer(token: string | undefined) {
+    return Object.assign(pick(this.#buyers, this.#random), { token })
+  }
+}

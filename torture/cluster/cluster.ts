@@ -1,0 +1,90 @@
+/** The cluster that a torture run disturbs, on one machine or on several. */
+import type { QueryResultRow } from 'pg'
+import type { DatabaseGroup, PlannedProcess } from '../../cluster/plan.ts'
+import { waitUntilReady } from '../../cluster/processes/readiness.ts'
+import { sendSignal } from '../../cluster/processes/running.ts'
+import type { ReadyReport } from '../../cluster/processes/up.ts'
+import { withDatabase } from '../../test/e2e/databases.ts'
+import type { FaultKind } from '../faults/kinds.ts'
+import type { Machine } from './machine.ts'
+import type { Neighbour } from './neighbour.ts'
+import type { Network } from './network.ts'
+import type { WrongClock } from './settings.ts'
+
+export type TortureCluster = {
+  readonly report: ReadyReport
+  processes(): readonly PlannedProcess[]
+  /** Undefined while the process does not run. */
+  pidOf(name: string): number | undefined
+  /** Resolves when these processes are ready. Rejects if that takes too long. */
+  untilReady(names: readonly string[]): Promise<void>
+  readonly hosts: readonly Host[]
+  /** Those with logs of processes, now or earlier. */
+  logFolders(): string[]
+  /** Moves all logs into this folder. */
+  saveLogs(to: string): void
+  readonly neighbour: Neighbour
+  /** Stops what it has started outside of namespaces, and deletes that data. */
+  remove(): Promise<void>
+  /** Undefined if everything runs on one machine. */
+  readonly machines: Machines | undefined
+  /** Undefined if each replica has a PostgreSQL of its own. */
+  readonly shared?: SharedDatabase
+}
+
+/** What an operator can do on a machine, be it a namespace or this one. */
+export type Host = {
+  readonly address: string
+  readonly clock: WrongClock
+  /** Runs ./agora there. */
+  agora(words: string): Promise<{ readonly code: number | null; readonly said: string }>
+}
+
+/** A PostgreSQL that replicates itself, for both groups (docs/own-postgresql.md). */
+export type SharedDatabase = {
+  /** Resolves with the rows of a query in the database of the group. */
+  read(group: DatabaseGroup, sql: string): Promise<readonly QueryResultRow[]>
+  readonly faults: readonly FaultKind[]
+}
+
+export type Machines = {
+  readonly all: readonly Machine[]
+  readonly network: Network
+}
+
+/** Far more than any process needs, so that a slow machine fails no test. */
+const readyTimeoutMs = 900_000
+
+export async function readyOrThrow(plans: readonly PlannedProcess[]): Promise<void> {
+  const { signal } = new AbortController()
+  const late = await waitUntilReady(plans, { timeoutMs: readyTimeoutMs, signal })
+  if (late.length === 0) return
+  const reasons = late.map(({ plan, reason }) => `${plan.name}: ${reason}`)
+  throw new Error(`Not ready after ${readyTimeoutMs / 1_000} s:\n${reasons.join('\n')}`)
+}
+
+export function namesIn({ processes }: TortureCluster, group: string): string[] {
+  return processes().flatMap((process) => (process.group === group ? [process.name] : []))
+}
+
+/** The names of the processes on a machine. */
+export function namesAt({ processes }: TortureCluster, address: string): string[] {
+  return processes().flatMap((process) => (process.host === address ? [process.name] : []))
+}
+
+/** Sends a signal to a process. Does nothing if it is not running. */
+export function signal(cluster: TortureCluster, name: string, what: NodeJS.Signals): void {
+  const pid = cluster.pidOf(name)
+  if (pid !== undefined) sendSignal(pid, what)
+}
+
+/** Asks the database of a group, or of its first replica. */
+export async function readRows(
+  { shared, report }: TortureCluster,
+  group: DatabaseGroup,
+  sql: string,
+): Promise<readonly QueryResultRow[]> {
+  if (shared !== undefined) return shared.read(group, sql)
+  const found = await withDatabase(report.dataDir, `${group}-0`, (client) => client.query(sql))
+  return found.rows
+}

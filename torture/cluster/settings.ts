@@ -1,0 +1,56 @@
+/** How a marketplace under torture differs from one with the default settings. */
+import { writeFileSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
+import { generousLimits } from '../../cluster/generous-limits.ts'
+import { groupNumbers, SLOTS, productDbsVariable } from '../../common/product-groups.ts'
+import { assetPath } from '../../platform/assets.ts'
+import { readText } from '../../platform/text-file.ts'
+
+export type Settings = Readonly<Record<string, string>>
+
+export const partnerKey = 'the-key-of-all-partners'
+
+export const tortureSettings: Settings = {
+  ...generousLimits,
+  // Clients log in all the time, and leave sessions behind on purpose.
+  ARGON2_MEMORY_KIB: '1024',
+  SESSIONS_MAX: '0',
+  // So that purchases wait in the queue, too.
+  PURCHASES_AT_ONCE: '2',
+  GROUP_CHECK_INTERVAL_MS: '60000',
+  PARTNER_KEYS: partnerKey,
+}
+
+/**
+ * What is in .env or in the shell belongs to a real marketplace: its databases, its webhooks. An
+ * empty value overrides .env, and selects the default.
+ */
+export function ignoreUsersSettings(): void {
+  const names = readText(assetPath('.env.example')).match(/(?<=^#)[A-Z][A-Z0-9_]*(?==)/gm) ?? []
+  const lists = groupNumbers(SLOTS).map(productDbsVariable)
+  for (const name of [...names, ...lists]) if (name !== 'LOG_LEVEL') process.env[name] = ''
+}
+
+/** The current NODE_OPTIONS, plus a file that each process loads first. */
+export const nodeOptionsWith = (preload: string): string =>
+  `${process.env.NODE_OPTIONS ?? ''} --import ${pathToFileURL(assetPath(preload)).href}`
+
+/** The clock of all Node.js processes that are started with `environment`. */
+export class WrongClock {
+  readonly environment: Settings
+  readonly #file: string
+
+  constructor(file: string) {
+    this.#file = file
+    this.environment = {
+      CLOCK_FILE: file,
+      NODE_OPTIONS: nodeOptionsWith('torture/faults/set-clock.mjs'),
+    }
+    this.set({})
+  }
+
+  /** Processes notice it within a quarter of a second. */
+  set({ aheadMs = 0, speed = 1 }: { readonly aheadMs?: number; readonly speed?: number }): void {
+    writeFileSync(this.#file, `${aheadMs} ${speed}`)
+  }
+}

@@ -1,0 +1,105 @@
+/** The flags of `./agora torture`. */
+import { randomInt } from 'node:crypto'
+import { Command, InvalidArgumentError, Option } from 'commander'
+import { positive, someOf } from '../bench/command-line.ts'
+import { layouts } from './cluster/layout.ts'
+import { kindNames } from './faults/kinds.ts'
+import { type BugName, plantedBugs } from './planted.ts'
+import type { RunOptions } from './run.ts'
+
+export type Flags = RunOptions & {
+  readonly hosts?: keyof typeof layouts
+  readonly patroni?: number
+  readonly plant?: BugName
+  readonly out: string
+  readonly keepLogs?: true
+  /** These two are for the program that this one starts. */
+  readonly inside?: string
+  readonly planted?: true
+}
+
+function whole(text: string): number {
+  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
+  return Number(text)
+}
+
+const list = (lines: readonly string[]): string => lines.map((line) => `  ${line}\n`).join('')
+
+const help = `
+--faults takes, with commas between them, as in --faults 'kill,power cut'.
+From power cut on, they need --hosts.
+${list(kindNames.join(', ').match(/\S.{0,90}(,|$)/g) ?? [])}
+--plant takes:
+${list(Object.entries(plantedBugs).map(([name, { about }]) => name.padEnd(16) + about))}
+It starts a marketplace of its own, and deletes it afterwards. More: docs/torture.md
+Exit code: 0 nothing was found, 1 something is wrong or undecided, 2 it cannot run, 130 stopped.`
+
+export function parseFlags(words: readonly string[]): Flags {
+  const flags = new Command('agora torture')
+    .description('Clients trade while everything fails. Then checkers judge what they were told.')
+    .option('--seed <n>', 'decides the faults, and what clients choose (default: a new one)', whole)
+    .option(
+      '--minutes <n>',
+      'run at least this long, and until each fault has happened (default: 5)',
+      whole,
+    )
+    .addOption(
+      new Option('--hosts [size]', 'on 4 or 22 machines made of network namespaces; needs root')
+        .choices(Object.keys(layouts))
+        .preset('small'),
+    )
+    .option('--faults <kinds>', 'only these; see below', someOf(kindNames))
+    .option(
+      '--fault-max <seconds>',
+      'how long a cut, a pause and the like last at most',
+      positive,
+      6,
+    )
+    .option('--buyers <n>', 'who buy at the same time', positive, 6)
+    .option('--tills <n>', 'stores that sell, and deliver online orders', positive, 3)
+    .option('--rate <n>', 'calls per second (default: as many as there can be)', positive)
+    .option('--settle-within <seconds>', 'for purchases, after the last fault', positive, 30)
+    .option('--pause-max <seconds>', 'the longest that a client may have to wait', positive, 30)
+    .addOption(
+      new Option('--plant <bug>', 'plant a bug first, to see it found').choices(
+        Object.keys(plantedBugs),
+      ),
+    )
+    .addOption(
+      new Option('--soak', 'no faults: 60 minutes at half load; does anything grow?').conflicts(
+        'faults',
+      ),
+    )
+    .addOption(
+      new Option(
+        '--patroni [kills]',
+        'on a PostgreSQL that fails over: kill its primary this many times',
+      )
+        .argParser(positive)
+        .preset('10')
+        .conflicts(['hosts', 'faults', 'soak', 'minutes']),
+    )
+    .option('--out <folder>', 'for the report (default: torture-SEED)')
+    .option('--keep-logs', 'put the logs there even if nothing is found')
+    .addOption(new Option('--inside <folder>').hideHelp())
+    .addOption(new Option('--planted').hideHelp())
+    .addHelpText('after', help)
+    // commander's own code for a wrong flag is 1, which means a finding here.
+    .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+    .parse([...words], { from: 'user' })
+    .opts<Omit<Flags, 'seed' | 'minutes' | 'out'> & Partial<Flags>>()
+  const seed = flags.seed ?? randomInt(1_000_000)
+  const minutes = flags.patroni ? 0 : (flags.minutes ?? (flags.soak ? 60 : 5))
+  return { ...flags, seed, minutes, out: flags.out ?? `torture-${seed}` }
+}
+
+/** The command that repeats a run with these words. */
+export function commandOf(words: readonly string[], { seed }: Flags): string {
+  const isOurs = (n: number): boolean =>
+    /^--(seed|out|inside|planted)\b/.test(words[n] ?? '') ||
+    /^--(seed|out|inside)$/.test(words[n - 1] ?? '')
+  const rest = words
+    .filter((_, n) => !isOurs(n))
+    .map((one) => (one.includes(' ') ? `'${one}'` : one))
+  return ['./agora torture --seed', seed, ...rest].join(' ')
+}

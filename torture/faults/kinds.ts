@@ -1,0 +1,126 @@
+/** All kinds of faults in a torture run. */
+import type { Random } from '../../common/random.ts'
+import type { Machines, TortureCluster } from '../cluster/cluster.ts'
+import { changeSpeed, setAllClocks, setOneClock } from './clocks.ts'
+import { blackOut, cutOff, cutPower, fillDisk, loseDisk } from './machines.ts'
+import { cutOneWay, delay, lose, loseAnswers, partition } from './network.ts'
+import { restartInTurn, wipe } from './operator.ts'
+import {
+  disturbNeighbour,
+  kill,
+  killDatabases,
+  killEverything,
+  killHalf,
+  killLeader,
+  pause,
+} from './processes.ts'
+
+export type InjectedFault = {
+  readonly what: string
+  /** The processes that it disturbs. Without them, the others can work as usual. */
+  readonly disturbs: readonly string[]
+  readonly isClockFast?: boolean
+  /**
+   * Ends the fault. For faults of the network, it returns the number of packets dropped or delayed.
+   * Undefined for faults that do not last, such as killed processes, which the supervisor restarts.
+   */
+  readonly end?: () => Promise<unknown> | unknown
+}
+
+export type FaultKind = {
+  readonly name: string
+  /** Faults of one family never overlap. Default: its name. */
+  readonly family?: string
+  /** Default: half a second. */
+  readonly lastsMinMs?: number
+  /** No other fault overlaps with it. */
+  readonly isAlone?: true
+  /** Chooses its victims at random. */
+  inject(cluster: TortureCluster, random: Random): Promise<InjectedFault> | InjectedFault
+}
+
+/** Replicas submit their clocks every five seconds. */
+const clockNoticedMs = 6_000
+
+const anywhere: readonly FaultKind[] = [
+  { name: 'kill', inject: kill },
+  { name: 'pause', inject: pause },
+  { name: 'database', inject: killDatabases },
+  { name: 'leader', inject: killLeader },
+  { name: 'half', inject: killHalf },
+  { name: 'everything', inject: killEverything },
+  { name: 'neighbour', inject: disturbNeighbour },
+  { name: 'rolling restart', inject: restartInTurn },
+  // Operators do this when all is well.
+  { name: 'wiped disk', isAlone: true, inject: wipe('customers') },
+  { name: 'replaced member', isAlone: true, inject: wipe('products') },
+  // A group that restarts with clocks an hour ahead must believe that an hour has passed.
+  { name: 'all clocks', isAlone: true, lastsMinMs: clockNoticedMs, inject: setAllClocks },
+]
+
+type OnMachines = (
+  cluster: TortureCluster,
+  machines: Machines,
+  random: Random,
+) => ReturnType<FaultKind['inject']>
+
+const onMachines: readonly (Omit<FaultKind, 'inject'> & { readonly inject: OnMachines })[] = [
+  { name: 'power cut', inject: cutPower },
+  { name: 'blackout', inject: blackOut },
+  { name: 'lost disk', inject: loseDisk },
+  { name: 'full disk', inject: fillDisk },
+  { name: 'cut off', inject: cutOff },
+  { name: 'partition', inject: partition },
+  { name: 'one-way cut', inject: cutOneWay },
+  { name: 'delay', inject: delay },
+  { name: 'loss', inject: lose },
+  { name: 'lost answers', inject: loseAnswers },
+  { name: 'clock set', family: 'clock', lastsMinMs: clockNoticedMs, inject: setOneClock },
+  { name: 'clock speed', family: 'clock', inject: changeSpeed },
+]
+
+const together = [
+  'clock set',
+  'full disk',
+  'loss',
+  'delay',
+  'one-way cut',
+  'lost answers',
+  'database',
+  'kill',
+  'pause',
+  'neighbour',
+  'power cut',
+]
+
+export const kindsAnywhere = anywhere.map(({ name }) => name)
+export const kindNames = [...anywhere, ...onMachines, { name: 'all at once' }].map(
+  ({ name }) => name,
+)
+
+/** On one machine, its network cannot fail, and neither can its disk or its power. */
+export function kindsFor({ machines, shared }: TortureCluster): readonly FaultKind[] {
+  if (shared !== undefined) return shared.faults
+  if (machines === undefined) return anywhere
+  const kinds = onMachines.map(({ inject, ...kind }): FaultKind => {
+    return { ...kind, inject: (cluster, random) => inject(cluster, machines, random) }
+  })
+  const all = [...anywhere, ...kinds]
+  return [...all, allAtOnce(together.flatMap((name) => all.filter((one) => one.name === name)))]
+}
+
+function allAtOnce(kinds: readonly FaultKind[]): FaultKind {
+  return {
+    name: 'all at once',
+    isAlone: true,
+    async inject(cluster, random) {
+      const faults: InjectedFault[] = []
+      for (const kind of kinds) faults.push(await kind.inject(cluster, random))
+      return {
+        what: faults.map(({ what }) => what).join('\n'),
+        disturbs: [...new Set(faults.flatMap(({ disturbs }) => disturbs))],
+        end: () => Promise.all(faults.map(({ end }) => end?.())),
+      }
+    },
+  }
+}
