@@ -1,4 +1,4 @@
-/** What `import … from 'agora'` gives: the clients for buyers and sellers (docs/clients.md). */
+/** What `import … from 'agora'` gives: the clients for buyers and sellers (docs/integrating/clients.md). */
 export * from './buyer/api.ts'
 export type { FoundItemBody, SellerRatingBody } from './buyer/bodies.ts'
 export type { Card } from './common/card.ts'

@@ -1,6 +1,6 @@
 /**
  * Every call has a deadline, the id of the HTTP request that caused it, and its place in a trace.
- * All are passed on from call to call, also to other processes (docs/decisions/0003).
+ * All are passed on from call to call, also to other processes (docs/internals/decisions/0003).
  */
 export type Deadline = {
   /** When the caller stops waiting, in Unix milliseconds. */

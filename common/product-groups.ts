@@ -1,5 +1,5 @@
 /**
- * How items are spread over several products groups (docs/product-groups.md).
+ * How items are spread over several products groups (docs/operating/product-groups.md).
  *
  * All numbers that a group gives out lie in its *slot*: group 2 has those from 2,000,000,001 on,
  * group 3 those from 3,000,000,001 on, and the first group all below. So an id says where it is

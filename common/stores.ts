@@ -29,7 +29,7 @@ export const reportKinds = [
   'hand-over',
 ] as const
 
-/** Something that has happened at a till. docs/till.md explains each kind. */
+/** Something that has happened at a till. docs/using/till.md explains each kind. */
 export type Report = {
   /** 1, 2, 3, … for each store. */
   readonly number: number

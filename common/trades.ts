@@ -1,4 +1,4 @@
-/** What marketplaces of a consortium agree on (docs/consortium.md). */
+/** What marketplaces of a consortium agree on (docs/operating/consortium.md). */
 
 /** The name of a marketplace. It is part of paths, and of the ids of reservations. */
 export const marketplaceNamePattern = /^[a-z][a-z0-9-]{0,31}$/

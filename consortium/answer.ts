@@ -68,7 +68,8 @@ export async function answerPartner(
 async function senderOf({ self, partners, clock }: Home, request: Request): Promise<Partner> {
   const refusal = (message: string) => new AppError('UNAUTHENTICATED', { message })
   const claim = claimedSigner({ request })
-  if (claim === undefined) throw refusal('The request is not signed as docs/consortium.md says')
+  if (claim === undefined)
+    throw refusal('The request is not signed as docs/operating/consortium.md says')
   const partner = partners.find(({ name }) => name === claim.name)
   if (partner === undefined || !(await isSignedBy(partner, { request }))) {
     throw refusal(`The PARTNERS of ${self.name} have no ${claim.name} with this key`)

@@ -1,6 +1,6 @@
 /**
  * What readers of the feed see of the customers group: accounts, purchases and refunds. Passwords,
- * sessions, carts and cards are not for them. docs/feed.md describes it.
+ * sessions, carts and cards are not for them. docs/integrating/feed.md describes it.
  */
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
 import {

@@ -43,7 +43,7 @@ export function addFeedCommand(addClusterCommand: (name: string, says: string) =
   )
     .addOption(new Option('--new', 'only what happens from now on').conflicts('cursor'))
     .option('--cursor <cursor>', 'go on after a cursor that it has printed')
-    .addHelpText('after', '\nExit code 5: the cursor is too old. See docs/feed.md.')
+    .addHelpText('after', '\nExit code 5: the cursor is too old. See docs/integrating/feed.md.')
     .action(async (flags) => {
       const { printFeed } = await import('../operator/print-feed.ts')
       const cursor = flags.new ? 'now' : (flags.cursor ?? '')

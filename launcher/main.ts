@@ -154,7 +154,10 @@ addClusterCommand('secret', 'print the part of the secret that the processes of 
   )
 
 addClusterCommand('payment-key', 'print the key that callers of the payment service need')
-  .addHelpText('after', '\nCallers send it in the header X-Api-Key. See docs/payment.md.')
+  .addHelpText(
+    'after',
+    '\nCallers send it in the header X-Api-Key. See docs/integrating/payment.md.',
+  )
   .option('--ca', 'print the authority that signed its certificate instead')
   .action(({ dataDir, ca }) => {
     const { payment, paymentUrl, tls } = existingCluster(dataDir).config

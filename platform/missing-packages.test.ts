@@ -13,7 +13,7 @@ const program = `
     try {
       return find(name, ...more)
     } catch (error) {
-      // Newer Nodes look for it when they import pg. See point 5 of docs/security.md for a public site.
+      // Newer Nodes look for it when they import pg. See point 5 of docs/operating/security.md for a public site.
       const isExpected = /^[./]|^pg-native$/.test(name)
       // The package is there, so Node looks no further.
       const lacksExport = error.code === 'ERR_PACKAGE_PATH_NOT_EXPORTED'

@@ -47,7 +47,7 @@ export type Sessions = {
     deadline: RequestDeadline,
     query: (tokenHash: Buffer) => Promise<T>,
   ): Promise<T>
-  /** For a command that checks the session and records the activity (docs/decisions/0017). */
+  /** For a command that checks the session and records the activity (docs/internals/decisions/0017). */
   command<T extends { readonly replayed: boolean }>(
     request: Request,
     deadline: RequestDeadline,

@@ -59,9 +59,9 @@ describe.each(pagesBelow('.'))('%s', (page) => {
   })
 })
 
-it('every alert names the section of docs/operations.md that helps', () => {
+it('every alert names the section of docs/operating/operations.md that helps', () => {
   const rules = textOf('deploy/monitoring/alerts.yml')
-  const links = [...rules.matchAll(/^ +help: (docs\/operations\.md#.*)$/gm)].map(
+  const links = [...rules.matchAll(/^ +help: (docs\/operating\/operations\.md#.*)$/gm)].map(
     (found) => found[1] ?? '',
   )
   expect(links).toHaveLength(rules.match(/- alert:/g)?.length ?? 0)

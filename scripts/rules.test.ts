@@ -10,10 +10,10 @@ let root: string
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'agora-rules-'))
-  for (const folder of ['docs', 'test/e2e/deeper', 'test/integration', 'test/system']) {
+  for (const folder of ['docs/using', 'test/e2e/deeper', 'test/integration', 'test/system']) {
     mkdirSync(join(root, folder), { recursive: true })
   }
-  write('docs/domain.md', '- **A1.** One.\n- **A2.** Two.\n')
+  write('docs/using/rules.md', '- **A1.** One.\n- **A2.** Two.\n')
 })
 afterEach(() => rmSync(root, { recursive: true }))
 
@@ -45,18 +45,18 @@ it('a rule needs a test that `npm test` runs on every machine', () => {
   expect(run().complaints).toEqual([
     'no test cites A1: One.',
     'no test cites A2: Two.',
-    'test/system/b.test.ts:1 cites B7, which docs/domain.md does not have',
+    'test/system/b.test.ts:1 cites B7, which docs/using/rules.md does not have',
   ])
 })
 
 it('lists citations of unknown rules, and rules that are defined twice', () => {
-  write('docs/domain.md', '- **A1.** One.\n- **A1.** One again.\n')
+  write('docs/using/rules.md', '- **A1.** One.\n- **A1.** One again.\n')
   write('test/e2e/a.test.ts', `\nit('one [A1, B7]', () => {})`)
   expect(run()).toEqual({
     status: 1,
     complaints: [
-      'docs/domain.md has A1 twice',
-      'test/e2e/a.test.ts:2 cites B7, which docs/domain.md does not have',
+      'docs/using/rules.md has A1 twice',
+      'test/e2e/a.test.ts:2 cites B7, which docs/using/rules.md does not have',
     ],
   })
 })

@@ -31,7 +31,7 @@ From power cut on, they need --hosts.
 ${list(kindNames.join(', ').match(/\S.{0,90}(,|$)/g) ?? [])}
 --plant takes:
 ${list(Object.entries(plantedBugs).map(([name, { about }]) => name.padEnd(16) + about))}
-It starts a marketplace of its own, and deletes it afterwards. More: docs/torture.md
+It starts a marketplace of its own, and deletes it afterwards. More: docs/internals/torture.md
 Exit code: 0 nothing was found, 1 something is wrong or undecided, 2 it cannot run, 130 stopped.`
 
 export function parseFlags(words: readonly string[]): Flags {

@@ -38,7 +38,10 @@ export function failuresBench(): Command {
     .option('--seconds <n>', 'measured time of each run, from the failure on', positive, 5)
     .option('--warm-up <n>', 'seconds before the first run of each number', positive, 20)
     .option('--base-port <port>', 'first port of the new cluster', positive, 15_000)
-    .option('--into <page>', 'put the table and the pictures into this page: docs/evaluation.md')
+    .option(
+      '--into <page>',
+      'put the table and the pictures into this page: docs/internals/evaluation.md',
+    )
     .action(async (flags: Flags) => {
       process.exitCode = await untilInterrupted((signal) => measureAndReport(flags, signal))
     })

@@ -35,7 +35,7 @@ export function setupsOf(flags: {
 function differenceOf(name: string): Partial<Setup> {
   if (name === 'postgres') {
     if (processEnvironment().DATABASE_URL) return { settings: postgres }
-    throw new Error('--beside postgres needs DATABASE_URL. See docs/own-postgresql.md.')
+    throw new Error('--beside postgres needs DATABASE_URL. See docs/operating/own-postgresql.md.')
   }
   if (name.startsWith('items=')) return { items: positive(name.slice('items='.length)) }
   const [folder = '', node = process.execPath] = name.split(',').map((path) => resolve(path))

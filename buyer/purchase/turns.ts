@@ -4,7 +4,7 @@
  * *queue*, which all servers share. Whoever has free turns admits the next ones from there.
  *
  * Joining costs an authorization and two writes. So only a few join at once, and a rush cannot
- * take the time that the groups need for serving it (docs/decisions/0033).
+ * take the time that the groups need for serving it (docs/internals/decisions/0033).
  */
 import { randomUUID } from 'node:crypto'
 import { AppError } from '../../common/errors.ts'

@@ -51,7 +51,7 @@ async function checkPartners({ config }: Cluster): Promise<Finding[]> {
   return partners.map(({ name, problem }) =>
     problem === null
       ? ok(name, 'can be reached')
-      : warning(name, problem, 'see ./agora partners, and docs/consortium.md'),
+      : warning(name, problem, 'see ./agora partners, and docs/operating/consortium.md'),
   )
 }
 

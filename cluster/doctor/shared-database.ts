@@ -17,7 +17,7 @@ export async function checkSharedDatabase(
     const signal = AbortSignal.timeout(timeoutMs)
     const { host, isSynchronous } = await readReplication(databaseUrl, signal)
     if (isSynchronous) return [ok(name, `${host} is the primary, and waits for a standby`)]
-    const advice = 'let it replicate synchronously (docs/own-postgresql.md)'
+    const advice = 'let it replicate synchronously (docs/operating/own-postgresql.md)'
     return [warning(name, `${host} waits for no standby: a failover can lose writes`, advice)]
   } catch (reason) {
     const found = reason instanceof Error ? reason.message : String(reason)

@@ -1,4 +1,4 @@
-/** Checks the operating system. Agora is tested on Linux with glibc (docs/install.md). */
+/** Checks the operating system. Agora is tested on Linux with glibc (docs/operating/install.md). */
 import { error, type Finding, ok, warning } from './finding.ts'
 
 export type System = {

@@ -9,7 +9,7 @@ export function addMonitoringCommands(
 ): void {
   addCommand('metrics', 'let Prometheus read the metrics of all processes, until Ctrl-C')
     .addOption(listenOption('host:port for Prometheus', '127.0.0.1:9464'))
-    .addHelpText('after', '\nSee docs/monitoring.md.')
+    .addHelpText('after', '\nSee docs/operating/monitoring.md.')
     .action(async ({ dataDir, listen }) => {
       const { serveMetrics } = await import('./serve-metrics.ts')
       await serveMetrics(existingCluster(dataDir), listen)
@@ -20,7 +20,7 @@ export function addMonitoringCommands(
     .addOption(listenOption('host:port for browsers', '127.0.0.1:9465'))
     .addHelpText(
       'after',
-      '\nIt only watches. The page of ./agora up also has buttons. See docs/pages.md.',
+      '\nIt only watches. The page of ./agora up also has buttons. See docs/using/pages.md.',
     )
     .action(async ({ dataDir, listen: address }) => {
       const { serveClusterPage } = await import('../page/server.ts')

@@ -1,5 +1,5 @@
 /**
- * The search index, in memory: it finds the serials of the best items (docs/decisions/0027).
+ * The search index, in memory: it finds the serials of the best items (docs/internals/decisions/0027).
  *
  * For each segment it first works out the highest rank that an item there could have. Then it reads
  * the segments in that order, until none is left that could change the page. So the segments with a

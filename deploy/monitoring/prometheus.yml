@@ -1,4 +1,4 @@
-# For a Prometheus on the machine where `./agora metrics` runs. See docs/monitoring.md.
+# For a Prometheus on the machine where `./agora metrics` runs. See docs/operating/monitoring.md.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

@@ -13,7 +13,7 @@ export function addPartnersCommands(program: Command, dataDirOption: () => Optio
   const withFlags = (command: Command): Command =>
     command.addOption(dataDirOption()).option('--json', 'print the result as JSON')
   const partners = withFlags(program.command('partners'))
-    .description('show the marketplaces that trade with this one; see docs/consortium.md')
+    .description('show the marketplaces that trade with this one; see docs/operating/consortium.md')
     .enablePositionalOptions()
     .addHelpText('after', '\nExit code: 0, or 1 if a partner cannot be reached.')
     .action(async (flags) => (await commands()).show(flags))

@@ -65,7 +65,7 @@ function overviewText({ name, month, currency, partners }: Overview): string {
   if (partners.length === 0) {
     return `This marketplace has no partners.
   To try three that trade with each other:  ./agora up --consortium 3
-  To add one:                               see docs/consortium.md
+  To add one:                               see docs/operating/consortium.md
   For the portals of business partners:     ./agora partner`
   }
   const money = (amount: number) => formatMoney({ amount, currency })
@@ -98,7 +98,9 @@ export function key(flags: Flags): void {
   const urls = config.siteUrls.buyer.length > 0 ? config.siteUrls.buyer : serverUrls(config).buyers
   const entry = { name, urls, publicKey, unitsMax: usualUnitsMax }
   if (urls.every((url) => isLoopback(new URL(url).hostname))) {
-    say('These addresses work only on this machine. For others, see docs/several-machines.md.')
+    say(
+      'These addresses work only on this machine. For others, see docs/operating/several-machines.md.',
+    )
   }
   say(`Give this line to your partner, for its PARTNERS. It has no secret.
 The partner must be able to reach these addresses.

@@ -21,7 +21,7 @@ export function addCheckoutCommands(program: Command, dataDirOption: () => Optio
 
   const screening = program
     .command('screening')
-    .description('review suspicious purchases, and try rules; see docs/screening.md')
+    .description('review suspicious purchases, and try rules; see docs/operating/screening.md')
   add(screening, 'list', 'list the purchases under review, newest first')
     .option('--all', 'all purchases for which a rule has fired')
     .option('--limit <n>', 'how many to show at most', wholeNumber(1), 50)

@@ -1,6 +1,6 @@
 /**
  * Sends all calls to one replica over one stream. The first call opens the stream, and the next
- * call opens it again if it breaks. docs/decisions/0016 explains why there is only one.
+ * call opens it again if it breaks. docs/internals/decisions/0016 explains why there is only one.
  */
 import {
   type Client,

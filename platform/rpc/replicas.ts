@@ -47,7 +47,7 @@ const SLOW_MS = { alone: 400, perCallBefore: 200, max: 2_000 }
 /**
  * All callers prefer the same replica: the leader, or else the first healthy one. Calls that meet
  * there share messages and writes, and the other replicas are woken less often. What a busy replica
- * has no time for goes to a second one, which each caller chooses at random (docs/decisions/0025).
+ * has no time for goes to a second one, which each caller chooses at random (docs/internals/decisions/0025).
  */
 export class Replicas {
   readonly #replicas: readonly Replica[]

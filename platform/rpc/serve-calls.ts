@@ -1,6 +1,6 @@
 /**
  * Serves the unary methods of the other services over one stream per caller, because a gRPC stream
- * per call costs more than most calls do. docs/decisions/0016 explains the design.
+ * per call costs more than most calls do. docs/internals/decisions/0016 explains the design.
  */
 import type { ServerDuplexStream, ServiceDefinition } from '@grpc/grpc-js'
 import { AppError } from '../../common/errors.ts'

@@ -1,5 +1,5 @@
 /**
- * Gives a core its ticks, and lets time run slower while the group is idle (docs/decisions/0026).
+ * Gives a core its ticks, and lets time run slower while the group is idle (docs/internals/decisions/0026).
  *
  * An idle member *rests*: it sleeps for ten heartbeat intervals, or until something arrives. Then it
  * gets the ticks that it has missed, but at most those of one interval. So a group that rests sends a

@@ -1,6 +1,6 @@
 /**
  * The feed of a group: which of its rows it shows, and the two tables that hold it. Both are part
- * of the replicated state, so a change has the same number on every replica (docs/decisions/0029).
+ * of the replicated state, so a change has the same number on every replica (docs/internals/decisions/0029).
  */
 import type { Role } from '../../platform/cluster-secret.ts'
 import type { AnyRow, AnyTable } from '../../platform/postgres/tables/table-sql.ts'

@@ -18,7 +18,7 @@ export type Stage = 'logged' | 'committed' | 'applied'
 
 /** What a message is about. */
 export type Gist = {
-  /** As in the tables of messages in docs/raft.md and docs/sequencer.md. */
+  /** As in the tables of messages in docs/internals/raft.md and docs/internals/sequencer.md. */
   readonly name: string
   /** The last log index that it carries or confirms. */
   readonly index?: number

@@ -1,6 +1,6 @@
 /**
  * The rotating sequencer as a state machine without I/O, clock, timers or randomness of its own.
- * replication/protocol.ts has the contract with the driver, docs/sequencer.md explains the
+ * replication/protocol.ts has the contract with the driver, docs/internals/sequencer.md explains the
  * protocol.
  *
  * A write: propose() makes the command a request of this member, and #broadcastRequests() sends it.

@@ -1,6 +1,6 @@
 /**
  * An engine for whoever runs a highly available PostgreSQL already: any number of processes share
- * one database, which decides the order and replicates itself (docs/own-postgresql.md).
+ * one database, which decides the order and replicates itself (docs/operating/own-postgresql.md).
  */
 import type { Client } from 'pg'
 import type { Primary } from '../../platform/postgres/primary.ts'

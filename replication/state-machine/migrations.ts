@@ -4,7 +4,7 @@
  *
  * During a rolling upgrade, replicas migrate at different positions of the log, and must still end
  * up with the same rows. So a migration is a function of the rows alone, and applying a command of
- * the older version after it must give the same as before it (docs/decisions/0020).
+ * the older version after it must give the same as before it (docs/internals/decisions/0020).
  */
 import type { Client } from 'pg'
 import { refuseNewer } from '../../common/newer-data.ts'

@@ -1,7 +1,7 @@
 /**
  * The log as a sequence of append records, one for each write. Read in the order of the writes, a
  * record replaces everything from its first index on, and a record without entries is a
- * truncation. So a write is one new row and never changes an older one. docs/decisions/0001 says
+ * truncation. So a write is one new row and never changes an older one. docs/internals/decisions/0001 says
  * why.
  */
 import { assert } from '../../common/assert.ts'

@@ -1,5 +1,5 @@
 /**
- * The log in PostgreSQL, with a journal in front of it (docs/decisions/0028). Appends go to the journal
+ * The log in PostgreSQL, with a journal in front of it (docs/internals/decisions/0028). Appends go to the journal
  * and wake no other process. When it is full, and before any other kind of write, its entries move to
  * PostgreSQL as one row. That changes the mark of the log, which empties the journal at the same moment.
  */

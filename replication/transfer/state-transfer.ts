@@ -1,6 +1,6 @@
 /**
  * Moves the whole state from one replica to another. This replica exports its state for others,
- * and fetches and installs theirs. docs/decisions/0011 explains the design.
+ * and fetches and installs theirs. docs/internals/decisions/0011 explains the design.
  */
 import { join } from 'node:path'
 import type { Client } from 'pg'

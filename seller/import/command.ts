@@ -48,7 +48,7 @@ It may have ${FILE_BYTES_MAX / 2 ** 20} MiB and ${ROWS_MAX.toLocaleString('en')}
 
 Lines with a problem are named and left out. Mend them and import the file
 again, or do so after an interruption. Nothing is put up twice, and a repeat
-brings no sold unit back. More is in docs/import.md.`
+brings no sold unit back. More is in docs/using/import.md.`
 
 export function addImportCommand(program: Command, context: () => Context): void {
   const folder = 'look for pictures in this folder, not in that of the file'

@@ -1,4 +1,4 @@
-/** The rules of docs/domain.md about `./agora seller import` and `export`. */
+/** The rules of docs/using/rules.md about `./agora seller import` and `export`. */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'

@@ -1,5 +1,5 @@
 /**
- * The rules of docs/domain.md, through the servers of a small cluster that loses every tenth
+ * The rules of docs/using/rules.md, through the servers of a small cluster that loses every tenth
  * datagram between its replicas.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

@@ -1,4 +1,4 @@
-/** The rules of docs/domain.md about stores, import and export, on one small cluster. */
+/** The rules of docs/using/rules.md about stores, import and export, on one small cluster. */
 import { afterAll, beforeAll, describe } from 'vitest'
 import { importTests, itemsMax } from './import.ts'
 import { orderTests, unansweredOrderTests } from './stores/orders.ts'

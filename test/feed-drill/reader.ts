@@ -1,6 +1,6 @@
 /**
  * A reader of the feed as a process that the drill kills: `node reader.js PLAN`. It keeps nothing
- * but its journal, and does only what docs/feed.md asks of a reader.
+ * but its journal, and does only what docs/integrating/feed.md asks of a reader.
  */
 import { randomUUID } from 'node:crypto'
 import { createServer, get, type IncomingMessage } from 'node:http'

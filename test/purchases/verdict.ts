@@ -1,4 +1,4 @@
-/** Checks the rules of docs/domain.md at the end of a run. Each violation is a sentence. */
+/** Checks the rules of docs/using/rules.md at the end of a run. Each violation is a sentence. */
 import type { ErrorCode } from '../../common/errors.ts'
 import { isLegalTransition, isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { accounts, type PurchaseRow, purchases, refunds } from '../../db-customers/tables.ts'

@@ -14,7 +14,9 @@ import { commitWorkingTree, Folder } from './package/folder.ts'
 import { cachedPackages, type Registry, startRegistry } from './package/registry.ts'
 
 const clone = need('a git clone', existsSync(assetPath('.git')))
-const example = /```js\n(.*?)```/s.exec(readFileSync(assetPath('docs/clients.md'), 'utf8'))?.[1]
+const example = /```js\n(.*?)```/s.exec(
+  readFileSync(assetPath('docs/integrating/clients.md'), 'utf8'),
+)?.[1]
 const tarball = `agora-${manifest.version}.tgz`
 const nobody = 65_534
 
@@ -41,7 +43,7 @@ function folder(name: string, { installed = name, user = {}, env = {} } = {}): F
   return new Folder(join(top, name), { ...user, env: all })
 }
 
-/** Runs the example of docs/clients.md. A seller must then have the sale. */
+/** Runs the example of docs/integrating/clients.md. A seller must then have the sale. */
 async function expectTrade(market: Folder, { buyers, sellers }: ReadyReport): Promise<void> {
   market.write('buy.mjs', example?.replace('http://127.0.0.1:5020', buyers[0] ?? '') ?? '')
   expect(await market.run('node buy.mjs')).toBe('completed\n')

@@ -40,7 +40,7 @@ export type Host = {
   agora(words: string): Promise<{ readonly code: number | null; readonly said: string }>
 }
 
-/** A PostgreSQL that replicates itself, for both groups (docs/own-postgresql.md). */
+/** A PostgreSQL that replicates itself, for both groups (docs/operating/own-postgresql.md). */
 export type SharedDatabase = {
   /** Resolves with the rows of a query in the database of the group. */
   read(group: DatabaseGroup, sql: string): Promise<readonly QueryResultRow[]>

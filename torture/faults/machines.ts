@@ -76,7 +76,7 @@ export async function loseDisk(
     disturbs,
     end: async () => {
       await start()
-      // As docs/members.md says: members of the customers group return by themselves.
+      // As docs/operating/members.md says: members of the customers group return by themselves.
       const outside = replicas.filter((name) => name.startsWith('products-'))
       for (const name of outside) await replaceMember(machine, name)
     },

@@ -1,7 +1,7 @@
-/** docs/raft.md and docs/sequencer.md as pages, so that links to their rules need no network. */
+/** docs/internals/raft.md and docs/internals/sequencer.md as pages, so that links to their rules need no network. */
 import { useEffect } from 'preact/hooks'
-import raft from '../../docs/raft.md'
-import sequencer from '../../docs/sequencer.md'
+import raft from '../../docs/internals/raft.md'
+import sequencer from '../../docs/internals/sequencer.md'
 import { useTitle } from '../kit/frame.tsx'
 
 export const RaftRules = () => <Rules title="Raft" html={raft} />

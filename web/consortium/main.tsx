@@ -31,7 +31,7 @@ function PartnersPage() {
         {(value) =>
           value.partners.length === 0 ? (
             <Empty icon={Handshake} title="This marketplace has no partners">
-              <p>docs/consortium.md says how to add one.</p>
+              <p>docs/operating/consortium.md says how to add one.</p>
             </Empty>
           ) : (
             <div class="partners">

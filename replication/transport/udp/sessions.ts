@@ -2,7 +2,7 @@
  * Which process sends for a peer now, and which of its datagrams were received. A session counts
  * only after its process has returned a nonce that this member drew (a challenge). So a recording
  * from before either process started is worthless (see
- * docs/decisions/0013-replay-protection-for-datagrams.md). Clocks of different machines are never
+ * docs/internals/decisions/0013-replay-protection-for-datagrams.md). Clocks of different machines are never
  * compared. Each configured peer takes about 1 KiB.
  */
 import { randomBytes } from 'node:crypto'

@@ -1,4 +1,4 @@
-/** The rules of docs/domain.md about the queue. Each of two servers must have one turn. */
+/** The rules of docs/using/rules.md about the queue. Each of two servers must have one turn. */
 import axios from 'axios'
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'

@@ -1,4 +1,4 @@
-/** The rules of docs/domain.md about refunds. */
+/** The rules of docs/using/rules.md about refunds. */
 import { expect, it } from 'vitest'
 import { followRefund } from '../../../roles/refunds.ts'
 import { eventually, until } from '../../until.ts'

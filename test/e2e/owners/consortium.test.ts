@@ -1,4 +1,4 @@
-/** The rules of docs/domain.md about the consortium, on three small marketplaces. */
+/** The rules of docs/using/rules.md about the consortium, on three small marketplaces. */
 import { afterAll, beforeAll, describe } from 'vitest'
 import { honestyTests } from './honesty.ts'
 import { startThree, type Three } from './three.ts'

@@ -1,4 +1,4 @@
-/** The rules of the portals and of the feed in docs/domain.md, on a small cluster. */
+/** The rules of the portals and of the feed in docs/using/rules.md, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../cluster.ts'
 import { differences } from '../databases.ts'

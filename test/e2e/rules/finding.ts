@@ -1,4 +1,4 @@
-/** Rules of orders, sellers and listings in a search (docs/domain.md), through a cluster. */
+/** Rules of orders, sellers and listings in a search (docs/using/rules.md), through a cluster. */
 import { expect, it } from 'vitest'
 import type { SearchQuery } from '../../../buyer/bodies.ts'
 import type { ItemBody } from '../../../roles/bodies.ts'

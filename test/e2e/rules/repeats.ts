@@ -1,4 +1,4 @@
-/** Rules of repeated requests (docs/domain.md), at different servers of a cluster. */
+/** Rules of repeated requests (docs/using/rules.md), at different servers of a cluster. */
 import { expect, it } from 'vitest'
 import { until } from '../../until.ts'
 import type { TestCluster } from '../cluster.ts'

@@ -1,4 +1,4 @@
-/** Each shape of a stored format has a version of its own, and docs/upgrade.md names today's. */
+/** Each shape of a stored format has a version of its own, and docs/operating/upgrade.md names today's. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
@@ -27,9 +27,9 @@ it.each(Object.entries(formats))('the shape of %s is that of its version', (name
   expect(hash, advice).toBe(shapes[`${name} ${format.version}`])
 })
 
-/** The rows of the table in docs/upgrade.md, by its headings. */
+/** The rows of the table in docs/operating/upgrade.md, by its headings. */
 function releases(): Record<string, string>[] {
-  const page = readFileSync(assetPath('docs/upgrade.md'), 'utf8')
+  const page = readFileSync(assetPath('docs/operating/upgrade.md'), 'utf8')
   const [headings = [], , ...rows] = (/^\| release \|(.+\n)+/m.exec(page)?.[0] ?? '')
     .trim()
     .split('\n')

@@ -40,7 +40,7 @@ export const samples = {
   }),
 }
 
-/** By their columns in the table of docs/upgrade.md. */
+/** By their columns in the table of docs/operating/upgrade.md. */
 export const formats: Readonly<Record<string, Format>> = {
   databases: { version: stateVersion, shape: await shapeOfDatabases() },
   Raft: binary(samples.raft, typesIn('replication/raft/hard-state.ts')),

@@ -1,4 +1,4 @@
-/** Checks the rules H and U of docs/domain.md. It compares stock and payments, not the trades. */
+/** Checks the rules H and U of docs/using/rules.md. It compares stock and payments, not the trades. */
 import { groupOfItem } from '../../../common/product-groups.ts'
 import { isOpen, isRefundOpen } from '../../../common/purchase-states.ts'
 import { reservationIdOf } from '../../../common/trades.ts'

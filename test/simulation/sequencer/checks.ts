@@ -1,5 +1,5 @@
 /**
- * The invariants of the rotating sequencer, with the numbers of docs/sequencer.md. The ledger and
+ * The invariants of the rotating sequencer, with the numbers of docs/internals/sequencer.md. The ledger and
  * the simulation check those that hold for every protocol.
  */
 import type { MemberId } from '../../../common/member.ts'

@@ -64,7 +64,7 @@ const lateDatagrams: Partial<SimulationOptions> = {
   partitionEveryMs: 0,
 }
 
-/** How a planted bug is found. docs/sequencer.md says which invariant each bug breaks. */
+/** How a planted bug is found. docs/internals/sequencer.md says which invariant each bug breaks. */
 type Hunt = {
   readonly rule?: SubtleRule
   readonly check: RegExp

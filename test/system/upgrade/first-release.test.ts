@@ -1,4 +1,4 @@
-/** From 0.1.0 to this version, as docs/upgrade.md says it: stop, start, and a step for clients. */
+/** From 0.1.0 to this version, as docs/operating/upgrade.md says it: stop, start, and a step for clients. */
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -35,9 +35,11 @@ async function withOldClient<T>(options: object, use: (client: PaymentClient) =>
   return await use(client).finally(() => client.close())
 }
 
-/** Runs the commands in docs/upgrade.md that contain `words`. Their files are in `folder`. */
+/** Runs the commands in docs/operating/upgrade.md that contain `words`. Their files are in `folder`. */
 function followStep(words: string): void {
-  const blocks = readFileSync(assetPath('docs/upgrade.md'), 'utf8').match(/(?<=```sh\n)[^`]+/g)
+  const blocks = readFileSync(assetPath('docs/operating/upgrade.md'), 'utf8').match(
+    /(?<=```sh\n)[^`]+/g,
+  )
   const script = blocks?.find((block) => block.includes(words)) ?? 'false'
   const agora = `#!/bin/sh\nexec '${process.execPath}' '${assetPath('dist/launcher/main.js')}' "$@"`
   writeFileSync(join(folder, 'agora'), agora, { mode: 0o700 })

@@ -17,7 +17,7 @@ export type Journey = {
   readonly steps: readonly Step[]
 }
 
-/** Members where nobody waits for a write apply it up to a second later (docs/decisions/0019). */
+/** Members where nobody waits for a write apply it up to a second later (docs/internals/decisions/0019). */
 const appliedWithinMs = 1_500
 /** One write in each such period is followed, and every write that comes after a pause. */
 const followEveryMs = 6_000

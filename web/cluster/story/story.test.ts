@@ -35,7 +35,7 @@ const told = (events: readonly ClusterEvent[]): string[] =>
 it('every rule is a heading of its page', () => {
   for (const rule of Object.values(rules)) {
     const [page, anchor] = rule.split('#')
-    const text = readFileSync(new URL(`../../../docs/${page}`, import.meta.url), 'utf8')
+    const text = readFileSync(new URL(`../../../docs/internals/${page}`, import.meta.url), 'utf8')
     const headings = [...text.matchAll(/^#+ (.*)/gm)].map(([, heading = '']) =>
       heading.toLowerCase(),
     )
