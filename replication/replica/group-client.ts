@@ -15,7 +15,7 @@ type Rpc<Method> =
     : never
 
 /** The definition's methods, without its index signature. */
-type RpcName<Definition> = keyof {
+export type RpcName<Definition> = keyof {
   [Name in keyof Definition as string extends Name ? never : Name]: true
 } &
   keyof Definition &
@@ -38,13 +38,16 @@ export type GroupClientOptions = Pick<
   'members' | 'secret' | 'logger'
 >
 
+/** `getCart` for `GetCart`. */
+export const methodNameOf = (rpc: string): string => rpc.charAt(0).toLowerCase() + rpc.slice(1)
+
 export function createGroupClient<Definition extends ServiceDefinition>(
   serviceDefinition: Definition,
   options: GroupClientOptions & { readonly group: string; readonly longPollMs?: number },
 ): GroupClient<Definition> {
   const client = createReplicaClient<ServiceDefinition>({ ...options, serviceDefinition })
   const rpcs = Object.keys(serviceDefinition).map((name) => [
-    name.charAt(0).toLowerCase() + name.slice(1),
+    methodNameOf(name),
     // GroupClient gives each method its real type.
     (request: never, { deadline }: CallOptions) =>
       client.call(name as never, request, { deadline, idempotent: true }),

@@ -1,0 +1,133 @@
+/**
+ * A group declares each of its calls once, as a command or a query, under the name of its rpc:
+ * `vote` for `rpc Vote`. This file derives the type of all commands, their dispatch and the upgrade
+ * gate from these declarations. handlers.ts derives the gRPC service.
+ */
+import type { z } from 'zod'
+import { assert } from '../../common/assert.ts'
+import type { Outcome } from '../../common/errors.ts'
+import type { Role } from '../../platform/cluster-secret.ts'
+import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Translation } from '../state-machine/application.ts'
+import type { RowKeys } from '../state-machine/prefetch.ts'
+import { oldestRolling } from '../state-machine/versions.ts'
+
+/**
+ * Turns a gRPC request into fields, and refuses what is never valid. `Context` is what the group
+ * knows besides its rows, such as the currency.
+ */
+type Shape<Fields, Context> = z.ZodType<Fields> | ((context: Context) => z.ZodType<Fields>)
+
+/** A write. Its type and fields are ordered, stored as JSON, and applied by every replica. */
+export type CommandDeclaration<Fields, Value, Reply, Context> = {
+  /** The first data version that has it. A group refuses it until all replicas run that version. */
+  readonly since: number
+  /** The operator may call everything. */
+  readonly callers: readonly Role[]
+  readonly shape: Shape<Fields, Context>
+  /** Names rows that `apply` will read, so that a batch loads them together. Only for speed. */
+  readonly prefetch?: (command: NoInfer<Fields>, keys: RowKeys) => void
+  /**
+   * The effect. Must be deterministic: see Application. The value is replicated state, because it
+   * is kept for repeated requests.
+   */
+  readonly apply: (
+    command: NoInfer<Fields>,
+    tables: TableSession,
+    groupTimeMs: number,
+  ) => Promise<Outcome<Value>>
+  readonly reply: (value: NoInfer<Value>, replayed: boolean, context: Context) => Reply
+}
+
+/** A read. Any replica answers it, after a barrier. */
+export type QueryDeclaration<Fields, Reply, Context> = {
+  /** The operator may call everything. */
+  readonly callers: readonly Role[]
+  readonly shape: Shape<Fields, Context>
+  /** Its cost depends on what is asked for, so clients share the time for it (costly-reads.ts). */
+  readonly isCostly?: true
+  readonly answer: (asked: NoInfer<Fields>, source: ReadSource, context: Context) => Promise<Reply>
+}
+
+export type AnyCommand<Context = never, Reply = unknown> = Omit<
+  CommandDeclaration<never, unknown, Reply, Context>,
+  'shape' | 'reply'
+> & {
+  /** Its name in the log. It never changes. */
+  readonly type: string
+  readonly shape: Shape<object, Context>
+  readonly reply: (value: never, replayed: boolean, context: Context) => Reply
+}
+
+export type AnyQuery<Context = never, Reply = unknown> = Omit<
+  QueryDeclaration<never, Reply, Context>,
+  'shape'
+> & { readonly shape: Shape<unknown, Context> }
+
+export type Calls<Context = never> = Readonly<
+  Record<string, AnyCommand<Context> | AnyQuery<Context>>
+>
+
+/** What stands in the log for a declaration. For several, the union. */
+export type CommandOf<Declaration> = Declaration extends {
+  readonly type: infer Type extends string
+  readonly apply: (command: infer Fields, ...others: never[]) => unknown
+}
+  ? { readonly type: Type } & Fields
+  : never
+
+/** The value that a command has when it succeeds. */
+export type ValueOf<Declaration> = Declaration extends {
+  readonly apply: (...given: never[]) => Promise<Outcome<infer Value>>
+}
+  ? Value
+  : never
+
+/** Turns a request into the command, with its type, or into the fields of the query. */
+export function shapeOf<Context>(
+  call: AnyCommand<Context> | AnyQuery<Context>,
+  context: Context,
+): z.ZodType {
+  const shape = typeof call.shape === 'function' ? call.shape(context) : call.shape
+  if (!('type' in call)) return shape
+  return shape.transform((fields) => ({ type: call.type, ...(fields as object) }))
+}
+
+/** What an Application needs of the commands. */
+export type Dispatch<Command> = {
+  apply(command: Command, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
+  addNamed(command: Command, keys: RowKeys): void
+  /** Refuses commands that some replicas do not know yet. */
+  readonly gate: readonly Translation<Command>[]
+}
+
+/** `services`: the calls of each gRPC service of the group. */
+export function dispatchTo<Command extends { readonly type: string }>(
+  ...services: readonly Calls[]
+): Dispatch<Command> {
+  const byType = new Map<string, AnyCommand>()
+  for (const call of services.flatMap((calls) => Object.values(calls))) {
+    if (!('type' in call)) continue
+    assert((byType.get(call.type) ?? call) === call, `one command has the type ${call.type}`)
+    byType.set(call.type, call)
+  }
+  const declared = ({ type }: Command): AnyCommand => {
+    const found = byType.get(type)
+    assert(found !== undefined, `a known type of command: ${type}`)
+    return found
+  }
+  const versions = new Set([...byType.values()].map(({ since }) => since))
+  // TypeScript cannot see that a command belongs to the declaration of its type.
+  return {
+    apply: (command, tables, nowMs) => declared(command).apply(command as never, tables, nowMs),
+    addNamed: (command, keys) => byType.get(command.type)?.prefetch?.(command as never, keys),
+    // Still older replicas are never in one group with this one.
+    gate: [...versions]
+      .filter((from) => from >= oldestRolling)
+      .map((from) => ({
+        from,
+        back: (command) => (byType.get(command.type)?.since === from ? undefined : command),
+      })),
+  }
+}

@@ -1,0 +1,77 @@
+/** Makes a gRPC service of the calls that a group has declared (declarations.ts). */
+import type { ServiceDefinition } from '@grpc/grpc-js'
+import type { z } from 'zod'
+import { assert } from '../../common/assert.ts'
+import { roles } from '../../platform/cluster-secret.ts'
+import type { RpcService } from '../../platform/rpc/server.ts'
+import { unary } from '../../platform/rpc/unary.ts'
+import { readCall, writeCall } from './calls.ts'
+import type { CostlyReads } from './costly-reads.ts'
+import { type AnyCommand, type AnyQuery, type Calls, shapeOf } from './declarations.ts'
+import { methodNameOf, type RpcName } from './group-client.ts'
+import type { ServiceContext } from './plan.ts'
+import { statusReply } from './status.ts'
+
+type ReplyOf<Method> = Method extends { responseSerialize(reply: infer Reply): unknown }
+  ? Reply
+  : never
+
+/** A declaration for each rpc, whose reply fits the .proto file. */
+type CallsOf<Definition, Context> = {
+  readonly [Name in Exclude<RpcName<Definition>, 'GetStatus'> as Uncapitalize<Name>]:
+    | AnyCommand<Context, ReplyOf<Definition[Name]>>
+    | AnyQuery<Context, ReplyOf<Definition[Name]>>
+}
+
+export type Serving<Body extends { readonly type: string }, Context> = {
+  readonly replica: ServiceContext<Body>
+  /** For shapes, replies and answers. */
+  readonly context: Context
+  /** Needed if a query is costly. */
+  readonly costlyReads?: CostlyReads
+}
+
+/** `GetStatus` needs no declaration: every group answers it alike, to everybody. */
+export function serviceOf<
+  Definition extends ServiceDefinition,
+  Body extends { readonly type: string },
+  Context,
+>(
+  definition: Definition,
+  declared: NoInfer<CallsOf<Definition, Context>>,
+  { replica, context, costlyReads }: Serving<Body, Context>,
+): RpcService {
+  const calls = declared as Calls<Context>
+  const methodOf = (name: string) => {
+    if (name === 'GetStatus') {
+      const status = (request: { readonly metrics: boolean }) => statusReply(replica, request)
+      return { name, callers: roles, handler: unary(status, replica) }
+    }
+    const call = calls[methodNameOf(name)]
+    assert(call !== undefined, `the rpc ${name} is declared`)
+    const shape = shapeOf(call, context)
+    const handler =
+      'type' in call
+        ? writeCall(replica, shape as z.ZodType<Body>, (value: never, replayed) =>
+            call.reply(value, replayed, context),
+          )
+        : readCall(
+            replica,
+            shape as z.ZodType<never>,
+            (source, asked) => call.answer(asked, source, context),
+            call.isCostly && costlyReads,
+          )
+    return { name, callers: call.callers, handler }
+  }
+  const methods = Object.keys(definition).map(methodOf)
+  for (const name of Object.keys(calls)) {
+    const hasRpc = methods.some((method) => methodNameOf(method.name) === name)
+    assert(hasRpc, `the .proto file has an rpc for ${name}`)
+  }
+  return {
+    definition,
+    implementation: Object.fromEntries(methods.map(({ name, handler }) => [name, handler])),
+    callers: [],
+    callersOf: Object.fromEntries(methods.map(({ name, callers }) => [name, callers])),
+  }
+}
