@@ -12,8 +12,8 @@ import {
   SLOTS,
 } from '../common/product-groups.ts'
 import { loadConfig, loadConfigOrExit, processEnvironment } from '../platform/config.ts'
-import { PartialSecretError, parsePart } from '../platform/cluster-key.ts'
-import { secretFor } from '../platform/cluster-secret.ts'
+import { PartialSecretError, parsePart } from '../platform/secrets/cluster-key.ts'
+import { secretFor } from '../platform/secrets/cluster-secret.ts'
 import { ConfigError } from '../platform/config-reader.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { readText } from '../platform/text-file.ts'

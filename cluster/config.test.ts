@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { assetPath } from '../platform/assets.ts'
-import { secretFor } from '../platform/cluster-secret.ts'
+import { secretFor } from '../platform/secrets/cluster-secret.ts'
 import { loadConfig } from '../platform/config.ts'
 import { ConfigError, type Environment } from '../platform/config-reader.ts'
 import { paymentConfig } from '../payment-soap/config.ts'

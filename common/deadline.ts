@@ -11,7 +11,7 @@ export type Deadline = {
    * The groups recognise a repeated write by another id, which is also called request id.
    */
   readonly requestId?: string
-  /** The span to which the work belongs (platform/traces.ts). Undefined: it is not recorded. */
+  /** The span to which the work belongs (platform/observability/traces.ts). Undefined: it is not recorded. */
   readonly traceparent?: string | undefined
 }
 

@@ -7,7 +7,7 @@
  */
 import { createHash, createPrivateKey, createPublicKey, randomUUID } from 'node:crypto'
 import { createSigner, createVerifier, httpbis, type SigningKey } from 'http-message-signatures'
-import { deriveKey } from '../platform/cluster-key.ts'
+import { deriveKey } from '../platform/secrets/cluster-key.ts'
 import type { Partner } from './config.ts'
 
 type Headers = Readonly<Record<string, string>>

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { createHttpClient } from './http/client.ts'
 import { serveApp } from './http/testing.ts'
-import { createLogger } from './log.ts'
+import { createLogger } from './observability/log.ts'
 import { createClient } from './rpc/channel.ts'
 import { isServing } from './rpc/client.ts'
 import { startGrpcServer } from './rpc/server.ts'

@@ -1,7 +1,7 @@
 /** Ends a process: in order after SIGTERM or SIGINT, and at once after a bug. */
 import process from 'node:process'
 import type { Logger } from 'pino'
-import { endTraces } from './traces.ts'
+import { endTraces } from './observability/traces.ts'
 
 export type ShutdownOptions = {
   /** After this time the process exits anyway, with code 1. */

@@ -2,7 +2,7 @@
 import type { Metadata } from '@grpc/grpc-js'
 import { AppError } from '../common/errors.ts'
 import { isLoopback } from '../common/host-port.ts'
-import { equalSecrets } from '../platform/cluster-key.ts'
+import { equalSecrets } from '../platform/secrets/cluster-key.ts'
 import type { PartnersConfig } from './config.ts'
 import { KEY_METADATA } from './protos.ts'
 

@@ -72,7 +72,7 @@ const loadLater = {
       resolveDir: root,
     }))
     // esbuild does not follow createRequire.
-    onLoad({ filter: /platform.certificates\.ts$/ }, ({ path }) => ({
+    onLoad({ filter: /platform.secrets.certificates\.ts$/ }, ({ path }) => ({
       contents: readFileSync(path, 'utf8').replaceAll("= load('", "= require('"),
       loader: 'ts',
     }))

@@ -3,7 +3,7 @@
  * starts itself again in an edited copy of the project, and with --hosts in a network namespace.
  */
 import { basename, join } from 'node:path'
-import { namespacesOf } from '../bench/corosync/namespaces.ts'
+import { namespacesOf } from '../bench/namespaces.ts'
 import { assetPath, isPackage } from '../platform/assets.ts'
 import type { TortureCluster } from './cluster/cluster.ts'
 import { layouts } from './cluster/layout.ts'

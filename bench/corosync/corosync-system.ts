@@ -16,7 +16,7 @@ import type { SystemOptions } from '../group/measure-group.ts'
 import { MemberProcess } from '../group/member-process.ts'
 import { processorMs } from '../processor-time.ts'
 import { LoadProcess } from './load-process.ts'
-import { createNamespaces, type Namespaces } from './namespaces.ts'
+import { createNamespaces, type Namespaces } from '../namespaces.ts'
 
 /** `knet`, the default, signs datagrams with HMAC-SHA-256. `udpu` does not sign. */
 export type CorosyncTransport = 'knet' | 'udpu'

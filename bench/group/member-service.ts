@@ -1,7 +1,7 @@
 /** The gRPC service of a member of a measured group: the operations of its replicated log. */
 import type { UntypedServiceImplementation } from '@grpc/grpc-js'
 import type { Deadline } from '../../common/deadline.ts'
-import type { Metrics } from '../../platform/metrics.ts'
+import type { Metrics } from '../../platform/observability/metrics.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import { type UnaryCall, unary } from '../../platform/rpc/unary.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'

@@ -1,6 +1,6 @@
 /** Screens purchases by the rules in a file, and notices when an operator changes it. */
 import { existsSync, watchFile } from 'node:fs'
-import type { Logger } from '../../platform/log.ts'
+import type { Logger } from '../../platform/observability/log.ts'
 import { readText } from '../../platform/text-file.ts'
 import type { Clock, Ports } from '../purchase/ports.ts'
 import { gatherFacts, type Lookups } from './facts.ts'

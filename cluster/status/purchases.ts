@@ -1,7 +1,7 @@
 /** Adds to the state of the buyer servers how many purchases each drives, and how many wait. */
 import { AppError } from '../../common/errors.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
-import { createLogger } from '../../platform/log.ts'
+import { createLogger } from '../../platform/observability/log.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ProcessStatus } from './status.ts'
 

@@ -16,7 +16,7 @@ import {
   revokedText,
   type Statement,
 } from '../../consortium/views.ts'
-import { createLogger } from '../../platform/log.ts'
+import { createLogger } from '../../platform/observability/log.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'

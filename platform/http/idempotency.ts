@@ -6,7 +6,7 @@
 import { randomUUID } from 'node:crypto'
 import type { Express, Request } from 'express'
 import { AppError } from '../../common/errors.ts'
-import { deriveKey, signText } from '../cluster-key.ts'
+import { deriveKey, signText } from '../secrets/cluster-key.ts'
 import { AddressLimiter, clientAddressOf } from './rate-limit.ts'
 
 export const IDEMPOTENCY_HEADER = 'Idempotency-Key'

@@ -1,7 +1,7 @@
 /** Refuses requests that are too many: per second from one address, and at the same time. */
 import type { Request, RequestHandler, Response } from 'express'
 import { AppError } from '../../common/errors.ts'
-import type { RequestLog } from '../request-log.ts'
+import type { RequestLog } from '../observability/request-log.ts'
 import {
   AddressLimiter,
   AddressSlots,

@@ -3,8 +3,8 @@
  * probes have none. Instead, requests of the same moment share one answer.
  */
 import type { Express, RequestHandler } from 'express'
-import type { Metrics } from '../metrics.ts'
-import type { RequestLog } from '../request-log.ts'
+import type { Metrics } from '../observability/metrics.ts'
+import type { RequestLog } from '../observability/request-log.ts'
 import { requestIdOf } from './request-id.ts'
 
 export type ReadinessReport = {

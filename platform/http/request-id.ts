@@ -5,7 +5,7 @@
 import type { IncomingMessage } from 'node:http'
 import type { RequestHandler } from 'express'
 import { assert } from '../../common/assert.ts'
-import { newRequestId } from '../request-log.ts'
+import { newRequestId } from '../observability/request-log.ts'
 
 export const REQUEST_ID_HEADER = 'X-Request-Id'
 

@@ -1,9 +1,9 @@
 /** Test support: an HTTP server on a free port. */
 import type { Express } from 'express'
 import type { DestinationStream } from 'pino'
-import { createLogger } from '../log.ts'
-import { createMetrics } from '../metrics.ts'
-import { createRequestLog } from '../request-log.ts'
+import { createLogger } from '../observability/log.ts'
+import { createMetrics } from '../observability/metrics.ts'
+import { createRequestLog } from '../observability/request-log.ts'
 import { createHttpApp, type HttpAppOptions } from './app.ts'
 import { type HttpServer, listenHttp } from './listen.ts'
 

@@ -1,6 +1,6 @@
 /** Records each request as a span, to which all the work for it belongs. */
 import type { RequestHandler, Response } from 'express'
-import { startTrace } from '../traces.ts'
+import { startTrace } from '../observability/traces.ts'
 import { isTrustedProxy } from './rate-limit.ts'
 import { requestIdOf } from './request-id.ts'
 

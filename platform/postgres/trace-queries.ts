@@ -1,7 +1,7 @@
 /** Adds SQL to traces: which tables, and how long it took. Texts and values are left out. */
 import type { Client, Pool, QueryConfig } from 'pg'
 import type { Deadline } from '../../common/deadline.ts'
-import { startSpan } from '../traces.ts'
+import { startSpan } from '../observability/traces.ts'
 
 type Query = (query: string | QueryConfig, ...more: unknown[]) => Promise<unknown>
 

@@ -1,6 +1,6 @@
 /** Who may call what. The certificate of the caller says which role it has. */
 import type { ServerInterceptingCallInterface, ServiceDefinition } from '@grpc/grpc-js'
-import { type Role, roles } from '../cluster-secret.ts'
+import { type Role, roles } from '../secrets/cluster-secret.ts'
 
 /** The operator may call everything. */
 export type Callers = {

@@ -8,7 +8,7 @@ import { once } from 'node:events'
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net'
 import { createServer as createTlsServer } from 'node:tls'
 import type { HostPort } from '../../common/host-port.ts'
-import { credentialsOf } from '../cluster-secret.ts'
+import { credentialsOf } from '../secrets/cluster-secret.ts'
 
 export type ListenOptions = {
   readonly secret: string

@@ -4,8 +4,8 @@
  */
 import type { ServerDuplexStream, ServiceDefinition } from '@grpc/grpc-js'
 import { AppError } from '../../common/errors.ts'
-import { type Role, roles } from '../cluster-secret.ts'
-import type { RequestLog } from '../request-log.ts'
+import { type Role, roles } from '../secrets/cluster-secret.ts'
+import type { RequestLog } from '../observability/request-log.ts'
 import { callerOf, type MayCall, refusalOf } from './authorization.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
 import { encodeError } from './errors.ts'

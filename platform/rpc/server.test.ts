@@ -10,7 +10,7 @@ import {
 import { service as health } from 'grpc-health-check'
 import { afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
-import { secretFor } from '../cluster-secret.ts'
+import { secretFor } from '../secrets/cluster-secret.ts'
 import { CallStream } from './call-stream.ts'
 import { createClient } from './channel.ts'
 import { errorFromStatus } from './errors.ts'

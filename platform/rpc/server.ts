@@ -16,7 +16,7 @@ import {
 import { HealthImplementation } from 'grpc-health-check'
 import type { Logger } from 'pino'
 import { formatHostPort } from '../../common/host-port.ts'
-import { createRequestLog, type RequestLog } from '../request-log.ts'
+import { createRequestLog, type RequestLog } from '../observability/request-log.ts'
 import { type Callers, callerOf, type MayCall, refusalOf, rightsOf } from './authorization.ts'
 import { serverOptions } from './channel.ts'
 import { type Listening, listen } from './listen.ts'

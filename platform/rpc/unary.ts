@@ -5,8 +5,8 @@
 import type { handleUnaryCall, Metadata } from '@grpc/grpc-js'
 import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, type ErrorCode } from '../../common/errors.ts'
-import { newRequestId, type RequestLog } from '../request-log.ts'
-import { startSpan } from '../traces.ts'
+import { newRequestId, type RequestLog } from '../observability/request-log.ts'
+import { startSpan } from '../observability/traces.ts'
 import { statusOf } from './errors.ts'
 
 export const REQUEST_ID_HEADER = 'x-request-id'

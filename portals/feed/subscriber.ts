@@ -9,7 +9,7 @@ import { randomUUID } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
 import type { Client, Subscription } from 'aedes'
 import type { PartnersClient } from '../../db-products/api.ts'
-import type { Logger } from '../../platform/log.ts'
+import type { Logger } from '../../platform/observability/log.ts'
 import type { Feeds } from './everything.ts'
 import {
   followTopics,

@@ -2,7 +2,7 @@
 import { AppError } from '../../common/errors.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import type { RequestLog } from '../../platform/request-log.ts'
+import type { RequestLog } from '../../platform/observability/request-log.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import { unary } from '../../platform/rpc/unary.ts'

@@ -8,7 +8,7 @@
  */
 import type { Pool } from 'pg'
 import type { MemberId } from '../../common/member.ts'
-import type { Logger } from '../../platform/log.ts'
+import type { Logger } from '../../platform/observability/log.ts'
 import type { Clock } from '../ports.ts'
 import type { LogIndex, ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'

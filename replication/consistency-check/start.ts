@@ -1,8 +1,8 @@
 /** Runs a replica's consistency checks, and ends the replica if its rows diverge. */
 import { Histogram } from 'prom-client'
 import type { MemberId } from '../../common/member.ts'
-import type { Logger } from '../../platform/log.ts'
-import { addGauge, type Metrics } from '../../platform/metrics.ts'
+import type { Logger } from '../../platform/observability/log.ts'
+import { addGauge, type Metrics } from '../../platform/observability/metrics.ts'
 import type { Postgres } from '../../platform/postgres/postgres.ts'
 import type { Clock } from '../ports.ts'
 import type { CheckStatus } from './comparison.ts'

@@ -2,7 +2,7 @@
  * The feed of a group: which of its rows it shows, and the two tables that hold it. Both are part
  * of the replicated state, so a change has the same number on every replica (docs/internals/decisions/0029).
  */
-import type { Role } from '../../platform/cluster-secret.ts'
+import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import type { AnyRow, AnyTable } from '../../platform/postgres/tables/table-sql.ts'
 import { defineTable, type Table } from '../../platform/postgres/tables/tables.ts'
 

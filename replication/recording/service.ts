@@ -1,5 +1,5 @@
 /** The gRPC service of recording.proto. */
-import type { RequestLog } from '../../platform/request-log.ts'
+import type { RequestLog } from '../../platform/observability/request-log.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import { unary } from '../../platform/rpc/unary.ts'

@@ -12,7 +12,7 @@ import type { ReadSource } from '../../platform/postgres/tables/committed-rows.t
 import { isPassing, isTimeout } from '../../platform/postgres/errors.ts'
 import { traceQueries } from '../../platform/postgres/trace-queries.ts'
 import { type UnaryMethod, unary } from '../../platform/rpc/unary.ts'
-import { inSpan } from '../../platform/traces.ts'
+import { inSpan } from '../../platform/observability/traces.ts'
 import type { Client, CostlyReads } from './costly-reads.ts'
 import type { ServiceContext } from './plan.ts'
 import { contextOfCommand, parseRequest, resultOf, type WriteContext } from './requests.ts'

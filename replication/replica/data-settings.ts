@@ -1,7 +1,7 @@
 /** Compares the settings that data was made with to those of now, and says what is wrong. */
 import type { MemberId } from '../../common/member.ts'
 import { productDbsVariable } from '../../common/product-groups.ts'
-import { deriveKey } from '../../platform/cluster-key.ts'
+import { deriveKey } from '../../platform/secrets/cluster-key.ts'
 import type { DataSettings } from '../replicated-log.ts'
 
 /** One sentence or two for each setting that differs. What is unknown does not differ. */

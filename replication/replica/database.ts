@@ -1,7 +1,7 @@
 /** Opens a replica's PostgreSQL, with the state machine and the log in it. */
 import { join } from 'node:path'
 import type { Client, Pool } from 'pg'
-import type { Logger } from '../../platform/log.ts'
+import type { Logger } from '../../platform/observability/log.ts'
 import { type Postgres, startPostgres } from '../../platform/postgres/postgres.ts'
 import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'

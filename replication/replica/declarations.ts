@@ -6,7 +6,7 @@
 import type { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
-import type { Role } from '../../platform/cluster-secret.ts'
+import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Translation } from '../state-machine/application.ts'

@@ -6,8 +6,8 @@
  *   shared-database/   any number of processes before one PostgreSQL, which replicates itself
  */
 import type { MemberId } from '../../common/member.ts'
-import type { Logger } from '../../platform/log.ts'
-import type { Metrics } from '../../platform/metrics.ts'
+import type { Logger } from '../../platform/observability/log.ts'
+import type { Metrics } from '../../platform/observability/metrics.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import type { CheckStatus } from '../consistency-check/comparison.ts'

@@ -2,7 +2,7 @@
 import type { ServiceDefinition } from '@grpc/grpc-js'
 import type { z } from 'zod'
 import { assert } from '../../common/assert.ts'
-import { roles } from '../../platform/cluster-secret.ts'
+import { roles } from '../../platform/secrets/cluster-secret.ts'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import { unary } from '../../platform/rpc/unary.ts'
 import { readCall, writeCall } from './calls.ts'

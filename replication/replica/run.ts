@@ -2,9 +2,9 @@
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import type { Member } from '../../common/host-port.ts'
-import { createLogger } from '../../platform/log.ts'
+import { createLogger } from '../../platform/observability/log.ts'
 import { onShutdown } from '../../platform/shutdown.ts'
-import { startTraces } from '../../platform/traces.ts'
+import { startTraces } from '../../platform/observability/traces.ts'
 import { type ReplicaPlan, replicaName } from './plan.ts'
 import { type Replica, startReplica } from './start.ts'
 

@@ -1,9 +1,9 @@
 /** Starts one replica in three steps: open its engine, serve, watch. Stops it in the opposite order. */
 import type { Deadline } from '../../common/deadline.ts'
-import type { Logger } from '../../platform/log.ts'
-import { createRequestLog } from '../../platform/request-log.ts'
+import type { Logger } from '../../platform/observability/log.ts'
+import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { startGrpcServer } from '../../platform/rpc/server.ts'
-import { Warnings } from '../../platform/warnings.ts'
+import { Warnings } from '../../platform/observability/warnings.ts'
 import { pollClock, systemClock } from '../driver/timers.ts'
 import { feedProto } from '../feed/client.ts'
 import { feedService } from '../feed/service.ts'

@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
 import { AppError } from '../../common/errors.ts'
-import type { Logger } from '../../platform/log.ts'
+import type { Logger } from '../../platform/observability/log.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
 import {
   type ChunkChecksum,

@@ -2,8 +2,8 @@
 import axios, { type AxiosInstance } from 'axios'
 import type { Api } from '../../platform/http/api.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
-import { createLogger } from '../../platform/log.ts'
-import { createMetrics } from '../../platform/metrics.ts'
+import { createLogger } from '../../platform/observability/log.ts'
+import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createShopApp, type ShopAppConfig } from '../server.ts'
 
 export type Served = { readonly http: AxiosInstance; readonly url: string; close(): Promise<void> }

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Namespaces } from '../../bench/corosync/namespaces.ts'
+import type { Namespaces } from '../../bench/namespaces.ts'
 import { clusterSettings, parseHosts } from '../../deploy/cloudlab/hosts-file.ts'
 import { clusterConfig } from '../../cluster/config.ts'
 import { ClusterDirectory } from '../../cluster/directory.ts'

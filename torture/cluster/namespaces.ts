@@ -6,7 +6,7 @@ import { once } from 'node:events'
 import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
-import { createNamespaces, namespacesOf } from '../../bench/corosync/namespaces.ts'
+import { createNamespaces, namespacesOf } from '../../bench/namespaces.ts'
 import { passageMode } from '../../platform/private-folder.ts'
 import { type Layout, layouts } from './layout.ts'
 

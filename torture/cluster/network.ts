@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
-import { bridgeDevice, type Namespaces } from '../../bench/corosync/namespaces.ts'
+import { bridgeDevice, type Namespaces } from '../../bench/namespaces.ts'
 import { assetPath } from '../../platform/assets.ts'
 
 export type NetworkFault =

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { issueCertificate } from '../../certificates.ts'
+import { issueCertificate } from '../../secrets/certificates.ts'
 import { listenHttp } from '../listen.ts'
 
 const credentials = issueCertificate('the secret of this test', 'buyer', ['127.0.0.1'])

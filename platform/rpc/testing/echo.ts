@@ -5,8 +5,8 @@ import type {
   UntypedServiceImplementation,
 } from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
-import { createLogger } from '../../log.ts'
-import { createRequestLog } from '../../request-log.ts'
+import { createLogger } from '../../observability/log.ts'
+import { createRequestLog } from '../../observability/request-log.ts'
 import { loadService } from '../proto.ts'
 import { type GrpcServerOptions, type RpcServer, startGrpcServer } from '../server.ts'
 import { type UnaryCall, unary } from '../unary.ts'

@@ -6,7 +6,7 @@
 import type { Client } from 'pg'
 import type { Deadline } from '../../../common/deadline.ts'
 import { traceQueries } from '../../../platform/postgres/trace-queries.ts'
-import { type Span, startSpan } from '../../../platform/traces.ts'
+import { type Span, startSpan } from '../../../platform/observability/traces.ts'
 import type { ReplicatedLog, StateMachine } from '../../replicated-log.ts'
 import type { Command } from '../../state-machine/application.ts'
 

@@ -1,6 +1,6 @@
 /** Warns before a replica's disk is full, and shows in the metrics how much is free. */
-import type { Logger } from '../../../platform/log.ts'
-import { addGauge, type Metrics } from '../../../platform/metrics.ts'
+import type { Logger } from '../../../platform/observability/log.ts'
+import { addGauge, type Metrics } from '../../../platform/observability/metrics.ts'
 import { freeBytes } from '../../../platform/postgres/disk-space.ts'
 import type { Clock } from '../../ports.ts'
 

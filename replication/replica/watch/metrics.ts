@@ -1,6 +1,6 @@
 /** The metrics of a replica: log writes, applied batches, requests and queues. */
 import { Counter, Histogram } from 'prom-client'
-import { addGauge, createMetrics, type Metrics } from '../../../platform/metrics.ts'
+import { addGauge, createMetrics, type Metrics } from '../../../platform/observability/metrics.ts'
 import type { DriverHooks, DriverLoad } from '../../driver/options.ts'
 
 /** 0.25 ms … 4 s: from a commit on an SSD to what callers still wait for. */

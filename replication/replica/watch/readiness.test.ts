@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
-import { createLogger } from '../../../platform/log.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
 import type { Clock } from '../../ports.ts'
 import type { GroupStatus } from '../../replicated-log.ts'
 import { serveWhenReady, watchWritable } from './readiness.ts'

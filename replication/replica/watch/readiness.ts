@@ -1,6 +1,6 @@
 /** Tells clients when this replica is ready, and logs when it accepts writes. */
 import { AppError } from '../../../common/errors.ts'
-import type { Logger } from '../../../platform/log.ts'
+import type { Logger } from '../../../platform/observability/log.ts'
 import type { RpcServer } from '../../../platform/rpc/server.ts'
 import type { Clock } from '../../ports.ts'
 import type { ReplicatedLog } from '../../replicated-log.ts'

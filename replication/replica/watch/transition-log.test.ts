@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createLogger } from '../../../platform/log.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
 import { ManualClock } from '../../driver/manual-clock.fixture.ts'
 import type { GroupStatus } from '../../replicated-log.ts'
 import { TransitionLog } from './transition-log.ts'

@@ -7,7 +7,7 @@
  * status() reports that time.
  */
 import { z } from 'zod'
-import type { Logger } from '../../../platform/log.ts'
+import type { Logger } from '../../../platform/observability/log.ts'
 import type { Clock } from '../../ports.ts'
 import type { GroupStatus } from '../../replicated-log.ts'
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { createMetrics } from '../../../platform/metrics.ts'
+import { createMetrics } from '../../../platform/observability/metrics.ts'
 import { showCounters, udpCounterRows, zeroCounters } from './reporting.ts'
 
 it('the metrics show the present value of each counter, with refusals by reason', async () => {

@@ -1,6 +1,6 @@
 /** What the UDP transport counts. The replica's metrics show it. */
 import { Counter } from 'prom-client'
-import type { Metrics } from '../../../platform/metrics.ts'
+import type { Metrics } from '../../../platform/observability/metrics.ts'
 
 /**
  * Why a datagram was refused. `foreign`: another version or cluster, for another member, or from

@@ -2,7 +2,7 @@
 import { chmodSync, existsSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { paymentConfig } from '../../../payment-soap/config.ts'
-import { secretFor } from '../../../platform/cluster-secret.ts'
+import { secretFor } from '../../../platform/secrets/cluster-secret.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { emptyMachine } from './empty-machine.ts'
 import { card, cart, password, startYenShop } from './yen-shop.ts'

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { issueCertificate } from '../../../platform/certificates.ts'
+import { issueCertificate } from '../../../platform/secrets/certificates.ts'
 import { needs, program } from '../../needs.ts'
 
 const secret = 'a secret of the tests'

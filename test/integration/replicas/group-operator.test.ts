@@ -1,8 +1,8 @@
 /** The operators' service and client over real gRPC, with logs that answer as the test says. */
 import { afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
-import { createLogger } from '../../../platform/log.ts'
-import { createRequestLog } from '../../../platform/request-log.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
+import { createRequestLog } from '../../../platform/observability/request-log.ts'
 import { RpcClient } from '../../../platform/rpc/client.ts'
 import { type RpcServer, startGrpcServer } from '../../../platform/rpc/server.ts'
 import { GroupAdmin } from '../../../replication/operator/client.ts'

@@ -10,7 +10,7 @@ import { createProductsClient } from '../../../db-products/api.ts'
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/log.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import {

@@ -19,7 +19,7 @@ import {
 import { customersReplicaConfig } from '../../../db-customers/config.ts'
 import { customersReplica } from '../../../db-customers/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/log.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
 import { RpcClient } from '../../../platform/rpc/client.ts'
 import { backupDefinition } from '../../../replication/backup/service.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'

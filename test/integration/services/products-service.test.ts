@@ -17,7 +17,7 @@ import {
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/log.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../e2e/databases.ts'
 

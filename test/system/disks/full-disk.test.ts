@@ -13,7 +13,7 @@ import { createProductsClient, type ProductsClient } from '../../../db-products/
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/log.ts'
+import { createLogger } from '../../../platform/observability/log.ts'
 import { DiskFull } from '../../../platform/postgres/disk-space.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'

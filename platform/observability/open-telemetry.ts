@@ -12,7 +12,7 @@ import {
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-proto'
 import { detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources'
 import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base'
-import { errorTable } from '../common/errors.ts'
+import { errorTable } from '../../common/errors.ts'
 import type { Logger } from './log.ts'
 import type { Tracing } from './traces.ts'
 import { Warnings } from './warnings.ts'

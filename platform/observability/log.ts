@@ -5,7 +5,7 @@
  */
 import process from 'node:process'
 import { type DestinationStream, destination, type Logger, pino, stdTimeFunctions } from 'pino'
-import { escapeHidden } from '../common/unicode.ts'
+import { escapeHidden } from '../../common/unicode.ts'
 
 export type { Logger }
 

@@ -6,8 +6,8 @@
  * request that is not recorded has no such place, so its work costs nothing more either.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Deadline } from '../common/deadline.ts'
-import { AppError, type ErrorCode } from '../common/errors.ts'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError, type ErrorCode } from '../../common/errors.ts'
 import type { Logger } from './log.ts'
 
 /** Names, codes and numbers of our own. Never what people have typed, and no values of SQL. */

@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { afterEach, expect, it } from 'vitest'
-import { assetPath } from './assets.ts'
-import { summaryOf } from './postgres/trace-queries.ts'
+import { assetPath } from '../assets.ts'
+import { summaryOf } from '../postgres/trace-queries.ts'
 import { endTraces, startSpan, startTrace, startTraces } from './traces.ts'
 
 afterEach(endTraces)
@@ -16,7 +16,7 @@ const program = `
   for (const module of ['buyer/operations', 'replication/replica/run', 'payment-soap/client']) {
     await import('${assetPath('dist')}/' + module + '.js')
   }
-  const { startTraces, endTraces } = await import('${assetPath('dist/platform/traces.js')}')
+  const { startTraces, endTraces } = await import('${assetPath('dist/platform/observability/traces.js')}')
   const { OTEL_EXPORTER_OTLP_ENDPOINT: tracesUrl } = process.env
   await startTraces({ name: 'buyer-0', config: { tracesUrl }, logger: console })
   const loaded = Object.keys(Module._cache).join()

@@ -1,12 +1,12 @@
 /** A request has one id, in the response and in the logs of all processes. */
 import type { Express } from 'express'
 import { afterEach, describe, expect, it } from 'vitest'
-import { AppError } from '../common/errors.ts'
-import type { HttpServer } from './http/listen.ts'
-import { route } from './http/route.ts'
-import { serveApp } from './http/testing.ts'
+import { AppError } from '../../common/errors.ts'
+import type { HttpServer } from '../http/listen.ts'
+import { route } from '../http/route.ts'
+import { serveApp } from '../http/testing.ts'
 import { createLogger, type LogLevel } from './log.ts'
-import { createReplicaClient } from './rpc/replica-client.ts'
+import { createReplicaClient } from '../rpc/replica-client.ts'
 import { createRequestLog } from './request-log.ts'
 import {
   type EchoDefinition,
@@ -14,7 +14,7 @@ import {
   SECRET,
   type Say,
   startEcho,
-} from './rpc/testing/echo.ts'
+} from '../rpc/testing/echo.ts'
 
 const closing: (() => Promise<void> | void)[] = []
 afterEach(async () => {
