@@ -1,6 +1,6 @@
 /**
- * Checks every Markdown page: links lead somewhere, and prose ends before column 100. The alerts link
- * to these pages, too.
+ * Checks every Markdown page: links lead somewhere, and prose ends before column 100. Pages and
+ * sections that code, settings and alerts name must exist, too.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -10,14 +10,19 @@ import { describe, expect, it } from 'vitest'
 const root = fileURLToPath(new URL('..', import.meta.url))
 const skipped = new Set(['node_modules', 'dist'])
 
-function pagesBelow(folder: string): string[] {
+function filesBelow(folder: string): string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name)
     if (entry.name.startsWith('.') || skipped.has(entry.name)) return []
-    if (entry.isDirectory()) return pagesBelow(path)
-    return entry.name.endsWith('.md') ? [path] : []
+    return entry.isDirectory() ? filesBelow(path) : [path]
   })
 }
+
+const files = [...filesBelow('.'), '.env.example']
+const pages = files.filter((file) => file.endsWith('.md'))
+const sources = files.filter((file) =>
+  /\.(tsx?|m?js|py|sh|sql|proto|wsdl|json|ya?ml|txt|example)$/.test(file),
+)
 
 const textOf = (page: string): string => readFileSync(join(root, page), 'utf8')
 const withoutCode = (text: string): string => text.replace(/^```[\s\S]*?^```/gm, '')
@@ -41,7 +46,7 @@ function isBroken(page: string, link: string): boolean {
   return anchor !== undefined && target.endsWith('.md') && !anchorsOf(target).includes(anchor)
 }
 
-describe.each(pagesBelow('.'))('%s', (page) => {
+describe.each(pages)('%s', (page) => {
   it('has links that lead somewhere', () => {
     const links = [...withoutCode(textOf(page)).matchAll(/\]\(([^)\s]+)\)/g)].map(
       (found) => found[1] ?? '',
@@ -59,11 +64,22 @@ describe.each(pagesBelow('.'))('%s', (page) => {
   })
 })
 
-it('every alert names the section of docs/operating/operations.md that helps', () => {
-  const rules = textOf('deploy/monitoring/alerts.yml')
-  const links = [...rules.matchAll(/^ +help: (docs\/operating\/operations\.md#.*)$/gm)].map(
-    (found) => found[1] ?? '',
+it('every page and section that a source file names exists', () => {
+  // After a slash it is an import, or a route of the cluster page such as /docs/raft.md.
+  const mention = /(?<![\w/])docs\/[\w/-]+\.md(#[\w-]+)?/g
+  const broken = sources.flatMap((file) =>
+    (textOf(file).match(mention) ?? [])
+      .filter((link) => isBroken('README.md', link))
+      .map((link) => `${file}: ${link}`),
   )
-  expect(links).toHaveLength(rules.match(/- alert:/g)?.length ?? 0)
-  expect(links.filter((link) => isBroken('README.md', link))).toEqual([])
+  expect(broken).toEqual([])
+})
+
+it('every alert names a section of the manual, and monitoring.md lists it', () => {
+  const alerts = textOf('deploy/monitoring/alerts.yml').split('- alert: ').slice(1)
+  expect(alerts).not.toEqual([])
+  for (const alert of alerts) {
+    expect(alert).toMatch(/^ +help: docs\/operating\/[\w-]+\.md#[\w-]+$/m)
+    expect(textOf('docs/operating/monitoring.md')).toContain(`\`${alert.split('\n')[0]}\``)
+  }
 })
