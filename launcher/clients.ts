@@ -45,7 +45,7 @@ export function addFeedCommand(addClusterCommand: (name: string, says: string) =
     .option('--cursor <cursor>', 'go on after a cursor that it has printed')
     .addHelpText('after', '\nExit code 5: the cursor is too old. See docs/integrating/feed.md.')
     .action(async (flags) => {
-      const { printFeed } = await import('../operator/print-feed.ts')
+      const { printFeed } = await import('../operator/feed/print-feed.ts')
       const cursor = flags.new ? 'now' : (flags.cursor ?? '')
       process.exitCode = await printFeed(existingCluster(flags.dataDir), cursor)
     })

@@ -34,9 +34,9 @@ import { addCompletionCommand } from './completion/command-line.ts'
 import { addPartnersCommands } from '../operator/consortium/command-line.ts'
 import { firstOfTrial } from '../cluster/consortium/trial-folders.ts'
 import { addMembersCommands } from '../cluster/members/command-line.ts'
-import { addMonitoringCommands } from '../cluster/metrics/command-line.ts'
-import type { ProcessCommand } from '../cluster/processes/control.ts'
-import { addUpCommand, parseCount } from '../cluster/processes/up-command.ts'
+import { addMonitoringCommands } from '../cluster/monitoring/command-line.ts'
+import type { ProcessCommand } from '../cluster/control/control.ts'
+import { addUpCommand, parseCount } from '../cluster/start/command-line.ts'
 import { describeVersion } from './version.ts'
 
 const program = new Command('agora')
@@ -79,7 +79,7 @@ addUpCommand(addClusterCommand)
 addClusterCommand('down', 'stop the cluster, or what is left of it')
   .option('--purge', 'delete all its data, too')
   .action(async ({ dataDir, purge }) => {
-    const { down } = await import('../cluster/processes/down.ts')
+    const { down } = await import('../cluster/control/down.ts')
     process.exitCode = await down(openDirectory(dataDir), { purge: purge === true })
   })
 
@@ -175,7 +175,7 @@ const processCommands: Readonly<Record<Exclude<ProcessCommand, 'restart'>, strin
 for (const [name, description] of Object.entries(processCommands)) {
   addClusterCommand(`${name} <process>`, description).action(
     async (target: string, { dataDir }) => {
-      const { controlProcess } = await import('../cluster/processes/control.ts')
+      const { controlProcess } = await import('../cluster/control/control.ts')
       const directory = ownDirectory(dataDir)
       process.exitCode = await controlProcess(directory, name as ProcessCommand, target)
     },
@@ -193,13 +193,13 @@ addClusterCommand('restart [process]', 'restart a process, or start it again aft
   )
   .action(async (target: string | undefined, { dataDir, rolling, wipe: isWiped, timeout }) => {
     if (target?.startsWith('buyer') ?? rolling) {
-      const { whyNoRestart } = await import('../cluster/processes/rules-file.ts')
+      const { whyNoRestart } = await import('../cluster/start/rules-file.ts')
       const problem = await whyNoRestart(plannedCluster(dataDir), target)
       if (problem !== undefined) throw new UsageError(problem)
     }
     if (rolling) {
       if (isWiped) throw new UsageError('Use either --rolling or --wipe.')
-      const { restartRolling } = await import('../cluster/processes/rolling-restart.ts')
+      const { restartRolling } = await import('../cluster/control/rolling-restart.ts')
       const options = { only: target, timeoutMs: timeout * 1_000 }
       process.exitCode = await restartRolling(existingCluster(dataDir), options)
       return
@@ -207,7 +207,7 @@ addClusterCommand('restart [process]', 'restart a process, or start it again aft
     if (target === undefined) {
       throw new UsageError('Which process? To restart all, one by one: ./agora restart --rolling')
     }
-    const { controlProcess } = await import('../cluster/processes/control.ts')
+    const { controlProcess } = await import('../cluster/control/control.ts')
     process.exitCode = isWiped
       ? await wipeReplica(operatorCluster(dataDir), target, { restart: true })
       : await controlProcess(ownDirectory(dataDir), 'restart', target)
@@ -227,7 +227,7 @@ async function wipeReplica(
   name: string,
   options: { readonly restart: boolean },
 ): Promise<number> {
-  const { wipe } = await import('../cluster/processes/wipe.ts')
+  const { wipe } = await import('../cluster/control/wipe.ts')
   return await wipe(cluster, name, options)
 }
 
@@ -239,7 +239,7 @@ addPartnersCommands(program, dataDirOption)
 addClusterCommand('logs <process>', 'show the log of a process')
   .option('-f, --follow', 'continue as the log grows')
   .action(async (target: string, { dataDir, follow }) => {
-    const { showLog } = await import('../cluster/processes/show-log.ts')
+    const { showLog } = await import('../cluster/control/show-log.ts')
     process.exitCode = await showLog(ownDirectory(dataDir), target, { follow: follow === true })
   })
 
@@ -249,7 +249,7 @@ addClusterCommand(
 )
   .argument('<group>', 'seller, buyer, customers, products, payment or partners', parseGroup)
   .action(async (group: Group, { dataDir }) => {
-    const { startServerGroup } = await import('../cluster/processes/start-server-group.ts')
+    const { startServerGroup } = await import('../cluster/start/start-server-group.ts')
     process.exitCode = await startServerGroup(joinedCluster(dataDir), group)
   })
 

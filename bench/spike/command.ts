@@ -1,6 +1,6 @@
 /** `./agora bench spike`: a rush for one item, first without faults, then while a server dies. */
 import { Command } from 'commander'
-import { killProcess } from '../../cluster/processes/control.ts'
+import { killProcess } from '../../cluster/control/control.ts'
 import { positive, say, untilInterrupted, writeReport } from '../command-line.ts'
 import { generousLimits } from '../../cluster/generous-limits.ts'
 import { NewCluster, type Setup } from '../marketplace/cluster.ts'

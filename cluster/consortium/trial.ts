@@ -18,7 +18,7 @@ import { openDirectory } from '../directory.ts'
 import { madeWith } from '../made-with.ts'
 import { type ClusterShape, defaultShape, serverUrls } from '../plan.ts'
 import { seed } from '../../demo/seed.ts'
-import type { ReadyReport, UpOptions } from '../processes/up.ts'
+import type { ReadyReport, UpOptions } from '../start/up.ts'
 import { trialDirectory, trialNames } from './trial-folders.ts'
 
 const small = { customers: 1, products: 1, sellers: 1, buyers: 1 }

@@ -5,7 +5,7 @@
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { isDatabaseGroup, planCluster } from '../plan.ts'
-import { onThisMachine } from '../processes/ports.ts'
+import { onThisMachine } from '../start/ports.ts'
 import { checkCertificates } from './certificates.ts'
 import { checkCluster } from './cluster.ts'
 import { checkDataDirectory, checkSecrets } from './data-directory.ts'

@@ -7,7 +7,7 @@ import type {
   SequencerMemberStatus,
   SequencerGroupStatus,
 } from '../../replication/operator/sequencer-status.ts'
-import { formatDuration, formatList } from './format.ts'
+import { formatDuration, formatList } from '../format.ts'
 
 const defaultWidth = 80
 const transitionsShown = 6

@@ -1,7 +1,7 @@
 /** The members of the products group as a table. */
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import type { RaftGroupStatus, RaftMemberStatus } from '../../replication/operator/raft-status.ts'
-import { formatDuration } from './format.ts'
+import { formatDuration } from '../format.ts'
 
 export function formatProducts(view: RaftGroupStatus, width?: number, name = 'products'): string {
   const lines = [`${name}: ${headline(view)}`]

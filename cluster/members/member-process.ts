@@ -11,7 +11,7 @@ import { waitFor } from '../../platform/postgres/processes.ts'
 import { type Cluster, productsOf, withProductMembers } from '../cluster.ts'
 import { readMemberChanges, writeMemberChange } from '../member-changes.ts'
 import { planCluster } from '../plan.ts'
-import { isThisMachine, portProblems } from '../processes/ports.ts'
+import { isThisMachine, portProblems } from '../start/ports.ts'
 import { isRunning, runningSupervisor } from '../processes/running.ts'
 
 const startTimeoutMs = 30_000

@@ -6,7 +6,7 @@ import { connectionProblem } from '../../platform/connection.ts'
 import { monotonicMs } from '../../replication/recording/recorder.ts'
 import { type Cluster, withMemberChanges } from '../cluster.ts'
 import { isDatabaseGroup, type PlannedProcess, planCluster, teamOf } from '../plan.ts'
-import { killProcess } from '../processes/control.ts'
+import { killProcess } from '../control/control.ts'
 import {
   isPaused,
   type RecordedProcess,

@@ -9,10 +9,10 @@ import { firstPort } from '../../test/ports.ts'
 import { until } from '../../test/until.ts'
 import { newCluster } from '../cluster.ts'
 import { ClusterDirectory, type ProcessRecord } from '../directory.ts'
-import { controlProcess } from './control.ts'
-import { down } from './down.ts'
+import { controlProcess } from '../control/control.ts'
+import { down } from '../control/down.ts'
 import { isPaused, isRunning, runningSupervisor, signalProcess } from './running.ts'
-import { up } from './up.ts'
+import { up } from '../start/up.ts'
 import { linux, needs, root as asRoot } from '../../test/needs.ts'
 
 let directory: ClusterDirectory

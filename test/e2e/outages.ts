@@ -5,7 +5,7 @@
 import { existingCluster } from '../../cluster/cluster.ts'
 import type { ClusterDirectory } from '../../cluster/directory.ts'
 import { planCluster } from '../../cluster/plan.ts'
-import { killProcess } from '../../cluster/processes/control.ts'
+import { killProcess } from '../../cluster/control/control.ts'
 import { waitUntilReady } from '../../cluster/processes/readiness.ts'
 import { readReplication } from '../../cluster/status/status.ts'
 import { until } from '../until.ts'

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
 import { pick, seededRandom } from '../../common/random.ts'
-import type { ReadyReport } from '../../cluster/processes/up.ts'
+import type { ReadyReport } from '../../cluster/start/up.ts'
 import type { SaleBody, SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../roles/api-problem.ts'
 import { allPages, goodCard, lamp, newBuyer, newSeller, readLedger, usd } from './people.ts'

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { demoPassword } from '../../demo/items.ts'
-import type { ReadyReport } from '../../cluster/processes/up.ts'
+import type { ReadyReport } from '../../cluster/start/up.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { assetPath } from '../../platform/assets.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type BuyerClient, createBuyerClient } from '../../buyer/api.ts'
 import { pick } from '../../common/random.ts'
-import type { ReadyReport } from '../../cluster/processes/up.ts'
+import type { ReadyReport } from '../../cluster/start/up.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 import { decliningCard, goodCard, lamp } from '../../test/e2e/people.ts'
 import { until } from '../../platform/until.ts'

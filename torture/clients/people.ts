@@ -1,7 +1,7 @@
 /** What all kinds of clients in a torture run share. */
 import { createBuyerClient } from '../../buyer/api.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
-import type { ReadyReport } from '../../cluster/processes/up.ts'
+import type { ReadyReport } from '../../cluster/start/up.ts'
 import { createSellerClient } from '../../seller/api.ts'
 import type { AccountClient } from '../../roles/account-client.ts'
 import type { ClientOptions } from '../../roles/http-client.ts'

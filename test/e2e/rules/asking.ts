@@ -1,6 +1,6 @@
 /** Shared by the tests of the rules: calls to one chosen server, with status and headers. */
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
-import type { ReadyReport } from '../../../cluster/processes/up.ts'
+import type { ReadyReport } from '../../../cluster/start/up.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
 import { ApiProblem } from '../../../roles/api-problem.ts'
 import type { ItemBody } from '../../../roles/bodies.ts'

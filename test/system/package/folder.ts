@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs'
 import { join } from 'node:path'
-import type { ReadyReport } from '../../../cluster/processes/up.ts'
+import type { ReadyReport } from '../../../cluster/start/up.ts'
 import { assetPath, packageRoot } from '../../../platform/assets.ts'
 import type { AgoraRun } from '../../e2e/cluster.ts'
 import { seldom, until } from '../../until.ts'

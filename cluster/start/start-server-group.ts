@@ -10,11 +10,11 @@ import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster.ts
 import type { ClusterDirectory } from '../directory.ts'
 import { engineProblems } from '../made-with.ts'
 import { type Group, isDatabaseGroup, type PlannedProcess, planCluster } from '../plan.ts'
-import { stopLeftovers } from './down.ts'
+import { stopLeftovers } from '../control/down.ts'
 import { onThisMachine, portProblems } from './ports.ts'
-import { waitUntilReady } from './readiness.ts'
+import { waitUntilReady } from '../processes/readiness.ts'
 import { recordIn, runUntilStopped } from './run.ts'
-import { runningSupervisor } from './running.ts'
+import { runningSupervisor } from '../processes/running.ts'
 
 const readyTimeoutMs = 120_000
 

@@ -11,7 +11,7 @@ import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
 import { stopForRestart, supervisedProcesses } from './control.ts'
 import { rollingObstacle } from './rolling-obstacle.ts'
-import { isRunning, type RecordedProcess } from './running.ts'
+import { isRunning, type RecordedProcess } from '../processes/running.ts'
 
 export type RollingOptions = {
   /** Only this group (`buyer` or `buyers`), or only this process. */

@@ -19,7 +19,7 @@ import {
   runningSupervisor,
   sendSignal,
   signalProcess,
-} from './running.ts'
+} from '../processes/running.ts'
 
 /** Longer than the supervisor needs to stop all groups, one after the other. */
 const supervisorTimeoutMs = 60_000

@@ -17,13 +17,13 @@ import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '.
 import type { ClusterPage } from '../page/server.ts'
 import type { PartnersPage } from '../consortium/page.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
-import { stopLeftovers } from './down.ts'
+import { stopLeftovers } from '../control/down.ts'
 import { watchGroups } from './group-problems.ts'
 import { portProblems } from './ports.ts'
-import { waitUntilReady } from './readiness.ts'
+import { waitUntilReady } from '../processes/readiness.ts'
 import { recordIn, runUntilStopped } from './run.ts'
-import { runningParts, runningSupervisor } from './running.ts'
-import { nodeAdvice } from './runtime.ts'
+import { runningParts, runningSupervisor } from '../processes/running.ts'
+import { nodeAdvice } from '../processes/runtime.ts'
 
 /** What `--json` and `--ready-file` print. */
 export type ReadyReport = {

@@ -6,7 +6,7 @@ import type { MemberId } from '../../common/member.ts'
 import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
 import { aboutProducts, type Cluster } from '../cluster.ts'
 import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
-import { formatList } from '../members/format.ts'
+import { formatList } from '../format.ts'
 
 /** Most starts are over by then, and looking slows them down. */
 const firstLookMs = 6_000

@@ -6,7 +6,7 @@ import type { Cluster } from '../cluster.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import type { PlannedProcess } from '../plan.ts'
 import { isOpenToAll, settingsWithSecrets } from '../settings-file.ts'
-import { Supervisor, type SupervisorOptions } from './supervisor.ts'
+import { Supervisor, type SupervisorOptions } from '../processes/supervisor.ts'
 
 export type RunOptions = SupervisorOptions & {
   readonly plans: readonly PlannedProcess[]

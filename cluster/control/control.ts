@@ -12,7 +12,7 @@ import {
   runningSupervisor,
   sendSignal,
   signalProcess,
-} from './running.ts'
+} from '../processes/running.ts'
 
 export type ProcessCommand = 'kill' | 'pause' | 'resume' | 'restart'
 

@@ -13,7 +13,7 @@ import { isDatabaseGroup } from '../plan.ts'
 import { connectToCustomers, connectToProducts, withConnection } from '../members/group.ts'
 import { deleteReplicaData } from '../members/member-process.ts'
 import { findRecorded, waitForRestart } from './control.ts'
-import { isRunning, type RecordedProcess, signalProcess } from './running.ts'
+import { isRunning, type RecordedProcess, signalProcess } from '../processes/running.ts'
 import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
 
 const killAfterMs = 10_000
