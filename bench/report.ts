@@ -1,4 +1,4 @@
-/** Formats measured figures as Markdown, for docs/internals/evaluation.md. */
+/** Formats measured figures as Markdown, for docs/internals/performance.md. */
 import { cpus, totalmem } from 'node:os'
 import type { Measured } from './marketplace/crowd.ts'
 import { type ProcessorUse, totalMs } from './processor-time.ts'

@@ -40,7 +40,7 @@ export function failuresBench(): Command {
     .option('--base-port <port>', 'first port of the new cluster', positive, 15_000)
     .option(
       '--into <page>',
-      'put the table and the pictures into this page: docs/internals/evaluation.md',
+      'put the table and the pictures into this page: docs/internals/performance.md',
     )
     .action(async (flags: Flags) => {
       process.exitCode = await untilInterrupted((signal) => measureAndReport(flags, signal))
