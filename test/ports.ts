@@ -1,7 +1,7 @@
 /** Ports for tests. Several test files run at the same time, each in a process of its own. */
 import { createServer } from 'node:net'
 
-export { firstPort } from '../platform/port-block.ts'
+export { firstPort } from '../torture/cluster/port-block.ts'
 
 /** A TCP port of 127.0.0.1 that nobody uses at the moment. */
 export async function freePort(): Promise<number> {

@@ -4,12 +4,20 @@
  */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chmodSync, cpSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs'
+import {
+  chmodSync,
+  cpSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { packageRoot } from '../platform/assets.ts'
-import { applyEdit, type SourceEdit } from '../test/simulation/edited-source.ts'
 import { stopSignals } from './cluster/namespaces.ts'
+import { type SourceEdit, withEdit } from './source-edit.ts'
 
 type PlantedBug = { readonly about: string; readonly edits: readonly SourceEdit[] }
 
@@ -88,7 +96,10 @@ export async function runWithBug(name: BugName, words: readonly string[]): Promi
     // PostgreSQL runs as another user.
     chmodSync(copy, 0o755)
     symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'))
-    for (const edit of plantedBugs[name].edits) applyEdit(edit, copy)
+    for (const edit of plantedBugs[name].edits) {
+      const path = join(copy, edit.file)
+      writeFileSync(path, withEdit(readFileSync(path, 'utf8'), edit))
+    }
     const child = spawn(join(copy, 'agora'), words, { stdio: 'inherit' })
     for (const signal of stopSignals) process.on(signal, () => child.kill())
     const [code] = await once(child, 'exit')

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { seededRandom } from '../common/random.ts'
-import { eventually } from '../test/until.ts'
+import { eventually } from '../platform/until.ts'
 import { audit } from './checks/audit.ts'
 import { type Check, counted } from './checks/check.ts'
 import { checkHistories } from './checks/histories.ts'

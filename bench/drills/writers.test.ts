@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { memberId } from '../../common/member.ts'
-import { until } from '../../test/until.ts'
+import { until } from '../../platform/until.ts'
 import { keyOf } from '../group/command.ts'
 import { writeGapMs, Writers, writesPerSecond } from './writers.ts'
 

@@ -10,7 +10,7 @@ import type { ClusterDirectory } from '../../cluster/directory.ts'
 import { findCurrency, findServers } from '../../cluster/servers.ts'
 import { addPartnersCommands } from '../../operator/consortium/command-line.ts'
 import type { ServerFlags } from '../../roles/cli/run.ts'
-import type { AgoraRun } from './cluster.ts'
+import type { AgoraRun } from '../../torture/cluster/temporary-cluster.ts'
 
 type Running = { readonly directory: ClusterDirectory }
 

@@ -6,9 +6,10 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import type { CatalogueItem, SellerClient } from '../../seller/api.ts'
 import { listOwnItems } from '../../seller/import/run.ts'
 import { plainPicture, servePictures } from '../picture-server.ts'
-import type { TestCluster } from './cluster.ts'
+import type { TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { command } from './commands.ts'
-import { buyCart, lamp, newBuyer, newSeller, password, uniqueName, usd } from './people.ts'
+import { lamp, password, usd } from '../../demo/people.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from './people.ts'
 import { shopifyExport } from './shopify-export.ts'
 
 /** The cluster's ITEMS_MAX. */

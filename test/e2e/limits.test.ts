@@ -7,18 +7,11 @@ import { type ClientRequest, request } from 'node:http'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { tokenHash } from '../../roles/sessions.ts'
-import { until } from '../until.ts'
-import { startCluster, type TestCluster } from './cluster.ts'
-import { withDatabase } from './databases.ts'
-import {
-  decliningCard,
-  goodCard,
-  newBuyer,
-  newSeller,
-  password,
-  uniqueName,
-  lamp,
-} from './people.ts'
+import { until } from '../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import { withDatabase } from '../../torture/cluster/databases.ts'
+import { decliningCard, goodCard, password, lamp } from '../../demo/people.ts'
+import { newBuyer, newSeller, uniqueName } from './people.ts'
 import { buyerAgain, codeOf, putUp } from './rules/asking.ts'
 
 const idleSeconds = 6

@@ -8,21 +8,13 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../buyer/api.ts'
 import type { ApiProblem } from '../../roles/api-problem.ts'
 import { firstPort } from '../ports.ts'
-import { until } from '../until.ts'
-import { startCluster, type TestCluster } from './cluster.ts'
-import { differences } from './databases.ts'
+import { until } from '../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import { differences } from '../../torture/cluster/databases.ts'
 import { kill, memberWithRole, untilReady } from './outages.ts'
-import {
-  buyCart,
-  goodCard,
-  lamp,
-  newBuyer,
-  newSeller,
-  password,
-  readLedger,
-  uniqueName,
-  usd,
-} from './people.ts'
+import { goodCard, lamp, password, usd } from '../../demo/people.ts'
+import { readLedger } from '../../torture/checks/ledger.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from './people.ts'
 import { startWorkload, type Workload } from './workload.ts'
 
 let cluster: TestCluster

@@ -8,7 +8,7 @@ import { planCluster } from '../../cluster/plan.ts'
 import { killProcess } from '../../cluster/control/control.ts'
 import { waitUntilReady } from '../../cluster/processes/readiness.ts'
 import { readReplication } from '../../cluster/status/status.ts'
-import { until } from '../until.ts'
+import { until } from '../../platform/until.ts'
 
 type Running = { readonly directory: ClusterDirectory }
 

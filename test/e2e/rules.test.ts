@@ -3,8 +3,8 @@
  * datagram between its replicas.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { startCluster, type TestCluster } from './cluster.ts'
-import { differences } from './databases.ts'
+import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import { differences } from '../../torture/cluster/databases.ts'
 import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
 import { findingRules } from './rules/finding.ts'

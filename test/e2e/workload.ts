@@ -8,7 +8,10 @@ import { pick, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import type { SaleBody, SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../roles/api-problem.ts'
-import { allPages, goodCard, lamp, newBuyer, newSeller, readLedger, usd } from './people.ts'
+import { goodCard, lamp, usd } from '../../demo/people.ts'
+import { readLedger } from '../../torture/checks/ledger.ts'
+import { allPages } from '../../common/pages.ts'
+import { newBuyer, newSeller } from './people.ts'
 
 export type Workload = {
   /** Calls that failed. Normal refusals such as OUT_OF_STOCK are not among them. */

@@ -10,7 +10,9 @@ import type { ReadyReport } from '../../cluster/start/up.ts'
 import { PortalClient, PortalError } from '../../portals/client.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../roles/api-problem.ts'
-import { allPages, buyCart, lamp, newBuyer, newSeller, usd } from '../e2e/people.ts'
+import { lamp, usd } from '../../demo/people.ts'
+import { allPages } from '../../common/pages.ts'
+import { buyCart, newBuyer, newSeller } from '../e2e/people.ts'
 
 /** Some sell out soon, and some never. */
 const unitsPutUp = [5, 20, 50, 100, 300, 1_000, 3_000, 10_000, 100_000, 1_000_000]

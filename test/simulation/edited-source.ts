@@ -8,15 +8,10 @@
  * fails and says so. Then copy the text again. To run a protocol with a bug, see
  * SimulatedProtocol.withBug(). Its test needs a seed that finds it: see ../seeds/pinned.ts.
  */
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
-
-/** `file` is relative to the folder of the core. The edited copy is not type-checked. */
-export type SourceEdit = {
-  readonly file: string
-  readonly find: string
-  readonly replace: string
-}
+import { build } from 'esbuild'
+import { type SourceEdit, withEdit } from '../../torture/source-edit.ts'
 
 /** The sources, also when this runs from dist/. */
 const root = resolve(
@@ -41,27 +36,8 @@ export async function importEdited<Module>(
   return (await import(url)) as Module
 }
 
-export function applyEdit(edit: SourceEdit, folder: string): void {
-  const path = join(folder, edit.file)
-  writeFileSync(path, withEdit(readFileSync(path, 'utf8'), edit))
-}
-
-function withEdit(source: string, { file, find, replace }: SourceEdit): string {
-  const parts = source.split(find)
-  if (parts.length !== 2) {
-    const times = parts.length - 1
-    throw new Error(
-      `A planted bug edits ${file} where it says ${JSON.stringify(find)}. That text must occur ` +
-        `exactly once there, and occurs ${times} times. Adapt the bug to the changed source.`,
-    )
-  }
-  return parts.join(replace)
-}
-
 /** `edited`: by path, the sources to take instead of the files. */
 async function bundle(entry: string, edited: ReadonlyMap<string, string>): Promise<string> {
-  // Not at the top: `./agora torture` imports this file, also where nothing can be built.
-  const { build } = await import('esbuild')
   const { outputFiles } = await build({
     entryPoints: [entry],
     bundle: true,

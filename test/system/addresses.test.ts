@@ -3,8 +3,10 @@ import { hostname } from 'node:os'
 import { afterEach, describe, expect, it } from 'vitest'
 import { formatHostPort } from '../../common/host-port.ts'
 import { firstPort } from '../ports.ts'
-import { startCluster, type TestCluster } from '../e2e/cluster.ts'
-import { buyCart, lamp, newBuyer, newSeller, readLedger } from '../e2e/people.ts'
+import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import { lamp } from '../../demo/people.ts'
+import { readLedger } from '../../torture/checks/ledger.ts'
+import { buyCart, newBuyer, newSeller } from '../e2e/people.ts'
 import { ipv6, needs } from '../needs.ts'
 
 let cluster: TestCluster | undefined

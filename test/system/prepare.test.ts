@@ -16,7 +16,7 @@ import { delimiter, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { assetPath } from '../../platform/assets.ts'
 import { failingDiskFor } from '../power-cut.ts'
-import { until } from '../until.ts'
+import { until } from '../../platform/until.ts'
 
 /**
  * Like npm, it keeps a package that is there, even if it is cut off, and writes its list last. In

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { portalsProto } from '../../portals/protos.ts'
 import { assetPath } from '../../platform/assets.ts'
-import { startCluster, type TestCluster } from '../e2e/cluster.ts'
+import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { uniqueName } from '../e2e/people.ts'
 import { need, needs } from '../needs.ts'
 

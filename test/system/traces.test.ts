@@ -1,16 +1,9 @@
 /** A marketplace that sends its traces to a collector. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { eventually } from '../until.ts'
-import { startCluster, type TestCluster } from '../e2e/cluster.ts'
-import {
-  buyCart,
-  goodCard,
-  lamp,
-  newBuyer,
-  newSeller,
-  password,
-  uniqueName,
-} from '../e2e/people.ts'
+import { eventually } from '../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, password } from '../../demo/people.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from '../e2e/people.ts'
 import { type ReceivedSpan, receiveTraces, type TraceReceiver } from './trace-receiver.ts'
 
 let receiver: TraceReceiver

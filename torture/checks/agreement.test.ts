@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { CartBody, PurchaseBody } from '../../buyer/bodies.ts'
 import type { ItemBody } from '../../roles/bodies.ts'
-import { usd } from '../../test/e2e/people.ts'
+import { usd } from '../../demo/people.ts'
 import {
   answersAgree,
   fairPrices,

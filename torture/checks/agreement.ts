@@ -3,7 +3,7 @@
  * for each violation, and nothing when the rule held.
  */
 import type { PurchaseBody } from '../../buyer/api.ts'
-import type { LedgerEntry } from '../../test/e2e/people.ts'
+import type { LedgerEntry } from './ledger.ts'
 import type { Span } from '../clients/history.ts'
 import type { PurchaseAttempt, Offer, Search } from '../clients/market.ts'
 

@@ -4,12 +4,13 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
-import { differences } from '../../test/e2e/databases.ts'
-import { allPages, readLedger } from '../../test/e2e/people.ts'
+import { differences } from '../cluster/databases.ts'
+import { readLedger } from './ledger.ts'
+import { allPages } from '../../common/pages.ts'
 import type { Side } from '../clients/consortium.ts'
 import type { Everybody } from '../clients/everybody.ts'
 import type { RecordedCall } from '../clients/history.ts'
-import type { Login } from '../clients/people.ts'
+import type { Login } from '../../demo/people.ts'
 import { closeTheDay } from '../clients/tills.ts'
 import { readRows, type TortureCluster } from '../cluster/cluster.ts'
 import {

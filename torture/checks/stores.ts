@@ -1,7 +1,7 @@
 /** The audit of the stores: no sale and no order has doubled or disappeared. */
 import type { PurchaseBody } from '../../buyer/api.ts'
 import type { ReceiptBody, StoreOrderBody } from '../../common/stores.ts'
-import { allPages } from '../../test/e2e/people.ts'
+import { allPages } from '../../common/pages.ts'
 import { expectEqual, isCompleted, unitsOf } from './agreement.ts'
 import type { Stores } from '../clients/tills.ts'
 

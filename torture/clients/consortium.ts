@@ -4,10 +4,10 @@ import { type BuyerClient, createBuyerClient } from '../../buyer/api.ts'
 import { pick } from '../../common/random.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
-import { decliningCard, goodCard, lamp } from '../../test/e2e/people.ts'
+import { decliningCard, goodCard, lamp, type Login, signUp } from '../../demo/people.ts'
 import { until } from '../../platform/until.ts'
 import type { PurchaseAttempt } from './market.ts'
-import { type Login, withOwnRandom, type Round, type Stage, signUp } from './people.ts'
+import { withOwnRandom, type Round, type Stage } from './people.ts'
 
 /** One of the two marketplaces. */
 export type Side = {

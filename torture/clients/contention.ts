@@ -7,7 +7,7 @@ import { createBuyerClient } from '../../buyer/api.ts'
 import type { CartBody } from '../../buyer/bodies.ts'
 import { pick } from '../../common/random.ts'
 import { createSellerClient, type ItemVersion } from '../../seller/api.ts'
-import { lamp, usd } from '../../test/e2e/people.ts'
+import { lamp, signUp, usd } from '../../demo/people.ts'
 import type { Finding } from '../checks/check.ts'
 import {
   type Cart,
@@ -21,7 +21,7 @@ import {
 } from '../linearizability/models.ts'
 import type { Attempt } from './history.ts'
 import { type AnyKey, Key, lineOf } from './key.ts'
-import { AnyServer, withOwnRandom, type Round, type Stage, signUp } from './people.ts'
+import { AnyServer, withOwnRandom, type Round, type Stage } from './people.ts'
 
 export type Contention = {
   readonly rounds: readonly Round[]

@@ -7,11 +7,11 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type BuyerClient, createBuyerClient, type PurchaseBody } from '../../buyer/api.ts'
 import type { CartBody } from '../../buyer/bodies.ts'
 import { pick } from '../../common/random.ts'
-import type { SellerClient } from '../../seller/api.ts'
+import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 import type { ItemBody, PageBody } from '../../roles/bodies.ts'
-import { goodCard, lamp, newSeller, usd } from '../../test/e2e/people.ts'
+import { goodCard, lamp, type Login, signUp, usd } from '../../demo/people.ts'
 import type { Called, Span } from './history.ts'
-import { type Login, withOwnRandom, type Round, type Stage, signUp } from './people.ts'
+import { withOwnRandom, type Round, type Stage } from './people.ts'
 import { openStores, type Stores } from './tills.ts'
 
 export type Offer = {
@@ -70,7 +70,7 @@ const cards = [
 
 export async function openMarket(stage: Stage & MarketSize): Promise<Market> {
   const { report } = stage
-  const [online, inStores] = [await openShop(stage), await openShop(stage)]
+  const [online, inStores] = [await openShop(stage, 'online'), await openShop(stage, 'stores')]
   const offers = [...online, ...inStores]
   const stores = await openStores(inStores, stage)
   // A sale from before its item was handed out would have no order.
@@ -99,8 +99,9 @@ export async function openMarket(stage: Stage & MarketSize): Promise<Market> {
   return { ...records, online, shoppers, stores, rounds }
 }
 
-async function openShop({ report, random, history }: Stage): Promise<Offer[]> {
-  const seller = await newSeller(report)
+async function openShop({ report, random, history }: Stage, name: string): Promise<Offer[]> {
+  const seller = createSellerClient({ servers: report.sellers, giveUpAfterMs: 60_000 })
+  await signUp(seller, name)
   const offers: Offer[] = []
   while (offers.length < itemsEach) {
     const [quantity, amount] = [random.integer(1, 6), random.integer(1_000, 2_000)]

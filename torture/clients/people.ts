@@ -3,9 +3,7 @@ import { createBuyerClient } from '../../buyer/api.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { createSellerClient } from '../../seller/api.ts'
-import type { AccountClient } from '../../roles/account-client.ts'
 import type { ClientOptions } from '../../roles/http-client.ts'
-import { password } from '../../test/e2e/people.ts'
 import type { History } from './history.ts'
 
 export type Stage = {
@@ -20,14 +18,6 @@ export type Round = () => Promise<void>
 /** With choices of their own, so that these depend less on what the others do. */
 export function withOwnRandom<Own extends Stage>(stage: Own): Own {
   return { ...stage, random: seededRandom(stage.random.integer(0, 2 ** 31)) }
-}
-
-export type Login = { readonly username: string; readonly password: string }
-
-export async function signUp(client: AccountClient<unknown>, username: string): Promise<Login> {
-  await client.createAccount({ username, password })
-  await client.login({ username, password })
-  return { username, password }
 }
 
 /**

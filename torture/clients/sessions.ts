@@ -8,7 +8,8 @@ import type { FaultRecord } from '../faults/schedule.ts'
 import { type Session, type SessionInput, sessionModel } from '../linearizability/models.ts'
 import type { Attempt } from './history.ts'
 import { Key } from './key.ts'
-import { AnyServer, type Login, withOwnRandom, type Round, type Stage, signUp } from './people.ts'
+import { type Login, signUp } from '../../demo/people.ts'
+import { AnyServer, withOwnRandom, type Round, type Stage } from './people.ts'
 
 /** The default of SESSION_IDLE_SECONDS, and how late rule S5 lets a session end. */
 const idleMs = 300_000

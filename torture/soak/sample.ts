@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { childrenOf, postmasterIn, readMemoryMiB } from '../../bench/processor-time.ts'
 import { isDatabaseGroup } from '../../cluster/plan.ts'
-import { withDatabase } from '../../test/e2e/databases.ts'
+import { withDatabase } from '../cluster/databases.ts'
 import type { TortureCluster } from '../cluster/cluster.ts'
 
 export const resources = ['memory MiB', 'files', 'connections', 'disk MiB'] as const

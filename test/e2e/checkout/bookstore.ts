@@ -3,9 +3,10 @@ import { randomUUID } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { type CallOptions, createCaller } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import { command } from '../commands.ts'
-import { decliningCard, newSeller, uniqueName, usd } from '../people.ts'
+import { decliningCard, usd } from '../../../demo/people.ts'
+import { newSeller, uniqueName } from '../people.ts'
 import { type Market, offer, paymentOf, rule } from './market.ts'
 
 export const sessionsMax = 5

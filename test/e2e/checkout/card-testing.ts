@@ -4,7 +4,8 @@ import { pick, seededRandom } from '../../../common/random.ts'
 import { demoSellers } from '../../../demo/items.ts'
 import { type Caller, createCaller, newSession } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
-import { goodCard, newSeller, usd } from '../people.ts'
+import { goodCard, usd } from '../../../demo/people.ts'
+import { newSeller } from '../people.ts'
 import { cardNumber, type Market, offer } from './market.ts'
 
 const times = (count: number): number[] => Array.from({ length: count }, (_, n) => n)

@@ -1,6 +1,6 @@
 /** Refunds, screening, "bought together" and the bookstore's checkout, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { differences } from '../databases.ts'
+import { differences } from '../../../torture/cluster/databases.ts'
 import { bookstoreRules, pendingOrderRules, sessionsMax } from './bookstore.ts'
 import { thiefRules, withoutFailureLimit } from './card-testing.ts'
 import { type Market, openMarket } from './market.ts'

@@ -1,10 +1,11 @@
 /** The rules of docs/using/rules.md about purchases whose payment hangs, or whose server dies. */
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
-import type { TestCluster } from '../cluster.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { kill, startAgain } from '../outages.ts'
-import { buyCart, decliningCard, goodCard, newBuyer, newSeller, uniqueName } from '../people.ts'
-import { seldom, until } from '../../until.ts'
+import { decliningCard, goodCard } from '../../../demo/people.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
+import { seldom, until } from '../../../platform/until.ts'
 import { ask, codeOf, putUp } from '../rules/asking.ts'
 import { paymentOf } from './market.ts'
 

@@ -8,9 +8,11 @@ import { isCardNumber } from '../../../common/card.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
-import { until } from '../../until.ts'
-import { startCluster, type TestCluster } from '../cluster.ts'
-import { goodCard, lamp, readLedger, uniqueName } from '../people.ts'
+import { until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp } from '../../../demo/people.ts'
+import { readLedger } from '../../../torture/checks/ledger.ts'
+import { uniqueName } from '../people.ts'
 
 export type Market = TestCluster & {
   readonly rulesFile: string

@@ -4,8 +4,9 @@ import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
-import { goodCard, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
-import { eventually, until } from '../../until.ts'
+import { goodCard, usd } from '../../../demo/people.ts'
+import { newBuyer, newSeller, uniqueName } from '../people.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { type Market, offer, outcomeOf, paymentOf } from './market.ts'
 
 export function queueRules(market: () => Market): void {

@@ -1,10 +1,11 @@
 /** The rules of docs/using/rules.md about refunds. */
 import { expect, it } from 'vitest'
 import { followRefund } from '../../../roles/refunds.ts'
-import { eventually, until } from '../../until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
-import { buyCart, newBuyer, newSeller, password, uniqueName, usd } from '../people.ts'
+import { password, usd } from '../../../demo/people.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { type Market, offer, paymentOf } from './market.ts'
 
 /** A purchase of three lamps of one seller, at 10.00, and two of another one, at 3.00. */

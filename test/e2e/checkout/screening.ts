@@ -3,10 +3,11 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { invalidRulesNote, usualRules } from '../../../buyer/config.ts'
 import { refusedMessage } from '../../../common/purchase-states.ts'
-import { eventually, until } from '../../until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
-import { newBuyer, newSeller, usd } from '../people.ts'
+import { usd } from '../../../demo/people.ts'
+import { newBuyer, newSeller } from '../people.ts'
 import { begin, type Market, offer, outcomeOf, paymentOf, rule } from './market.ts'
 
 export function screeningRules(market: () => Market): void {

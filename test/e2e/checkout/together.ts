@@ -1,7 +1,7 @@
 /** The rules of docs/using/rules.md about items that are bought together. */
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import { buyCart, newBuyer, newSeller } from '../people.ts'
 import { type Market, offer } from './market.ts'
 

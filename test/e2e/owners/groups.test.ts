@@ -9,22 +9,13 @@ import { parseMember } from '../../../common/host-port.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import type { SellerClient } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/bodies.ts'
-import { eventually, until } from '../../until.ts'
-import { startCluster, type TestCluster } from '../cluster.ts'
+import { eventually, until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { memberWithRole, untilReady } from '../outages.ts'
-import {
-  allPages,
-  buyCart,
-  decliningCard,
-  goodCard,
-  lamp,
-  newBuyer,
-  newSeller,
-  png,
-  readLedger,
-  uniqueName,
-  usd,
-} from '../people.ts'
+import { decliningCard, goodCard, lamp, usd } from '../../../demo/people.ts'
+import { readLedger } from '../../../torture/checks/ledger.ts'
+import { allPages } from '../../../common/pages.ts'
+import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
 
 const environment = {
   ARGON2_MEMORY_KIB: '1024',

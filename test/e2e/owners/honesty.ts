@@ -15,8 +15,10 @@ import {
   signAnswer,
   signRequest,
 } from '../../../consortium/signatures.ts'
-import { until } from '../../until.ts'
-import { buyCart, lamp, newBuyer, readLedger } from '../people.ts'
+import { until } from '../../../platform/until.ts'
+import { lamp } from '../../../demo/people.ts'
+import { readLedger } from '../../../torture/checks/ledger.ts'
+import { buyCart, newBuyer } from '../people.ts'
 import { type Three, whileDown } from './three.ts'
 
 const stranger = identityOf('nord', 'the secret of a stranger')

@@ -14,11 +14,12 @@ import { assetPath } from '../../../platform/assets.ts'
 import type { ItemRequest } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/bodies.ts'
 import { firstPort } from '../../ports.ts'
-import { until } from '../../until.ts'
-import type { AgoraRun } from '../cluster.ts'
+import { until } from '../../../platform/until.ts'
+import type { AgoraRun } from '../../../torture/cluster/temporary-cluster.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
-import { lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
+import { lamp } from '../../../demo/people.ts'
+import { newBuyer, newSeller, uniqueName } from '../people.ts'
 
 const launcher = assetPath('dist/launcher/main.js')
 const env = {

@@ -5,17 +5,11 @@ import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { SaleBody } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/bodies.ts'
-import { eventually, seldom, until } from '../../until.ts'
-import {
-  allPages,
-  buyCart,
-  decliningCard,
-  lamp,
-  newBuyer,
-  png,
-  readLedger,
-  usd,
-} from '../people.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
+import { decliningCard, lamp, usd } from '../../../demo/people.ts'
+import { readLedger } from '../../../torture/checks/ledger.ts'
+import { allPages } from '../../../common/pages.ts'
+import { buyCart, newBuyer, png } from '../people.ts'
 import { heldPurchase, type Marketplace, type Three, whileDown } from './three.ts'
 
 export function tradeTests(three: () => Three): void {

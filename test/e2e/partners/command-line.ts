@@ -1,6 +1,6 @@
 /** `./agora partner`, the command line for the portals. */
 import { expect, it } from 'vitest'
-import type { TestCluster } from '../cluster.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 
 export function commandLineTests(cluster: () => TestCluster): void {
   it('./agora partner runs a script and single commands, also while a portal is down', () => {

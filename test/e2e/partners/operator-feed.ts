@@ -5,9 +5,10 @@ import { expect, it } from 'vitest'
 import { type HostPort, parseHostPort } from '../../../common/host-port.ts'
 import { createPartnersClient } from '../../../db-products/api.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
-import { until } from '../../until.ts'
-import type { TestCluster } from '../cluster.ts'
-import { buyCart, goodCard, lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
+import { until } from '../../../platform/until.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp } from '../../../demo/people.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { clientOf, codeOf, keys, partnerAt } from './portal.ts'
 
 export function operatorFeedRules(cluster: () => TestCluster): void {

@@ -1,8 +1,8 @@
 /** The rules of the feed at the operator's own receivers: a webhook and an MQTT broker. */
 import { Webhook } from 'standardwebhooks'
 import { expect, it } from 'vitest'
-import { until } from '../../until.ts'
-import type { TestCluster } from '../cluster.ts'
+import { until } from '../../../platform/until.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { partnerAt } from './portal.ts'
 import { type Post, receiverSettings, receiveWebhooks, startBroker } from './receivers.ts'
 

@@ -2,8 +2,9 @@
 import { Client, credentials, Metadata } from '@grpc/grpc-js'
 import { expect, it } from 'vitest'
 import { adminPortal, IDEMPOTENCY_METADATA, KEY_METADATA } from '../../../portals/protos.ts'
-import type { TestCluster } from '../cluster.ts'
-import { buyCart, goodCard, lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp } from '../../../demo/people.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { clientOf, codeOf, keys, lines, partnerAt } from './portal.ts'
 
 export function portalRules(cluster: () => TestCluster): void {

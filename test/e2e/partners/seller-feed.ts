@@ -7,9 +7,10 @@ import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import type { ChangeBody } from '../../../seller/changes/bodies.ts'
-import { until } from '../../until.ts'
-import type { TestCluster } from '../cluster.ts'
-import { buyCart, lamp, newBuyer, newSeller, password, uniqueName, usd } from '../people.ts'
+import { until } from '../../../platform/until.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { lamp, password, usd } from '../../../demo/people.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 
 /** What has arrived so far is in `text`. */
 async function openEvents(server: string, seller: SellerClient, lastId = '') {

@@ -5,7 +5,8 @@ import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
 import { ApiProblem } from '../../../roles/api-problem.ts'
 import type { ItemBody } from '../../../roles/bodies.ts'
 import { type ApiAnswer, type ApiRequest, createApiClient } from '../../../roles/http-client.ts'
-import { lamp, password, uniqueName } from '../people.ts'
+import { lamp, password } from '../../../demo/people.ts'
+import { uniqueName } from '../people.ts'
 
 export type Asked = {
   readonly status: number

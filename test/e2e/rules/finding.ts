@@ -2,8 +2,10 @@
 import { expect, it } from 'vitest'
 import type { SearchQuery } from '../../../buyer/bodies.ts'
 import type { ItemBody } from '../../../roles/bodies.ts'
-import type { TestCluster } from '../cluster.ts'
-import { allPages, newBuyer, newSeller, usd } from '../people.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { usd } from '../../../demo/people.ts'
+import { allPages } from '../../../common/pages.ts'
+import { newBuyer, newSeller } from '../people.ts'
 import { putUp } from './asking.ts'
 
 export function findingRules(cluster: () => TestCluster): void {

@@ -3,8 +3,10 @@ import { expect, it } from 'vitest'
 import type { ItemRequest } from '../../../seller/api.ts'
 import type { ApiProblem } from '../../../roles/api-problem.ts'
 import type { ItemBody } from '../../../roles/bodies.ts'
-import type { TestCluster } from '../cluster.ts'
-import { allPages, buyCart, lamp, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { lamp, usd } from '../../../demo/people.ts'
+import { allPages } from '../../../common/pages.ts'
+import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { ask, codeOf, putUp } from './asking.ts'
 
 export function itemRules(cluster: () => TestCluster): void {

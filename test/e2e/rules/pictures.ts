@@ -3,9 +3,10 @@ import { createHash } from 'node:crypto'
 import { expect, it } from 'vitest'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { send } from '../../rest/http.ts'
-import { until } from '../../until.ts'
-import type { TestCluster } from '../cluster.ts'
-import { buyCart, png, lamp, newBuyer, newSeller, uniqueName, usd } from '../people.ts'
+import { until } from '../../../platform/until.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { lamp, usd } from '../../../demo/people.ts'
+import { buyCart, png, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { codeOf, putUp } from './asking.ts'
 
 export function pictureRules(cluster: () => TestCluster): void {

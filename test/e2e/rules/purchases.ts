@@ -3,9 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
-import type { TestCluster } from '../cluster.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { dumpThroughSql } from '../dump.ts'
-import { buyCart, goodCard, lamp, newBuyer, newSeller, readLedger, usd } from '../people.ts'
+import { goodCard, lamp, usd } from '../../../demo/people.ts'
+import { readLedger } from '../../../torture/checks/ledger.ts'
+import { buyCart, newBuyer, newSeller } from '../people.ts'
 import { ask, codeOf, putUp } from './asking.ts'
 
 export function purchaseRules(cluster: () => TestCluster): void {

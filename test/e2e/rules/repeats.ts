@@ -1,18 +1,11 @@
 /** Rules of repeated requests (docs/using/rules.md), at different servers of a cluster. */
 import { expect, it } from 'vitest'
-import { until } from '../../until.ts'
-import type { TestCluster } from '../cluster.ts'
-import { withDatabase } from '../databases.ts'
-import {
-  decliningCard,
-  goodCard,
-  lamp,
-  newBuyer,
-  newSeller,
-  password,
-  readLedger,
-  uniqueName,
-} from '../people.ts'
+import { until } from '../../../platform/until.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { decliningCard, goodCard, lamp, password } from '../../../demo/people.ts'
+import { readLedger } from '../../../torture/checks/ledger.ts'
+import { newBuyer, newSeller, uniqueName } from '../people.ts'
 import { ask, type Asked, codeOf, putUp } from './asking.ts'
 
 const keptSql = `SELECT kept_until_ms - applied_at_ms AS kept FROM state.results

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { measureSpread } from '../../../bench/stores/measures.ts'
 import type { RunningStore } from '../../../bench/stores/street.ts'
 import type { OrderAction } from '../../../till/till.ts'
-import { eventually, seldom, until } from '../../until.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
 import type { Town } from './town.ts'
 
 async function answer({ till, link }: RunningStore, ...actions: readonly OrderAction[]) {

@@ -5,7 +5,8 @@ import { expect, it } from 'vitest'
 import { measureTill } from '../../../bench/stores/measures.ts'
 import { clientFor, send } from '../../../till/link.ts'
 import { command } from '../commands.ts'
-import { password, uniqueName } from '../people.ts'
+import { password } from '../../../demo/people.ts'
+import { uniqueName } from '../people.ts'
 import type { Town } from './town.ts'
 
 export function tillTests(town: () => Town): void {

@@ -1,9 +1,10 @@
 /** What the tests of stores share: a cluster, and for each test a seller with one item. */
 import { Street } from '../../../bench/stores/street.ts'
 import type { StoreOrderBody } from '../../../common/stores.ts'
-import { seldom, until } from '../../until.ts'
-import { startCluster } from '../cluster.ts'
-import { goodCard, lamp, newBuyer, newSeller, uniqueName } from '../people.ts'
+import { seldom, until } from '../../../platform/until.ts'
+import { startCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp } from '../../../demo/people.ts'
+import { newBuyer, newSeller, uniqueName } from '../people.ts'
 
 export type Town = Awaited<ReturnType<typeof openTown>>
 

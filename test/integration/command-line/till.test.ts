@@ -7,7 +7,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { lamp, stockedTill } from '../../../till/testing.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import { salesIn, startSelling, stock } from './till-process.ts'
 
 const root = mkdtempSync(join(tmpdir(), 'agora-till-'))

@@ -8,7 +8,7 @@ import { seededRandom } from '../../../common/random.ts'
 import { type RpcServer, startGrpcServer } from '../../../platform/rpc/server.ts'
 import { memoryInUse } from '../../../platform/testing/garbage.ts'
 import { GrpcPeers, type GrpcPeersOptions } from '../../../replication/transport/grpc/peers.ts'
-import { eventually } from '../../until.ts'
+import { eventually } from '../../../platform/until.ts'
 
 const silent = pino({ level: 'silent' })
 const closers: (() => Promise<void>)[] = []

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import {
   at,
   boundSocket,

@@ -13,7 +13,7 @@ import type { SequencerMessage } from '../../../replication/sequencer/wire/messa
 import { clusterIdOf } from '../../../replication/sequencer/config.ts'
 import { systemClock } from '../../../replication/driver/timers.ts'
 import { UdpTransport } from '../../../replication/transport/udp/udp.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 type Replica = {
   readonly driver: Driver<string, number, SequencerMessage>

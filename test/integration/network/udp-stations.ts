@@ -3,7 +3,7 @@ import { createCipheriv } from 'node:crypto'
 import { createSocket, type Socket } from 'node:dgram'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { UdpTransport, type UdpTransportOptions } from '../../../replication/transport/udp/udp.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 export const secret = 'a secret of the group'
 export const cluster = 0x1234_5678

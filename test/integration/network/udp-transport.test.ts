@@ -4,7 +4,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { type Random, seededRandom } from '../../../common/random.ts'
 import { UdpTransport } from '../../../replication/transport/udp/udp.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import {
   at,
   closeStations,

@@ -21,7 +21,7 @@ import { isAlive, isZombie } from '../../../platform/postgres/processes.ts'
 import { AlreadyRunning, startPostgres } from '../../../platform/postgres/postgres.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { linux, needs, root } from '../../needs.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import { hurried } from '../hurried.ts'
 import { kill, Places, urlOf } from './postgres-fixture.ts'
 

@@ -20,7 +20,7 @@ import {
 import type { Ordered, Position, StateMachine } from '../../../replication/replicated-log.ts'
 import { systemClock } from '../../../replication/driver/timers.ts'
 import { GrpcPeers } from '../../../replication/transport/grpc/peers.ts'
-import { eventually } from '../../until.ts'
+import { eventually } from '../../../platform/until.ts'
 
 const logger = pino({ level: 'silent' })
 const secret = 'a secret of the cluster'

@@ -7,7 +7,7 @@ import { checkSharedDatabase } from '../../../cluster/doctor/shared-database.ts'
 import { clientConfig } from '../../../platform/postgres/connections.ts'
 import { findPrimary } from '../../../platform/postgres/primary.ts'
 import { freePort } from '../../ports.ts'
-import { eventually, until } from '../../until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { type GroupName, startThree, type ThreeReplicas } from './three-replicas.ts'
 
 const places = new Places()

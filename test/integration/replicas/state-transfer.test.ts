@@ -14,7 +14,7 @@ import {
 import { connectTo, Places } from '../postgres/postgres-fixture.ts'
 import { TransferReplica, index, wanted } from './transfer-fixture.ts'
 import { fillState, productsState, smallState, type State } from './transfer-states.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 const places = new Places()
 const meta = Buffer.from('the new scalars')

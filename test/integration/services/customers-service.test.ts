@@ -24,7 +24,7 @@ import { RpcClient } from '../../../platform/rpc/client.ts'
 import { backupDefinition } from '../../../replication/backup/service.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { freePort } from '../../ports.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'customers-test', level: 'error' })

@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from 'node:child_process'
 import { assetPath } from '../../../platform/assets.ts'
 import { freePort } from '../../ports.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 export type PaymentProcess = {
   readonly url: string

@@ -19,7 +19,7 @@ import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
-import { withDatabase } from '../../e2e/databases.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'products-test', level: 'error' })

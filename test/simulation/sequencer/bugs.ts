@@ -3,7 +3,8 @@
  * notice.
  */
 import type { SequencerCore } from '../../../replication/sequencer/core.ts'
-import { importEdited, type SourceEdit } from '../edited-source.ts'
+import type { SourceEdit } from '../../../torture/source-edit.ts'
+import { importEdited } from '../edited-source.ts'
 
 export const sequencerBugs = {
   /** A member reports entries before they are durable. */

@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { goodCard } from '../../e2e/people.ts'
+import { goodCard } from '../../../demo/people.ts'
 import type { Output, Run, Shell } from './shell.ts'
 
 /** Purchases of at least 500.00 wait for a review. */

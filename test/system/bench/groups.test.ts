@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { DoneDrill } from '../../../bench/drills/report.ts'
 import type { MeasuredLoad } from '../../../bench/group/load.ts'
 import { linux, needs } from '../../needs.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import { type Bench, bench } from './command.ts'
 
 function expectNothingLeft({ files, processes }: Bench): void {

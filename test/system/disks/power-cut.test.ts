@@ -12,7 +12,7 @@ import type { LogIndex } from '../../../replication/replicated-log.ts'
 import { Journal } from '../../../replication/storage/journal.ts'
 import { salesIn, startSelling, stock } from '../../integration/command-line/till-process.ts'
 import { failingDiskFor } from '../../power-cut.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 it('keeps the small files that a cluster cannot do without', async (context) => {
   const { path, cutPower } = failingDiskFor(context)

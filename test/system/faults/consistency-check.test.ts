@@ -14,8 +14,8 @@ import {
 } from '../../../replication/state-machine/group-commands.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
-import { withDatabase } from '../../e2e/databases.ts'
-import { eventually, until } from '../../until.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { connectTo, emptiedDatabase, Places } from '../../integration/postgres/postgres-fixture.ts'
 import {
   application,

@@ -12,9 +12,9 @@ import { createLogger } from '../../../platform/observability/log.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
-import { withDatabase } from '../../e2e/databases.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { firstPort } from '../../ports.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'damaged-test', level: 'silent' })

@@ -30,8 +30,8 @@ import { GroupAdmin } from '../../../replication/operator/client.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
 import { firstPort } from '../../ports.ts'
-import { until } from '../../until.ts'
-import { withDatabase } from '../../e2e/databases.ts'
+import { until } from '../../../platform/until.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { need, needs } from '../../needs.ts'
 
 const victim = 1

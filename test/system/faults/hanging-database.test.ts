@@ -5,8 +5,8 @@ import { customersDefinition } from '../../../db-customers/api.ts'
 import { productsDefinition } from '../../../db-products/api.ts'
 import { createClient } from '../../../platform/rpc/channel.ts'
 import { callUnary, isServing } from '../../../platform/rpc/client.ts'
-import { withDatabase } from '../../e2e/databases.ts'
-import { until } from '../../until.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { until } from '../../../platform/until.ts'
 import {
   type GroupName,
   secret,

@@ -11,10 +11,15 @@ import type {
   SequencerMemberStatus,
   SequencerGroupStatus,
 } from '../../../replication/operator/sequencer-status.ts'
-import { eventually, seldom, until } from '../../until.ts'
-import { type AgoraRun, startCluster, type TestCluster } from '../../e2e/cluster.ts'
-import { differences } from '../../e2e/databases.ts'
-import { lamp, newBuyer, newSeller } from '../../e2e/people.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
+import {
+  type AgoraRun,
+  startCluster,
+  type TestCluster,
+} from '../../../torture/cluster/temporary-cluster.ts'
+import { differences } from '../../../torture/cluster/databases.ts'
+import { lamp } from '../../../demo/people.ts'
+import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { startWorkload, type Workload } from '../../e2e/workload.ts'
 
 let cluster: TestCluster

@@ -9,9 +9,9 @@ import type {
   RaftMemberStatus,
 } from '../../../replication/operator/raft-status.ts'
 import { firstPort } from '../../ports.ts'
-import { until } from '../../until.ts'
-import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
-import { differences } from '../../e2e/databases.ts'
+import { until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { differences } from '../../../torture/cluster/databases.ts'
 import { startWorkload, type Workload } from '../../e2e/workload.ts'
 
 const addedAddress = `127.0.0.1:${firstPort + 1_500}`

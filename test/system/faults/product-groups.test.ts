@@ -2,9 +2,10 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { groupOfItem } from '../../../common/product-groups.ts'
-import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
-import { goodCard, lamp, newBuyer, newSeller } from '../../e2e/people.ts'
-import { until } from '../../until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp } from '../../../demo/people.ts'
+import { newBuyer, newSeller } from '../../e2e/people.ts'
+import { until } from '../../../platform/until.ts'
 
 const environment = { ARGON2_MEMORY_KIB: '1024', PAYMENT_APPROVAL_RATE: '1' }
 let cluster: TestCluster

@@ -8,7 +8,7 @@ import { ClusterDirectory } from '../../../cluster/directory.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { freePort } from '../../ports.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 let dataDir = ''
 let environment: Record<string, string> = {}

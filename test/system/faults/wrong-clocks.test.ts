@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { WrongClock } from '../../../torture/cluster/settings.ts'
-import { until } from '../../until.ts'
-import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
-import { goodCard, lamp, newBuyer, newSeller, password, uniqueName } from '../../e2e/people.ts'
+import { until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, password } from '../../../demo/people.ts'
+import { newBuyer, newSeller, uniqueName } from '../../e2e/people.ts'
 
 const hourMs = 3_600_000
 const folder = mkdtempSync(join(tmpdir(), 'agora-clock-'))

@@ -13,8 +13,8 @@ import {
 import { join } from 'node:path'
 import type { ReadyReport } from '../../../cluster/start/up.ts'
 import { assetPath, packageRoot } from '../../../platform/assets.ts'
-import type { AgoraRun } from '../../e2e/cluster.ts'
-import { seldom, until } from '../../until.ts'
+import type { AgoraRun } from '../../../torture/cluster/temporary-cluster.ts'
+import { seldom, until } from '../../../platform/until.ts'
 
 export type Shell = {
   readonly env: NodeJS.ProcessEnv

@@ -1,8 +1,9 @@
 /** Refunds, reviews, the queue and "bought together" in Chromium. Its server has one turn. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import { type Market, offer, openMarket, rule } from '../../e2e/checkout/market.ts'
-import { buyCart, goodCard, newBuyer, newSeller, usd } from '../../e2e/people.ts'
+import { goodCard, usd } from '../../../demo/people.ts'
+import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { needs } from '../../needs.ts'
 import { follow, logIn, look, press, see, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'

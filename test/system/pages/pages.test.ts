@@ -1,6 +1,6 @@
 /** The shop and the seller's desk in Chromium. Each has two servers, so that one can fail. */
 import { afterAll, beforeAll, describe } from 'vitest'
-import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { needs } from '../../needs.ts'
 import { useWindows } from './browser.ts'
 import { browser } from './chromium.ts'

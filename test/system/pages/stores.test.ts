@@ -2,11 +2,11 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { serveTillPage } from '../../../till/page-server.ts'
 import { firstPort } from '../../ports.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import { follow, logIn, look, press, see, seeLater, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { needs } from '../../needs.ts'
-import { lamp, usd } from '../../e2e/people.ts'
+import { lamp, usd } from '../../../demo/people.ts'
 import { openTown, type Town } from '../../e2e/stores/town.ts'
 
 /** No process of a cluster with so few has this port. */

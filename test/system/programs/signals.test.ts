@@ -9,7 +9,7 @@ import { isAlive } from '../../../platform/postgres/processes.ts'
 import { freePort } from '../../ports.ts'
 import { needs, program } from '../../needs.ts'
 import { openTerminal, pseudoTerminal } from '../../terminal.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 
 let folder = ''
 let environment: Record<string, string> = {}

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import { until } from '../../until.ts'
+import { until } from '../../../platform/until.ts'
 import { needs, program } from '../../needs.ts'
 
 let folder = ''

@@ -3,7 +3,7 @@
  * problem code, with the documented headers and body, and no other.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { accountContract } from './contract/accounts.ts'
 import { everyOperationContract } from './contract/every.ts'
 import { itemContract } from './contract/items.ts'

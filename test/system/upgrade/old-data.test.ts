@@ -15,9 +15,11 @@ import {
   oldPeople,
   oldSecret,
 } from '../../integration/upgrade/old-data.ts'
-import { until } from '../../until.ts'
-import { startCluster, type TestCluster } from '../../e2e/cluster.ts'
-import { goodCard, png, readLedger, usd } from '../../e2e/people.ts'
+import { until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, usd } from '../../../demo/people.ts'
+import { readLedger } from '../../../torture/checks/ledger.ts'
+import { png } from '../../e2e/people.ts'
 
 const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
 

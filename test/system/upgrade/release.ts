@@ -17,7 +17,7 @@ import { dirname, join } from 'node:path'
 import { formatPartner } from '../../../consortium/config.ts'
 import { identityOf } from '../../../consortium/signatures.ts'
 import { packageRoot } from '../../../platform/assets.ts'
-import type { ClusterOptions, TestCluster } from '../../e2e/cluster.ts'
+import type { ClusterOptions, TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { type Lack, need } from '../../needs.ts'
 
 export type Release = {

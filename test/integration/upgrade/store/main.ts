@@ -6,7 +6,7 @@
 import { chmodSync, copyFileSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { assetPath } from '../../../../platform/assets.ts'
-import { startCluster, type TestCluster } from '../../../e2e/cluster.ts'
+import { startCluster, type TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
 import {
   asPartnerOf,
   buildRelease,

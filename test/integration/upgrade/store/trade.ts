@@ -10,9 +10,10 @@ import type { StoreOrderBody } from '../../../../common/stores.ts'
 import type { BatchResult, SaleBody } from '../../../../seller/bodies.ts'
 import type { ItemBody, PageBody } from '../../../../roles/bodies.ts'
 import { type ApiRequest, createApiClient } from '../../../../roles/http-client.ts'
-import type { TestCluster } from '../../../e2e/cluster.ts'
-import { decliningCard, goodCard, png, usd } from '../../../e2e/people.ts'
-import { until } from '../../../until.ts'
+import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { decliningCard, goodCard, usd } from '../../../../demo/people.ts'
+import { png } from '../../../e2e/people.ts'
+import { until } from '../../../../platform/until.ts'
 import { type OldAnswer, oldPeople, type Role } from '../old-data.ts'
 
 export type Scene = {

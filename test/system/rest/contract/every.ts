@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import type { Answer, CallOptions } from '../../../rest/caller.ts'
 import { send } from '../../../rest/http.ts'
-import { until } from '../../../until.ts'
+import { until } from '../../../../platform/until.ts'
 import { type Call, limits, type Market, type Sided } from './market.ts'
 
 export function everyOperationContract(market: () => Market): void {

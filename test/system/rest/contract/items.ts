@@ -1,7 +1,8 @@
 /** Items and their lists, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { newSession } from '../../../rest/caller.ts'
-import { png, goodCard, lamp, usd } from '../../../e2e/people.ts'
+import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import { png } from '../../../e2e/people.ts'
 import { type Market, statusOf } from './market.ts'
 
 export function itemContract(market: () => Market): void {

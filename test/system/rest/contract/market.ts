@@ -12,8 +12,9 @@ import {
   password,
 } from '../../../rest/caller.ts'
 import { readContract } from '../../../rest/contract.ts'
-import type { TestCluster } from '../../../e2e/cluster.ts'
-import { png, goodCard, lamp, usd } from '../../../e2e/people.ts'
+import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import { png } from '../../../e2e/people.ts'
 
 /** Low limits. Every call comes from another address, so only tests that want to reach them do. */
 export const limits = { accounts: 3, failedLogins: 3, perSecond: 3, requests: 100 }

@@ -2,9 +2,9 @@
 import { afterAll, expect, it } from 'vitest'
 import { type Answer, type CallOptions, newSession } from '../../../rest/caller.ts'
 import { tokenHash } from '../../../../roles/sessions.ts'
-import { until } from '../../../until.ts'
-import { withDatabase } from '../../../e2e/databases.ts'
-import { goodCard, lamp } from '../../../e2e/people.ts'
+import { until } from '../../../../platform/until.ts'
+import { withDatabase } from '../../../../torture/cluster/databases.ts'
+import { goodCard, lamp } from '../../../../demo/people.ts'
 import { type Market, newKey, outcomeOf, type Sided, statusOf } from './market.ts'
 
 const expiredSql = `SELECT count(*) AS count FROM state.sessions, state.group_time

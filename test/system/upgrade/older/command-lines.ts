@@ -5,9 +5,10 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, expect, it } from 'vitest'
 import type { SellerClient } from '../../../../seller/api.ts'
-import { until } from '../../../until.ts'
-import type { TestCluster } from '../../../e2e/cluster.ts'
-import { goodCard, lamp, newSeller, password, usd } from '../../../e2e/people.ts'
+import { until } from '../../../../platform/until.ts'
+import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, password, usd } from '../../../../demo/people.ts'
+import { newSeller } from '../../../e2e/people.ts'
 import { environmentFor, type Release } from '../release.ts'
 
 type Setting = { readonly cluster: TestCluster; readonly release: Release }

@@ -4,9 +4,10 @@ import type { BuyerClient } from '../../../../buyer/api.ts'
 import type { Overview } from '../../../../consortium/views.ts'
 import type { ItemEdit, ItemRequest, SellerClient } from '../../../../seller/api.ts'
 import type { ItemBody } from '../../../../roles/bodies.ts'
-import { until } from '../../../until.ts'
-import type { TestCluster } from '../../../e2e/cluster.ts'
-import { goodCard, lamp, newBuyer, newSeller, png, usd } from '../../../e2e/people.ts'
+import { until } from '../../../../platform/until.ts'
+import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
+import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import { newBuyer, newSeller, png } from '../../../e2e/people.ts'
 import type { Release } from '../release.ts'
 
 /** Its PARTNER_ITEMS_MAX: enough for the items of all tests, and far too few for their edits. */

@@ -1,4 +1,4 @@
-/** A marketplace for one test file, with ports and a data directory of its own. */
+/** A marketplace for one torture run or test file, with ports and a data directory of its own. */
 import { type ChildProcess, execFile, spawn, spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
@@ -9,7 +9,7 @@ import { replicaFolders, stopLeftovers } from '../../cluster/control/down.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { removePostgresData } from '../../platform/postgres/embedded/embedded-server.ts'
-import { firstPort } from '../ports.ts'
+import { firstPort } from './port-block.ts'
 
 const launcherPath = 'dist/launcher/main.js'
 const launcher = assetPath(launcherPath)

@@ -1,18 +1,17 @@
 /** Reads the PostgreSQL databases of a cluster directly, without its replicas. */
 import { join } from 'node:path'
 import pg from 'pg'
+import type { DatabaseGroup } from '../../cluster/plan.ts'
 import { clientConfig } from '../../platform/postgres/connections.ts'
 import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
 import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
 import { stateHash } from '../../replication/state-machine/state-hash.ts'
-import type { TestCluster } from './cluster.ts'
+import type { TestCluster } from './temporary-cluster.ts'
 
 /** The part of a cluster that is needed here. */
 type Databases = Pick<TestCluster, 'report'> & {
   processes(): readonly { readonly name: string; readonly group: string }[]
 }
-
-export type DatabaseGroup = 'customers' | 'products'
 
 export async function withDatabase<T>(
   dataDir: string,
