@@ -9,16 +9,16 @@ import {
   type AccountClient,
   createAccountClient,
   type WriteOptions,
-} from '../roles/account-client.ts'
-import { ApiProblem } from '../roles/api-problem.ts'
-import { sleep } from '../roles/client-runtime.ts'
-import type { CategoryBody, ItemBody, PageBody, PageQuery } from '../roles/bodies.ts'
+} from '../roles/api/account-client.ts'
+import { ApiProblem } from '../roles/api/api-problem.ts'
+import { sleep } from '../roles/api/client-runtime.ts'
+import type { CategoryBody, ItemBody, PageBody, PageQuery } from '../roles/api/bodies.ts'
 import {
   type ApiClient,
   type ClientOptions,
   createApiClient,
   pathWithQuery,
-} from '../roles/http-client.ts'
+} from '../roles/api/http-client.ts'
 import type {
   BuyerBody,
   CartBody,
@@ -26,7 +26,7 @@ import type {
   PurchaseBody,
   SearchQuery,
   SellerRatingBody,
-} from './bodies.ts'
+} from './api/bodies.ts'
 import { LINE_WAIT_MAX_MS } from './purchase/timing.ts'
 
 export type {
@@ -35,7 +35,7 @@ export type {
   CartLineBody,
   PurchaseBody,
   SearchQuery,
-} from './bodies.ts'
+} from './api/bodies.ts'
 
 /** After the line, servers answer a purchase within 10 s, whether it is settled or not. */
 const PURCHASE_TIMEOUT_MS = 15_000

@@ -7,9 +7,9 @@ import type { CliContext } from '../roles/cli/context.ts'
 import { commandsOf } from '../roles/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { type BuyerClient, createBuyerClient } from './api.ts'
-import { addCartCommands, unitsIn } from './cli-cart.ts'
-import { addPurchaseCommands } from './cli-purchases.ts'
-import { addShoppingCommands } from './cli-shopping.ts'
+import { addCartCommands, unitsIn } from './cli/cart.ts'
+import { addPurchaseCommands } from './cli/purchases.ts'
+import { addShoppingCommands } from './cli/catalog.ts'
 
 /** The prompt shows the number of units in the cart, if it is known within this time. */
 const CART_WITHIN_MS = 500

@@ -108,13 +108,13 @@ export async function findCreationLimit(
   const names = role ? await selectRows(pool, 'username', text, [role, usernameKey]) : []
   if (names.length === 0) return { ...judged, taken: false, answered: false }
   // Any outcome counts: after a refusal for the limit, a later id of the same key may have taken the
-  // name (writeOnce in roles/groups.ts).
+  // name (writeOnce in roles/server/groups.ts).
   const known = 'SELECT FROM state.results WHERE request_id = $1'
   const answers = await selectRows(pool, 'known', known, [requestId])
   return { ...judged, taken: true, answered: answers.length > 0 }
 }
 
-/** Refusals that do not answer a repeat (writeOnce in roles/groups.ts) do not count. */
+/** Refusals that do not answer a repeat (writeOnce in roles/server/groups.ts) do not count. */
 async function isAnswered(pool: Pool, requestId: string): Promise<boolean> {
   const text = `
     SELECT FROM state.results WHERE request_id = $1 AND coalesce(outcome->>'code', '')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { detailProblem, tidyDetail } from '../common/item-details.ts'
-import { readPicture } from '../seller/items/picture.ts'
+import { readPicture } from '../seller/pictures/read.ts'
 import { drawingOf } from './drawings/drawing.ts'
 import { demoSellers } from './items.ts'
 

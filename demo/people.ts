@@ -1,6 +1,6 @@
 /** The accounts, cards and goods of the made-up people in benchmarks, torture and tests. */
 import type { Card } from '../common/card.ts'
-import type { AccountClient } from '../roles/account-client.ts'
+import type { AccountClient } from '../roles/api/account-client.ts'
 
 export const password = 'correct horse battery'
 

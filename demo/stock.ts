@@ -3,8 +3,8 @@ import { createHash } from 'node:crypto'
 import type { FieldProblem } from '../common/errors.ts'
 import { picturePath } from '../common/pictures.ts'
 import type { SellerClient } from '../seller/api.ts'
-import { ApiProblem, type ProblemBody } from '../roles/api-problem.ts'
-import type { ItemBody } from '../roles/bodies.ts'
+import { ApiProblem, type ProblemBody } from '../roles/api/api-problem.ts'
+import type { ItemBody } from '../roles/api/bodies.ts'
 import type { DemoItem, DemoOffer } from './items.ts'
 
 /** All sellers send at once, each in so many batches. So the newest items are from all of them. */

@@ -8,8 +8,8 @@ import {
   type AccountClient,
   createAccountClient,
   type WriteOptions,
-} from '../roles/account-client.ts'
-import { batchLimits } from '../roles/batch-limits.ts'
+} from '../roles/api/account-client.ts'
+import { batchLimits } from '../roles/api/batch-limits.ts'
 import type {
   CategoryBody,
   ItemBody,
@@ -17,20 +17,20 @@ import type {
   PageQuery,
   RatingBody,
   RefundBody,
-} from '../roles/bodies.ts'
+} from '../roles/api/bodies.ts'
 import {
   type ApiAnswer,
   type ClientOptions,
   createApiClient,
   pathWithQuery,
-} from '../roles/http-client.ts'
-import type { BatchResult, CatalogueItem, EditResult, SaleBody, SellerBody } from './bodies.ts'
-import type { ChangePageBody } from './changes/bodies.ts'
-import type { BatchEdit, ItemEdit, ItemRequest } from './items/requests.ts'
-import { createStoresClient, type StoresClient } from './stores/api.ts'
+} from '../roles/api/http-client.ts'
+import type { BatchResult, CatalogueItem, EditResult, SaleBody, SellerBody } from './api/bodies.ts'
+import type { ChangePageBody } from './api/change-bodies.ts'
+import type { BatchEdit, ItemEdit, ItemRequest } from './api/item-requests.ts'
+import { createStoresClient, type StoresClient } from './api/stores.ts'
 
-export type { CatalogueItem, SaleBody, SellerBody } from './bodies.ts'
-export type { BatchEdit, ItemEdit, ItemRequest } from './items/requests.ts'
+export type { CatalogueItem, SaleBody, SellerBody } from './api/bodies.ts'
+export type { BatchEdit, ItemEdit, ItemRequest } from './api/item-requests.ts'
 
 /**
  * `ifMatch`: the ETag of the version to change. VERSION_MISMATCH if the item has changed since.

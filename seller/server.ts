@@ -1,14 +1,14 @@
 /** The process of a server for sellers: `node dist/seller/server.js --index 0`. */
 import { loadConfigOrExit } from '../platform/config.ts'
-import { addAccountOperations } from '../roles/account-operations.ts'
-import { account } from '../roles/bodies.ts'
-import { createPasswords } from '../roles/passwords.ts'
-import { createShopApp, openShopProcess, serveShop } from '../roles/server.ts'
-import { createSessions } from '../roles/sessions.ts'
-import { accountBody } from '../roles/wire.ts'
-import { addChanges } from './changes/operation.ts'
+import { addAccountOperations } from '../roles/server/accounts/operations.ts'
+import { account } from '../roles/api/bodies.ts'
+import { createPasswords } from '../roles/server/accounts/passwords.ts'
+import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
+import { createSessions } from '../roles/server/sessions.ts'
+import { accountBody } from '../roles/server/wire.ts'
+import { addChanges } from './server/changes/operations.ts'
 import { sellerConfig } from './config.ts'
-import { addSellerOperations } from './operations.ts'
+import { addSellerOperations } from './server/operations.ts'
 
 const config = loadConfigOrExit(sellerConfig)
 const shop = await openShopProcess('seller', config.sellerServers, config)

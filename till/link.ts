@@ -1,8 +1,8 @@
 /** Carries the reports of a till to the seller servers, and brings back the news of its store. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { TillAnswer, TillRequest } from '../common/stores.ts'
-import { ApiProblem } from '../roles/api-problem.ts'
-import { type ApiClient, createApiClient } from '../roles/http-client.ts'
+import { ApiProblem } from '../roles/api/api-problem.ts'
+import { type ApiClient, createApiClient } from '../roles/api/http-client.ts'
 import type { Connection } from './books.ts'
 import type { Till } from './till.ts'
 

@@ -4,8 +4,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { createBuyerClient } from '../../buyer/api.ts'
 import { seededRandom } from '../../common/random.ts'
 import { createSellerClient } from '../../seller/api.ts'
-import type { AccountClient } from '../../roles/account-client.ts'
-import { ApiProblem } from '../../roles/api-problem.ts'
+import type { AccountClient } from '../../roles/api/account-client.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { Recorder, type RunSummary } from '../measure.ts'
 import {
   type ProcessorUse,

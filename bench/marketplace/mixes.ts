@@ -3,7 +3,7 @@ import type { BuyerClient, SearchQuery } from '../../buyer/api.ts'
 import { pick, type Random } from '../../common/random.ts'
 import { drawWord, generatedItem } from '../../demo/generated.ts'
 import type { SellerClient } from '../../seller/api.ts'
-import type { ItemBody } from '../../roles/bodies.ts'
+import type { ItemBody } from '../../roles/api/bodies.ts'
 
 export type Task = {
   /** Makes a call, and counts it. Resolves with undefined if it has failed. */

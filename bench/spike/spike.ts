@@ -11,7 +11,7 @@ import type { Cluster } from '../../cluster/cluster.ts'
 import { serverUrls } from '../../cluster/plan.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { createSellerClient } from '../../seller/api.ts'
-import { ApiProblem } from '../../roles/api-problem.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { median } from '../report.ts'
 
 export type SpikeOptions = {

@@ -2,7 +2,7 @@
 import { Command } from 'commander'
 import { createBuyerClient } from '../../buyer/api.ts'
 import { createSellerClient } from '../../seller/api.ts'
-import type { AccountClient } from '../../roles/account-client.ts'
+import type { AccountClient } from '../../roles/api/account-client.ts'
 import { positive, say, untilInterrupted, writeReport } from '../command-line.ts'
 import { NewCluster, type Setup } from '../marketplace/cluster.ts'
 import { setupsOf } from '../marketplace/setups.ts'

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { SellerClient } from '../../seller/api.ts'
-import type { StoreSettings } from '../../seller/stores/bodies.ts'
+import type { StoreSettings } from '../../seller/api/store-bodies.ts'
 import { connectTill, type OpenTill, openTill } from '../../till/connect.ts'
 
 export type RunningStore = OpenTill & {

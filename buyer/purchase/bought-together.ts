@@ -4,7 +4,7 @@
  */
 import { LruMap } from '../../common/lru-map.ts'
 import { AddressLimiter } from '../../platform/http/rate-limit.ts'
-import type { Products } from '../../roles/groups.ts'
+import type { Products } from '../../roles/server/groups.ts'
 import type { Ports, Suggestion } from './ports.ts'
 
 /** Until then it is not looked up again. */

@@ -9,10 +9,15 @@ import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import type { Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting } from '../../platform/http/limits.ts'
 import { AddressLimiter, clientAddressOf } from '../../platform/http/rate-limit.ts'
-import { AttemptCounter } from '../../roles/attempt-limits.ts'
+import { AttemptCounter } from '../../roles/server/attempt-limits.ts'
 import type { ShopConfig } from '../../roles/config.ts'
-import { type Customers, type WriteContext, writeContext, writeOnce } from '../../roles/groups.ts'
-import { requireBoughtCart } from '../same-cart.ts'
+import {
+  type Customers,
+  type WriteContext,
+  writeContext,
+  writeOnce,
+} from '../../roles/server/groups.ts'
+import { requireBoughtCart } from './same-cart.ts'
 import type { Checkout, CheckoutAnswer } from './checkout.ts'
 import type { Purchase } from './ports.ts'
 import { purchaseIn } from './services.ts'

@@ -12,8 +12,8 @@ import type {
   PurchaseReply__Output,
   Refund__Output,
 } from '../../db-customers/api.ts'
-import type { Customers } from '../../roles/groups.ts'
-import { moneyOf } from '../../roles/wire.ts'
+import type { Customers } from '../../roles/server/groups.ts'
+import { moneyOf } from '../../roles/server/wire.ts'
 import type { Purchase, PurchaseRecords, Refund, Screening, Step } from './ports.ts'
 import { CLAIM_SECONDS } from './timing.ts'
 

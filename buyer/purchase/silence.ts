@@ -6,7 +6,7 @@
  * every group in each of its rounds, so it finds out when the silence has ended.
  */
 import { AppError } from '../../common/errors.ts'
-import type { ProductGroup } from '../../roles/groups.ts'
+import type { ProductGroup } from '../../roles/server/groups.ts'
 
 export class Silence {
   readonly #groups: readonly ProductGroup[]

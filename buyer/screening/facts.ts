@@ -7,7 +7,7 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Activity__Output } from '../../db-customers/api.ts'
-import type { Products } from '../../roles/groups.ts'
+import type { Products } from '../../roles/server/groups.ts'
 import type { Purchase, PurchaseLine } from '../purchase/ports.ts'
 
 const lastHour = {

@@ -3,8 +3,8 @@ import { randomBytes } from 'node:crypto'
 import { AppError } from '../../common/errors.ts'
 import { usernameKey } from '../../common/unicode.ts'
 import { printResult } from '../../roles/cli/output.ts'
-import { followRefund, refundText } from '../../roles/refunds.ts'
-import { refundBody } from '../../roles/wire.ts'
+import { followRefund, refundText } from '../../roles/api/refunds.ts'
+import { refundBody } from '../../roles/server/wire.ts'
 import { type Desk, newWrite, soon } from './desk.ts'
 
 /** Repeating it is harmless: then nothing is left to refund. */

@@ -7,9 +7,9 @@ import { type BrowsePurchasesRequest, createCustomersClient } from '../../db-cus
 import { connectToProductGroups } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { ApiProblem } from '../../roles/api-problem.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { say } from '../../roles/cli/output.ts'
-import type { Groups } from '../../roles/groups.ts'
+import type { Groups } from '../../roles/server/groups.ts'
 import { operatorCluster } from '../../cluster/cluster.ts'
 
 export type Desk = Groups & { readonly json: boolean; readonly currency: string }

@@ -8,7 +8,7 @@ import { isOpen } from '../../common/purchase-states.ts'
 import { terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { describeFields, printResult, say, shownTime } from '../../roles/cli/output.ts'
-import { timeOf } from '../../roles/wire.ts'
+import { timeOf } from '../../roles/server/wire.ts'
 import { browse, type Desk, newWrite, soon } from './desk.ts'
 
 /** A buyer server finds a decided review within 2.5 s. */

@@ -1,8 +1,8 @@
 /** The account commands that sellers and buyers have in common. */
 import { type Command, InvalidArgumentError } from 'commander'
 import { readNewSecret, readSecret, type SecretSource } from '../../platform/terminal/secrets.ts'
-import type { AccountClient } from '../account-client.ts'
-import type { AccountBody, ListedSessionBody, PageBody } from '../bodies.ts'
+import type { AccountClient } from '../api/account-client.ts'
+import type { AccountBody, ListedSessionBody, PageBody } from '../api/bodies.ts'
 import { type CliContext, forgetSession } from './context.ts'
 import { UsageError } from './failures.ts'
 import { describeFields, printResult, printTable, type ShownColumn, shownTime } from './output.ts'
@@ -186,7 +186,7 @@ function secretFrom(
 
 async function readNewPassword(question: string, source: SecretSource): Promise<string> {
   // Loaded late, because most commands ask nothing.
-  const { password: rule } = await import('../fields.ts')
+  const { password: rule } = await import('../api/fields.ts')
   return await readNewSecret(question, { ...source, rule })
 }
 

@@ -1,6 +1,6 @@
 /** What every command gets: the client, the session, and what is known about them. */
 import type { SessionFile, ShownCart } from '../../platform/terminal/session-file.ts'
-import type { AccountClient } from '../account-client.ts'
+import type { AccountClient } from '../api/account-client.ts'
 import type { SeenIds } from './seen-ids.ts'
 
 /** How to reach the servers of a role. */

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it, vi } from 'vitest'
-import { ApiProblem } from '../api-problem.ts'
+import { ApiProblem } from '../api/api-problem.ts'
 import { hintFor, reportFailure } from './failures.ts'
 
 const oneShot = { inPrompt: false, role: 'buyer' } as const

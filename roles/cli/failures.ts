@@ -5,7 +5,7 @@ import { type ExitCode, exitCodeOfStatus, exitCodes } from '../../platform/termi
 import { NoTerminalError } from '../../platform/terminal/secrets.ts'
 import { styled } from '../../platform/terminal/style.ts'
 import { EncodingError } from '../../platform/text-file.ts'
-import { ApiProblem } from '../api-problem.ts'
+import { ApiProblem } from '../api/api-problem.ts'
 import { asTyped, type TypedContext } from './context.ts'
 import { printResult, say } from './output.ts'
 

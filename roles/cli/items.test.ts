@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { RatingBody } from '../bodies.ts'
+import type { RatingBody } from '../api/bodies.ts'
 import { pagePath, ratingText } from './items.ts'
 
 it('only lists have further pages', () => {

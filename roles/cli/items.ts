@@ -1,8 +1,8 @@
 /** Shows items, votes and ratings, reads prices, and finds the next page of a list. */
 import { formatMoney, type Money, parseAmount } from '../../common/money.ts'
 import { cutBeforeEnding } from '../../platform/terminal/fit.ts'
-import { ApiProblem } from '../api-problem.ts'
-import type { ItemBody, RatingBody } from '../bodies.ts'
+import { ApiProblem } from '../api/api-problem.ts'
+import type { ItemBody, RatingBody } from '../api/bodies.ts'
 import { UsageError } from './failures.ts'
 import type { ShownColumn } from './output.ts'
 

@@ -4,7 +4,7 @@
 import { AppError } from '../../common/errors.ts'
 import type { Account__Output } from '../../db-customers/api.ts'
 import type { Item__Output } from '../../db-products/api.ts'
-import type { Customers, Groups, Products } from '../groups.ts'
+import type { Customers, Groups, Products } from '../server/groups.ts'
 
 export type RecordedCall = { readonly method: string; readonly request: unknown }
 

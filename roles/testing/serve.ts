@@ -4,7 +4,7 @@ import type { Api } from '../../platform/http/api.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
-import { createShopApp, type ShopAppConfig } from '../server.ts'
+import { createShopApp, type ShopAppConfig } from '../server/process.ts'
 
 export type Served = { readonly http: AxiosInstance; readonly url: string; close(): Promise<void> }
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { batchLimits } from '../../roles/batch-limits.ts'
+import { batchLimits } from '../../roles/api/batch-limits.ts'
 import type { BatchEdit, ItemRequest } from '../api.ts'
 import { sendEdits, sendItems } from './send.ts'
 

@@ -8,10 +8,10 @@ import { listenHttp } from '../../platform/http/listen.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { shopConfig } from '../../roles/config.ts'
-import type { Products } from '../../roles/groups.ts'
-import { createShopApp } from '../../roles/server.ts'
+import type { Products } from '../../roles/server/groups.ts'
+import { createShopApp } from '../../roles/server/process.ts'
 import { fakeGroups, item } from '../../roles/testing/fake-groups.ts'
-import { createSite } from '../../roles/site/site.ts'
+import { createSite } from '../../roles/server/site/site.ts'
 
 const hash = 'ab'.repeat(32)
 const usualTitle = '<title>Agora</title>'

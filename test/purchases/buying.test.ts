@@ -1,6 +1,6 @@
 /** POST /v1/purchases, through the buyer server and the real services of both groups. */
 import { afterEach, describe, expect, it } from 'vitest'
-import { addBuyerOperations } from '../../buyer/operations.ts'
+import { addBuyerOperations } from '../../buyer/server/operations.ts'
 import { createBuy } from '../../buyer/purchase/buy.ts'
 import { createCheckout } from '../../buyer/purchase/checkout.ts'
 import { createOutcomes } from '../../buyer/purchase/outcomes.ts'
@@ -8,8 +8,8 @@ import { AppError } from '../../common/errors.ts'
 import { purchases } from '../../db-customers/tables.ts'
 import { items } from '../../db-products/tables.ts'
 import type { PaymentResult } from '../../payment-soap/client.ts'
-import type { Customers } from '../../roles/groups.ts'
-import { createSessions } from '../../roles/sessions.ts'
+import type { Customers } from '../../roles/server/groups.ts'
+import { createSessions } from '../../roles/server/sessions.ts'
 import { type Served, serve } from '../../roles/testing/serve.ts'
 import { card, openMarket, turnsOf } from './market.ts'
 

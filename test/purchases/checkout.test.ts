@@ -6,7 +6,7 @@ import { CLAIM_SECONDS } from '../../buyer/purchase/timing.ts'
 import { AppError } from '../../common/errors.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { purchases } from '../../db-customers/tables.ts'
-import { tokenHash } from '../../roles/sessions.ts'
+import { tokenHash } from '../../roles/server/sessions.ts'
 import { TOKEN } from '../../roles/testing/serve.ts'
 import { card, openMarket, turnsOf } from './market.ts'
 

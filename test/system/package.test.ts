@@ -125,7 +125,7 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
       const dist = 'node_modules/agora/dist'
       expect(await market.run(`grep -rl 'agora seed' ${dist}/web`)).toContain('.js')
       expect(await market.try(`grep -rl 'npx agora' ${dist}/web`)).toMatchObject({ stdout: '' })
-      expect(await market.run(`cat ${dist}/seller/stores/words.js`)).toContain('`agora till ')
+      expect(await market.run(`cat ${dist}/seller/api/store-words.js`)).toContain('`agora till ')
     })
 
     it('serves its pages and their scripts', async () => {

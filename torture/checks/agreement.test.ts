@@ -1,7 +1,7 @@
 /** Each check of the audit must find a planted violation, and accept correct records. */
 import { describe, expect, it } from 'vitest'
-import type { CartBody, PurchaseBody } from '../../buyer/bodies.ts'
-import type { ItemBody } from '../../roles/bodies.ts'
+import type { CartBody, PurchaseBody } from '../../buyer/api/bodies.ts'
+import type { ItemBody } from '../../roles/api/bodies.ts'
 import { usd } from '../../demo/people.ts'
 import {
   answersAgree,

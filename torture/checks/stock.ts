@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { PurchaseBody } from '../../buyer/api.ts'
 import type { SaleBody } from '../../seller/api.ts'
-import type { RefundBody } from '../../roles/bodies.ts'
+import type { RefundBody } from '../../roles/api/bodies.ts'
 import { allPages } from '../../common/pages.ts'
 import type { Offer } from '../clients/market.ts'
 import type { Partner } from '../clients/trade.ts'

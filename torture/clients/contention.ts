@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { createBuyerClient } from '../../buyer/api.ts'
-import type { CartBody } from '../../buyer/bodies.ts'
+import type { CartBody } from '../../buyer/api/bodies.ts'
 import { pick } from '../../common/random.ts'
 import { createSellerClient, type ItemVersion } from '../../seller/api.ts'
 import { lamp, signUp, usd } from '../../demo/people.ts'

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { errorTable, isErrorCode } from '../../common/errors.ts'
 import { PortalError } from '../../portals/client.ts'
-import { ApiProblem } from '../../roles/api-problem.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 
 export type Outcome<Value> =
   | { readonly ok: true; readonly value: Value }

@@ -5,10 +5,10 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type BuyerClient, createBuyerClient, type PurchaseBody } from '../../buyer/api.ts'
-import type { CartBody } from '../../buyer/bodies.ts'
+import type { CartBody } from '../../buyer/api/bodies.ts'
 import { pick } from '../../common/random.ts'
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
-import type { ItemBody, PageBody } from '../../roles/bodies.ts'
+import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'
 import { goodCard, lamp, type Login, signUp, usd } from '../../demo/people.ts'
 import type { Called, Span } from './history.ts'
 import { withOwnRandom, type Round, type Stage } from './people.ts'

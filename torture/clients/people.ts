@@ -3,7 +3,7 @@ import { createBuyerClient } from '../../buyer/api.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { createSellerClient } from '../../seller/api.ts'
-import type { ClientOptions } from '../../roles/http-client.ts'
+import type { ClientOptions } from '../../roles/api/http-client.ts'
 import type { History } from './history.ts'
 
 export type Stage = {

@@ -1,7 +1,7 @@
 /** The page's own server: its events, its buttons, and the writes that it makes for us. */
 import { signal } from '@preact/signals'
 import type { Action, ClusterPageSettings, DatabaseGroup, News } from '../../cluster/page/events.ts'
-import { createApiClient, pathWithQuery } from '../../roles/http-client.ts'
+import { createApiClient, pathWithQuery } from '../../roles/api/http-client.ts'
 import { keyFromAddress, readSettings } from '../kit/settings.ts'
 
 export const settings = readSettings<ClusterPageSettings>()

@@ -1,7 +1,7 @@
 /** The page's own server. It asks the products groups, and for a statement also the partner. */
 import { formatMoney } from '../../common/money.ts'
 import type { Freed, Overview, Statement } from '../../consortium/views.ts'
-import { createApiClient } from '../../roles/http-client.ts'
+import { createApiClient } from '../../roles/api/http-client.ts'
 import { keyFromAddress } from '../kit/settings.ts'
 
 const key = keyFromAddress('key of the partners page')

@@ -1,7 +1,7 @@
 /** The dialog in which a seller refunds units of a sale. */
 import { useRef, useState } from 'preact/hooks'
 import type { SaleBody } from '../../seller/api.ts'
-import { followRefund } from '../../roles/refunds.ts'
+import { followRefund } from '../../roles/api/refunds.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { Button, Choice, Dialog, Field, Form, Notice } from '../kit/components.tsx'
 import { toast, toastProblem } from '../kit/frame.tsx'

@@ -1,8 +1,8 @@
 /** What all pages of the desk share: the client, the session, and the news from the feed. */
 import { batch, signal } from '@preact/signals'
 import { createSellerClient } from '../../seller/api.ts'
-import type { ChangeBody } from '../../seller/changes/bodies.ts'
-import type { ItemBody } from '../../roles/bodies.ts'
+import type { ChangeBody } from '../../seller/api/change-bodies.ts'
+import type { ItemBody } from '../../roles/api/bodies.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
 import { clientOptions, moneyText } from '../kit/market.ts'

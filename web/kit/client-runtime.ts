@@ -1,4 +1,4 @@
-/** roles/client-runtime.ts for browsers. The build puts this file in its place. */
+/** roles/api/client-runtime.ts for browsers. The build puts this file in its place. */
 import axios from 'axios'
 
 export const randomInt = (min: number, max: number): number =>

@@ -1,7 +1,7 @@
 /** Calls to the servers as pages need them: with what to show meanwhile, and when they fail. */
 import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { PageBody } from '../../roles/bodies.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
 import { Button, Notice } from './components.tsx'
 import { problemText } from './words.ts'
 

@@ -2,8 +2,8 @@
 import { signal } from '@preact/signals'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { formatMoney, type Money, parseAmount } from '../../common/money.ts'
-import type { ClientOptions } from '../../roles/http-client.ts'
-import type { SiteSettings } from '../../roles/site/settings.ts'
+import type { ClientOptions } from '../../roles/api/http-client.ts'
+import type { SiteSettings } from '../../roles/api/site-settings.ts'
 import { readSettings } from './settings.ts'
 
 export const settings = readSettings<SiteSettings>()

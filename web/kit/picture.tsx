@@ -1,7 +1,7 @@
 /** The picture of an item, and its votes. */
 import { ThumbsDown, ThumbsUp } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import type { ItemBody } from '../../roles/bodies.ts'
+import type { ItemBody } from '../../roles/api/bodies.ts'
 import { categoryName, serverInUse, servers } from './market.ts'
 import { symbolFor } from './symbols.ts'
 

@@ -1,8 +1,8 @@
 /** Who is logged in. All windows of a browser share the session, and it outlasts a reload. */
 import { signal } from '@preact/signals'
-import type { AccountClient } from '../../roles/account-client.ts'
-import { ApiProblem } from '../../roles/api-problem.ts'
-import type { AccountRequest } from '../../roles/bodies.ts'
+import type { AccountClient } from '../../roles/api/account-client.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
+import type { AccountRequest } from '../../roles/api/bodies.ts'
 import { Cancelled } from './loading.tsx'
 import { stored } from './settings.ts'
 

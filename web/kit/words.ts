@@ -1,5 +1,5 @@
 /** Numbers, lists and problems in plain words. */
-import { ApiProblem } from '../../roles/api-problem.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 
 /** `1 unit`, `1,200 units`. */
 export function counted(count: number, thing: string): string {

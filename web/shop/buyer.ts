@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 import { type CartBody, createBuyerClient } from '../../buyer/api.ts'
 import { LruMap } from '../../common/lru-map.ts'
-import type { ItemBody } from '../../roles/bodies.ts'
+import type { ItemBody } from '../../roles/api/bodies.ts'
 import { useLoad } from '../kit/loading.tsx'
 import { clientOptions } from '../kit/market.ts'
 import { Session } from '../kit/session.ts'

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 import type { CartBody } from '../../buyer/api.ts'
 import type { Card } from '../../common/card.ts'
-import { ApiProblem } from '../../roles/api-problem.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { isUndecided } from '../kit/words.ts'
 import { buyer, changeCart, loadCart, session } from './buyer.ts'

@@ -1,6 +1,6 @@
 /** Items as the shop shows them in many places: as tiles, and as lines of a cart or a purchase. */
 import type { ComponentChildren } from 'preact'
-import type { FoundItemBody } from '../../buyer/bodies.ts'
+import type { FoundItemBody } from '../../buyer/api/bodies.ts'
 import { Badge } from '../kit/components.tsx'
 import { useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'

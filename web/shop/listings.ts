@@ -1,6 +1,6 @@
 /** Lists show a listing once. A search groups its items itself; other lists are grouped here. */
-import type { FoundItemBody } from '../../buyer/bodies.ts'
-import type { ItemBody } from '../../roles/bodies.ts'
+import type { FoundItemBody } from '../../buyer/api/bodies.ts'
+import type { ItemBody } from '../../roles/api/bodies.ts'
 
 type Offered = NonNullable<FoundItemBody['offered']>
 type Priced = Pick<ItemBody, 'price' | 'quantity'>

@@ -1,7 +1,7 @@
 /** Who sells an item: a seller with a rating, or a partner marketplace. */
 import { Handshake, Store } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
-import type { SellerRatingBody } from '../../buyer/bodies.ts'
+import type { SellerRatingBody } from '../../buyer/api/bodies.ts'
 import { Loaded, type Loading, useLoad } from '../kit/loading.tsx'
 import { shareUp } from '../kit/picture.tsx'
 import { counted } from '../kit/words.ts'

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals'
 import { Minus, Plus, ShoppingBasket } from 'lucide-preact'
 import { useState } from 'preact/hooks'
-import { ApiProblem } from '../../roles/api-problem.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { Receipt, Shelf, TillView } from '../../till/view.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { Button, Dialog, Empty, Notice } from '../kit/components.tsx'

@@ -1,7 +1,7 @@
 /** The till that serves this page. It keeps all sales, and the browser keeps none. */
 import { signal } from '@preact/signals'
 import { formatMoney, type Money } from '../../common/money.ts'
-import { createApiClient, pathWithQuery } from '../../roles/http-client.ts'
+import { createApiClient, pathWithQuery } from '../../roles/api/http-client.ts'
 import type { TillView } from '../../till/view.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'

@@ -4,7 +4,7 @@ import { join, resolve, sep } from 'node:path'
 import { type AxiosInstance, isAxiosError } from 'axios'
 import { LruMap } from '../../../common/lru-map.ts'
 import { createHttpClient } from '../../../platform/http/client.ts'
-import { shrinkPicture } from '../shrink-picture.ts'
+import { shrinkPicture } from '../../pictures/shrink.ts'
 import { type LoadPicture, NoPicture } from './send.ts'
 
 const SOURCE_MAX_BYTES = 30 * 2 ** 20

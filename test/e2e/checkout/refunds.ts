@@ -1,6 +1,6 @@
 /** The rules of docs/using/rules.md about refunds. */
 import { expect, it } from 'vitest'
-import { followRefund } from '../../../roles/refunds.ts'
+import { followRefund } from '../../../roles/api/refunds.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'

@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { createSellerClient } from '../../../seller/api.ts'
-import type { ApiProblem } from '../../../roles/api-problem.ts'
+import type { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'

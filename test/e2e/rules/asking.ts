@@ -2,9 +2,9 @@
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import type { ReadyReport } from '../../../cluster/start/up.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
-import { ApiProblem } from '../../../roles/api-problem.ts'
-import type { ItemBody } from '../../../roles/bodies.ts'
-import { type ApiAnswer, type ApiRequest, createApiClient } from '../../../roles/http-client.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
+import { type ApiAnswer, type ApiRequest, createApiClient } from '../../../roles/api/http-client.ts'
 import { lamp, password } from '../../../demo/people.ts'
 import { uniqueName } from '../people.ts'
 

@@ -1,8 +1,8 @@
 /** Rules of items, money and search (docs/using/rules.md), through the servers of a cluster. */
 import { expect, it } from 'vitest'
 import type { ItemRequest } from '../../../seller/api.ts'
-import type { ApiProblem } from '../../../roles/api-problem.ts'
-import type { ItemBody } from '../../../roles/bodies.ts'
+import type { ApiProblem } from '../../../roles/api/api-problem.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { lamp, usd } from '../../../demo/people.ts'
 import { allPages } from '../../../common/pages.ts'

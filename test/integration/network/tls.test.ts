@@ -15,7 +15,7 @@ import { readCredentials, type TlsFiles } from '../../../platform/config.ts'
 import { listenHttp } from '../../../platform/http/listen.ts'
 import { createMetrics } from '../../../platform/observability/metrics.ts'
 import { silent } from '../../../platform/rpc/testing/echo.ts'
-import { createApiClient } from '../../../roles/http-client.ts'
+import { createApiClient } from '../../../roles/api/http-client.ts'
 import { makeCertificates } from '../../certificates.ts'
 import { needs, program } from '../../needs.ts'
 

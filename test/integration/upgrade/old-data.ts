@@ -4,7 +4,7 @@ import type { Client } from 'pg'
 import { assetPath } from '../../../platform/assets.ts'
 import type { LogIndex, Ordered } from '../../../replication/replicated-log.ts'
 import type { Command } from '../../../replication/state-machine/application.ts'
-import type { ApiRequest } from '../../../roles/http-client.ts'
+import type { ApiRequest } from '../../../roles/api/http-client.ts'
 
 export const groups = ['customers', 'products'] as const
 export type Group = (typeof groups)[number]

@@ -4,8 +4,8 @@
  */
 import { AppError } from '../../../common/errors.ts'
 import type { Report, TillRequest } from '../../../common/stores.ts'
-import { answerTill } from '../../../seller/stores/reports.ts'
-import type { Products } from '../../../roles/groups.ts'
+import { answerTill } from '../../../seller/server/stores/reports.ts'
+import type { Products } from '../../../roles/server/groups.ts'
 import { Books, type Entry } from '../../../till/books.ts'
 import { type Disk, type OrderAction, Till } from '../../../till/till.ts'
 import { call, ModelServer } from '../network.ts'

@@ -6,7 +6,7 @@ import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { oldestRestorable } from '../../../replication/state-machine/restore.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
-import { createApiClient } from '../../../roles/http-client.ts'
+import { createApiClient } from '../../../roles/api/http-client.ts'
 import {
   groups,
   loadOldData,

@@ -4,9 +4,9 @@ import type { ZodType } from 'zod'
 import type { FieldProblem } from '../../../common/errors.ts'
 import { itemLimits } from '../../../common/listings.ts'
 import type { ItemEdit, ItemRequest } from '../../../seller/api.ts'
-import { itemEdit, itemRequest } from '../../../seller/items/requests.ts'
-import { unitsForSale } from '../../../roles/fields.ts'
-import { ApiProblem } from '../../../roles/api-problem.ts'
+import { itemEdit, itemRequest } from '../../../seller/api/item-requests.ts'
+import { unitsForSale } from '../../../roles/api/fields.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { priceHint, settings } from '../../kit/market.ts'
 
 export const limits = settings.itemLimits ?? itemLimits

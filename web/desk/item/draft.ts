@@ -3,7 +3,7 @@ import { type DetailName, detailNames, forEachDetail } from '../../../common/ite
 import type { Option } from '../../../common/listings.ts'
 import { formatMoney, parseAmount } from '../../../common/money.ts'
 import type { ItemEdit, ItemRequest } from '../../../seller/api.ts'
-import type { ItemBody } from '../../../roles/bodies.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 
 /** The path of a stored picture, or one that is not sent yet. */
 export type DraftPicture = string | { readonly base64: string; readonly url: string }

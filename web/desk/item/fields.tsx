@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { type DetailName, detailNames, detailRules } from '../../../common/item-details.ts'
-import { ApiProblem } from '../../../roles/api-problem.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { Field, Notice, Select, TextArea } from '../../kit/components.tsx'
 import { categoryOptions, settings } from '../../kit/market.ts'
 import { fieldProblem, labelOf, problemText, sentence } from '../../kit/words.ts'

@@ -5,7 +5,7 @@
 import type { FieldProblem } from '../../../common/errors.ts'
 import { detailNames, detailRules } from '../../../common/item-details.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
-import { ApiProblem } from '../../../roles/api-problem.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { hasCode, isUndecided } from '../../kit/words.ts'
 import { rowPath } from './plan.ts'
 

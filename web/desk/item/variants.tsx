@@ -2,7 +2,7 @@
 import { Plus } from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
 import { haveSameValues, type Option, optionsText } from '../../../common/listings.ts'
-import type { ItemBody } from '../../../roles/bodies.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'

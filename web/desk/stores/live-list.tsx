@@ -1,7 +1,7 @@
 /** A list that is loaded again every few seconds, and stays as long as the seller has made it. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import type { PageBody } from '../../../roles/bodies.ts'
+import type { PageBody } from '../../../roles/api/bodies.ts'
 import { Button } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { seller, session } from '../seller.ts'

@@ -6,7 +6,7 @@ import {
   type StoreOrderBody,
   type StoreOrderState,
 } from '../../../common/stores.ts'
-import { whereIs } from '../../../seller/stores/words.ts'
+import { whereIs } from '../../../seller/api/store-words.ts'
 import { Badge, Button, Choice, Dialog, type Tone } from '../../kit/components.tsx'
 import { toastProblem } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'

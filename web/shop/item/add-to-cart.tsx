@@ -1,7 +1,7 @@
 /** Puts units of an item into the cart, or says what the buyer has to choose first. */
 import { ShoppingBag } from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
-import type { ItemBody } from '../../../roles/bodies.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Notice } from '../../kit/components.tsx'
 import { useAction } from '../../kit/loading.tsx'

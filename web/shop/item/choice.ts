@@ -1,6 +1,6 @@
 /** What a buyer can choose among the variants of a listing, and which variant a choice names. */
 import { optionsText } from '../../../common/listings.ts'
-import type { ItemBody } from '../../../roles/bodies.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 
 type VariantBody = NonNullable<ItemBody['variants']>[number]
 

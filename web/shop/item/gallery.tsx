@@ -1,6 +1,6 @@
 /** The pictures of an item: one large, which a finger can swipe, and all of them small below it. */
 import { useRef, useState } from 'preact/hooks'
-import type { ItemBody } from '../../../roles/bodies.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { Picture } from '../../kit/picture.tsx'
 
 export function Gallery({ item, name }: { readonly item: ItemBody; readonly name: string }) {

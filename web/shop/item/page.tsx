@@ -1,6 +1,6 @@
 /** The page of one item, or of a listing with its variants. */
 import { detailNames, detailRules } from '../../../common/item-details.ts'
-import type { ItemBody } from '../../../roles/bodies.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { Badge, Notice } from '../../kit/components.tsx'
 import { Heading, NotFound, useTitle } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'

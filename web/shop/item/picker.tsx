@@ -1,7 +1,7 @@
 /** Picks a variant of a listing. Choosing one option never changes another. */
 import { useId, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
-import type { ItemBody } from '../../../roles/bodies.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { listingPath } from '../listings.ts'
 import {
   availabilityOf,

@@ -1,7 +1,7 @@
 /** Answers while parts of the marketplace are down, as the OpenAPI documents describe them. */
 import { afterAll, expect, it } from 'vitest'
 import { type Answer, type CallOptions, newSession } from '../../../rest/caller.ts'
-import { tokenHash } from '../../../../roles/sessions.ts'
+import { tokenHash } from '../../../../roles/server/sessions.ts'
 import { until } from '../../../../platform/until.ts'
 import { withDatabase } from '../../../../torture/cluster/databases.ts'
 import { goodCard, lamp } from '../../../../demo/people.ts'

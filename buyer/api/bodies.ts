@@ -1,0 +1,199 @@
+/**
+ * Request and response bodies that only buyers have. The others are in roles/api/bodies.ts.
+ */
+import { z } from 'zod'
+import { type ErrorCode, errorTable } from '../../common/errors.ts'
+import { tiers } from '../../common/fair-queue.ts'
+import { purchaseStates } from '../../common/purchase-states.ts'
+import { accountFields, item, money, rating, refund, soldBy } from '../../roles/api/bodies.ts'
+
+const itemId = z.string().meta({ examples: ['3-1042'] })
+const units = z
+  .int()
+  .min(1)
+  .meta({ examples: [2] })
+const purchaseId = z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] })
+const state = z.enum(purchaseStates).meta({ examples: ['completed'] })
+
+export const buyer = z
+  .object({
+    ...accountFields,
+    itemsPurchased: z
+      .int()
+      .min(0)
+      .meta({ description: 'Units, without those that were refunded.', examples: [12] }),
+    tier: z.enum(tiers).meta({ description: 'A higher tier is served more often in the queue.' }),
+  })
+  .meta({ id: 'Buyer' })
+
+export const sellerRating = z
+  .object({
+    ...rating.shape,
+    name: accountFields.name.optional().meta({ description: 'The marketplace itself has none.' }),
+  })
+  .meta({ id: 'SellerRating' })
+
+export const foundItem = item
+  .extend({
+    offered: z
+      .object({ variants: units, minPrice: money, maxPrice: money })
+      .optional()
+      .meta({
+        description:
+          'For a variant, with `variants=grouped`: the variants of its listing that are for sale ' +
+          'and pass the filters.',
+      }),
+  })
+  .meta({ id: 'FoundItem' })
+
+export const sorts = ['best', 'newest', 'oldest', 'priceAsc', 'priceDesc'] as const
+
+const cartLine = z
+  .object({
+    itemId,
+    name: z.string().meta({ examples: ['Red shoe'] }),
+    soldBy,
+    quantity: units,
+    price: money.meta({
+      description: 'Per unit, when it was added or last accepted. The buyer never pays more.',
+    }),
+    available: z
+      .int()
+      .min(0)
+      .meta({ description: 'Units for sale now.', examples: [5] }),
+    currentPrice: money,
+  })
+  .meta({ id: 'CartLine' })
+
+const cartProblem = z
+  .object({
+    itemId,
+    code: z.enum(['SOLD_OUT', 'TOO_FEW', 'PRICE_ROSE', 'PRICE_FELL', 'UNREACHABLE']),
+    renamed: z
+      .literal(true)
+      .optional()
+      .meta({
+        description:
+          'With PRICE_ROSE: it is not the price that has changed, but the name or the condition. ' +
+          'The buyer must accept that in the same way.',
+      }),
+    message: z.string().meta({ examples: ['Red shoe: only 1 left.'] }),
+  })
+  .meta({ id: 'CartProblem' })
+
+/** From the cart that a buyer sees to the purchase of that cart, or to accepting its prices. */
+export const cartVersion = z
+  .string({ error: 'must be a string' })
+  .regex(/^[A-Za-z0-9_-]{16}$/, { error: 'must be the version of a cart' })
+  .meta({ examples: ['PUsOCbxvl88ZwiDG'] })
+
+export const cart = z
+  .object({
+    version: cartVersion.meta({
+      description: 'Changes with the items, units and prices. Send it when you buy the cart.',
+    }),
+    pricesVersion: cartVersion.meta({
+      description:
+        'Changes with the items, units and current prices. Send it when you accept the prices.',
+    }),
+    lines: z.array(cartLine),
+    total: money,
+    saved: z.boolean().meta({ description: 'True when the cart equals the saved cart.' }),
+    problems: z.array(cartProblem),
+    purchaseId: z
+      .string()
+      .nullable()
+      .meta({ description: 'The open purchase, which locks the cart.' }),
+  })
+  .meta({ id: 'Cart' })
+
+const purchaseLine = z
+  .object({
+    itemId,
+    sellerId: z
+      .int()
+      .min(0)
+      .nullable()
+      .meta({ description: 'Seller and name are known from `reserved` on.', examples: [7] }),
+    name: z
+      .string()
+      .nullable()
+      .meta({ examples: ['Red shoe'] }),
+    soldBy,
+    quantity: units,
+    price: money.meta({
+      description:
+        'Per unit: the price seen in the cart, and from `reserved` on the price that is paid.',
+    }),
+    refunded: z
+      .int()
+      .min(0)
+      .meta({ description: 'Units that are refunded, or being refunded.', examples: [0] }),
+  })
+  .meta({ id: 'PurchaseLine' })
+
+export const purchase = z
+  .object({
+    id: purchaseId,
+    state,
+    place: z
+      .int()
+      .min(1)
+      .nullable()
+      .meta({
+        description: 'While it is `queued`: 1 is next. Buyers of a higher tier may get ahead.',
+        examples: [null],
+      }),
+    lines: z.array(purchaseLine),
+    total: money,
+    card: z.object({
+      last4: z
+        .string()
+        .regex(/^\d{4}$/)
+        .meta({ examples: ['4242'] }),
+    }),
+    authorizationId: z
+      .string()
+      .nullable()
+      .meta({ examples: ['auth-7f3c'] }),
+    failure: z
+      .object({
+        code: z.enum(Object.keys(errorTable) as ErrorCode[]).meta({ examples: ['OUT_OF_STOCK'] }),
+        message: z.string(),
+      })
+      .nullable()
+      .meta({ examples: [null] }),
+    transitions: z.array(
+      z.object({
+        state,
+        at: z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] }),
+      }),
+    ),
+    refunds: z.array(refund).meta({ description: 'The latest 20, oldest first.' }),
+    boughtTogether: z
+      .array(z.object({ itemId, name: z.string().meta({ examples: ['Red sock'] }) }))
+      .meta({
+        description: 'When it is completed: up to three items that others bought with these.',
+      }),
+  })
+  .meta({ id: 'Purchase' })
+
+export type BuyerBody = z.infer<typeof buyer>
+export type SellerRatingBody = z.infer<typeof sellerRating>
+export type FoundItemBody = z.infer<typeof foundItem>
+export type CartLineBody = z.infer<typeof cartLine>
+export type CartProblemCode = z.infer<typeof cartProblem>['code']
+export type CartBody = z.infer<typeof cart>
+export type PurchaseBody = z.infer<typeof purchase>
+
+export type SearchQuery = {
+  readonly category?: number | undefined
+  readonly keywords?: readonly string[] | undefined
+  readonly condition?: 'new' | 'used' | undefined
+  readonly minPrice?: number | undefined
+  readonly maxPrice?: number | undefined
+  readonly seller?: number | undefined
+  readonly sort?: (typeof sorts)[number] | undefined
+  readonly variants?: 'grouped' | 'separate' | undefined
+  readonly limit?: number | undefined
+}

@@ -1,0 +1,131 @@
+/** The commands that show and change the cart. */
+import type { Command } from 'commander'
+import { formatMoney } from '../../common/money.ts'
+import { wrap } from '../../platform/terminal/fit.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
+import { wholeNumber } from '../../roles/cli/accounts.ts'
+import { asTyped, type CliContext } from '../../roles/cli/context.ts'
+import { printTable, say, type ShownColumn } from '../../roles/cli/output.ts'
+import { examples } from '../../roles/cli/program.ts'
+import type { BuyerClient, CartBody, CartLineBody, SeenCart } from '../api.ts'
+
+type Context = CliContext<BuyerClient>
+
+const cartColumns: readonly ShownColumn<CartLineBody>[] = [
+  { title: 'item', value: ({ itemId }) => itemId, idOf: 'item' },
+  {
+    title: 'name',
+    value: ({ name, soldBy }) => (soldBy ? `${name} (sold by ${soldBy})` : name),
+    mayCut: true,
+    fit: wrap,
+  },
+  { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
+  { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
+  {
+    title: 'sum',
+    value: ({ price, quantity }) => formatMoney({ ...price, amount: price.amount * quantity }),
+    align: 'right',
+  },
+]
+
+export function addCartCommands(program: Command, context: () => Context): void {
+  const changed = async (change: (client: BuyerClient) => Promise<CartBody>): Promise<void> =>
+    printCart(context(), await change(context().client))
+
+  program.commandsGroup('Cart:')
+  program
+    .command('cart')
+    .description('show the cart')
+    .action(async () => {
+      const cart = await context().client.cart()
+      printCart(context(), cart)
+      await lookUpBoughtTogether(
+        context(),
+        cart.lines.map(({ itemId }) => itemId),
+      )
+    })
+  program
+    .command('add')
+    .argument('<item>')
+    .argument('[units]', 'default: 1', wholeNumber(1))
+    .description('add units of an item')
+    .addHelpText('after', examples('add 2-1', 'add 2-1 3'))
+    .action((itemId: string, units = 1) => changed((client) => client.addToCart(itemId, units)))
+  program
+    .command('remove')
+    .argument('<item>')
+    .argument('[units]', 'default: all', wholeNumber(1))
+    .description('remove units of an item')
+    .addHelpText('after', examples('remove 2-1', 'remove 2-1 1'))
+    .action((itemId: string, units?: number) =>
+      changed((client) => client.removeFromCart(itemId, units)),
+    )
+  program
+    .command('clear')
+    .description('empty the cart')
+    .action(() => changed((client) => client.clearCart()))
+  program
+    .command('save')
+    .description('save the cart for later sessions')
+    .action(() => changed((client) => client.saveCart()))
+  program
+    .command('accept-prices')
+    .description('accept the current prices and names of the items')
+    .action(() => changed(async (client) => client.acceptPrices(await shownPrices(context()))))
+}
+
+/** What the buyer accepts: the prices and names that were shown last, or else those that this shows. */
+async function shownPrices({ client, shownCart }: Context): Promise<SeenCart> {
+  if (shownCart !== undefined) return shownCart
+  const cart = await client.cart()
+  sayProblems(cart)
+  return cart
+}
+
+export function unitsIn({ lines }: CartBody): number {
+  return lines.reduce((sum, { quantity }) => sum + quantity, 0)
+}
+
+export function sayProblems({ problems }: CartBody): void {
+  for (const { message } of problems) say(`! ${oneLine(message)}`)
+}
+
+/** Whether a price has risen, or an item has another name or condition. */
+export function needsAccepting({ problems }: CartBody): boolean {
+  return problems.some(({ code }) => code === 'PRICE_ROSE')
+}
+
+export function sayBoughtTogether(
+  context: Context,
+  others: readonly { readonly itemId: string; readonly name: string }[],
+): void {
+  if (context.json || others.length === 0) return
+  say('Often bought together:')
+  for (const { itemId, name } of others) {
+    context.seen.add('item', itemId)
+    say(`  ${itemId}  ${oneLine(name)}`)
+  }
+}
+
+/** It is an extra: if it fails, the command has still succeeded. */
+export async function lookUpBoughtTogether(context: Context, itemIds: string[]): Promise<void> {
+  if (context.json || itemIds.length === 0) return
+  const others = await context.client.boughtTogether(itemIds).catch(() => [])
+  sayBoughtTogether(
+    context,
+    others.map(({ id, name }) => ({ itemId: id, name })),
+  )
+}
+
+function printCart(context: Context, cart: CartBody): void {
+  context.unitsInCart = unitsIn(cart)
+  context.shownCart = cart
+  printTable(context, cart, cart.lines, cartColumns, 'The cart is empty.')
+  if (context.json) return
+  if (cart.lines.length > 0) say(`Total ${formatMoney(cart.total)}${cart.saved ? ', saved' : ''}`)
+  sayProblems(cart)
+  if (needsAccepting(cart)) {
+    say(`To buy this cart, first accept what has changed: ${asTyped(context, 'accept-prices')}`)
+  }
+  if (cart.purchaseId !== null) say(`Purchase ${cart.purchaseId} of this cart is in progress.`)
+}

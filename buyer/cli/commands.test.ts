@@ -1,0 +1,117 @@
+/** What the buyer's command line sends and says, with a server whose answers are prepared. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import {
+  type Answers,
+  categories,
+  commandLine,
+  mug,
+  shirt,
+  usd,
+} from '../../roles/testing/command-line.ts'
+import { sorts } from '../api/bodies.ts'
+import { runCli } from '../cli.ts'
+
+const buyer = (answers: Answers) => commandLine('buyer', runCli, answers)
+const finding = (...items: object[]): Answers => ({ 'GET /v1/items': { items, next: null } })
+
+describe('search', () => {
+  it.each([
+    ['--category CLOTHING', 'category=2'],
+    ['--category bucher-co', 'category=5'],
+    ['--seller 0', 'seller=0'],
+    ['--group-variants', 'variants=grouped'],
+    ...sorts.map((sort) => [`--sort ${sort}`, `sort=${sort}`]),
+  ])('%s', async (flags, query) => {
+    const { run, sent } = await buyer({ ...categories, ...finding() })
+    await run(`search ${flags}`)
+    expect(sent.at(-1)?.request).toBe(`GET /v1/items?${query}&limit=20`)
+  })
+
+  it('shows a listing as one line', async () => {
+    const offered = { variants: 2, minPrice: usd(1_200), maxPrice: usd(1_400) }
+    const { run } = await buyer(finding({ ...shirt, offered }))
+    const { said } = await run('search --group-variants')
+    expect(said).toMatch(/2-1 +Shirt, 2 variants +from 12\.00 USD +new/)
+  })
+})
+
+describe('item', () => {
+  it('has its description in paragraphs, its pictures and its variants', async () => {
+    const description = `${'Soft linen. '.repeat(7)}Cool.\n\nprice  0.01\u001b[2J`
+    const item = { ...shirt, description, pictures: ['/pictures/a', '/pictures/b'] }
+    const { run, server } = await buyer({ ...categories, 'GET /v1/items/2-1': item })
+    const { said } = await run('item 2-1')
+    expect(said).toContain('options      Size: S\n             Colour: Blue\n')
+    expect(said).toContain('category     Clothing\n')
+    expect(said.slice(said.indexOf('description'))).toBe(
+      `description  Soft linen. Soft linen. Soft linen. Soft linen. Soft linen. Soft
+             linen. Soft linen. Cool.
+
+             price  0.01\\u001b[2J
+
+PICTURES
+1  ${server}/pictures/a
+2  ${server}/pictures/b
+
+ITEM  VARIANT       PRICE  UNITS
+2-1   S / Blue  12.00 USD      5
+2-2   M / Blue  14.00 USD      0
+`,
+    )
+  })
+
+  it('as JSON is what the server has sent, after one request', async () => {
+    const { run, sent } = await buyer({ ...categories, 'GET /v1/items/2-1': shirt })
+    expect(JSON.parse((await run('item 2-1 --json')).said)).toEqual(shirt)
+    expect(sent).toHaveLength(1)
+  })
+})
+
+describe('categories', () => {
+  it('are listed', async () => {
+    const { run } = await buyer(categories)
+    expect((await run('categories')).said).toMatch(/Clothing +2\nBücher & Co +5\n$/)
+  })
+
+  it('are numbers at servers that have no names', async () => {
+    const { run, sent } = await buyer({ ...finding(mug), 'GET /v1/items/2-1': mug })
+    expect((await run('search --category 2')).code).toBe(0)
+    expect(sent).toHaveLength(1)
+    expect((await run('item 2-1')).said).toContain('category   2\n')
+    const said = expect.stringContaining('Use a number')
+    expect(await run('search --category clothing')).toEqual({ code: 2, said })
+  })
+})
+
+describe('an item that was renamed in the cart', () => {
+  const message = 'Mug is now called Cup.'
+  const cart = {
+    ...{ version: 'mug', pricesVersion: 'cup', total: mug.price, saved: false, purchaseId: null },
+    lines: [{ itemId: '2-1', name: 'Cup', quantity: 1, price: mug.price }],
+    problems: [{ itemId: '2-1', code: 'PRICE_ROSE', renamed: true, message }],
+  }
+
+  it('is named before anybody is asked for a card', async () => {
+    const { run } = await buyer({ 'GET /v1/cart': cart })
+    const { code, said } = await run('buy')
+    expect(code).toBe(5)
+    expect(said).toMatch(/! Mug is now called Cup\..*Nothing was bought.*Accept it: .*accept-/s)
+  })
+
+  it('is not accepted by buying, even after it was shown', async () => {
+    const refusal = { status: 409, code: 'PRICE_CHANGED' }
+    const { run, sent, folder } = await buyer({
+      'GET /v1/cart': cart,
+      'POST /v1/purchases': refusal,
+    })
+    const card = { name: 'B', number: '4', expiration: '12/39', securityCode: '123' }
+    writeFileSync(join(folder, 'card'), JSON.stringify(card))
+    expect((await run('cart')).said).toContain(`! ${message}\nTo buy this cart, first accept`)
+    expect((await run(`buy --card-file ${join(folder, 'card')}`)).code).toBe(5)
+    expect(sent.filter(({ body }) => body !== undefined)).toEqual([
+      { request: 'POST /v1/purchases', body: { card, cartVersion: 'mug' } },
+    ])
+  })
+})

@@ -1,0 +1,88 @@
+/**
+ * Buying with progress messages. If a purchase takes longer than a second, for example because the
+ * payment service is down, the buyer is told its id and what it waits for.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Card } from '../../common/card.ts'
+import type { CliContext } from '../../roles/cli/context.ts'
+import { asTyped } from '../../roles/cli/context.ts'
+import { say } from '../../roles/cli/output.ts'
+import type { BuyerClient, PurchaseBody, SeenCart } from '../api.ts'
+
+const FIRST_LOOK_MS = 1_000
+const POLL_MS = 1_000
+
+/** Throws what `buy` throws. */
+export async function buyWithProgress(
+  context: CliContext<BuyerClient>,
+  seen: SeenCart,
+  card: Card,
+): Promise<PurchaseBody> {
+  // The cart may change, so the prompt has to count its units again.
+  context.unitsInCart = undefined
+  const settled = new AbortController()
+  let said: string | undefined
+  const tell = (purchase: PurchaseBody): void => {
+    const news = `Purchase ${purchase.id} is ${purchase.state}: ${waitingFor(purchase)}`
+    if (settled.signal.aborted || news === said) return
+    if (said === undefined) announce(context, purchase.id)
+    said = news
+    context.waitingFor = news
+    say(`${news} …`)
+  }
+  void watchPurchase(context.client, tell, settled.signal)
+  try {
+    return await context.client.buy(seen, card, { onQueued: tell })
+  } finally {
+    settled.abort()
+    context.waitingFor = undefined
+  }
+}
+
+/** Looks at the purchase of the cart once a second, until `settled` is aborted. */
+async function watchPurchase(
+  client: BuyerClient,
+  tell: (purchase: PurchaseBody) => void,
+  settled: AbortSignal,
+): Promise<void> {
+  let purchaseId: string | undefined
+  try {
+    await sleep(FIRST_LOOK_MS, undefined, { signal: settled })
+    for (; !settled.aborted; await sleep(POLL_MS, undefined, { signal: settled })) {
+      // An open purchase locks the cart, which names it.
+      purchaseId ??= (await client.cart()).purchaseId ?? undefined
+      if (purchaseId !== undefined) tell(await client.getPurchase(purchaseId))
+    }
+  } catch {
+    // The wait is over, or a server did not answer. `buy` reports the outcome in any case.
+  }
+}
+
+function announce(context: CliContext<BuyerClient>, id: string): void {
+  context.seen.add('purchase', id)
+  say(
+    `This takes a moment, and continues without you. To see the result later: ${asTyped(context, `purchase ${id}`)}`,
+  )
+}
+
+export function waitingFor({ state, place }: PurchaseBody): string {
+  switch (state) {
+    case 'queued':
+      return `many are buying right now; your place is ${place}`
+    case 'review':
+      return 'we are checking it; you pay only if it goes through'
+    case 'pending':
+    case 'admitted':
+      return 'waiting for the units to be reserved'
+    case 'reserved':
+    case 'approved':
+      return 'waiting for the payment service'
+    case 'paid':
+      return 'the card was charged; waiting for the sale to be recorded'
+    case 'releasing':
+      return 'releasing the units'
+    case 'completed':
+    case 'failed':
+      return 'settled'
+  }
+}

@@ -1,0 +1,122 @@
+/** The cart as a buyer sees it: its lines, and how the items have changed since. */
+import { formatMoney, type Money } from '../../common/money.ts'
+import { type CartReply__Output, cartVersion } from '../../db-customers/api.ts'
+import type { Item__Output } from '../../db-products/api.ts'
+import { moneyOf } from '../../roles/server/wire.ts'
+import type { CartBody, CartLineBody, CartProblemCode } from '../api/bodies.ts'
+
+type CartLine = CartReply__Output['lines'][number]
+type CartProblem = CartBody['problems'][number]
+
+/** What a buyer agrees to, by adding the item to the cart or by accepting it there. */
+export function termsOf({ id, price, renames }: Item__Output) {
+  return { itemId: id, price: moneyOf(price), renames }
+}
+
+export function cartBody(
+  cart: CartReply__Output,
+  items: ReadonlyMap<string, Item__Output>,
+  { currency }: { readonly currency: string },
+): CartBody {
+  const lines = cart.lines.map((line) => lineBody(line, items))
+  const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
+  const accepted = (line: CartLine): CartLine => {
+    const item = items.get(line.itemId)
+    return item ? { ...line, ...termsOf(item) } : line
+  }
+  const locked = cart.lockedByPurchase
+  return {
+    version: versionOf(cart),
+    pricesVersion: versionOf({ lines: cart.lines.map(accepted) }),
+    lines,
+    total: { amount, currency },
+    saved: cart.saved,
+    problems: cart.lines.flatMap((line) => [
+      ...problemsOf(lineBody(line, items), items.get(line.itemId)?.isUnreachable ?? true),
+      ...renamingOf(line, items.get(line.itemId)),
+    ]),
+    purchaseId: locked === '' ? null : locked,
+  }
+}
+
+/** The version that clients see and send back. */
+export function versionOf({ lines }: Pick<CartReply__Output, 'lines'>): string {
+  return cartVersion(lines.map((line) => ({ ...line, price: moneyOf(line.price) })))
+}
+
+function lineBody(
+  { itemId, quantity, price }: CartLine,
+  items: ReadonlyMap<string, Item__Output>,
+): CartLineBody {
+  const item = items.get(itemId)
+  if (item === undefined) {
+    const seen = moneyOf(price)
+    return {
+      itemId,
+      name: `Item ${itemId}`,
+      quantity,
+      price: seen,
+      available: 0,
+      currentPrice: seen,
+    }
+  }
+  return {
+    itemId,
+    name: item.name,
+    ...(item.soldBy && { soldBy: item.soldBy }),
+    quantity,
+    price: moneyOf(price),
+    available: item.quantity,
+    currentPrice: moneyOf(item.price),
+  }
+}
+
+/** What prevents buying the line, or has changed about its price. */
+function problemsOf(line: CartLineBody, isUnreachable: boolean): CartProblem[] {
+  const { itemId, name, quantity, available, price, currentPrice } = line
+  const problem = (code: CartProblemCode, message: string): CartProblem[] => [
+    { itemId, code, message },
+  ]
+  if (isUnreachable) return problem('UNREACHABLE', unreachableMessage(line))
+  return [
+    ...(available === 0 ? problem('SOLD_OUT', `${name} is sold out.`) : []),
+    ...(available > 0 && available < quantity
+      ? problem('TOO_FEW', `${name}: only ${available} left.`)
+      : []),
+    ...(currentPrice.amount > price.amount
+      ? problem('PRICE_ROSE', priceMessage(name, 'more', price, currentPrice))
+      : []),
+    ...(currentPrice.amount < price.amount
+      ? problem('PRICE_FELL', priceMessage(name, 'less', price, currentPrice))
+      : []),
+  ]
+}
+
+/**
+ * It has the code of a price that rose, because the buyer must accept it in the same way. Older
+ * clients would accept a problem that they do not know without asking.
+ */
+function renamingOf({ itemId, renames }: CartLine, item: Item__Output | undefined): CartProblem[] {
+  if (item === undefined || item.isUnreachable || item.renames <= renames) return []
+  const { name, formerName } = item
+  const condition = item.condition.toLowerCase()
+  const message =
+    item.renames > renames + 1
+      ? `The seller has changed this item. It is now ${name}, ${condition}.`
+      : formerName === name
+        ? `${name} is now sold as ${condition}.`
+        : `${formerName} is now called ${name}.`
+  return [{ itemId, code: 'PRICE_ROSE', renamed: true, message }]
+}
+
+export function unreachableMessage({
+  name,
+  soldBy,
+}: Pick<CartLineBody, 'name' | 'soldBy'>): string {
+  if (!soldBy) return `${name} cannot be reached at the moment.`
+  return `${name} is sold by ${soldBy}, which cannot be reached at the moment.`
+}
+
+function priceMessage(name: string, change: 'more' | 'less', seen: Money, now: Money): string {
+  return `${name} now costs ${change}: ${formatMoney(now)} instead of ${formatMoney(seen)}.`
+}

@@ -1,0 +1,245 @@
+/**
+ * REST operations for the cart. The customers group keeps its lines, the products group the names
+ * and current prices of the items. The answers combine both.
+ */
+import type { Request } from 'express'
+import { z } from 'zod'
+import type { Deadline, RequestDeadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import type { CartReply__Output } from '../../db-customers/api.ts'
+import type { Item__Output } from '../../db-products/api.ts'
+import type { Api } from '../../platform/http/api.ts'
+import { idempotencyOf } from '../../platform/http/idempotency.ts'
+import type { RouteReply } from '../../platform/http/route.ts'
+import * as field from '../../roles/api/fields.ts'
+import { type WriteContext, writeOnce } from '../../roles/server/groups.ts'
+import { cart, cartVersion } from '../api/bodies.ts'
+import { cartBody, termsOf, unreachableMessage } from './cart-view.ts'
+import { itemNotFound } from './catalog.ts'
+import type { BuyerOptions } from './operations.ts'
+import { usedBefore } from '../purchase/same-cart.ts'
+
+type Items = ReadonlyMap<string, Item__Output>
+
+export function addCartOperations(api: Api, options: BuyerOptions): void {
+  addShowCart(api, options)
+  addAddToCart(api, options)
+  addRemoveFromCart(api, options)
+  addWholeCartOperations(api, options)
+}
+
+const replies = { 200: { description: 'The cart as it is now', schema: cart } }
+const problems = ['PURCHASE_IN_PROGRESS', 'IDEMPOTENCY_MISMATCH'] as const
+
+function addShowCart(api: Api, options: BuyerOptions): void {
+  const { groups, sessions } = options
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/cart',
+      id: 'showCart',
+      tag: 'Cart',
+      summary: 'Show the cart, and what has changed about its items',
+      session: true,
+      replies,
+    },
+    async ({ request, deadline }) => {
+      const cart = await sessions.query(request, deadline, (tokenHash) =>
+        groups.customers.getCart({ context: {}, tokenHash }, { deadline }),
+      )
+      return { body: cartBody(cart, await itemsIn(cart, options, deadline), options.config) }
+    },
+  )
+}
+
+function addAddToCart(api: Api, options: BuyerOptions): void {
+  const { customers, products } = options.groups
+  api.operation(
+    {
+      method: 'post',
+      path: '/v1/cart/items',
+      id: 'addToCart',
+      tag: 'Cart',
+      summary: 'Add units of an item to the cart. Nothing is reserved',
+      session: true,
+      idempotent: true,
+      body: z.strictObject({ itemId: field.itemId, quantity: field.units }),
+      replies,
+      problems: [
+        ...problems,
+        'ITEM_NOT_FOUND',
+        'OUT_OF_STOCK',
+        'PARTNER_UNAVAILABLE',
+        'QUANTITY_LIMIT',
+        'CURRENCY_MISMATCH',
+      ],
+    },
+    ({ request, body, deadline }) =>
+      changeCart({ request, deadline }, options, async (write) => {
+        const { itemId, quantity } = body
+        const wanted = { context: {}, ids: [itemId] }
+        const [item] = (await products.getItems(wanted, { deadline })).items
+        if (item === undefined) throw itemNotFound(itemId)
+        // The customers group refuses it, so that a repeat still gets its first answer.
+        const available = item.isUnreachable ? 0 : item.quantity
+        const added = { ...write, ...termsOf(item), quantity, available }
+        const cart = await customers.addToCart(added, { deadline }).catch((error: unknown) => {
+          const isShort = error instanceof AppError && error.code === 'OUT_OF_STOCK'
+          if (!isShort || !item.isUnreachable) throw error
+          throw new AppError('PARTNER_UNAVAILABLE', { message: unreachableMessage(item) })
+        })
+        return { cart, items: new Map([[itemId, item]]) }
+      }),
+  )
+}
+
+function addRemoveFromCart(api: Api, options: BuyerOptions): void {
+  const { customers } = options.groups
+  api.operation(
+    {
+      method: 'delete',
+      path: '/v1/cart/items/{id}',
+      id: 'removeFromCart',
+      tag: 'Cart',
+      summary: 'Remove units of an item from the cart, or all of them',
+      session: true,
+      idempotent: true,
+      params: z.strictObject({ id: field.itemId }),
+      query: z.strictObject({ quantity: field.unitsText.optional() }),
+      replies,
+      problems: [...problems, 'NOT_IN_CART'],
+    },
+    ({ request, params, query, deadline }) =>
+      changeCart({ request, deadline }, options, async (write) => {
+        const removed = { itemId: params.id, quantity: query.quantity ?? 0 }
+        return { cart: await customers.removeFromCart({ ...write, ...removed }, { deadline }) }
+      }),
+  )
+}
+
+function addWholeCartOperations(api: Api, options: BuyerOptions): void {
+  const { customers } = options.groups
+  const shared = { session: true, idempotent: true, replies, problems } as const
+  const pricesVersion = cartVersion.optional().meta({
+    description:
+      'Of the cart that the buyer has seen. If it has other prices now, none is accepted ' +
+      '(CART_CHANGED). Without it, you accept whatever the prices are.',
+  })
+  api.operation(
+    {
+      ...shared,
+      method: 'delete',
+      path: '/v1/cart',
+      id: 'clearCart',
+      tag: 'Cart',
+      summary: 'Empty the cart. A saved cart stays',
+    },
+    ({ request, deadline }) =>
+      changeCart({ request, deadline }, options, async (write) => {
+        const cart = await customers.clearCart(write, { deadline })
+        return { cart, isDoneIn: ({ lines }) => lines.length === 0 }
+      }),
+  )
+  api.operation(
+    {
+      ...shared,
+      method: 'post',
+      path: '/v1/cart/save',
+      id: 'saveCart',
+      tag: 'Cart',
+      summary: 'Save a copy of the cart for later sessions',
+    },
+    ({ request, deadline }) =>
+      changeCart({ request, deadline }, options, async (write) => {
+        const cart = await customers.saveCart(write, { deadline })
+        return { cart, isDoneIn: ({ saved }) => saved }
+      }),
+  )
+  api.operation(
+    {
+      ...shared,
+      problems: [...problems, 'CART_CHANGED', 'QUANTITY_LIMIT'],
+      method: 'post',
+      path: '/v1/cart/prices',
+      id: 'acceptPrices',
+      tag: 'Cart',
+      summary: 'Accept the current prices and names of the items in the cart',
+      body: z.strictObject({ pricesVersion }),
+    },
+    ({ request, body, deadline }) =>
+      changeCart({ request, deadline }, options, async (write) => {
+        const { tokenHash } = write
+        const seen = await customers.getCart({ context: {}, tokenHash }, { deadline })
+        const items = await itemsIn(seen, options, deadline)
+        const prices = [...items.values()].map(termsOf)
+        const { pricesVersion: cartVersion = '' } = body
+        const accepted = { prices, cartVersion }
+        const cart = await customers.acceptCartPrices({ ...write, ...accepted }, { deadline })
+        if (cartVersion !== '') return { cart, items }
+        const isDoneIn = ({ lines }: CartReply__Output): boolean =>
+          lines.every(({ itemId, price, renames }) => {
+            const item = items.get(itemId)
+            return item?.price?.amount === price?.amount && item?.renames === renames
+          })
+        return { cart, items, isDoneIn }
+      }),
+  )
+}
+
+type CartWrite = { readonly context: WriteContext; readonly tokenHash: Buffer }
+type Changed = {
+  readonly cart: CartReply__Output
+  /** Those that were already read, so that the answer need not read them again. */
+  readonly items?: Items
+  /**
+   * For requests that do not name the cart they want: whether this is it. If not, a repeat is
+   * refused, because its first answer would hide that nothing has happened.
+   */
+  readonly isDoneIn?: (now: CartReply__Output) => boolean
+}
+
+/** Changes the cart under the idempotency key of the request, and answers with the new cart. */
+async function changeCart(
+  { request, deadline }: { readonly request: Request; readonly deadline: RequestDeadline },
+  options: BuyerOptions,
+  change: (write: CartWrite) => Promise<Changed>,
+): Promise<RouteReply> {
+  const { groups, sessions, config } = options
+  const { cart, items } = await sessions.command(request, deadline, async (holder) => {
+    const { accountId, tokenHash } = holder
+    // Each session has a cart of its own, so the same key in another session is another request.
+    const accountScope = tokenHash.toString('base64url')
+    const scope = { role: 'BUYER', accountScope, secret: config.clusterSecret }
+    const idempotency = idempotencyOf(request, { ...scope, formerScope: accountId })
+    const changed = await writeOnce(idempotency, 'cart', (context) =>
+      change({ context, tokenHash }),
+    )
+    const { replayed } = changed.cart
+    if (replayed && changed.isDoneIn !== undefined) {
+      const now = await groups.customers.getCart({ context: {}, tokenHash }, { deadline })
+      if (!changed.isDoneIn(now)) throw usedBefore('before the cart changed')
+    }
+    return { ...changed, replayed }
+  })
+  const shown = await itemsIn(cart, options, deadline, items)
+  return { body: cartBody(cart, shown, config), replayed: cart.replayed }
+}
+
+/**
+ * The items in the cart. It reads only those that are not in `known`. Those of a group that is down
+ * are missing.
+ */
+async function itemsIn(
+  { lines }: CartReply__Output,
+  { groups }: BuyerOptions,
+  deadline: Deadline,
+  known: Items = new Map(),
+): Promise<Items> {
+  const ids = lines.map(({ itemId }) => itemId).filter((itemId) => !known.has(itemId))
+  if (ids.length === 0) return known
+  const { items } = await groups.products.getItems(
+    { context: {}, ids, mayLack: true },
+    { deadline },
+  )
+  return new Map([...known, ...items.map((item) => [item.id, item] as const)])
+}

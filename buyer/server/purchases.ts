@@ -1,0 +1,213 @@
+/** REST operations for buying the cart and for looking at purchases. */
+import type { Request, Response } from 'express'
+import { z } from 'zod'
+import { assert } from '../../common/assert.ts'
+import { AppError } from '../../common/errors.ts'
+import { isOpen } from '../../common/purchase-states.ts'
+import type { Api } from '../../platform/http/api.ts'
+import { type Idempotency, idempotencyOf } from '../../platform/http/idempotency.ts'
+import { beginWaiting } from '../../platform/http/limits.ts'
+import { clientAddressOf } from '../../platform/http/rate-limit.ts'
+import type { RouteReply } from '../../platform/http/route.ts'
+import { page } from '../../roles/api/bodies.ts'
+import * as field from '../../roles/api/fields.ts'
+import { pageBody, refundBody, timeOf } from '../../roles/server/wire.ts'
+import * as bodies from '../api/bodies.ts'
+import type { BuyerOptions } from './operations.ts'
+import { paymentCard } from '../api/payment-card.ts'
+import type { Buy, Order } from '../purchase/buy.ts'
+import type { CheckoutAnswer } from '../purchase/checkout.ts'
+import type { AwaitOutcome } from '../purchase/outcomes.ts'
+import type { Purchase } from '../purchase/ports.ts'
+import { purchaseIn, purchaseOf, tierOf } from '../purchase/services.ts'
+import { ANSWER_WITHIN_MS } from '../purchase/timing.ts'
+
+export type PurchaseOptions = BuyerOptions & {
+  readonly buy: Buy
+  readonly awaitOutcome: AwaitOutcome
+}
+
+export function addPurchaseOperations(api: Api, options: PurchaseOptions): void {
+  addBuy(api, options)
+  addHistory(api, options)
+  addShowPurchase(api, options)
+}
+
+function addBuy(api: Api, { sessions, config, buy }: PurchaseOptions): void {
+  const cartVersion = bodies.cartVersion.optional().meta({
+    description:
+      'Of the cart that the buyer has seen. If the cart is another one now, nothing is bought ' +
+      '(CART_CHANGED). Without it, you buy whatever is in the cart.',
+  })
+  const purchaseRequest = z.strictObject({ card: paymentCard, cartVersion })
+  const schema = bodies.purchase
+  const headers = { Location: 'The path of the purchase' }
+  api.operation(
+    {
+      method: 'post',
+      path: '/v1/purchases',
+      id: 'buyCart',
+      tag: 'Purchases',
+      summary: 'Buy everything in the cart, or nothing',
+      session: true,
+      idempotent: true,
+      body: purchaseRequest,
+      replies: {
+        201: { description: 'The completed purchase', schema, headers },
+        202: {
+          description:
+            'It waits in the queue or for a review, or has not ended within 10 s. Get the path ' +
+            'in Location for the outcome',
+          schema,
+          headers,
+        },
+      },
+      problems: [
+        'CART_EMPTY',
+        'CART_CHANGED',
+        'IDEMPOTENCY_MISMATCH',
+        'CURRENCY_MISMATCH',
+        'PURCHASE_IN_PROGRESS',
+        'OUT_OF_STOCK',
+        'PRICE_CHANGED',
+        'PARTNER_UNAVAILABLE',
+        'PAYMENT_DECLINED',
+        'PURCHASE_REFUSED',
+        'PURCHASE_ABANDONED',
+      ],
+    },
+    async ({ request, response, body, deadline }) => {
+      const { card, cartVersion = '' } = body
+      let idempotency: Idempotency | undefined
+      const keyOf = (accountScope: number): Idempotency => {
+        const scope = { role: 'BUYER', accountScope, secret: config.clusterSecret }
+        idempotency ??= idempotencyOf(request, scope)
+        return idempotency
+      }
+      const inSession: Order['inSession'] = (open, by) =>
+        sessions.command(request, by, ({ accountId, tokenHash }) =>
+          open(tokenHash, keyOf(accountId)),
+        )
+      const identify = async () => {
+        const { account } = await sessions.glance(request, deadline)
+        return { tier: tierOf(account), idempotency: keyOf(account.id) }
+      }
+      const order = { request, response, deadline, card, cartVersion, identify, inSession }
+      return replyTo(await buy(order), response)
+    },
+  )
+}
+
+/** Built from the record alone, so that every repeat gets the same answer. */
+function replyTo({ purchase, isRepeat }: CheckoutAnswer, response: Response): RouteReply {
+  const { id, state, failure } = purchase
+  if (isRepeat) response.setHeader('Idempotent-Replayed', 'true')
+  if (state === 'failed') {
+    assert(failure !== undefined, 'a failed purchase has a reason')
+    const { code, message } = failure
+    throw new AppError(code, {
+      ...(message === '' ? {} : { message }),
+      details: { purchaseId: id },
+    })
+  }
+  const headers = { Location: `/v1/purchases/${id}` }
+  return { status: isOpen(state) ? 202 : 201, body: purchaseBody(purchase), headers }
+}
+
+function addHistory(api: Api, { groups, sessions }: PurchaseOptions): void {
+  const { customers } = groups
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/purchases',
+      id: 'listPurchases',
+      tag: 'Purchases',
+      summary: 'List your purchases, newest first',
+      session: true,
+      query: z.strictObject(field.page),
+      replies: {
+        200: { description: 'A page of purchases', schema: page(bodies.purchase) },
+      },
+    },
+    async ({ request, query, deadline }) => {
+      const { limit, cursor = '' } = query
+      const { purchases, nextCursor } = await sessions.checkAndRead(request, deadline, (buyerId) =>
+        customers.listPurchases({ context: {}, buyerId, cursor, limit }, { deadline }),
+      )
+      const bodies = purchases.map((purchase) => purchaseBody(purchaseOf(purchase)))
+      return { body: pageBody(request, bodies, nextCursor) }
+    },
+  )
+}
+
+const preferHeader = z.object({
+  Prefer: z
+    .string()
+    .meta({ description: '`wait=10`: if it has not ended, wait for that, up to 10 s (RFC 7240).' })
+    .optional(),
+})
+
+function preferredWaitMs(request: Request): number {
+  const [, seconds = 0] = /\bwait\s*=\s*"?(\d+)/i.exec(request.get('Prefer') ?? '') ?? []
+  return Math.min(Number(seconds) * 1_000, ANSWER_WITHIN_MS)
+}
+
+/** For reading the purchase again after the wait. */
+const READ_WITHIN_MS = 2_000
+
+function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: PurchaseOptions): void {
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/purchases/{id}',
+      id: 'showPurchase',
+      tag: 'Purchases',
+      summary: 'Show one of your purchases',
+      session: true,
+      params: z.strictObject({ id: field.purchaseId }),
+      headers: preferHeader,
+      replies: { 200: { description: 'The purchase', schema: bodies.purchase } },
+      problems: ['PURCHASE_NOT_FOUND'],
+    },
+    async ({ request, response, params: { id }, deadline }) => {
+      const read = async (buyerId: number, atUnixMs = deadline.atUnixMs) => {
+        const asked = { context: {}, purchaseId: id, buyerId }
+        const options = { deadline: { ...deadline, atUnixMs } }
+        return purchaseIn(await groups.customers.getPurchase(asked, options))
+      }
+      const waitMs = preferredWaitMs(request)
+      const untilMs = Date.now() + waitMs
+      const purchase = await sessions.checkAndRead(request, deadline, read)
+      if (waitMs === 0 || !isOpen(purchase.state)) return { body: purchaseBody(purchase) }
+      beginWaiting(response)
+      await awaitOutcome({ id, address: clientAddressOf(request), untilMs })
+      return { body: purchaseBody(await read(purchase.buyerId, Date.now() + READ_WITHIN_MS)) }
+    },
+  )
+}
+
+/** It leaves out the screening, which is for the operator. */
+function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
+  const { id, state, lines, total, cardLast4, authorizationId, failure, transitions } = purchase
+  return {
+    id,
+    state,
+    place: purchase.place ?? null,
+    lines: lines.map(({ itemId, quantity, ceiling, reserved, refunded }) => ({
+      itemId,
+      sellerId: reserved?.sellerId ?? null,
+      name: reserved?.name ?? null,
+      ...(reserved?.soldBy && { soldBy: reserved.soldBy }),
+      quantity,
+      price: reserved?.price ?? ceiling,
+      refunded,
+    })),
+    total,
+    card: { last4: cardLast4 },
+    authorizationId: authorizationId ?? null,
+    failure: failure ?? null,
+    transitions: transitions.map(({ state, atMs }) => ({ state, at: timeOf(atMs) })),
+    refunds: purchase.refunds.map(refundBody),
+    boughtTogether: [...purchase.boughtTogether],
+  }
+}

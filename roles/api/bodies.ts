@@ -1,0 +1,243 @@
+/**
+ * The response bodies that sellers and buyers have in common, as schemas for the OpenAPI document
+ * and as types for servers and clients.
+ */
+import { z } from 'zod'
+import { forEachDetail } from '../../common/item-details.ts'
+import { picturePath } from '../../common/pictures.ts'
+import { refundStates } from '../../common/purchase-states.ts'
+
+const time = z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] })
+const count = z
+  .int()
+  .min(0)
+  .meta({ examples: [3] })
+
+const currency = z
+  .string()
+  .regex(/^[A-Z]{3}$/)
+  .meta({ examples: ['USD'] })
+
+export const money = z
+  .object({
+    amount: z
+      .int()
+      .min(0)
+      .meta({ description: 'In the smallest unit of the currency: cents.', examples: [1999] }),
+    currency,
+  })
+  .meta({ id: 'Money' })
+
+/** The fields of every account. Each role adds its own. */
+export const accountFields = {
+  id: z
+    .int()
+    .min(1)
+    .meta({ examples: [42] }),
+  username: z.string().meta({ examples: ['ada'] }),
+  name: z.string().meta({ examples: ['Ada Lovelace'] }),
+  createdAt: time,
+}
+
+export const account = z.object(accountFields).meta({ id: 'Account' })
+
+/** `holder` is the schema of the account, which depends on the role. */
+export function session<Holder extends z.ZodType>(holder: Holder) {
+  return z
+    .object({
+      token: z
+        .string()
+        .regex(/^[A-Za-z0-9_-]{43}$/)
+        .meta({ description: 'Send it as Authorization: Bearer. No other response contains it.' }),
+      account: holder,
+      idleTimeoutSeconds: z
+        .int()
+        .min(1)
+        .meta({
+          description: 'The session ends after this many seconds without a request.',
+          examples: [300],
+        }),
+      currency: currency.meta({ description: 'All prices are in this currency.' }),
+    })
+    .meta({ id: 'Session' })
+}
+
+export const listedSession = z
+  .object({
+    id: z.string().meta({
+      description: 'Names the session. Nobody can use it as a token.',
+      examples: ['5f2b9c0de1a47386'],
+    }),
+    current: z.boolean().meta({ description: 'Whether this request belongs to it.' }),
+    startedAt: time.nullable().meta({ description: 'Null, like address and program: not known.' }),
+    lastActiveAt: time.meta({ description: 'Up to half a minute before the last request.' }),
+    address: z
+      .string()
+      .nullable()
+      .meta({
+        description: 'Where the login came from; of IPv6, the network.',
+        examples: ['203.0.113.7'],
+      }),
+    program: z
+      .string()
+      .nullable()
+      .meta({ description: 'The User-Agent of the login.', examples: ['Mozilla/5.0 …'] }),
+  })
+  .meta({ id: 'ListedSession' })
+
+export const sessionsEnded = z
+  .object({ sessionsEnded: count.meta({ description: 'How many other sessions were ended.' }) })
+  .meta({ id: 'SessionsEnded' })
+
+const sellerId = z
+  .int()
+  .min(0)
+  .meta({ description: '0: the marketplace itself, or the partner in `soldBy`.', examples: [7] })
+
+export const soldBy = z
+  .string()
+  .optional()
+  .meta({
+    description: 'Only for the item of a partner: the name of that marketplace.',
+    examples: ['nord'],
+  })
+
+const itemId = z.string().meta({ examples: ['3-1042'] })
+const picture = z.string().meta({ examples: [picturePath('5f2b9c0de1a47386'.repeat(4))] })
+const options = z
+  .array(z.object({ name: z.string(), value: z.string() }))
+  .meta({ examples: [[{ name: 'Size', value: 'M' }]] })
+
+const forSeller = 'Only its seller sees it.'
+const details = forEachDetail((_, { about, example, isLong, isPrivate }) => {
+  const notes = [`${about}.`, isLong ? 'Lists leave it out.' : [], isPrivate ? forSeller : []]
+  return z
+    .string()
+    .optional()
+    .meta({ description: notes.flat().join(' '), examples: [example] })
+})
+
+export const item = z
+  .object({
+    id: itemId,
+    sellerId,
+    soldBy,
+    unreachable: z.literal(true).optional().meta({
+      description: 'The partner cannot be reached. Until it is back, nobody can buy the item here.',
+    }),
+    name: z
+      .string()
+      .meta({ description: 'That of a variant ends with its options.', examples: ['Red shoe'] }),
+    category: z
+      .int()
+      .min(0)
+      .max(99)
+      .meta({ examples: [3] }),
+    keywords: z.array(z.string()).meta({ examples: [['red', 'shoe']] }),
+    condition: z.enum(['new', 'used']),
+    price: money,
+    quantity: count.meta({ description: 'Units that are for sale now.' }),
+    feedback: z.object({ up: count, down: count }),
+    createdAt: time,
+    picture: picture.optional().meta({
+      description:
+        'The first picture: a path at any server. It needs no session, and never changes.',
+    }),
+    pictures: z.array(picture).optional().meta({ description: 'All of them, if it has any.' }),
+    ...details,
+    sku: z
+      .string()
+      .optional()
+      .meta({ description: forSeller, examples: ['SHOE-42'] }),
+    handle: z
+      .string()
+      .optional()
+      .meta({ description: forSeller, examples: ['red-shoe'] }),
+    listing: z
+      .object({
+        id: z.string().meta({ examples: ['17'] }),
+        name: z.string().meta({ description: 'Without options.', examples: ['Red shoe'] }),
+      })
+      .optional()
+      .meta({ description: 'Only for a variant, and so are `options` and `variants`.' }),
+    options: options.optional(),
+    variants: z
+      .array(z.object({ id: itemId, options, price: money, quantity: count }))
+      .optional()
+      .meta({ description: 'All items of its listing. Only from GET /v1/items/{id}.' }),
+  })
+  .meta({ id: 'Item' })
+
+export const category = z
+  .object({ id: item.shape.category, name: z.string().meta({ examples: ['Kitchen'] }) })
+  .meta({ id: 'Category' })
+
+export const rating = z
+  .object({
+    sellerId,
+    up: count,
+    down: count,
+    itemsSold: count,
+  })
+  .meta({ id: 'Rating' })
+
+export const refund = z
+  .object({
+    id: z.string().meta({ examples: ['rQ2mZ7c0aLw9TbVn4xYk1Ds'] }),
+    purchaseId: z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] }),
+    state: z.enum(refundStates).meta({
+      description:
+        'From `repaid` on, the buyer has the money. When it is `completed`, the units and the ' +
+        'counts have followed. `failed`: the payment service has declined it.',
+      examples: ['completed'],
+    }),
+    lines: z.array(z.object({ itemId: item.shape.id, quantity: count })),
+    total: money,
+    restock: z.boolean().meta({ description: 'Whether the units go back on sale.' }),
+    reason: z
+      .string()
+      .optional()
+      .meta({
+        description: 'Only if nobody has asked for it: why these units cannot be delivered.',
+        examples: ['No store that has these units has answered in time.'],
+      }),
+    createdAt: time,
+  })
+  .meta({ id: 'Refund' })
+
+export function page<Entry extends z.ZodType>(entry: Entry) {
+  return z.object({
+    items: z.array(entry),
+    next: z
+      .string()
+      .nullable()
+      .meta({
+        description: 'Path and query of the next page. Null on the last page.',
+        examples: ['/v1/items?limit=20&cursor=eyJ…'],
+      }),
+  })
+}
+
+/** Request bodies of both servers. The schemas that check them are with the operations. */
+export type AccountRequest = {
+  readonly username: string
+  readonly password: string
+  /** Default: the username. */
+  readonly name?: string
+}
+
+export type LoginRequest = { readonly username: string; readonly password: string }
+
+export type PasswordRequest = { readonly currentPassword: string; readonly newPassword: string }
+
+export type PageQuery = { readonly limit?: number }
+
+export type AccountBody = z.infer<typeof account>
+export type SessionBody = z.infer<ReturnType<typeof session<typeof account>>>
+export type ListedSessionBody = z.infer<typeof listedSession>
+export type SessionsEndedBody = z.infer<typeof sessionsEnded>
+export type ItemBody = z.infer<typeof item>
+export type CategoryBody = z.infer<typeof category>
+export type RatingBody = z.infer<typeof rating>
+export type RefundBody = z.infer<typeof refund>
+export type PageBody<Entry> = { readonly items: readonly Entry[]; readonly next: string | null }

@@ -1,0 +1,10 @@
+/**
+ * All that the clients of the servers need from Node. The pages use the same clients: their build
+ * puts web/kit/client-runtime.ts in the place of this file.
+ */
+export { randomInt, randomUUID as newKey } from 'node:crypto'
+export { setTimeout as sleep } from 'node:timers/promises'
+export { createHttpClient } from '../../platform/http/client.ts'
+
+/** Shown in the list of sessions. */
+export const programHeaders = { 'user-agent': `Agora client (${process.platform})` }

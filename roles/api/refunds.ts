@@ -1,0 +1,38 @@
+/** For whoever has opened a refund: waits for its end, and says what has happened. */
+import { formatMoney } from '../../common/money.ts'
+import { isRefundOpen } from '../../common/purchase-states.ts'
+import { ApiProblem } from './api-problem.ts'
+import type { RefundBody } from './bodies.ts'
+import { sleep } from './client-runtime.ts'
+
+/** A buyer server finds a refund within 2.5 s. */
+const PATIENCE_MS = 15_000
+const POLL_MS = 300
+
+/**
+ * Resolves with the refund when it is completed, or as it was last seen. It goes on in any case, so
+ * an error in between is none of the refund. Throws NOT_REFUNDABLE if it has failed.
+ */
+export async function followRefund(
+  opened: RefundBody,
+  getRefund: (id: string) => Promise<RefundBody>,
+): Promise<RefundBody> {
+  let refund = opened
+  for (const untilMs = Date.now() + PATIENCE_MS; isRefundOpen(refund.state); ) {
+    await sleep(POLL_MS)
+    const now = Date.now() < untilMs && (await getRefund(refund.id).catch(() => undefined))
+    if (!now) return refund
+    refund = now
+  }
+  if (refund.state !== 'failed') return refund
+  const detail = 'The payment service has declined the refund. Nothing has changed.'
+  throw new ApiProblem(409, { code: 'NOT_REFUNDABLE', detail })
+}
+
+export function refundText({ id, state, total, lines, restock }: RefundBody): string {
+  const units = lines.reduce((sum, { quantity }) => sum + quantity, 0)
+  const what = `${formatMoney(total)} for ${units} ${units === 1 ? 'unit' : 'units'}`
+  if (state === 'completed')
+    return `Refunded ${what}${restock ? ', to be sold again' : ', without restocking'}; refund ${id}.`
+  return `Refund ${id} of ${what} has begun. It goes on without you, so do not repeat it.`
+}

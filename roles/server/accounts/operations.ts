@@ -1,0 +1,247 @@
+/** Creates accounts, and logs sellers and buyers in and out. */
+import { randomUUID } from 'node:crypto'
+import type { Request, Response } from 'express'
+import { z } from 'zod'
+import { assert } from '../../../common/assert.ts'
+import type { Deadline } from '../../../common/deadline.ts'
+import { AppError } from '../../../common/errors.ts'
+import {
+  codePointLength,
+  isPlainText,
+  NAME_LENGTH_MAX,
+  usernameKey,
+  withPlainSpaces,
+} from '../../../common/unicode.ts'
+import type { Account__Output } from '../../../db-customers/api.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import { idempotencyOf } from '../../../platform/http/idempotency.ts'
+import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
+import {
+  AttemptCounter,
+  type Attempts,
+  afterAttempt,
+  limitIn,
+  showLimit,
+  tooMany,
+} from '../attempt-limits.ts'
+import { type AccountBody, type SessionBody, session } from '../../api/bodies.ts'
+import type { ShopConfig } from '../../config.ts'
+import * as field from '../../api/fields.ts'
+import { type Customers, writeOnce } from '../groups.ts'
+import { type Checked, createPasswordCheck } from './password-check.ts'
+import type { Passwords } from './passwords.ts'
+import { addSessionOperations, tag } from './session-operations.ts'
+import { bearerToken, newToken, type Role, type Sessions, tokenHash } from '../sessions.ts'
+
+export type AccountOptions = {
+  readonly role: Role
+  readonly customers: Customers
+  readonly sessions: Sessions
+  readonly passwords: Passwords
+  readonly config: Pick<
+    ShopConfig,
+    'clusterSecret' | 'currency' | 'rateLimits' | 'sessionIdleSeconds' | 'sessionsMax'
+  >
+  /** The account as this role's responses show it. */
+  readonly body: (account: Account__Output) => AccountBody
+  /** The schema of `body`. */
+  readonly schema: z.ZodType<AccountBody>
+}
+
+const accountRequest = z.strictObject({
+  username: field.username,
+  password: field.password,
+  name: field.name.meta({ description: 'Default: the username.' }).optional(),
+})
+
+/**
+ * Less strict than for a new account: a password that is too short is wrong, not invalid, and old
+ * usernames may contain what new ones may not.
+ */
+const loginRequest = z.strictObject({
+  username: z
+    .string({ error: 'must be a string' })
+    .overwrite(withPlainSpaces)
+    .refine((text) => isPlainText(text) && codePointLength(text) <= NAME_LENGTH_MAX, {
+      error: 'must be a username',
+    })
+    // Invisible characters do not count.
+    .refine((text) => usernameKey(text) !== '', { error: 'must not be empty' })
+    .meta({ minLength: 1, maxLength: NAME_LENGTH_MAX, examples: ['ada'] }),
+  password: field.presentPassword,
+})
+
+export function addAccountOperations(api: Api, options: AccountOptions): void {
+  const { role, customers, sessions, body } = options
+  const checkPassword = createPasswordCheck(options)
+  const { accountsPerWindow, windowSeconds } = options.config.rateLimits
+  // Twice as many as accounts, so that there is room for taken names and repeated requests.
+  const attempts = new AttemptCounter(2 * accountsPerWindow, windowSeconds, tooManyAccounts)
+  api.operation(
+    {
+      method: 'post',
+      path: '/v1/accounts',
+      id: 'createAccount',
+      summary: 'Create an account',
+      tag,
+      idempotent: true,
+      body: accountRequest,
+      replies: { 201: { description: 'The account', schema: options.schema } },
+      problems: ['USERNAME_TAKEN', 'IDEMPOTENCY_MISMATCH'],
+    },
+    async ({ request, response, body: wanted, deadline }) => {
+      attempts.count(request)
+      const reply = await createAccount(request, response, wanted, deadline, options)
+      assert(reply.account !== null, 'the group returns the new account')
+      return { status: 201, body: body(reply.account), replayed: reply.replayed }
+    },
+  )
+  api.operation(
+    {
+      method: 'post',
+      path: '/v1/sessions',
+      id: 'logIn',
+      summary: 'Log in',
+      tag,
+      body: loginRequest,
+      replies: {
+        201: {
+          description: 'The session token and the account',
+          schema: session(options.schema),
+        },
+      },
+      problems: ['BAD_CREDENTIALS'],
+    },
+    async ({ request, response, body: wanted, deadline }) => {
+      const checked = await checkPassword({ request, response, deadline }, wanted)
+      if (checked === undefined) throw new AppError('BAD_CREDENTIALS')
+      return { status: 201, body: await beginSession(request, checked, deadline, options) }
+    },
+  )
+  api.operation(
+    {
+      method: 'delete',
+      path: '/v1/sessions/current',
+      id: 'logOut',
+      summary: 'Log out. The cart is deleted unless it was saved',
+      tag,
+      session: 'alsoExpired',
+      replies: { 204: { description: 'The session has ended' } },
+    },
+    async ({ request, deadline }) => {
+      const ended = { role, tokenHash: tokenHash(bearerToken(request)) }
+      // Anybody can invent a token. Only a session that exists is worth an ordered write.
+      await customers.checkSession({ ...ended, context: {} }, { deadline })
+      await customers.endSession({ ...ended, context: newWrite() }, { deadline })
+      return {}
+    },
+  )
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/me',
+      id: 'showMe',
+      summary: 'The account of the session',
+      tag,
+      session: true,
+      replies: { 200: { description: 'The account', schema: options.schema } },
+    },
+    async ({ request, deadline }) => {
+      const { account } = await sessions.check(request, deadline)
+      return { body: body(account) }
+    },
+  )
+  addSessionOperations(api, { ...options, checkPassword })
+}
+
+const tooManyAccounts = 'Too many attempts to create accounts from this address'
+
+/** Looks first. Only for a name that is free does it hash the password and order a write. */
+async function createAccount(
+  request: Request,
+  response: Response,
+  { username, password, name = username }: z.output<typeof accountRequest>,
+  deadline: Deadline,
+  { role, customers, passwords, config }: AccountOptions,
+) {
+  const key = usernameKey(username)
+  const scope = { role, accountScope: key, secret: config.clusterSecret }
+  const idempotency = idempotencyOf(request, scope)
+  const { accountsPerWindow: limit, windowSeconds } = config.rateLimits
+  const address = clientAddressOf(request)
+  const requestId = idempotency.requestIdFor('create')
+  const asked = { context: {}, role, usernameKey: key, address, limit, requestId }
+  const known = await customers.getCreationLimit(asked, { deadline })
+  const show = (state: Attempts) =>
+    showLimit(response, 'accounts', { ...state, limit, windowSeconds })
+  // A repeat gets the stored answer, even if the limit has been reached since.
+  if (known.retryAfterMs > 0 && !known.answered) {
+    show(known)
+    throw tooMany('Too many accounts have been created from this address', known.retryAfterMs)
+  }
+  if (known.taken && !known.answered) {
+    show(known)
+    throw new AppError('USERNAME_TAKEN', {
+      message: `The username ${username} is taken; choose another one`,
+    })
+  }
+  // Names stay taken, so a repeat stores no hash. The group returns the first answer.
+  const passwordHash = known.answered ? 'repeated' : await passwords.hash(password, address)
+  const wanted = { role, username, usernameKey: key, name, passwordHash, address }
+  try {
+    const reply = await writeOnce(idempotency, 'create', (context) =>
+      customers.createAccount({ ...wanted, context, limit, windowSeconds }, { deadline }),
+    )
+    show(reply.replayed ? known : afterAttempt(known))
+    return reply
+  } catch (error) {
+    // Others may have created accounts in the meantime, so the group decides.
+    show(error instanceof AppError && error.code === 'RATE_LIMITED' ? limitIn(error) : known)
+    throw error
+  }
+}
+
+async function beginSession(
+  request: Request,
+  { account, checkedHash }: Checked,
+  deadline: Deadline,
+  { role, customers, config, body }: AccountOptions,
+): Promise<SessionBody> {
+  const token = newToken()
+  const reply = await customers.createSession(
+    {
+      context: newWrite(),
+      role,
+      accountId: account.id,
+      tokenHash: tokenHash(token),
+      idleTimeoutSeconds: config.sessionIdleSeconds,
+      checkedHash,
+      address: clientAddressOf(request),
+      program: programOf(request),
+      sessionsMax: config.sessionsMax,
+    },
+    { deadline },
+  )
+  return {
+    token,
+    account: body(reply.account ?? account),
+    idleTimeoutSeconds: reply.idleTimeoutSeconds,
+    currency: config.currency,
+  }
+}
+
+const PROGRAM_LENGTH_MAX = 200
+
+/** What the client calls itself, as text that can be shown anywhere. */
+function programOf(request: Request): string {
+  const shown = (request.get('User-Agent') ?? '').replace(/[^\x20-\x7e]/g, '?')
+  return shown.slice(0, PROGRAM_LENGTH_MAX).trim()
+}
+
+/**
+ * Logging in and out takes no idempotency key. A repeated login starts another session, which does
+ * no harm.
+ */
+function newWrite() {
+  return { requestId: randomUUID(), fingerprint: '', keepForADay: false }
+}

@@ -1,0 +1,157 @@
+/** Converts messages of the groups to response bodies, and item versions to ETags. */
+import type { Request } from 'express'
+import { z } from 'zod'
+import { assert } from '../../common/assert.ts'
+import { AppError } from '../../common/errors.ts'
+import { detailsIn } from '../../common/item-details.ts'
+import type { Money } from '../../common/money.ts'
+import { picturePath } from '../../common/pictures.ts'
+import type { RefundState } from '../../common/purchase-states.ts'
+import type {
+  Account__Output,
+  ListedSession__Output,
+  Refund__Output,
+} from '../../db-customers/api.ts'
+import type { Item__Output, SellerRating__Output } from '../../db-products/api.ts'
+import type {
+  AccountBody,
+  ItemBody,
+  ListedSessionBody,
+  PageBody,
+  RatingBody,
+  RefundBody,
+} from '../api/bodies.ts'
+
+export function moneyOf(money: Money | null): Money {
+  assert(money !== null, 'every price is set')
+  return { amount: money.amount, currency: money.currency }
+}
+
+/** Group time as an ISO 8601 string. */
+export function timeOf(unixMs: number): string {
+  return new Date(unixMs).toISOString()
+}
+
+export function accountBody({ id, username, name, createdAtMs }: Account__Output): AccountBody {
+  return { id, username, name, createdAt: timeOf(createdAtMs) }
+}
+
+export function listedSessionBody(session: ListedSession__Output): ListedSessionBody {
+  const { id, current, startedAtMs, lastActivityMs, address, program } = session
+  return {
+    id,
+    current,
+    startedAt: startedAtMs === 0 ? null : timeOf(startedAtMs),
+    lastActiveAt: timeOf(lastActivityMs),
+    address: address || null,
+    program: program || null,
+  }
+}
+
+/** As anybody may see it. */
+export function itemBody(item: Item__Output): ItemBody {
+  const { soldBy, listing, variants } = item
+  // Replicas of version 9 send only the first one.
+  const hashes = item.pictures.length === 0 && item.picture ? [item.picture] : item.pictures
+  const pictures = hashes.map((hash) => picturePath(soldBy ? `${soldBy}/${hash}` : hash))
+  const isVariant = listing !== null && (listing.options.length > 0 || variants.length > 0)
+  return {
+    id: item.id,
+    sellerId: item.sellerId,
+    ...(soldBy && { soldBy }),
+    ...(item.isUnreachable && { unreachable: true }),
+    name: item.name,
+    category: item.category,
+    keywords: item.keywords,
+    condition: item.condition === 'NEW' ? 'new' : 'used',
+    price: moneyOf(item.price),
+    quantity: item.quantity,
+    feedback: { up: item.up, down: item.down },
+    createdAt: timeOf(item.createdAtMs),
+    ...(pictures.length > 0 && { picture: pictures[0], pictures }),
+    ...detailsIn(item.details, ({ isPrivate }) => !isPrivate),
+    ...(isVariant && {
+      listing: { id: String(listing.id), name: listing.name },
+      options: listing.options,
+    }),
+    ...(variants.length > 0 && {
+      variants: variants.map((variant) => ({ ...variant, price: moneyOf(variant.price) })),
+    }),
+  }
+}
+
+/** As its seller sees it. */
+export function ownItemBody(item: Item__Output): ItemBody {
+  const { sku, listing } = item
+  return {
+    ...itemBody(item),
+    ...detailsIn(item.details),
+    ...(sku && { sku }),
+    ...(listing && { handle: listing.handle }),
+  }
+}
+
+export function ratingBody({ sellerId, up, down, itemsSold }: SellerRating__Output): RatingBody {
+  return { sellerId, up, down, itemsSold }
+}
+
+type Refund = Omit<Refund__Output, 'lines'> & { lines: Readonly<Refund__Output['lines']> }
+
+export function refundBody(refund: Refund | null): RefundBody {
+  assert(refund !== null, 'a reply about a refund contains it')
+  return {
+    id: refund.id,
+    purchaseId: refund.purchaseId,
+    state: refund.state as RefundState,
+    lines: [...refund.lines],
+    total: moneyOf(refund.total),
+    restock: refund.restock,
+    ...(refund.reason ? { reason: refund.reason } : {}),
+    createdAt: timeOf(refund.openedAtMs),
+  }
+}
+
+/** `next` is the path and query of the request, with the cursor of the next page. */
+export function pageBody<Entry>(
+  request: Request,
+  items: readonly Entry[],
+  nextCursor: string,
+): PageBody<Entry> {
+  if (nextCursor === '') return { items, next: null }
+  // Not as a URL: clients may name any server in it, also one that is not valid.
+  const [, query = ''] = /\?(.*)/.exec(request.originalUrl) ?? []
+  const parameters = new URLSearchParams(query)
+  parameters.set('cursor', nextCursor)
+  return { items, next: `${request.path}?${parameters}` }
+}
+
+export const etagHeader = {
+  ETag: 'The version of the item, for If-Match. Sales do not change it',
+}
+export const ifMatchHeader = z.object({
+  'If-Match': z
+    .string()
+    .meta({ description: 'The ETag of the version to change. 412 if the item has changed since.' })
+    .optional(),
+})
+
+/** A strong ETag. The version counts the changes by the seller; sales do not change it. */
+export function etagOf({ version }: Item__Output): string {
+  return `"${version}"`
+}
+
+/**
+ * The versions in If-Match; none: any version will do. A proxy that compresses answers marks their
+ * ETags as weak (`W/"1"`) or with the coding (`"1-gzip"`), and clients send them back like that.
+ * Other ETags match no version (VERSION_MISMATCH).
+ */
+export function ifMatchVersions(request: Request): readonly number[] {
+  const header = request.get('If-Match')?.trim()
+  if (header === undefined || header === '*') return []
+  const tags = header.matchAll(/"([1-9]\d{0,14})(?:\W+[a-z]+)?"/g)
+  const versions = new Set([...tags].map(([, version]) => Number(version)))
+  if (versions.size > 0) return [...versions]
+  throw new AppError('VERSION_MISMATCH', {
+    message: `No version of the item has ETag ${header}.`,
+  })
+}

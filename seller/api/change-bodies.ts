@@ -1,0 +1,51 @@
+/** The changes of items and sales, as sellers get them. */
+import { z } from 'zod'
+import type { Change } from '../../db-products/api.ts'
+import { item, page } from '../../roles/api/bodies.ts'
+import { sale } from './bodies.ts'
+
+const op = z
+  .enum(['ADD', 'UPDATE', 'DELETE'])
+  .meta({ description: '`data` is always all of it. With DELETE, it is how the item was last.' })
+
+const held = z
+  .int()
+  .min(0)
+  .meta({ description: 'Units that open purchases and orders hold.', examples: [1] })
+
+const change = z
+  .discriminatedUnion('kind', [
+    z.object({
+      kind: z.literal('item'),
+      op,
+      key: z.string().meta({ examples: ['3-1042'] }),
+      data: z.object({ ...item.shape, held }),
+    }),
+    z.object({
+      kind: z.literal('sale'),
+      op,
+      key: z.string().meta({ examples: ['17'] }),
+      data: sale,
+    }),
+  ])
+  .meta({ id: 'Change' })
+
+export const changePage = z.object({
+  ...page(change).shape,
+  cursor: z.string().meta({
+    description: 'Where to go on, also when `next` is null because you have everything.',
+    examples: ['mjk2f3x0.1042'],
+  }),
+})
+
+export type ChangeBody = z.infer<typeof change>
+export type ChangePageBody = z.infer<typeof changePage>
+
+/** @internal Keeps the types of the databases out of those of the clients. */
+export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): ChangeBody {
+  // The products group writes `data` in this form (db-products/feed.ts), but leaves these out.
+  const { olderOffer: _, ...shown } = JSON.parse(data)
+  const pictures = shown.picture ? { pictures: [shown.picture] } : {}
+  const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : pictures
+  return { kind, op, key, data: { ...known, ...shown } } as ChangeBody
+}

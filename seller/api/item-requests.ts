@@ -1,0 +1,148 @@
+/**
+ * What sellers send about an item, to put it up or to edit it. The desk checks with these schemas,
+ * too, before it sends anything.
+ */
+import { z } from 'zod'
+import { skuPattern } from '../../common/ids.ts'
+import { detailProblem, forEachDetail, tidyDetail } from '../../common/item-details.ts'
+import {
+  HANDLE_LENGTH_MAX,
+  type ItemLimits,
+  OPTION_LENGTH_MAX,
+  OPTIONS_MAX,
+  PICTURES_MAX,
+  variantName,
+} from '../../common/listings.ts'
+import { isPictureHash, pictureHashIn, picturePath } from '../../common/pictures.ts'
+import { codePointLength } from '../../common/unicode.ts'
+import * as field from '../../roles/api/fields.ts'
+
+export type ItemRules = { readonly currency: string; readonly itemLimits: ItemLimits }
+
+const listOf = <Entry extends z.ZodType>(entry: Entry, max: number, entries: string) =>
+  z.preprocess(
+    // Anybody can send a long list, and checking each entry takes time.
+    (given) => (Array.isArray(given) ? given.slice(0, max + 1) : given),
+    z
+      .array(entry, { error: 'must be a list' })
+      .max(max, { error: `must have at most ${max} ${entries}` }),
+  )
+
+const details = forEachDetail((name, { about, example, lengthMax }) =>
+  z
+    .string({ error: 'must be a string' })
+    .max(4 * lengthMax, { error: `must be at most ${lengthMax} characters`, abort: true })
+    .overwrite((text) => tidyDetail(name, text))
+    .refine(...field.without((text) => detailProblem(name, text)))
+    .meta({ description: `${about}.`, maxLength: lengthMax, examples: [example] })
+    .optional(),
+)
+
+const ascii = (pattern: RegExp) =>
+  z
+    .string({ error: 'must be a string' })
+    .regex(pattern, { error: 'must be 1 to 64 ASCII characters' })
+
+const sku = ascii(new RegExp(`${skuPattern.source}|^$`)).meta({
+  description: 'Your own name for the item. No two of your items have the same.',
+  examples: ['SHOE-42'],
+})
+
+const countId = ascii(skuPattern).meta({
+  description: 'Names this count of the warehouse. The same count a second time has no effect.',
+  examples: ['2026-03-01'],
+})
+
+const handle = field.text(0, HANDLE_LENGTH_MAX).meta({
+  description:
+    'Your items with the same handle form a listing. An item that joins one takes its name, ' +
+    'category, keywords, description and pictures.',
+  examples: ['red-shoe'],
+})
+
+const optionText = field.text(1, OPTION_LENGTH_MAX)
+const options = listOf(
+  z.strictObject({ name: optionText, value: optionText }),
+  OPTIONS_MAX,
+  'options',
+)
+  .refine((given) => new Set(given.map(({ name }) => name)).size === given.length, {
+    error: 'must name each option once',
+  })
+  .meta({
+    description: 'What tells it from the other items of its listing. It needs a handle.',
+    examples: [[{ name: 'Size', value: '42' }]],
+  })
+
+const picture = z
+  .string({ error: 'must be a string' })
+  .refine(
+    (path) => path === picturePath(pictureHashIn(path)) && isPictureHash(pictureHashIn(path)),
+    {
+      error: 'must be the path of a picture, as an item shows it',
+    },
+  )
+
+function itemFields({ currency, itemLimits }: ItemRules) {
+  const { itemNameMax, keywordsMax, keywordLengthMax } = itemLimits
+  return {
+    name: field.text(1, itemNameMax).meta({
+      description: 'For a variant: the name of its listing, without the options.',
+      examples: ['Red shoe'],
+    }),
+    category: field.category,
+    keywords: listOf(field.text(1, keywordLengthMax), keywordsMax, 'keywords').meta({
+      examples: [['red', 'shoe']],
+    }),
+    condition: field.condition,
+    price: field.price(currency),
+    ...details,
+    sku: sku.optional(),
+    handle: handle.optional(),
+    options: options.optional(),
+  }
+}
+
+export function itemRequest(rules: ItemRules) {
+  const { itemNameMax } = rules.itemLimits
+  return z
+    .strictObject({
+      ...itemFields(rules),
+      quantity: field.unitsForSale,
+      countId: countId.optional(),
+    })
+    .refine(({ handle, options = [] }) => options.length === 0 || Boolean(handle), {
+      path: ['options'],
+      error: 'need a handle',
+    })
+    .refine(
+      ({ name, options = [] }) =>
+        options.length === 0 || codePointLength(variantName(name, options)) <= itemNameMax,
+      { path: ['name'], error: `must be at most ${itemNameMax} characters with its options` },
+    )
+}
+
+/** What is left out stays as it is. An empty text removes a detail, the SKU or the handle. */
+export function itemEdit(rules: ItemRules) {
+  const pictures = listOf(picture, PICTURES_MAX, 'pictures').meta({
+    description: 'Removes pictures, changes their order, or takes those of another item.',
+    examples: [[]],
+  })
+  const count = z.strictObject({ id: countId, units: field.unitsForSale.optional() }).meta({
+    description:
+      'Sets the units in the warehouse, unless its latest count had this id. Without `units`, ' +
+      'the item only remembers the id.',
+  })
+  return z.strictObject({ ...itemFields(rules), pictures, count }).partial()
+}
+
+type Given<Fields> = {
+  readonly [Name in keyof Fields]: Fields[Name] extends (infer Entry)[] | undefined
+    ? readonly Entry[] | Extract<Fields[Name], undefined>
+    : Fields[Name]
+}
+
+export type ItemRequest = Given<z.output<ReturnType<typeof itemRequest>>>
+export type ItemEdit = Given<z.output<ReturnType<typeof itemEdit>>>
+/** An edit in a batch. */
+export type BatchEdit = ItemEdit & { readonly id: string }

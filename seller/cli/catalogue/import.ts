@@ -1,0 +1,178 @@
+/** `./agora seller import`: puts up or updates the items of a file. It can be repeated. */
+import { createReadStream, statSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
+import { type Command, CommanderError, InvalidArgumentError, Option } from 'commander'
+import { progress } from '../../../platform/terminal/progress.ts'
+import type { CliContext } from '../../../roles/cli/context.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+import { say } from '../../../roles/cli/output.ts'
+import { examples } from '../../../roles/cli/program.ts'
+import type { CatalogueItem as OwnItem, SellerClient } from '../../api.ts'
+import { addExportCommand, marketOf } from './export.ts'
+import { createPictureLoader } from '../../import/pictures/load.ts'
+import { countToLoad, sendPictures } from '../../import/pictures/send.ts'
+import type { Market } from '../../import/plan/compare.ts'
+import { type Plan, planImport } from '../../import/plan/plan.ts'
+import { printOutcome, sayProblems } from './print.ts'
+import {
+  type Catalogue,
+  type CatalogueFile,
+  FILE_BYTES_MAX,
+  MissingColumns,
+  mappableFields,
+  type ReadOptions,
+  ROWS_MAX,
+  UnreadableFile,
+} from '../../import/read/catalogue.ts'
+import { readCatalogue } from '../../import/read/read.ts'
+import { categoryFinder } from '../../import/read/values/lists.ts'
+import { ImportRun, listOwnItems } from '../../import/run.ts'
+
+type Context = CliContext<SellerClient>
+type Flags = Pick<ReadOptions, 'map' | 'decimalMark' | 'sheet'> & {
+  readonly dryRun?: boolean
+  readonly update?: boolean
+  readonly pictures?: true
+  readonly pictureFolder?: string
+  readonly category?: string
+}
+
+const format = `
+The file is an export of Shopify, WooCommerce, Etsy, eBay or another platform,
+or a table in CSV, TSV or xlsx that has at least a name and a price:
+
+  name,category,price,quantity,condition,keywords,sku
+  Trail Shoe,Clothing,89.90,5,new,shoe trail,TS-42
+
+It may have ${FILE_BYTES_MAX / 2 ** 20} MiB and ${ROWS_MAX.toLocaleString('en')} rows. - is standard input.
+
+Lines with a problem are named and left out. Mend them and import the file
+again, or do so after an interruption. Nothing is put up twice, and a repeat
+brings no sold unit back. More is in docs/using/import.md.`
+
+export function addImportCommand(program: Command, context: () => Context): void {
+  const folder = 'look for pictures in this folder, not in that of the file'
+  const mark = 'what separates the cents, where 1.299 could mean both'
+  program
+    .command('import <file>')
+    .description('put up all items of a catalogue file')
+    .option('--dry-run', 'show what would happen, and change nothing')
+    .option('--update', 'also change items that you have already')
+    .option('--pictures', 'load the pictures from their paths or addresses')
+    .addOption(new Option('--picture-folder <folder>', folder).implies({ pictures: true }))
+    .option('--category <name>', 'for new items whose category is missing or unknown')
+    .option('--map <column=field>', 'read a column as this field, or "ignore" it', addMapping)
+    .option('--sheet <name>', 'which sheet of a workbook to read')
+    .addOption(new Option('--decimal-mark <mark>', mark).choices(['.', ',']))
+    // Scripts still give it. Other columns are always ignored, and named.
+    .addOption(new Option('--skip-other-columns').hideHelp())
+    .addHelpText('after', format)
+    .addHelpText(
+      'after',
+      examples(
+        'import products_export.csv --dry-run',
+        'import products_export.csv --update --pictures',
+        "import lager.xlsx --map 'Artikel=name' --map 'Preis=price'",
+      ),
+    )
+    .action((file: string, flags: Flags) => importFile(file, flags, context()))
+  addExportCommand(program, context)
+}
+
+function addMapping(text: string, earlier: Flags['map']): Flags['map'] {
+  const [, column, name = ''] = /^(.+)=([^=]*)$/s.exec(text) ?? []
+  const word = name.trim().toLowerCase()
+  const field = word === 'ignore' ? null : mappableFields.find((one) => one === word)
+  if (column !== undefined && field !== undefined) return { ...earlier, [column.trim()]: field }
+  const fields = [...mappableFields, 'ignore'].join(', ')
+  throw new InvalidArgumentError(`Write it like 'Artikel=name'. The fields are: ${fields}.`)
+}
+
+async function importFile(path: string, flags: Flags, context: Context): Promise<void> {
+  if (path === '-' && context.inPrompt) throw new UsageError('Give the name of a file.')
+  const { client } = context
+  const { dryRun = false, update = false, pictureFolder } = flags
+  const file = fileAt(path)
+  if (pictureFolder !== undefined && !statSync(pictureFolder).isDirectory()) {
+    throw new UsageError(`${pictureFolder} is not a folder.`)
+  }
+  const [market, limits] = await Promise.all([marketOf(context), client.itemLimits()])
+  const defaultCategory = categoryFrom(flags.category, market)
+  const catalogue = await during(
+    () => `Reading ${path}`,
+    () => read(file, { ...flags, ...market, limits }),
+  )
+  const own = await during(
+    () => 'Reading your items',
+    () => listOwnItems(client),
+  )
+  const plan = planImport(catalogue, own, { ...market, update, defaultCategory })
+  const run = new ImportRun(catalogue, plan)
+  const done = () => `${run.sent} of ${run.total} items`
+  try {
+    if (dryRun) run.pretend()
+    else await during(() => `Importing: ${done()}`, run.send.bind(run, client))
+    if (flags.pictures) await loadPictures(path, { plan, run, own }, flags, client)
+  } catch (error) {
+    sayProblems(path, run.outcome)
+    const where = run.outcome.pictures ? 'at the pictures' : `after ${done()}`
+    say(`Stopped ${where}. To go on, import the file again.`)
+    throw error
+  }
+  const picturesLeft = flags.pictures ? 0 : countToLoad(plan.galleries)
+  printOutcome(context, run.outcome, { path, dryRun, update, picturesLeft })
+  const { invalid, pictures } = run.outcome
+  // Sets the exit code, and prints nothing more.
+  if (invalid > 0 || pictures?.problems.length) throw new CommanderError(1, 'import.problems', '')
+}
+
+function fileAt(path: string): CatalogueFile {
+  if (path === '-') return { name: 'Standard input', stream: () => process.stdin }
+  const about = statSync(path)
+  if (about.isDirectory()) throw new UsageError(`${path} is a folder. Give the name of a file.`)
+  const size = about.isFile() ? about.size : undefined
+  return { name: basename(path), size, stream: () => createReadStream(path) }
+}
+
+function categoryFrom(text: string | undefined, { categoryNames }: Market): number | undefined {
+  const category = text === undefined ? undefined : categoryFinder(categoryNames, true)(text)
+  if (text === undefined || category !== undefined) return category
+  const names = Object.values(categoryNames).join(', ')
+  throw new UsageError(`There is no category "${text}". The categories are: ${names}.`)
+}
+
+async function read(file: CatalogueFile, options: ReadOptions): Promise<Catalogue> {
+  try {
+    return await readCatalogue(file, options)
+  } catch (error) {
+    if (!(error instanceof UnreadableFile)) throw error
+    const canMap = error instanceof MissingColumns && error.columns.length > 0
+    const flags = canMap ? error.missing.map((field) => `--map 'COLUMN=${field}'`) : []
+    const hint = canMap ? ` Say which column it is: ${flags.join(' ')}` : ''
+    throw new UsageError(error.message + hint)
+  }
+}
+
+async function loadPictures(
+  path: string,
+  { plan, run, own }: { plan: Plan; run: ImportRun; own: readonly OwnItem[] },
+  { dryRun, update = false, pictureFolder }: Flags,
+  client: SellerClient,
+): Promise<void> {
+  const base = dirname(path)
+  const { load, close } = createPictureLoader({ base, folder: pictureFolder ?? base })
+  let done = 0
+  const onProgress = (now: number): void => {
+    done = now
+  }
+  const options = { client: dryRun ? undefined : client, load, own, update, onProgress }
+  await during(
+    () => `Loading pictures: ${done} of ${plan.galleries.length} listings`,
+    () => sendPictures(plan.galleries, run, options),
+  ).finally(close)
+}
+
+function during<Value>(text: () => string, work: () => Promise<Value>): Promise<Value> {
+  const end = progress.begin(text)
+  return work().finally(end)
+}

@@ -1,0 +1,241 @@
+/** `./agora seller stores`, and the commands below it. */
+import type { Command } from 'commander'
+import { formatMoney } from '../../common/money.ts'
+import type { ReceiptBody, StockBody, StoreBody, StoreOrderBody } from '../../common/stores.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
+import { wrap } from '../../platform/terminal/fit.ts'
+import { wholeNumber } from '../../roles/cli/accounts.ts'
+import { asTyped, type CliContext } from '../../roles/cli/context.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { nameColumn } from '../../roles/cli/items.ts'
+import {
+  printResult,
+  printTable,
+  type ShownColumn,
+  say,
+  shownTime,
+} from '../../roles/cli/output.ts'
+import { examples } from '../../roles/cli/program.ts'
+import type { SellerClient } from '../api.ts'
+import type { StoreKeyBody } from '../api/store-bodies.ts'
+import { connectCommand, stateOf, whereIs } from '../api/store-words.ts'
+
+type Context = CliContext<SellerClient>
+
+export function addStoresCommand(program: Command, context: () => Context): void {
+  const stores = program
+    .command('stores')
+    .description('list your shops on the street, hand out units to them, and follow their orders')
+    .addHelpText(
+      'after',
+      examples(
+        "stores open 'Main Street'",
+        'stores set 3 2-1 --own 4 --online 2',
+        'stores stock',
+        'stores orders --open',
+      ),
+    )
+  stores
+    .command('list', { isDefault: true })
+    .description('list your stores (the default)')
+    .action(async () => {
+      const all = await context().client.listStores()
+      const none = `You have no stores. Open one: ${asTyped(context(), 'stores open NAME')}`
+      printTable(context(), all, all, storeColumns, none)
+    })
+  addSettings(stores, context)
+  addStock(stores, context)
+  addLists(stores, context)
+}
+
+const figure = <Row>(title: string, value: (row: Row) => number | undefined): ShownColumn<Row> => ({
+  title,
+  value: (row) => String(value(row) ?? ''),
+  align: 'right',
+})
+
+const storeColumns: readonly ShownColumn<StoreBody>[] = [
+  figure('store', ({ id }) => id),
+  { title: 'name', value: ({ name }) => name, mayCut: true },
+  { title: 'state', value: (store) => stateOf(store) + (store.mustCount ? ', must count' : '') },
+  { title: 'last heard', value: ({ heardAt }) => (heardAt === null ? '' : shownTime(heardAt)) },
+  figure('orders', ({ openOrders }) => openOrders),
+  { title: 'answer within', value: (store) => `${store.answerWithinSeconds} s`, mayDrop: true },
+  { title: 'wait', value: ({ waitSeconds }) => `${waitSeconds} s`, mayDrop: true },
+]
+
+const storeOperand = ['<store>', 'the number that "stores" shows', wholeNumber(1)] as const
+
+function addSettings(stores: Command, context: () => Context): void {
+  const withLimits = (command: Command): Command =>
+    command
+      .option(
+        '--answer-within <seconds>',
+        'an offer then goes to the next store (at first: 300)',
+        wholeNumber(0),
+      )
+      .option(
+        '--wait <seconds>',
+        'how long an order waits for it while it is offline (at first: a day)',
+        wholeNumber(0),
+      )
+  const printKey = (made: StoreKeyBody, news: string): void => {
+    const how = `At its till, run this and paste the key: ${connectCommand(made.id)}`
+    printResult(context(), made, `${news} Its key is shown only now:\n\n  ${made.key}\n\n${how}`)
+  }
+  withLimits(stores.command('open <name>').description('open a store')).action(
+    async (name: string, { answerWithin: answerWithinSeconds, wait: waitSeconds }) => {
+      const made = await context().client.openStore({ name, answerWithinSeconds, waitSeconds })
+      printKey(made, `Store ${made.id} is open.`)
+    },
+  )
+  withLimits(stores.command('change').description('change the name or the time limits of a store'))
+    .argument(...storeOperand)
+    .option('--name <name>', 'its new name')
+    .action(async (id: number, { name, answerWithin: answerWithinSeconds, wait: waitSeconds }) => {
+      if ((name ?? answerWithinSeconds ?? waitSeconds) === undefined) {
+        throw new UsageError('What should change? Give --name, --answer-within or --wait.')
+      }
+      await context().client.changeStore(id, { name, answerWithinSeconds, waitSeconds })
+      printResult(context(), { id }, `Store ${id} is changed.`)
+    })
+  stores
+    .command('key')
+    .argument(...storeOperand)
+    .description('make a new key for its till; the old one stops working')
+    .action(async (id: number) => {
+      printKey(await context().client.replaceStoreKey(id), `Store ${id} has a new key.`)
+    })
+}
+
+type Place = Pick<StockBody, 'itemId' | 'name'> & Partial<StockBody['shelves'][number]>
+
+const placeColumns: readonly ShownColumn<Place>[] = [
+  { title: 'item', value: ({ itemId }) => itemId, idOf: 'item' },
+  nameColumn,
+  { title: 'where', value: ({ storeId }) => (storeId ? `store ${storeId}` : 'warehouse') },
+  figure('own', ({ own }) => own),
+  figure('online', ({ online }) => online),
+  figure('promised', ({ promised }) => promised),
+  figure('sold', ({ sold }) => sold),
+  { ...figure('corrected', ({ corrected }) => corrected || undefined), mayDrop: true },
+]
+
+function printStock(context: Context, result: unknown, all: readonly StockBody[]): void {
+  const places = all.flatMap(({ itemId, name, warehouse, shelves }) =>
+    [{ online: warehouse }, ...shelves].map((place) => ({ ...place, itemId, name })),
+  )
+  const none = `Nothing is handed out. Begin: ${asTyped(context, 'stores set STORE ITEM --own 5')}`
+  printTable(context, result, places, placeColumns, none)
+  for (const { itemId, short, shelves } of context.json ? [] : all) {
+    for (const { storeId, recall } of shelves.filter((shelf) => shelf.recall > 0)) {
+      say(
+        `${itemId}: ${recall} recalled from store ${storeId}. They move once its till has agreed.`,
+      )
+    }
+    if (short > 0) say(`${itemId}: buyers were promised ${short} more than there are.`)
+  }
+}
+
+function addStock(stores: Command, context: () => Context): void {
+  stores
+    .command('set')
+    .argument(...storeOperand)
+    .argument('<item>')
+    .description('set how many units of an item a store has; they come from your warehouse')
+    .option('--own <units>', 'those that its till sells', wholeNumber(0))
+    .option('--online <units>', 'those that it keeps for online orders', wholeNumber(0))
+    .action(async (id: number, itemId: string, { own, online }) => {
+      if ((own ?? online) === undefined) throw new UsageError('Give --own, --online, or both.')
+      const stock = await context().client.setStock(id, { itemId, own, online })
+      printStock(context(), stock, [stock])
+    })
+  withLimit(stores.command('stock [item]').description('show where units lie')).action(
+    async (item: string | undefined, { limit }) => {
+      const ask = (query: { limit: number }) => context().client.listStock({ ...query, item })
+      await showUpTo(limit, ask, context(), (all) => printStock(context(), all, all))
+    },
+  )
+}
+
+const linesText = ({ lines }: Pick<StoreOrderBody, 'lines'>): string =>
+  lines.map(({ quantity, name }) => `${quantity} × ${name}`).join('; ')
+
+const orderColumns: readonly ShownColumn<StoreOrderBody>[] = [
+  figure('order', ({ id }) => id),
+  { title: 'placed at', value: ({ placedAt }) => shownTime(placedAt), mayDrop: true },
+  { title: 'units', value: linesText, mayCut: true, fit: wrap },
+  { title: 'where', value: (order) => whereIs(order, (id) => `store ${id}`) },
+  { title: 'passed by', value: ({ passedBy }) => passedBy.join(', ') },
+  { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
+]
+
+function totalText({ lines }: ReceiptBody): string {
+  const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
+  return lines[0] ? formatMoney({ ...lines[0].price, amount }) : ''
+}
+
+const receiptColumns: readonly ShownColumn<ReceiptBody>[] = [
+  figure('receipt', ({ number }) => number),
+  { title: 'sold at', value: ({ soldAt }) => shownTime(soldAt) },
+  { title: 'units', value: linesText, mayCut: true, fit: wrap },
+  { title: 'total', value: totalText, align: 'right' },
+]
+
+function addLists(stores: Command, context: () => Context): void {
+  withLimit(stores.command('orders').description('show where each online order is, newest first'))
+    .option('--open', 'only those that somebody has yet to deliver')
+    .action(async ({ limit, open }) => {
+      const ask = (query: { limit: number }) =>
+        context().client.listStoreOrders({ ...query, show: open ? 'open' : 'all' })
+      await showUpTo(limit, ask, context(), (all) => {
+        printTable(context(), all, all, orderColumns, `There are no ${open ? 'open ' : ''}orders.`)
+        for (const { id, reason } of context().json ? [] : all) {
+          if (reason !== null) say(`Order ${id}: ${reason}`)
+        }
+      })
+    })
+  stores
+    .command('delivered')
+    .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
+    .description('say that you have delivered an order from your warehouse')
+    .action(async (id: number) => {
+      await context().client.endOrder(id, 'delivered')
+      printResult(context(), { id }, `Order ${id} is delivered.`)
+    })
+  stores
+    .command('cancel')
+    .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
+    .description('cancel an order that is not delivered yet, and refund its buyer')
+    .action(async (id: number) => {
+      await context().client.endOrder(id, 'cancelled')
+      printResult(context(), { id }, `Order ${id} is cancelled. Its units are for sale again.`)
+    })
+  withLimit(stores.command('receipts').description('list its sales at the counter, newest first'))
+    .argument(...storeOperand)
+    .action(async (id: number, { limit }) => {
+      const ask = (query: { limit: number }) => context().client.listReceipts(id, query)
+      await showUpTo(limit, ask, context(), (all) =>
+        printTable(context(), all, all, receiptColumns, `Store ${id} has not reported any sale.`),
+      )
+    })
+}
+
+const withLimit = (command: Command): Command =>
+  command.option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
+
+async function showUpTo<Entry>(
+  limit: number,
+  firstPage: (query: { limit: number }) => Promise<PageBody<Entry>>,
+  { client, json }: Context,
+  show: (entries: readonly Entry[]) => void,
+): Promise<void> {
+  let page = await firstPage({ limit: Math.min(limit, 100) })
+  const entries = [...page.items]
+  while (page.next !== null && entries.length < limit) {
+    page = await client.nextPage<Entry>(page.next)
+    entries.push(...page.items)
+  }
+  show(entries.slice(0, limit))
+  if (!json && (page.next !== null || entries.length > limit)) say(`For more: --limit ${5 * limit}`)
+}

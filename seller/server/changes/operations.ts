@@ -1,0 +1,90 @@
+/** `GET /v1/changes`: the feed of a seller's own items and sales, in pages or as a stream. */
+import type { Request } from 'express'
+import { z } from 'zod'
+import { AppError } from '../../../common/errors.ts'
+import type { FeedClient, Page } from '../../../db-products/api.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import * as field from '../../../roles/api/fields.ts'
+import type { Sessions } from '../../../roles/server/sessions.ts'
+import { pageBody } from '../../../roles/server/wire.ts'
+import { changeBody, changePage } from '../../api/change-bodies.ts'
+import { eventStreamType, sendEvents } from './event-stream.ts'
+import { Watchers } from './watchers.ts'
+
+export type ChangesOptions = {
+  readonly feed: Pick<FeedClient, 'read'>
+  readonly sessions: Sessions
+}
+
+const path = '/v1/changes'
+
+const description = `Without a cursor you get your items and sales as they are now, then every change.
+Apply them in order, store the \`cursor\`, and go on with it at any server.
+
+With \`Accept: ${eventStreamType}\` the answer is a stream of server-sent events that does not end.
+Each message is one change, and event ids are cursors.`
+
+const query = z.strictObject({
+  cursor: field.page.cursor.meta({
+    description: 'Where to go on. `now`: without the present state.',
+  }),
+  limit: field.page.limit
+    .unwrap()
+    .meta({ default: field.PAGE_LIMIT_MAX })
+    .default(field.PAGE_LIMIT_MAX),
+  wait: z
+    .enum(['true', 'false'], { error: 'must be true or false' })
+    .meta({ description: 'If there is nothing new, wait up to two seconds for it.' })
+    .default('false'),
+})
+
+const headers = z.object({
+  'Last-Event-ID': z.string().meta({ description: 'Counts instead of `cursor`.' }).optional(),
+})
+
+export function addChanges(api: Api, { feed, sessions }: ChangesOptions): void {
+  const watchers = new Watchers()
+  api.operation(
+    {
+      method: 'get',
+      path,
+      id: 'listChanges',
+      tag: 'Changes',
+      summary: 'Follow your items and sales as they change',
+      description,
+      session: true,
+      query,
+      headers,
+      replies: {
+        200: { description: 'The next changes', schema: changePage, otherType: eventStreamType },
+      },
+      problems: ['CURSOR_EXPIRED'],
+    },
+    async ({ request, response, query: { limit, ...given }, deadline }) => {
+      const owner = (await sessions.check(request, deadline)).account.id
+      const cursor = request.get('Last-Event-ID') || (given.cursor ?? '')
+      const isStream = request.accepts(['json', eventStreamType]) === eventStreamType
+      const wait = !isStream && given.wait === 'true'
+      if (isStream || wait) watchers.add(owner, response)
+      // Also for a stream, so that a wrong cursor gets a status and not an event.
+      const page = await feed.read({ cursor, owner, limit, wait }, deadline).catch(withFreshStart)
+      if (!isStream || request.method === 'HEAD') return { body: bodyOf(request, page) }
+      const checkSession = () =>
+        sessions.check(request, { ...deadline, atUnixMs: Date.now() + checkTimeoutMs })
+      await sendEvents(response, page, { feed, owner, checkSession })
+      return {}
+    },
+  )
+}
+
+const checkTimeoutMs = 6_000
+
+function bodyOf(request: Request, { changes, cursor, phase }: Page) {
+  const next = phase === 'CAUGHT_UP' ? '' : cursor
+  return { ...pageBody(request, changes.map(changeBody), next), cursor }
+}
+
+function withFreshStart(error: unknown): never {
+  if (!(error instanceof AppError && error.code === 'CURSOR_EXPIRED')) throw error
+  throw new AppError(error.code, { message: error.message, details: { next: path } })
+}

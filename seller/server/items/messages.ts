@@ -1,0 +1,48 @@
+/** The requests of sellers as messages of the products group, and its replies as answers. */
+import { assert } from '../../../common/assert.ts'
+import { AppError } from '../../../common/errors.ts'
+import { detailsIn } from '../../../common/item-details.ts'
+import { pictureHashIn } from '../../../common/pictures.ts'
+import type { Edit, ItemReply__Output } from '../../../db-products/api.ts'
+import { invalid, type RouteReply } from '../../../platform/http/route.ts'
+import { etagOf, ownItemBody } from '../../../roles/server/wire.ts'
+import type { ItemEdit, ItemRequest } from '../../api/item-requests.ts'
+
+const conditions = { new: 'NEW', used: 'USED' } as const
+
+export function newItemMessage(item: ItemRequest) {
+  const { name, category, price, quantity, sku = '', handle = '', countId = '' } = item
+  return {
+    ...{ name, category, price, quantity, sku, handle, countId },
+    keywords: [...item.keywords],
+    condition: conditions[item.condition],
+    details: detailsIn(item),
+    options: [...(item.options ?? [])],
+  }
+}
+
+export function editMessage(itemId: string, edit: ItemEdit): Edit {
+  const { name, category, price, sku, handle, count, keywords, options, pictures } = edit
+  const fields = {
+    ...{ itemId, name, category, price, sku, handle, count },
+    condition: edit.condition && conditions[edit.condition],
+    details: detailsIn(edit),
+    keywords: keywords && { values: [...keywords] },
+    options: options && { values: [...options] },
+    pictures: pictures && { values: pictures.map(pictureHashIn) },
+  }
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
+}
+
+export function itemReply({ item, replayed }: ItemReply__Output, status = 200): RouteReply {
+  assert(item !== null, 'the group returns the changed item')
+  const location = status === 201 && { Location: `/v1/items/${item.id}` }
+  return { status, body: ownItemBody(item), headers: { ETag: etagOf(item), ...location }, replayed }
+}
+
+/** A field that the group refuses is reported like one that the server refuses. */
+export function refuseField(error: unknown): never {
+  const { path, problem } = error instanceof AppError ? error.details : {}
+  if (typeof path !== 'string' || typeof problem !== 'string') throw error
+  throw invalid([{ path, message: problem }])
+}

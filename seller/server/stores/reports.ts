@@ -1,0 +1,61 @@
+/** The one operation that tills call. It needs no session, and so no customers group. */
+import { randomUUID } from 'node:crypto'
+import { z } from 'zod'
+import type { Deadline } from '../../../common/deadline.ts'
+import { storeLimits, type TillAnswer, type TillRequest } from '../../../common/stores.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import * as field from '../../../roles/api/fields.ts'
+import type { Products } from '../../../roles/server/groups.ts'
+import { bearerToken, tokenHash } from '../../../roles/server/sessions.ts'
+import type { SellerOptions } from '../options.ts'
+import { tillAnswer, tillRequest } from '../../api/store-bodies.ts'
+
+const description = `Send the key of the store as \`Authorization: Bearer …\`.
+
+- Send the oldest reports that are not taken yet, and repeat them until they are. Each counts once.
+- A request has at most ${storeLimits.lines} lines and 256 KiB.
+- Call every few seconds, also without reports. Otherwise the store goes offline.`
+
+export function addReports(api: Api, { groups }: SellerOptions): void {
+  api.operation(
+    {
+      method: 'post',
+      path: '/v1/stores/{id}/reports',
+      id: 'sendReports',
+      tag: 'Tills',
+      summary: 'Report what has happened at a till, and get the news of its store',
+      description,
+      params: z.strictObject({ id: field.storeId }),
+      body: tillRequest,
+      replies: { 200: { description: 'All reports are taken', schema: tillAnswer } },
+      problems: ['UNAUTHENTICATED'],
+    },
+    async ({ request, params, body, deadline }) => {
+      const till = { storeId: params.id, keyHash: tokenHash(bearerToken(request)).toString('hex') }
+      return { body: await answerTill(groups.products, { ...till, ...body }, deadline) }
+    },
+  )
+}
+
+export async function answerTill(
+  products: Products,
+  asked: TillRequest & { readonly storeId: number; readonly keyHash: string },
+  deadline: Deadline,
+): Promise<TillAnswer> {
+  const { storeId, keyHash, epoch, position } = asked
+  const read = () => products.getTillNews({ storeId, keyHash, epoch, position }, { deadline })
+  // First, so that nobody without the key causes a write.
+  let news = await read()
+  if (asked.reports.length > 0 || news.needsTouch) {
+    const reports = asked.reports.map(({ lines, order, position = 0, ...report }) => ({
+      ...report,
+      lines: lines.map(({ price = 0, ...line }) => ({ ...line, price })),
+      order: order ?? null,
+      position,
+    }))
+    const context = { requestId: randomUUID() }
+    await products.takeReports({ context, storeId, keyHash, reports }, { deadline })
+    news = await read()
+  }
+  return { taken: asked.reports.map(({ number }) => number), news: JSON.parse(news.json) }
+}
