@@ -10,8 +10,8 @@ import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Translation } from '../state-machine/application.ts'
-import type { RowKeys } from '../state-machine/prefetch.ts'
-import { oldestRolling } from '../state-machine/versions.ts'
+import type { PrefetchOptions, RowKeys } from '../state-machine/prefetch.ts'
+import { oldestRolling, stateVersion } from '../state-machine/versions.ts'
 
 /**
  * Turns a gRPC request into fields, and refuses what is never valid. `Context` is what the group
@@ -28,6 +28,12 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = {
   readonly shape: Shape<Fields, Context>
   /** Names rows that `apply` will read, so that a batch loads them together. Only for speed. */
   readonly prefetch?: (command: NoInfer<Fields>, keys: RowKeys) => void
+  /** The second round: names the rows that those of `prefetch` refer to. */
+  readonly prefetchFound?: (
+    command: NoInfer<Fields>,
+    keys: RowKeys,
+    tables: TableSession,
+  ) => Promise<void>
   /**
    * The effect. Must be deterministic: see Application. The value is replicated state, because it
    * is kept for repeated requests.
@@ -95,9 +101,8 @@ export function shapeOf<Context>(
 }
 
 /** What an Application needs of the commands. */
-export type Dispatch<Command> = {
+export type Dispatch<Command> = PrefetchOptions<Command> & {
   apply(command: Command, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
-  addNamed(command: Command, keys: RowKeys): void
   /** Refuses commands that some replicas do not know yet. */
   readonly gate: readonly Translation<Command>[]
 }
@@ -110,6 +115,7 @@ export function dispatchTo<Command extends { readonly type: string }>(
   for (const call of services.flatMap((calls) => Object.values(calls))) {
     if (!('type' in call)) continue
     assert((byType.get(call.type) ?? call) === call, `one command has the type ${call.type}`)
+    assert(call.since <= stateVersion, `stateVersion is raised to ${call.since} for ${call.type}`)
     byType.set(call.type, call)
   }
   const declared = ({ type }: Command): AnyCommand => {
@@ -122,6 +128,8 @@ export function dispatchTo<Command extends { readonly type: string }>(
   return {
     apply: (command, tables, nowMs) => declared(command).apply(command as never, tables, nowMs),
     addNamed: (command, keys) => byType.get(command.type)?.prefetch?.(command as never, keys),
+    addFound: async (command, keys, tables) =>
+      byType.get(command.type)?.prefetchFound?.(command as never, keys, tables),
     // Still older replicas are never in one group with this one.
     gate: [...versions]
       .filter((from) => from >= oldestRolling)
