@@ -13,7 +13,7 @@ import { booksOver, consortiumDefinition } from './consortium/books.ts'
 import type { ProductsDefinition } from './gen/index.ts'
 import { mergedFeed } from './groups/feed.ts'
 import { findingHomes, type HomeOf, routeProducts } from './groups/router.ts'
-import type { PartnersDefinition } from './partners/gen/index.ts'
+import type { PartnersDefinition } from './portals/gen/index.ts'
 
 export {
   type Change,
@@ -26,7 +26,7 @@ export {
 } from '../replication/feed/client.ts'
 export { fitsVersion9 } from './commands/items.ts'
 export type { Books } from './consortium/books.ts'
-export { type CommandOf, type OfferChange, tradeShapes } from './consortium/commands.ts'
+export { type CommandOf, type OfferChange, tradeShapes } from './consortium/fields.ts'
 export { olderOfferOf } from './consortium/older-offer.ts'
 export type { CatalogueRow, DueRefund, TradeKey } from './consortium/tables.ts'
 export { deliveredOf, type Trade } from './consortium/trades.ts'
@@ -90,7 +90,7 @@ export function connectToProductGroups(options: GroupsOptions) {
   }
 }
 
-export const partnersProto = 'db-products/partners/partners.proto'
+export const partnersProto = 'db-products/portals/partners.proto'
 
 /** For the portals. */
 export type PartnersClient = GroupClient<PartnersDefinition>

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { Table, TableSession } from '../platform/postgres/tables/tables.ts'
 import { MemoryTables } from '../replication/state-machine/memory-tables.fixture.ts'
 import { productsApplication } from './application.ts'
-import type { ProductsCommand } from './commands/command.ts'
+import type { ProductsCommand } from './calls.ts'
 
 const application = productsApplication('USD')
 

@@ -6,10 +6,10 @@ import type { ReplicaPlan } from '../replication/replica/plan.ts'
 import { openRaft } from '../replication/transport/grpc-raft.ts'
 import { partnersProto, productsProto } from './api.ts'
 import { productsApplication } from './application.ts'
-import type { ProductsCommand } from './commands/command.ts'
+import type { ProductsCommand } from './calls.ts'
 import type { ProductsReplicaConfig } from './config.ts'
 import { consortiumProto } from './consortium/books.ts'
-import { readSettings } from './queries.ts'
+import { readSettings } from './items/queries.ts'
 import { productsService } from './service.ts'
 
 export function productsReplica(

@@ -1,7 +1,7 @@
 /** What a group of data version 9 gets of the commands of this version. */
 import { expect, it } from 'vitest'
 import { inGroupVersion } from '../replication/state-machine/versions.ts'
-import type { ProductsCommand } from './commands/command.ts'
+import type { ProductsCommand } from './calls.ts'
 import { createItem, createItems, editItem } from './commands/items.ts'
 import { translations } from './upgrade.ts'
 

@@ -5,9 +5,9 @@
 import { type DetailName, type Details, detailNames, detailRules } from '../common/item-details.ts'
 import type { Translation } from '../replication/state-machine/application.ts'
 import type { Migration } from '../replication/state-machine/migrations.ts'
-import type { ProductsCommand } from './commands/command.ts'
+import type { ProductsCommand } from './calls.ts'
 import { fitsVersion9 } from './commands/items.ts'
-import { consortiumCommands } from './consortium/commands.ts'
+import { consortiumCommands } from './consortium/fields.ts'
 
 export const migrations: readonly Migration[] = [
   {

@@ -15,7 +15,7 @@ const protos = [
   'db-customers/customers.proto',
   'db-products/products.proto',
   'db-products/consortium/consortium.proto',
-  'db-products/partners/partners.proto',
+  'db-products/portals/partners.proto',
   'portals/portals.proto',
   'portals/feed/watch.proto',
   'replication/backup/backup.proto',

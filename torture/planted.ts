@@ -53,7 +53,7 @@ export const plantedBugs = {
         if (step === 'release') await group.release(again, { deadline })\n`,
       },
       {
-        file: 'db-products/apply/reservations.ts',
+        file: 'db-products/reservations/holds.ts',
         find: "  if (reservation.state === 'released') return succeed(viewOf(reservation))\n",
         replace: `  if (reservation.state === 'released') {
     for (const { serial, quantity } of ownOf(reservation.lines)) {

@@ -2,10 +2,10 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import type { Outcome } from '../../common/errors.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply, type ValueOf } from '../application.ts'
-import type { CreateItem, ProductsCommand, ReserveLine } from '../commands/command.ts'
-import type { ItemReference } from '../commands/fields.ts'
-import { bought, items, reservations, sales, sellers } from '../tables.ts'
-import type { ItemView } from './outcomes.ts'
+import type { CreateItem, ProductsCommand, ReserveLine } from '../calls.ts'
+import type { ItemReference } from '../fields.ts'
+import { bought, items, reservations, sales, sellers } from '../items/tables.ts'
+import type { ItemView } from '../items/outcomes.ts'
 
 const noon = 1_700_000_000_000
 const seller = 7

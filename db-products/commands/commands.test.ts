@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { parseRequest } from '../../replication/replica/requests.ts'
 import * as itemCommands from './items.ts'
-import * as purchaseCommands from './purchases.ts'
+import * as purchaseCommands from '../reservations/calls.ts'
 
 const createItem = (request: object) => parseRequest(itemCommands.createItem('USD'), request)
 const changePrice = (request: object) => parseRequest(itemCommands.changePrice('USD'), request)

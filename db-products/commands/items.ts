@@ -7,7 +7,7 @@ import { QUANTITY_MAX } from '../../common/money.ts'
 import { PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
 import { command, integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { olderKeywords } from '../consortium/older-offer.ts'
-import * as field from './fields.ts'
+import * as field from '../fields.ts'
 
 const newItem = (currency: string) => ({
   name: field.itemName,

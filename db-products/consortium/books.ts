@@ -4,7 +4,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { GroupClient } from '../../replication/replica/group-client.ts'
 import type { ValueOf } from '../application.ts'
-import type { CommandName, CommandOf } from './commands.ts'
+import type { CommandName, CommandOf } from './fields.ts'
 import type { ConsortiumDefinition } from './gen/index.ts'
 import type { consortiumQueries } from './queries.ts'
 

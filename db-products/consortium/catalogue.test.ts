@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../application.ts'
-import { items } from '../tables.ts'
-import type { CommandOf, Offer, OfferedItem } from './commands.ts'
+import { items } from '../items/tables.ts'
+import type { CommandOf, Offer, OfferedItem } from './fields.ts'
 import { catalogues, offers } from './tables.ts'
 
 const camera: Offer = { name: 'Camera', keywords: [], condition: 'new', price: 900, quantity: 3 }

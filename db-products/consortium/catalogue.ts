@@ -6,8 +6,8 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
-import { items } from '../tables.ts'
-import type { CommandOf } from './commands.ts'
+import { items } from '../items/tables.ts'
+import type { CommandOf } from './fields.ts'
 import { copyKeyOf, takeChange, withdraw } from './copies.ts'
 import { type CatalogueRow, catalogues, type OfferRow, offers } from './tables.ts'
 

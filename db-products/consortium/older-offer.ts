@@ -4,7 +4,7 @@
  * good. So it gets the first words of an item, and at most once other ones.
  */
 import { type Option, optionsText } from '../../common/listings.ts'
-import type { ItemRow, OlderOffer } from '../tables.ts'
+import type { ItemRow, OlderOffer } from '../items/tables.ts'
 
 export type Words = Pick<ItemRow, 'name' | 'keywords' | 'condition'>
 

@@ -6,10 +6,10 @@ import {
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
-import type { ItemRow } from '../tables.ts'
-import * as field from '../commands/fields.ts'
+import type { ItemRow } from '../items/tables.ts'
+import * as field from '../fields.ts'
 import { isReachable, newCatalogue } from './catalogue.ts'
-import { month, partner } from './commands.ts'
+import { month, partner } from './fields.ts'
 import { heldBy } from './selling.ts'
 import { catalogues, trades } from './tables.ts'
 import type { Trade } from './trades.ts'

@@ -14,7 +14,7 @@ import {
 } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
-import { findItem } from '../apply/items.ts'
+import { findItem } from '../items/rows.ts'
 import {
   confirm,
   hold,
@@ -22,10 +22,10 @@ import {
   reservedLine,
   shortfallOf,
   type Wanted,
-} from '../apply/reservations.ts'
-import type { ItemRow } from '../tables.ts'
+} from '../reservations/holds.ts'
+import type { ItemRow } from '../items/tables.ts'
 import { withdrawOffers } from './catalogue.ts'
-import type { CommandOf } from './commands.ts'
+import type { CommandOf } from './fields.ts'
 import { olderOfferOf } from './older-offer.ts'
 import { type TradeKey, type TradeRow, trades } from './tables.ts'
 import { newTrade, putTrade, type Trade, tradeView, unitsIn } from './trades.ts'

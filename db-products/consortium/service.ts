@@ -3,9 +3,9 @@ import { z } from 'zod'
 import type { RpcService } from '../../platform/rpc/server.ts'
 import { readCall, writeCall } from '../../replication/replica/calls.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
-import type { ProductsCommand } from '../commands/command.ts'
+import type { ProductsCommand } from '../calls.ts'
 import { consortiumDefinition, rpcNameOf } from './books.ts'
-import { consortiumCommands } from './commands.ts'
+import { consortiumCommands } from './fields.ts'
 import { consortiumQueries } from './queries.ts'
 
 function fromJson<Parsed>(shape: z.ZodType<Parsed>): z.ZodType<Parsed> {

@@ -12,7 +12,7 @@ import {
   pageChangesMax,
 } from '../../replication/feed/client.ts'
 import { isWithinState } from '../../replication/feed/cursor.ts'
-import { thoseThatAnswer } from './merge.ts'
+import { thoseThatAnswer } from './search.ts'
 import type { HomeOf } from './router.ts'
 
 const separator = '~'

@@ -8,7 +8,7 @@ import { HOUSE_SELLER } from '../../common/ids.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import { groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
 import type { ProductGroup, Products } from '../api.ts'
-import { mergedSearch, mostCounted, orNothing, thoseThatAnswer } from './merge.ts'
+import { mergedSearch, mostCounted, orNothing, thoseThatAnswer } from './search.ts'
 
 type CallOptions = { readonly deadline: Deadline }
 

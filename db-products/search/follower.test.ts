@@ -4,7 +4,7 @@ import { RowCache } from '../../platform/postgres/tables/committed-rows.ts'
 import { type AnyRow, type AnyTable, keyText } from '../../platform/postgres/tables/table-sql.ts'
 import { changes, extent, theOne } from '../../replication/feed/feed.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
-import { items } from '../tables.ts'
+import { items } from '../items/tables.ts'
 import { IndexFollower } from './follower.ts'
 
 const feed = { ...theOne, epoch: 1, first: 1, last: 5 }

@@ -17,7 +17,7 @@ import { type ChangeRow, type Extent, extent, theOne } from '../../replication/f
 import { goesOnFrom, readChanges } from '../../replication/feed/read.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import type { ShownOffer } from '../feed.ts'
-import { items } from '../tables.ts'
+import { items } from '../items/tables.ts'
 import { SearchIndex } from './search-index.ts'
 
 const rowsAtOnce = 500

@@ -1,5 +1,5 @@
 /** A part of the search index: items with consecutive serials, their terms, and what filters them. */
-import type { ItemCondition, ItemRow } from '../tables.ts'
+import type { ItemCondition, ItemRow } from '../items/tables.ts'
 import { type Posting, Postings, segmentItems } from './postings.ts'
 
 /** With this many terms in all its items a segment is full, too. Otherwise packing could take long. */

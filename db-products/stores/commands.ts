@@ -4,7 +4,7 @@ import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import { reportIdPattern, reportKinds, storeLimits } from '../../common/stores.ts'
 import { NAME_LENGTH_MAX } from '../../common/unicode.ts'
 import { command, integer } from '../../replication/replica/requests.ts'
-import * as field from '../commands/fields.ts'
+import * as field from '../fields.ts'
 
 export const serialNumber = integer(1, Number.MAX_SAFE_INTEGER)
 export const keyHash = z.string().regex(/^[0-9a-f]{64}$/, { error: 'must be a SHA-256 in hex' })

@@ -2,7 +2,7 @@
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { openOrderStates } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { SaleRow } from '../tables.ts'
+import type { SaleRow } from '../items/tables.ts'
 import type { CloseStoreOrder, EndOrder } from './commands.ts'
 import {
   cancel,

@@ -11,7 +11,7 @@ import { itemId, parsePurchaseId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { cancelUnits } from '../consortium/trades.ts'
-import { items, type SaleRow, sales } from '../tables.ts'
+import { items, type SaleRow, sales } from '../items/tables.ts'
 import { isOnline, type Part, partsOf } from './routing.ts'
 import {
   IS_OPEN,

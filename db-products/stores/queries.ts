@@ -11,9 +11,9 @@ import {
 } from '../../platform/postgres/tables/committed-rows.ts'
 import { extent, theOne } from '../../replication/feed/feed.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
-import type { ItemRow } from '../tables.ts'
+import type { ItemRow } from '../items/tables.ts'
 import { wrongKey } from './reports.ts'
-import { type ShelfWithItem, showOffer, showShelf, timeOf } from './show.ts'
+import { type ShelfWithItem, showOffer, showShelf, timeOf } from './messages.ts'
 import { noStore } from './stores.ts'
 import {
   IS_OPEN,

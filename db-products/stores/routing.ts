@@ -4,7 +4,7 @@
  */
 import { assert } from '../../common/assert.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { type ItemRow, items } from '../tables.ts'
+import { type ItemRow, items } from '../items/tables.ts'
 import {
   type ItemLine,
   type Setback,

@@ -3,11 +3,11 @@ import { z } from 'zod'
 import { readCall, writeCall } from '../../replication/replica/calls.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
-import type { ProductsCommand } from '../commands/command.ts'
-import * as field from '../commands/fields.ts'
+import type { ProductsCommand } from '../calls.ts'
+import * as field from '../fields.ts'
 import * as commands from './commands.ts'
 import * as queries from './queries.ts'
-import { showOrder, showReceipt, showStock, showStore } from './show.ts'
+import { showOrder, showReceipt, showStock, showStore } from './messages.ts'
 
 /** Recording that a till is there is an ordered write, so it is not done at each of its calls. */
 const TOUCH_AFTER_MS = 8_000

@@ -10,7 +10,7 @@ import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { type ItemRow, items } from '../tables.ts'
+import { type ItemRow, items } from '../items/tables.ts'
 import { type ShelfKey, type ShelfRow, type StoreRow, shelves, stores } from './tables.ts'
 
 export function warehouseOf({ quantity, held, stores: spread }: ItemRow): number {

@@ -2,7 +2,7 @@
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { openOrderStates } from '../../common/stores.ts'
 import { purchases, refunds } from '../../db-customers/tables.ts'
-import { salesOfPurchaseSql } from '../../db-products/apply/refunds.ts'
+import { salesOfPurchaseSql } from '../../db-products/sales/refunds.ts'
 import { staleOffersSql } from '../../db-products/consortium/catalogue.ts'
 import { heldTradesSql } from '../../db-products/consortium/selling.ts'
 import { offers, type TradeRow, trades } from '../../db-products/consortium/tables.ts'
@@ -13,7 +13,7 @@ import {
   storeOrders,
   stores,
 } from '../../db-products/stores/tables.ts'
-import { items, sales } from '../../db-products/tables.ts'
+import { items, sales } from '../../db-products/items/tables.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import type { Answers } from './group.ts'
 

@@ -10,7 +10,7 @@ import type { ItemId, PurchaseId } from '../../common/ids.ts'
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { purchases, refunds } from '../../db-customers/tables.ts'
 import type { AccountView } from '../../db-customers/apply/outcomes.ts'
-import { items } from '../../db-products/tables.ts'
+import { items } from '../../db-products/items/tables.ts'
 import type { PlantedBug } from './bugs.ts'
 import { LATEST_MS, ModelServer } from './network.ts'
 import {

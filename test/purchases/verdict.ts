@@ -2,7 +2,7 @@
 import type { ErrorCode } from '../../common/errors.ts'
 import { isLegalTransition, isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { accounts, type PurchaseRow, purchases, refunds } from '../../db-customers/tables.ts'
-import { bought, items, reservations, sales, sellers } from '../../db-products/tables.ts'
+import { bought, items, reservations, sales, sellers } from '../../db-products/items/tables.ts'
 import { cartOf, reviewSeconds } from './scenario.ts'
 import { checkStores } from './stores/verdict.ts'
 import { idOf, unitsOf } from './watch.ts'

@@ -3,7 +3,7 @@ import type { Ports } from '../../buyer/purchase/ports.ts'
 import { noneQueued, waitingIn } from '../../common/fair-queue.ts'
 import { theQueue } from '../../db-customers/purchases/queue.ts'
 import { accounts, purchases, queues, refunds, tickets } from '../../db-customers/tables.ts'
-import { refunds as counted } from '../../db-products/tables.ts'
+import { refunds as counted } from '../../db-products/items/tables.ts'
 import { type PlantedBug, replacing } from './bugs.ts'
 
 /** Replaces some calls of the payment service. */

@@ -13,9 +13,9 @@ import {
   purchases,
   savedCarts,
 } from '../../db-customers/tables.ts'
-import type { ProductsCommand, Reserve } from '../../db-products/commands/command.ts'
+import type { ProductsCommand, Reserve } from '../../db-products/calls.ts'
 import { shelves } from '../../db-products/stores/tables.ts'
-import { items, reservations, sales } from '../../db-products/tables.ts'
+import { items, reservations, sales } from '../../db-products/items/tables.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 
 type Tables = { readonly customers: MemoryTables; readonly products: MemoryTables }

@@ -2,7 +2,7 @@
 import type { Client } from 'pg'
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
 import { productsApplication } from '../../../db-products/application.ts'
-import type { ProductsCommand } from '../../../db-products/commands/command.ts'
+import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { IndexFollower } from '../../../db-products/search/follower.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { ApplyQueue } from '../../../replication/driver/apply-queue.ts'

@@ -1,6 +1,6 @@
 /** Starts the stores of a run, lets offers expire, and checks the rules after each command. */
 import type { StoreOrderState } from '../../../common/stores.ts'
-import type { ProductsCommand } from '../../../db-products/commands/command.ts'
+import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { routeDueOrders } from '../../../db-products/stores/orders.ts'
 import {
   type StoreOrderRow,
@@ -9,7 +9,7 @@ import {
   stores,
 } from '../../../db-products/stores/tables.ts'
 import { warehouseOf } from '../../../db-products/stores/units.ts'
-import { items, sales } from '../../../db-products/tables.ts'
+import { items, sales } from '../../../db-products/items/tables.ts'
 import type { PlantedBug } from '../bugs.ts'
 import { idOf, unitsOf } from '../watch.ts'
 import type { World } from '../world.ts'

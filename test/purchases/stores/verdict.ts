@@ -2,7 +2,7 @@
 import { refundIdOf } from '../../../common/stores.ts'
 import { refunds } from '../../../db-customers/tables.ts'
 import { reports, shelves, storeOrders, stores } from '../../../db-products/stores/tables.ts'
-import { items, sales } from '../../../db-products/tables.ts'
+import { items, sales } from '../../../db-products/items/tables.ts'
 import { idOf, unitsOf } from '../watch.ts'
 import type { World } from '../world.ts'
 import { isOrderly } from './plan.ts'

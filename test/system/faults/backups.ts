@@ -1,7 +1,7 @@
 /** Reads backups, and checks that their parts are of the same moment. */
 import type { PurchaseState } from '../../../common/purchase-states.ts'
 import type { PurchaseRow } from '../../../db-customers/tables.ts'
-import type { ReservationRow } from '../../../db-products/tables.ts'
+import type { ReservationRow } from '../../../db-products/items/tables.ts'
 import { readBackup, type Row } from '../../../operator/backup/file.ts'
 import type { DatabaseGroup } from '../../../cluster/plan.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'

@@ -66,7 +66,7 @@ const notHere = [
   // Only for a seller with many pictures: see the rules of pictures (I15).
   'setPicture 409 QUANTITY_LIMIT',
   'changePrice 409 QUANTITY_LIMIT',
-  // Only for large listings, and for items in stores: see db-products/apply/listings.test.ts.
+  // Only for large listings, and for items in stores: see db-products/items/listings.test.ts.
   'editItems 409 QUANTITY_LIMIT',
   'changePrice 409 TOO_FEW_UNITS',
   // Not for these, which ask no database. Both roles have the first.

@@ -1,0 +1,138 @@
+/**
+ * Fields that several commands and queries share. Values that are never valid are refused here,
+ * before the command is ordered. What depends on the state is decided in apply/.
+ */
+import { z } from 'zod'
+import { CATEGORY_MAX, parseItemId, parsePurchaseId, skuPattern } from '../common/ids.ts'
+import { detailProblem, forEachDetail, tidyDetail } from '../common/item-details.ts'
+import {
+  HANDLE_LENGTH_MAX,
+  itemLimits,
+  OPTION_LENGTH_MAX,
+  OPTIONS_MAX,
+  PICTURES_MAX,
+} from '../common/listings.ts'
+import { isPictureHash } from '../common/pictures.ts'
+import { AMOUNT_MAX, isAmount, isQuantity, QUANTITY_MAX } from '../common/money.ts'
+import { foldCase, nfc, textProblem } from '../common/unicode.ts'
+import { integer, problem } from '../replication/replica/requests.ts'
+import type { ItemCondition } from './items/tables.ts'
+
+/**
+ * Text that others will see, normalised to NFC, not blank. What PostgreSQL cannot store (U+0000,
+ * half a surrogate pair) must be refused here: once it is ordered, it would stop every replica.
+ */
+export function text(lengthMax: number) {
+  return z
+    .string()
+    .transform(nfc)
+    .refine((value) => textProblem(value, 1, lengthMax) === undefined, {
+      error: ({ input }) => textProblem(String(input), 1, lengthMax),
+      abort: true,
+    })
+    .refine((value) => foldWord(value) !== '', { error: 'must not be blank' })
+}
+
+/** Empty for text that nobody can see. */
+export function foldWord(word: string): string {
+  return foldCase(word).trim()
+}
+
+/** Assigned by the customers group. */
+export const accountId = integer(1, Number.MAX_SAFE_INTEGER)
+export const category = integer(0, CATEGORY_MAX)
+export const itemName = text(itemLimits.itemNameMax)
+
+const atMost = (count: number) => [count, { error: `must have at most ${count} entries` }] as const
+
+export const keywords = z
+  .array(text(itemLimits.keywordLengthMax))
+  .max(...atMost(itemLimits.keywordsMax))
+
+export const detailFields = forEachDetail((name) =>
+  z
+    .string()
+    .overwrite((value) => tidyDetail(name, value))
+    .refine((value) => detailProblem(name, value) === undefined, {
+      error: ({ input }) => detailProblem(name, String(input)),
+    })
+    .optional(),
+)
+
+/** A detail of a later version is refused, not dropped. */
+export const details = z.strictObject(detailFields)
+
+/** Empty: none. */
+export const sku = z
+  .string()
+  .refine((value) => value === '' || skuPattern.test(value), 'must be an SKU')
+export const handle = z.union([z.literal(''), text(HANDLE_LENGTH_MAX)])
+export const countId = z.string().regex(skuPattern)
+
+export const options = z
+  .array(z.object({ name: text(OPTION_LENGTH_MAX), value: text(OPTION_LENGTH_MAX) }))
+  .max(...atMost(OPTIONS_MAX))
+  .refine((given) => new Set(given.map(({ name }) => name)).size === given.length, {
+    error: 'must name each option once',
+  })
+
+export const pictureHashes = z
+  .array(z.string().refine(isPictureHash, 'must be a hash'))
+  .max(...atMost(PICTURES_MAX))
+  .transform((hashes) => [...new Set(hashes)])
+
+export const condition = z
+  .enum(['NEW', 'USED'], { error: 'must be NEW or USED' })
+  .transform((wire): ItemCondition => (wire === 'NEW' ? 'new' : 'used'))
+
+export const conditionIfSet = z.union([
+  condition,
+  z.literal('CONDITION_UNSPECIFIED').transform(() => undefined),
+])
+
+/** Units in one line of a purchase. */
+export const lineQuantity = z
+  .number()
+  .refine(isQuantity, { error: `must be an integer from 1 to ${QUANTITY_MAX}` })
+
+/** A Money message in the deployment's currency. Only the amount is kept. */
+export const price = (currency: string) =>
+  z
+    .object(
+      {
+        amount: z
+          .number()
+          .refine(isAmount, { error: `must be an integer from 1 to ${AMOUNT_MAX}` }),
+        currency: z
+          .string()
+          .refine(
+            (value) => value === currency,
+            problem('CURRENCY_MISMATCH', `must be ${currency}`),
+          ),
+      },
+      { error: 'is missing' },
+    )
+    .transform(({ amount }) => amount)
+
+/**
+ * The parts of an item id. The serial alone is unique, but an id with a wrong category names no
+ * item. An id that no item can have is refused with ITEM_NOT_FOUND here, before it is ordered.
+ */
+export const itemReference = z
+  .string()
+  .refine((value) => parseItemId(value) !== undefined, {
+    ...problem('ITEM_NOT_FOUND', 'is not the id of an item'),
+    abort: true,
+  })
+  .transform((value) => {
+    const { category, serial } = parseItemId(value) ?? { category: 0, serial: 0 }
+    return { category, serial }
+  })
+export type ItemReference = z.output<typeof itemReference>
+
+export const purchaseId = z
+  .string()
+  .refine((value) => parsePurchaseId(value) !== undefined, { error: 'must be a purchase id' })
+
+/** The version of the item that the seller has seen; 0: any. */
+export const ifVersion = integer(0, Number.MAX_SAFE_INTEGER)

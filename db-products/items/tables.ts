@@ -1,0 +1,267 @@
+/** The tables of schema.sql, for code that reads and writes rows by primary key. */
+import type { Details } from '../../common/item-details.ts'
+import type { Option } from '../../common/listings.ts'
+import type { PictureType } from '../../common/pictures.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+
+export type ItemCondition = 'new' | 'used'
+
+export type ItemRow = {
+  serial: number
+  /** The one in its id, which never changes. */
+  category: number
+  /** The one in which buyers find it. */
+  current_category: number
+  seller_id: number
+  /** With its options, if it has any. */
+  name: string
+  keywords: readonly string[]
+  condition: ItemCondition
+  /**
+   * Null until a command of version 10 or later has written the item. Until then, stored results
+   * and the feed show it exactly as version 9 does.
+   */
+  details: Details | null
+  /** Their hashes. */
+  pictures: readonly string[]
+  sku: string | null
+  listing: InListing | null
+  /** Null until its name or its condition changes. Carts remember the count. */
+  renamed: { readonly count: number; readonly from: string } | null
+  /** Null until its name, keywords or condition change. */
+  older_offer: OlderOffer | null
+  /** Minor units of the deployment's currency. */
+  price: number
+  /** Units for sale. */
+  quantity: number
+  /** Units that are reserved. They are not part of `quantity`. */
+  held: number
+  /** Of the latest count of its warehouse. The same count a second time has no effect. */
+  count_id: string | null
+  up: number
+  down: number
+  /** Starts at 1 and is incremented by every edit of the seller. */
+  version: number
+  created_at_ms: number
+  /** Null unless it is a product of the portals. */
+  product: Product | null
+  /** Sold out for good, and in no list. */
+  is_removed: boolean
+  /** Null unless it was handed out to stores. */
+  stores: InStores | null
+  /** Null unless it is a copy of a partner's item (consortium/catalogue.ts). */
+  origin: Origin | null
+}
+
+export type InListing = {
+  readonly id: number
+  readonly handle: string
+  /** Without the options. */
+  readonly name: string
+  /** Empty: the item has a handle, but is no variant. */
+  readonly options: readonly Option[]
+}
+
+/** What partners that cannot edit their copies are told of an item (consortium/older-offer.ts). */
+export type OlderOffer = Pick<ItemRow, 'name' | 'keywords' | 'condition'> & {
+  readonly isFinal: boolean
+}
+
+export type Origin = { readonly partner: string; readonly itemId: string }
+
+/** stores/units.ts says how these counts fit together. */
+export type InStores = {
+  /** The stores that have a shelf for it. */
+  readonly ids: readonly number[]
+  /** The sum over these shelves. */
+  readonly online: number
+  /** Sold online, and not yet given to a store or to the warehouse. */
+  readonly waiting: number
+  /** Held or waiting, although a till has sold them or found them missing. */
+  readonly short: number
+}
+
+/** `id`: as the partner has chosen it. `fields`: a JSON object, as text. */
+export type Product = { readonly id: string; readonly fields: string }
+
+export const items = defineTable<ItemRow>()({
+  name: 'state.items',
+  key: ['serial'],
+  columns: {
+    serial: 'bigint',
+    category: 'integer',
+    current_category: 'integer',
+    seller_id: 'bigint',
+    name: 'text',
+    keywords: 'jsonb',
+    condition: 'text',
+    details: 'jsonb',
+    pictures: 'jsonb',
+    sku: 'text',
+    listing: 'jsonb',
+    renamed: 'jsonb',
+    older_offer: 'jsonb',
+    price: 'bigint',
+    quantity: 'bigint',
+    held: 'bigint',
+    count_id: 'text',
+    up: 'bigint',
+    down: 'bigint',
+    version: 'bigint',
+    created_at_ms: 'bigint',
+    product: 'jsonb',
+    is_removed: 'boolean',
+    stores: 'jsonb',
+    origin: 'jsonb',
+  },
+})
+
+export const skus = defineTable<{ seller_id: number; sku: string; item_id: string }>()({
+  name: 'state.skus',
+  key: ['seller_id', 'sku'],
+  columns: { seller_id: 'bigint', sku: 'text', item_id: 'text' },
+  isReadOnce: true,
+})
+
+/** `serials`: in the order in which the items have joined it. */
+export type ListingRow = {
+  seller_id: number
+  handle: string
+  id: number
+  serials: readonly number[]
+}
+
+export const listings = defineTable<ListingRow>()({
+  name: 'state.listings',
+  key: ['seller_id', 'handle'],
+  columns: { seller_id: 'bigint', handle: 'text', id: 'bigint', serials: 'jsonb' },
+})
+
+export type PictureRow = { hash: string; type: PictureType; bytes: Uint8Array }
+
+export const pictures = defineTable<PictureRow>()({
+  name: 'state.pictures',
+  key: ['hash'],
+  columns: { hash: 'text', type: 'text', bytes: 'bytea' },
+  isReadOnce: true,
+})
+
+export const pictureUses = defineTable<{ hash: string; size_bytes: number; items: number }>()({
+  name: 'state.picture_uses',
+  key: ['hash'],
+  columns: { hash: 'text', size_bytes: 'integer', items: 'bigint' },
+})
+
+export type SellerRow = {
+  seller_id: number
+  up: number
+  down: number
+  /** Units, without those that were refunded. */
+  items_sold: number
+  /** Put up so far, with those that were removed. */
+  items: number
+  /** The sum over its items, even if they share a picture. A listing counts as one item. */
+  picture_bytes: number
+}
+
+export const sellers = defineTable<SellerRow>()({
+  name: 'state.sellers',
+  key: ['seller_id'],
+  columns: {
+    seller_id: 'bigint',
+    up: 'bigint',
+    down: 'bigint',
+    items_sold: 'bigint',
+    items: 'bigint',
+    picture_bytes: 'bigint',
+  },
+})
+
+export type ReservationLine = {
+  readonly serial: number
+  readonly category: number
+  readonly sellerId: number
+  readonly name: string
+  readonly quantity: number
+  /** Per unit. */
+  readonly price: number
+  /** For the item of a partner. Then the partner holds the units, and decides the price. */
+  readonly origin?: Origin
+  /** Of the copy's name and condition, which the partner checks. Copies of version 9 have none. */
+  readonly wordsHash?: string
+}
+
+export type ReservationRow = {
+  purchase_id: string
+  state: 'held' | 'confirmed' | 'released'
+  /** Null for the order of a partner, and when it was released before anything was reserved. */
+  buyer_id: number | null
+  /** Those of a purchase are sorted by serial. */
+  lines: readonly ReservationLine[]
+  changed_at_ms: number
+}
+
+export const reservations = defineTable<ReservationRow>()({
+  name: 'state.reservations',
+  key: ['purchase_id'],
+  columns: {
+    purchase_id: 'text',
+    state: 'text',
+    buyer_id: 'bigint',
+    lines: 'jsonb',
+    changed_at_ms: 'bigint',
+  },
+})
+
+export type SaleRow = {
+  /** Numbers the sales in their order. */
+  sale_serial: number
+  purchase_id: string
+  serial: number
+  category: number
+  seller_id: number
+  /** Null for the order of a partner. */
+  buyer_id: number | null
+  name: string
+  quantity: number
+  /** Per unit, as paid. */
+  price: number
+  sold_at_ms: number
+  /** Units whose money the buyer has got back. */
+  refunded: number
+  /** Units that went back on sale: by a refund, or because no store could deliver them. */
+  returned: number
+}
+
+export const sales = defineTable<SaleRow>()({
+  name: 'state.sales',
+  key: ['sale_serial'],
+  columns: {
+    sale_serial: 'bigint',
+    purchase_id: 'text',
+    serial: 'bigint',
+    category: 'integer',
+    seller_id: 'bigint',
+    buyer_id: 'bigint',
+    name: 'text',
+    quantity: 'bigint',
+    price: 'bigint',
+    sold_at_ms: 'bigint',
+    refunded: 'bigint',
+    returned: 'bigint',
+  },
+})
+
+export const refunds = defineTable<{ refund_id: string }>()({
+  name: 'state.refunds',
+  key: ['refund_id'],
+  columns: { refund_id: 'text' },
+})
+
+export type BoughtRow = { buyer_id: number; serial: number; vote: 'up' | 'down' | null }
+
+export const bought = defineTable<BoughtRow>()({
+  name: 'state.bought',
+  key: ['buyer_id', 'serial'],
+  columns: { buyer_id: 'bigint', serial: 'bigint', vote: 'text' },
+})

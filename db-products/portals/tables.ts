@@ -1,0 +1,56 @@
+/** The tables of schema.sql that only the portals use. Their products are rows of `items`. */
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import type { ReservationLine } from '../items/tables.ts'
+
+/** `fields`: a JSON object, as text. */
+export type ClientRow = { id: string; fields: string }
+
+export const clients = defineTable<ClientRow>()({
+  name: 'state.clients',
+  key: ['id'],
+  columns: { id: 'text', fields: 'text' },
+})
+
+export type OrderLine = ReservationLine & { readonly productId: string }
+
+export type OrderRow = {
+  id: string
+  client_id: string
+  /** A cancelled order has no row. */
+  state: 'open' | 'delivered'
+  /**
+   * The reservation that holds its units. It is another one if the id of the order is used again.
+   */
+  purchase_id: string
+  /** In the order in which they were added. */
+  lines: readonly OrderLine[]
+  fields: string
+}
+
+export const orders = defineTable<OrderRow>()({
+  name: 'state.orders',
+  key: ['id'],
+  columns: {
+    id: 'text',
+    client_id: 'text',
+    state: 'text',
+    purchase_id: 'text',
+    lines: 'jsonb',
+    fields: 'text',
+  },
+})
+
+export type BookmarkRow = {
+  name: string
+  /** For a session of MQTT: JSON with its subscriptions and their cursors. */
+  cursor: string
+  holder: string
+  /** Group time. Without a claim: when it was stored. */
+  claimed_until_ms: number
+}
+
+export const bookmarks = defineTable<BookmarkRow>()({
+  name: 'state.bookmarks',
+  key: ['name'],
+  columns: { name: 'text', cursor: 'text', holder: 'text', claimed_until_ms: 'bigint' },
+})

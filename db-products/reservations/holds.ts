@@ -1,0 +1,257 @@
+/**
+ * The units of a purchase or of a partner's order: held, then confirmed or released. Every step is
+ * idempotent by purchase id. Holding takes the units out of `quantity`, so none is promised twice.
+ * Reservations do not expire: only confirm or release ends them.
+ *
+ * A line with the item of a partner moves no units here. It is part of a trade
+ * (consortium/buying.ts).
+ */
+import { assert } from '../../common/assert.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { type ItemId, itemId } from '../../common/ids.ts'
+import type { Money } from '../../common/money.ts'
+import { monthOf } from '../../common/trades.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { nextNumber } from '../../replication/state-machine/counters.ts'
+import type { Confirm, Release, Reserve, ReserveLine } from '../calls.ts'
+import { endTrades, openTrades } from '../consortium/buying.ts'
+import { wordsHashOf } from '../consortium/words-hash.ts'
+import { placeOrders } from '../stores/orders.ts'
+import { withMoreForSale } from '../stores/units.ts'
+import {
+  bought,
+  type ItemRow,
+  items,
+  type ReservationLine,
+  type ReservationRow,
+  reservations,
+  type SaleRow,
+  sales,
+} from '../items/tables.ts'
+import { findItem, itemNotFound } from '../items/rows.ts'
+import type { ReservationView } from '../items/outcomes.ts'
+import { countForSeller } from '../sellers/counts.ts'
+
+/** The most lines that a refusal names. It is sent as trailing metadata, which must be small. */
+const REFUSED_LINES_MAX = 50
+
+export type Wanted = {
+  readonly line: Pick<ReserveLine, 'quantity' | 'ceiling'>
+  readonly item: ItemRow
+  /** Since the buyer has agreed to it. That counts like a price that has risen. */
+  readonly isRenamed?: boolean
+}
+
+const ownOf = (lines: readonly ReservationLine[]) => lines.filter(({ origin }) => !origin)
+
+/**
+ * Reserves all lines or none. A repeat returns the reservation that the first request made, as it
+ * is now. OUT_OF_STOCK, PRICE_CHANGED, ITEM_NOT_FOUND, PARTNER_UNAVAILABLE; PURCHASE_ABANDONED
+ * after a release.
+ */
+export async function reserve(
+  command: Reserve,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<ReservationView>> {
+  const earlier = await tables.get(reservations, { purchase_id: command.purchaseId })
+  if (earlier?.state === 'released') return refuse('PURCHASE_ABANDONED')
+  if (earlier !== undefined) return succeed(viewOf(earlier))
+
+  const wanted: Wanted[] = []
+  for (const line of command.lines) {
+    const item = await findItem(line.item, tables)
+    if (item === undefined) return itemNotFound(line.item)
+    wanted.push({ line, item, isRenamed: (item.renamed?.count ?? 0) > (line.renames ?? 0) })
+  }
+  const refusal = refusalOf(wanted, command.currency)
+  if (refusal !== undefined) return refusal
+
+  const lines = wanted.map(({ line, item }) => reservedLine(item, line.quantity))
+  const reservation = { purchase_id: command.purchaseId, buyer_id: command.buyerId, lines }
+  const unreachable = await openTrades(reservation, tables, groupTimeMs)
+  if (unreachable !== undefined) return unreachable
+  await hold(reservation, tables, groupTimeMs)
+  return succeed(viewOf({ ...reservation, state: 'held', changed_at_ms: groupTimeMs }))
+}
+
+type Reservation = Pick<ReservationRow, 'purchase_id' | 'buyer_id' | 'lines'>
+
+/**
+ * From now on the reservation holds exactly these lines, whatever it has held before. The caller
+ * has checked that the units are there.
+ */
+export async function hold(
+  reservation: Reservation,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<void> {
+  const before = await tables.get(reservations, { purchase_id: reservation.purchase_id })
+  assert(before === undefined || before.state === 'held', 'a reservation that has ended stays so')
+  const more = new Map(before?.lines.map(({ serial, quantity }) => [serial, -quantity]))
+  for (const { serial, quantity } of ownOf(reservation.lines)) {
+    more.set(serial, (more.get(serial) ?? 0) + quantity)
+  }
+  for (const [serial, units] of more) {
+    if (units !== 0) await moveUnits(serial, { held: units, forSale: -units }, tables)
+  }
+  tables.put(reservations, { ...reservation, state: 'held', changed_at_ms: groupTimeMs })
+}
+
+/** OUT_OF_STOCK comes first: accepting the new price would not help the buyer then. */
+export function shortfallOf(wanted: readonly Wanted[]) {
+  const because = (code: 'OUT_OF_STOCK' | 'PRICE_CHANGED', some: readonly Wanted[]) => ({
+    code,
+    lines: some.slice(0, REFUSED_LINES_MAX),
+  })
+  const short = wanted.filter(({ line, item }) => item.quantity < line.quantity)
+  if (short.length > 0) return because('OUT_OF_STOCK', short)
+  const risen = wanted.filter(({ line, item, isRenamed }) => isRenamed || item.price > line.ceiling)
+  return risen.length > 0 ? because('PRICE_CHANGED', risen) : undefined
+}
+
+function refusalOf(wanted: readonly Wanted[], currency: string): Outcome<never> | undefined {
+  const shortfall = shortfallOf(wanted)
+  const lines = shortfall?.lines.map((one) => currentOffer(one, currency))
+  return shortfall && refuse(shortfall.code, { details: { lines } })
+}
+
+type CurrentOffer = {
+  readonly itemId: ItemId
+  readonly available: number
+  readonly price: Money
+  readonly renamed?: true
+}
+
+function currentOffer({ item, isRenamed }: Wanted, currency: string): CurrentOffer {
+  return {
+    itemId: itemId(item.category, item.serial),
+    available: item.quantity,
+    price: { amount: item.price, currency },
+    ...(isRenamed && { renamed: true }),
+  }
+}
+
+export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
+  return {
+    serial: item.serial,
+    category: item.category,
+    sellerId: item.seller_id,
+    name: item.name,
+    quantity,
+    price: item.price,
+    ...(item.origin && { origin: item.origin }),
+    ...(item.origin && item.details && { wordsHash: wordsHashOf(item) }),
+  }
+}
+
+/** Records the sales and who has bought what. Units that lie in stores get an order there. */
+export async function confirm(
+  command: Pick<Confirm, 'purchaseId'>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<ReservationView>> {
+  const reservation = await tables.get(reservations, { purchase_id: command.purchaseId })
+  if (reservation === undefined) return refuse('PURCHASE_NOT_FOUND')
+  if (reservation.state === 'confirmed') return succeed(viewOf(reservation))
+  if (reservation.state === 'released') return illegalTransition(reservation)
+
+  const sold: SaleRow[] = []
+  for (const line of ownOf(reservation.lines)) {
+    await moveUnits(line.serial, { held: -line.quantity, forSale: 0 }, tables)
+    sold.push(await recordSale(reservation, line, tables, groupTimeMs))
+  }
+  await allowVotes(reservation, tables)
+  await endTrades(reservation, 'sold', tables)
+  await placeOrders(sold, tables, groupTimeMs)
+  return end(reservation, 'confirmed', tables, groupTimeMs)
+}
+
+async function recordSale(
+  { purchase_id, buyer_id }: ReservationRow,
+  { serial, category, sellerId, name, quantity, price }: ReservationLine,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<SaleRow> {
+  const sale = {
+    sale_serial: await nextNumber('sale_serial', tables),
+    purchase_id,
+    serial,
+    category,
+    seller_id: sellerId,
+    buyer_id,
+    name,
+    quantity,
+    price,
+    sold_at_ms: groupTimeMs,
+    refunded: 0,
+    returned: 0,
+  }
+  tables.put(sales, sale)
+  await countForSeller(sellerId, { items_sold: quantity }, tables)
+  return sale
+}
+
+/** A buyer has one vote per item, however often it is bought. */
+async function allowVotes({ buyer_id, lines }: ReservationRow, tables: TableSession) {
+  if (buyer_id === null) return
+  for (const { serial } of lines) {
+    const known = await tables.get(bought, { buyer_id, serial })
+    if (known === undefined) tables.put(bought, { buyer_id, serial, vote: null })
+  }
+}
+
+/** Puts the units back on sale. If nothing is reserved yet, a later reserve is refused. */
+export async function release(
+  command: Pick<Release, 'purchaseId'>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<ReservationView>> {
+  const { purchaseId: purchase_id } = command
+  const reservation = await tables.get(reservations, { purchase_id })
+  if (reservation === undefined) {
+    return end({ purchase_id, buyer_id: null, lines: [] }, 'released', tables, groupTimeMs)
+  }
+  if (reservation.state === 'released') return succeed(viewOf(reservation))
+  if (reservation.state === 'confirmed') return illegalTransition(reservation)
+
+  for (const { serial, quantity } of ownOf(reservation.lines)) {
+    await moveUnits(serial, { held: -quantity, forSale: quantity }, tables)
+  }
+  await endTrades(reservation, 'released', tables)
+  return end(reservation, 'released', tables, groupTimeMs)
+}
+
+/** `added`: units to add, or to take away when negative. */
+async function moveUnits(
+  serial: number,
+  added: { readonly held: number; readonly forSale: number },
+  tables: TableSession,
+): Promise<void> {
+  const item = await tables.get(items, { serial })
+  assert(item !== undefined, 'a reserved item exists')
+  const moved = withMoreForSale({ ...item, held: item.held + added.held }, added.forSale)
+  assert(moved.held >= 0 && moved.quantity >= 0, 'only units that are there are moved')
+  tables.put(items, moved)
+}
+
+function end(
+  reservation: Reservation,
+  state: 'confirmed' | 'released',
+  tables: TableSession,
+  groupTimeMs: number,
+): Outcome<ReservationView> {
+  const ended: ReservationRow = { ...reservation, state, changed_at_ms: groupTimeMs }
+  tables.put(reservations, ended)
+  return succeed(viewOf(ended))
+}
+
+function illegalTransition({ state }: ReservationRow): Outcome<never> {
+  const message = `The purchase's reservation is already ${state}`
+  return refuse('ILLEGAL_TRANSITION', { message, details: { state } })
+}
+
+function viewOf({ state, lines, changed_at_ms }: ReservationRow): ReservationView {
+  const hasTrades = lines.some(({ origin }) => origin)
+  return hasTrades ? { state, lines, month: monthOf(changed_at_ms) } : { state, lines }
+}

@@ -1,0 +1,109 @@
+/** The rows of stores as sellers and tills see them. The shapes are in common/stores.ts. */
+import { itemId } from '../../common/ids.ts'
+import type {
+  OrderLine,
+  ReceiptBody,
+  StockBody,
+  StoreBody,
+  StoreOrderBody,
+  TillOrder,
+  TillShelf,
+} from '../../common/stores.ts'
+import type { ItemRow } from '../items/tables.ts'
+import { isOnline } from './routing.ts'
+import type { ReportRow, Setback, ShelfRow, ItemLine, StoreOrderRow, StoreRow } from './tables.ts'
+import { warehouseOf } from './units.ts'
+
+export const timeOf = (unixMs: number): string => new Date(unixMs).toISOString()
+
+export function showStore(
+  store: StoreRow & { readonly must_count: boolean },
+  groupTimeMs: number,
+): StoreBody {
+  return {
+    id: store.id,
+    name: store.name,
+    answerWithinSeconds: store.answer_within_s,
+    waitSeconds: store.wait_s,
+    isOnline: isOnline(store, groupTimeMs),
+    heardAt: store.heard_at_ms === null ? null : timeOf(store.heard_at_ms),
+    lastReport: store.last_report,
+    openOrders: store.orders.length,
+    mustCount: store.must_count,
+  }
+}
+
+export function showStock(item: ItemRow, shelves: readonly ShelfRow[]): StockBody {
+  return {
+    itemId: itemId(item.category, item.serial),
+    name: item.name,
+    forSale: item.quantity,
+    held: item.held,
+    warehouse: warehouseOf(item),
+    short: item.stores?.short ?? 0,
+    shelves: shelves
+      .toSorted((a, b) => a.store_id - b.store_id)
+      .map(({ store_id: storeId, own, online, promised, recall, sold, corrected }) => {
+        return { storeId, own, online, promised, recall, sold, corrected }
+      }),
+  }
+}
+
+export type ShelfWithItem = ShelfRow & Pick<ItemRow, 'category' | 'name' | 'price' | 'is_removed'>
+
+export function showShelf(shelf: ShelfWithItem, currency: string): TillShelf {
+  const { name, own, online, promised, recall } = shelf
+  return {
+    itemId: itemId(shelf.category, shelf.serial),
+    name,
+    price: { amount: shelf.price, currency },
+    isRemoved: shelf.is_removed,
+    ...{ own, online, promised, recall },
+    countRound: shelf.count_round,
+  }
+}
+
+function showLine({ category, serial, name, quantity }: ItemLine): OrderLine {
+  return { itemId: itemId(category, serial), name, quantity }
+}
+
+/** Buyers read these, too. */
+const reasons: Readonly<Record<Setback, string>> = {
+  refused: 'The stores that have these units cannot deliver them.',
+  unanswered: 'No store that has these units has answered in time.',
+  gone: 'The store no longer has these units. They were sold at its counter, or are missing.',
+  seller: 'The seller has cancelled this order.',
+  refunded: 'It was refunded before it was delivered.',
+}
+
+export function showOrder(order: StoreOrderRow): StoreOrderBody {
+  const { id, state, setback } = order
+  const isOff = state === 'refunding' || state === 'cancelled'
+  return {
+    id,
+    purchaseId: order.purchase_id,
+    state,
+    storeId: order.store_id,
+    lines: order.lines.map(showLine),
+    passedBy: order.passed_by,
+    reason: isOff && setback !== null ? reasons[setback] : null,
+    placedAt: timeOf(order.placed_at_ms),
+  }
+}
+
+export function showOffer(order: StoreOrderRow): TillOrder {
+  const { id, offer, due_at_ms } = order
+  return {
+    id,
+    offer,
+    state: order.state === 'accepted' ? 'accepted' : 'offered',
+    purchaseId: order.purchase_id,
+    lines: order.lines.map(showLine),
+    answerBy: due_at_ms === null ? null : timeOf(due_at_ms),
+  }
+}
+
+export function showReceipt({ number, id, at_ms, sold }: ReportRow, currency: string): ReceiptBody {
+  const lines = sold.map((line) => ({ ...showLine(line), price: { amount: line.price, currency } }))
+  return { number, id, soldAt: timeOf(at_ms), lines }
+}
