@@ -3,27 +3,30 @@
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, join, posix } from 'node:path'
 import process from 'node:process'
 import { fileURLToPath } from 'node:url'
 
 const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 const protoLoader = 'node_modules/@grpc/proto-loader'
 const generator = join(root, protoLoader, 'build/bin/proto-loader-gen-types.js')
-const protos = [
-  'platform/rpc/calls.proto',
-  'db-customers/customers.proto',
-  'db-products/products.proto',
-  'db-products/consortium/consortium.proto',
-  'db-products/portals/partners.proto',
-  'portals/portals.proto',
-  'portals/feed/watch.proto',
-  'replication/backup/backup.proto',
-  'replication/feed/feed.proto',
-  'replication/operator/group.proto',
-  'replication/recording/recording.proto',
-  'replication/transfer/transfer.proto',
-]
+const folders = ['db-customers', 'db-products', 'platform', 'portals', 'replication']
+
+const read = (path) => readFileSync(join(root, path), 'utf8')
+
+/** The .proto files that declare a service. A folder has at most one. */
+function protosBelow(folder) {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = posix.join(folder, entry.name)
+    if (entry.isDirectory()) return entry.name === 'testing' ? [] : protosBelow(path)
+    return path.endsWith('.proto') && /^service /m.test(read(path)) ? [path] : []
+  })
+}
+
+function withImports(proto) {
+  const imports = read(proto).match(/(?<=^import ")[^"]+/gm) ?? []
+  return [proto, ...imports.flatMap(withImports)]
+}
 
 // platform/rpc/proto.ts loads the files with the same choices: change both or neither.
 const options = [
@@ -32,6 +35,7 @@ const options = [
   '--defaults',
   '--arrays',
   '--oneofs',
+  '--includeDirs=.',
   '--grpcLib=@grpc/grpc-js',
   '--importFileExtension=.ts',
 ]
@@ -39,13 +43,12 @@ const options = [
 /** Changes whenever the generated types may change. */
 function fingerprint(proto) {
   const hash = createHash('sha256')
-  for (const path of [proto, 'scripts/generate-proto-types.mjs', `${protoLoader}/package.json`]) {
-    hash.update(readFileSync(join(root, path)))
-  }
+  const tools = ['scripts/generate-proto-types.mjs', `${protoLoader}/package.json`]
+  for (const path of [...withImports(proto), ...tools]) hash.update(read(path))
   return hash.digest('hex')
 }
 
-for (const proto of protos) {
+for (const proto of folders.flatMap(protosBelow)) {
   const folder = join(root, dirname(proto), 'gen')
   const index = join(folder, 'index.ts')
   const header = `// Generated from ${proto}. Fingerprint: ${fingerprint(proto)}\n`

@@ -15,8 +15,8 @@ const options = { longs: Number, enums: String, defaults: true, oneofs: true, ar
 
 const loaded = new Map<string, ServiceDefinition>()
 
-/** `protoPath` is absolute, or relative to the package: `db-products/products.proto`. */
-export function protoFile(protoPath: string): string {
+/** `protoPath` is absolute, or relative to the package, as imports are: `portals/portals.proto`. */
+function protoFile(protoPath: string): string {
   return isAbsolute(protoPath) ? protoPath : assetPath(protoPath)
 }
 
@@ -29,7 +29,9 @@ export function loadService<Definition extends ServiceDefinition>(
   serviceName: string,
 ): Definition {
   if (!loaded.has(serviceName)) {
-    const service = protobuf.loadSync(protoFile(protoPath)).lookupService(serviceName)
+    const root = new protobuf.Root()
+    root.resolvePath = (_importer, path) => protoFile(path)
+    const service = root.loadSync(protoPath).lookupService(serviceName)
     const methods = service.methodsArray.map((method) => [method.name, define(service, method)])
     loaded.set(serviceName, Object.fromEntries(methods))
   }

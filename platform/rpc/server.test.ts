@@ -8,6 +8,7 @@ import {
   status,
 } from '@grpc/grpc-js'
 import { service as health } from 'grpc-health-check'
+import descriptor from 'protobufjs/ext/descriptor/index.js'
 import { afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { secretFor } from '../secrets/cluster-secret.ts'
@@ -224,14 +225,31 @@ it('names the address when it is in use', async () => {
   await expect(startEcho(repeat, { port: server.port })).rejects.toThrow(`127.0.0.1:${server.port}`)
 })
 
-it.each(['v1', 'v1alpha'])('reflection %s lists the services', async (version) => {
+async function reflect(version: string, request: object) {
   const { client } = await start(async () => ({}))
   const { path, requestSerialize, responseDeserialize } = loadService(
     `node_modules/@grpc/reflection/build/proto/grpc/reflection/${version}/reflection.proto`,
     `grpc.reflection.${version}.ServerReflection`,
   ).ServerReflectionInfo as MethodDefinition<object, object>
   const stream = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize)
-  stream.end({ listServices: '*' })
+  stream.end(request)
   const [[reply]] = await Promise.all([once(stream, 'data'), once(stream, 'end')])
+  return reply
+}
+
+it.each(['v1', 'v1alpha'])('reflection %s lists the services', async (version) => {
+  const reply = await reflect(version, { listServices: '*' })
   expect(reply.listServicesResponse.service).toContainEqual({ name: 'agora.echo.v1.Echo' })
+})
+
+it('reflection describes imports and maps as protoc would', async () => {
+  const reply = await reflect('v1', { fileContainingSymbol: 'agora.echo.v1.Echo' })
+  const files = (reply.fileDescriptorResponse.fileDescriptorProto as Buffer[]).map((bytes) =>
+    descriptor.FileDescriptorProto.decode(bytes),
+  )
+  expect(files).toMatchObject([
+    { package: 'agora.echo.v1', dependency: ['agora.proto'] },
+    { name: 'agora.proto', dependency: [] },
+  ])
+  expect(files[0]).toHaveProperty('messageType.2.nestedType.0.name', 'DetailsEntry')
 })

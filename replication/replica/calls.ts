@@ -18,7 +18,7 @@ import type { ServiceContext } from './plan.ts'
 import { contextOfCommand, parseRequest, resultOf, type WriteContext } from './requests.ts'
 
 export type WriteRequest = { readonly context: WriteContext | null }
-/** `context` is the `ReadContext` of both proto files. */
+/** `context` is the `ReadContext` of platform/rpc/shared.proto. */
 export type ReadRequest = {
   readonly context?: ({ readonly local: boolean } & Partial<Client>) | null
 }

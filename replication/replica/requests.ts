@@ -61,7 +61,7 @@ export const pageLimit = integer(0, pageRowsMax).transform((value) =>
   value === 0 ? pageRowsDefault : value,
 )
 
-/** `WriteContext` of both proto files. */
+/** `WriteContext` of platform/rpc/shared.proto. */
 export type WriteContext = {
   readonly requestId: string
   readonly fingerprint: string

@@ -4,7 +4,7 @@ import type { GroupStatus } from '../replicated-log.ts'
 import { stateVersion } from '../state-machine/versions.ts'
 import type { ServiceContext } from './plan.ts'
 
-/** `StatusRequest` and `StatusReply` of both proto files. */
+/** `StatusRequest` and `StatusReply` of platform/rpc/shared.proto. */
 export type StatusRequest = { readonly metrics: boolean }
 export type StatusReply = { readonly json: string; readonly metrics: string }
 

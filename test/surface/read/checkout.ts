@@ -27,11 +27,39 @@ function textsOf(folder: string, ending: string): string[] {
   })
 }
 
+/**
+ * Releases had copies of the shared messages, in these two services under other names. The name of
+ * a message is not on the wire, so the record keeps those.
+ */
+const recordedNames: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  Partners: { WriteContext: 'RequestContext' },
+  Consortium: { WriteContext: 'TradeWriteContext', ReadContext: 'TradeReadContext' },
+}
+
 /** `agora.customers.v1.PurchaseList.purchases = 1: repeated Purchase` */
 export function readProtos(root: string): string[] {
-  return textsOf(root, '.proto').flatMap((text) =>
-    protoFacts(protobuf.parse(text, { keepCase: true }).root),
-  )
+  return textsOf(root, '.proto').flatMap((text) => {
+    const service = /^service (\w+)/m.exec(text)?.[1]
+    if (service === undefined) return []
+    const names = recordedNames[service] ?? {}
+    return protoFacts(withImports(root, text)).map((fact) =>
+      fact.replace(/\w+/g, (word) => (Object.hasOwn(names, word) ? String(names[word]) : word)),
+    )
+  })
+}
+
+/** The file as its callers see it: the imported messages that it uses are part of its package. */
+function withImports(root: string, text: string): protobuf.Root {
+  const parse = (source: string) => protobuf.parse(source, { keepCase: true })
+  const file = parse(text)
+  const used = new Set(protoFacts(file.root).join(' ').match(/\w+/g))
+  for (const path of file.imports ?? []) {
+    const imported = parse(readFileSync(join(root, path), 'utf8'))
+    for (const message of [...imported.root.define(imported.package ?? '').nestedArray]) {
+      if (used.has(message.name)) file.root.define(file.package ?? '').add(message)
+    }
+  }
+  return file.root
 }
 
 function protoFacts(declared: protobuf.ReflectionObject): string[] {

@@ -11,7 +11,7 @@ export function methodPaths(group: 'customers' | 'products'): string[] {
   const folders = [`db-${group}`, 'replication']
   const protos = folders.flatMap((folder) => protosBelow(join(root, folder)))
   const paths = protos.flatMap((proto) =>
-    Object.values(loadSync(proto)).flatMap((definition) =>
+    Object.values(loadSync(proto, { includeDirs: [root] })).flatMap((definition) =>
       Object.values(definition).flatMap((method) => (hasPath(method) ? [method.path] : [])),
     ),
   )
