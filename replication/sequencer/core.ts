@@ -38,7 +38,7 @@ import {
 import type { Position } from '../replicated-log.ts'
 import type { SequencerOptions } from './config.ts'
 import { encodeEntry, encodeHardState } from './log/disk-format.ts'
-import { nextTrim } from './log/writes.ts'
+import { nextTrim } from './log/trim.ts'
 import {
   advanceCatchUp,
   catchUpOf,
@@ -48,16 +48,11 @@ import {
 } from './membership/catch-up.ts'
 import { enterGather } from './membership/gather.ts'
 import { leaveWhenDone, canStop, start } from './membership/start-stop.ts'
-import { createNode, headerOf, type Node, type ViewState } from './node.ts'
+import type { ViewState } from './membership/states.ts'
+import { createNode, headerOf, type Node, updateProgress } from './node.ts'
 import { acksPromptly } from './ordering/batch-delay.ts'
-import { updateProgress } from './ordering/delivery.ts'
-import {
-  mayDelayWrite,
-  noteEntry,
-  noteReader,
-  partnersOf,
-  soleSender,
-} from './ordering/sole-sender.ts'
+import { noteEntry, noteReader } from './ordering/streak.ts'
+import { mayDelayWrite, partnersOf, soleSender } from './ordering/sole-sender.ts'
 import { takeTurn } from './ordering/take-turn.ts'
 import { receiveMessage } from './receive.ts'
 import { repairDueAtMs, repairLoss } from './repair/repair-loss.ts'

@@ -17,17 +17,17 @@ import { restore } from './log/restore.ts'
 import type { SequenceLog } from './log/sequence-log.ts'
 import { Writes } from './log/writes.ts'
 import { Damping } from './membership/choose-members.ts'
-import { JoinTable } from './membership/joins.ts'
-import type { State, Transition } from './membership/states.ts'
+import { JoinTable } from './membership/join-table.ts'
+import type { State, Transition, ViewState } from './membership/states.ts'
 import { Barriers } from './ordering/barriers.ts'
 import { BatchDelay } from './ordering/batch-delay.ts'
-import { Delivery, updateProgress } from './ordering/delivery.ts'
+import { Delivery } from './ordering/delivery.ts'
 import { OwnRequests } from './ordering/own-requests.ts'
 import { type Peer, Peers } from './ordering/peers.ts'
 import type { RequestPool } from './ordering/request-pool.ts'
-import { newStreak, type Streak } from './ordering/sole-sender.ts'
+import { newStreak } from './ordering/streak.ts'
 import { Heartbeat } from './repair/heartbeat.ts'
-import { sourceInView } from './repair/missing.ts'
+import { sourceInView } from './repair/sources.ts'
 import { Repair, type RepairCounters, zeroRepairCounters } from './repair/repair.ts'
 import { Retransmitter } from './repair/retransmit.ts'
 import { type GlobalSequence, higher, noneLocal, step, type View } from './view.ts'
@@ -88,19 +88,6 @@ export type Node = {
   rejected: Rejected[]
   administered: Administered[]
   ignoredMessages: number
-}
-
-export type ViewState = {
-  readonly view: View
-  readonly peers: Peers
-  readonly repair: Repair
-  readonly heartbeat: Heartbeat
-  readonly batchDelay: BatchDelay
-  readonly streak: Streak
-  /** The highest entry whose sequence message this member has held. */
-  highestSeen: GlobalSequence
-  /** Q members of the view have all entries up to here durably, as far as this member was told. */
-  stableUpTo: GlobalSequence
 }
 
 export function createNode(
@@ -192,6 +179,17 @@ export function createViewState(node: Node, view: View): ViewState {
   }
   updateProgress(node, viewState)
   return viewState
+}
+
+/**
+ * Finds out what is stable (see delivery.ts). Call this when more is durable here, or when others
+ * may have reported more.
+ */
+export function updateProgress({ log, quorum }: Node, viewState: ViewState): void {
+  const { receivedUpTo } = log
+  const stableUpTo = viewState.peers.stableUpTo(receivedUpTo, quorum)
+  viewState.highestSeen = higher(viewState.highestSeen, receivedUpTo)
+  viewState.stableUpTo = higher(viewState.stableUpTo, stableUpTo)
 }
 
 /**

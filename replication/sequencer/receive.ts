@@ -17,9 +17,10 @@ import {
 } from './membership/rebuild.ts'
 import { receiveRecover, receiveRecovered } from './membership/recovery.ts'
 import { startAbove } from './membership/start-stop.ts'
-import type { Node, ViewState } from './node.ts'
-import { updateProgress } from './ordering/delivery.ts'
-import { interruptStreak, noteEntry, noteReader } from './ordering/sole-sender.ts'
+import type { ViewState } from './membership/states.ts'
+import { type Node, updateProgress } from './node.ts'
+import { noteEntry, noteReader } from './ordering/streak.ts'
+import { interruptStreak } from './ordering/sole-sender.ts'
 import { compareViewIds, higher, incarnationIn, sameViewId, viewIdText } from './view.ts'
 import { isMembershipPart } from './wire/membership-codec.ts'
 import type {

@@ -11,21 +11,9 @@ import { decodeContext } from '../log/disk-format.ts'
 import { planRecovery, type RecoveredLog, viewAt } from '../log/recovered-log.ts'
 import type { Node } from '../node.ts'
 import { type Missing, Repair, type SourceOf } from '../repair/repair.ts'
-import { type GlobalSequence, globalSequenceOf, logIndexOf, sameViewId, step } from '../view.ts'
+import { globalSequenceOf, logIndexOf, sameViewId, step } from '../view.ts'
 import type { Part, SequenceMessage } from '../wire/message.ts'
-
-export type CatchUp = {
-  target: RecoveredLog
-  readonly repair: Repair
-  /** Changes the hard state, which becomes durable in the same write as the last entry. */
-  readonly atEnd: (() => void) | undefined
-  stage:
-    | { readonly kind: 'planning' }
-    | { readonly kind: 'truncating' }
-    | { readonly kind: 'transferring'; readonly atLeast: GlobalSequence }
-    | { readonly kind: 'fetching' }
-    | { readonly kind: 'done' }
-}
+import type { CatchUp } from './states.ts'
 
 /** How much is asked for at a time. More would not help: the others limit their answers. */
 const missingMax = { sequences: 64, namedRequests: 256 }

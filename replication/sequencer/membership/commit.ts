@@ -20,7 +20,8 @@ import {
 import type { PromisePart, ProposePart } from '../wire/message.ts'
 import { ownJoin } from './joins.ts'
 import { leadRecovery } from './recovery.ts'
-import { abandonProposal, type Commit, dampSilent, enterState, updateHardState } from './states.ts'
+import { abandonProposal, dampSilent, enterState, updateHardState } from './transitions.ts'
+import type { Commit } from './states.ts'
 
 /** How often a proposal is repeated to members that have not answered. */
 const repeatMs = 20

@@ -16,7 +16,8 @@ import { propose } from './commit.ts'
 import { isLagging, isSuperseded, knownIncarnation, ownJoin, recentJoins } from './joins.ts'
 import { enterRebuild } from './rebuild.ts'
 import { startAbove } from './start-stop.ts'
-import { enterState, type Gather } from './states.ts'
+import { enterState } from './transitions.ts'
+import type { Gather } from './states.ts'
 
 /** After a failed proposal a member waits up to this long, doubled with each further failure. */
 const backoffMs = 20

@@ -4,7 +4,7 @@
  */
 import { assert } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
-import { createViewState, linksOf, type Node, type ViewState } from '../node.ts'
+import { createViewState, linksOf, type Node } from '../node.ts'
 import {
   compareViewIds,
   incarnationIn,
@@ -17,7 +17,8 @@ import {
 import { type JoinPart, type JoinRecord, maskOf } from '../wire/message.ts'
 import { type Candidate, chooseMembers } from './choose-members.ts'
 import { isSuperseded, recentJoins } from './joins.ts'
-import { abandonProposal, enterState, type Operational, viewOf } from './states.ts'
+import { abandonProposal, enterState } from './transitions.ts'
+import { type Operational, viewOf, type ViewState } from './states.ts'
 
 /** All members of the view have its recovered log, which is therefore stable. */
 export function enterOperational(node: Node, view: View, reason: string): void {

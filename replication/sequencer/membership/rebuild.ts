@@ -22,7 +22,8 @@ import {
 import type { RebuildAnswerPart } from '../wire/message.ts'
 import { startCatchUp } from './catch-up.ts'
 import { knownIncarnation } from './joins.ts'
-import { enterState, type Rebuild, updateHardState, viewOf } from './states.ts'
+import { enterState, updateHardState } from './transitions.ts'
+import { type Rebuild, viewOf } from './states.ts'
 
 const askEveryMs = 50
 

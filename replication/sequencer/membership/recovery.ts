@@ -12,13 +12,8 @@ import { compareViewIds, type ProposedView, sameViewId, step, viewIdText } from 
 import type { RecoveredPart, RecoverPart } from '../wire/message.ts'
 import { startCatchUp } from './catch-up.ts'
 import { enterOperational } from './operational.ts'
-import {
-  abandonProposal,
-  dampSilent,
-  enterState,
-  type Recovery,
-  updateHardState,
-} from './states.ts'
+import { abandonProposal, dampSilent, enterState, updateHardState } from './transitions.ts'
+import type { Recovery } from './states.ts'
 
 const repeatMs = 20
 

@@ -4,7 +4,7 @@ import type { Node } from '../node.ts'
 import { OwnRequests } from '../ordering/own-requests.ts'
 import { type Incarnation, nextIncarnation } from '../view.ts'
 import { enterRebuild } from './rebuild.ts'
-import { enterState, updateHardState } from './states.ts'
+import { enterState, updateHardState } from './transitions.ts'
 
 /** A member that leaves repeats its joins for this long, in case a datagram is lost. */
 const leavingMs = 30

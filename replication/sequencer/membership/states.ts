@@ -1,14 +1,16 @@
 /**
- * The states of a member, named after Totem's, and what every change of state does. Each state is
- * entered by one function, in the file named after the state.
+ * The states of a member, named after Totem's. Each state is entered by one function, in the file
+ * named after the state.
  */
 import type { MemberId } from '../../../common/member.ts'
-import type { HardState } from '../log/disk-format.ts'
 import type { RecoveredLog } from '../log/recovered-log.ts'
-import type { Node, ViewState } from '../node.ts'
+import type { BatchDelay } from '../ordering/batch-delay.ts'
+import type { Peers } from '../ordering/peers.ts'
+import type { Streak } from '../ordering/streak.ts'
+import type { Heartbeat } from '../repair/heartbeat.ts'
+import type { Repair } from '../repair/repair.ts'
 import type { GlobalSequence, ProposedView, View } from '../view.ts'
 import type { PromisePart, RebuildAnswerPart } from '../wire/message.ts'
-import type { CatchUp } from './catch-up.ts'
 
 export type State = Starting | Gather | Rebuild | Commit | Recovery | Operational
 
@@ -73,6 +75,34 @@ export type Recovery = {
 
 export type Operational = { readonly kind: 'operational'; readonly viewState: ViewState }
 
+/** Lives as long as the member is in one view. */
+export type ViewState = {
+  readonly view: View
+  readonly peers: Peers
+  readonly repair: Repair
+  readonly heartbeat: Heartbeat
+  readonly batchDelay: BatchDelay
+  readonly streak: Streak
+  /** The highest entry whose sequence message this member has held. */
+  highestSeen: GlobalSequence
+  /** Q members of the view have all entries up to here durably, as far as this member was told. */
+  stableUpTo: GlobalSequence
+}
+
+/** How far a member has come with a log that is known to be right (catch-up.ts). */
+export type CatchUp = {
+  target: RecoveredLog
+  readonly repair: Repair
+  /** Changes the hard state, which becomes durable in the same write as the last entry. */
+  readonly atEnd: (() => void) | undefined
+  stage:
+    | { readonly kind: 'planning' }
+    | { readonly kind: 'truncating' }
+    | { readonly kind: 'transferring'; readonly atLeast: GlobalSequence }
+    | { readonly kind: 'fetching' }
+    | { readonly kind: 'done' }
+}
+
 export type Transition = {
   /**
    * Counts from 1, so that somebody who looks now and then can tell what is new and what was
@@ -85,53 +115,8 @@ export type Transition = {
   readonly reason: string
 }
 
-const transitionsKept = 20
-
 /** The view that a member is in, or about to be in. */
 export function viewOf(state: State): ProposedView | undefined {
   if (state.kind === 'commit' || state.kind === 'recovery') return state.view
   return state.kind === 'operational' ? state.viewState.view : undefined
-}
-
-export function enterState(node: Node, state: State, reason: string): void {
-  const { barriers, delivery, log, now, state: before, transitions } = node
-  const number = (transitions.at(-1)?.number ?? 0) + 1
-  const transition = { number, tick: now, from: before.kind, to: state.kind, reason }
-  node.transitions = [...transitions, transition].slice(-transitionsKept)
-  node.state = state
-  if (before.kind === 'operational') {
-    node.withoutViewSinceTick = now
-    barriers.restart()
-  }
-  // Both belong to a catch-up in the previous state.
-  node.fetchedSnapshot = undefined
-  node.wantedSnapshot = undefined
-  // Nobody counts on entries that are neither durable nor in the write in progress.
-  if (state.kind !== 'operational' && log.orderedUpTo > log.persistingUpTo) {
-    log.cutTo(log.persistingUpTo, delivery.prefix)
-  }
-}
-
-/** In memory now, on disk with the next write. */
-export function updateHardState(node: Node, change: Partial<HardState>): void {
-  node.hardState = { ...node.hardState, ...change }
-  node.writes.hardStateChanged()
-}
-
-/** The proposed view failed. The next attempt has longer timeouts. */
-export function abandonProposal(node: Node, reason: string): void {
-  node.failedProposals += 1
-  node.returnToGather(reason)
-}
-
-/**
- * Damps the members that did not answer the representative's proposal. Their disks may hang, and
- * the others should not wait for them again and again.
- */
-export function dampSilent(
-  { damping, now, self }: Node,
-  { members }: ProposedView,
-  answered: { has(member: MemberId): boolean },
-): void {
-  for (const { id } of members) if (id !== self && !answered.has(id)) damping.returned(id, now)
 }

@@ -9,18 +9,9 @@ import { assert } from '../../../common/assert.ts'
 import type { Delivered, DeliveredCommand, ProposalId } from '../../protocol.ts'
 import { encodeContext } from '../log/disk-format.ts'
 import type { OrderedPrefix, SequenceLog } from '../log/sequence-log.ts'
-import type { Node, ViewState } from '../node.ts'
 import { type GlobalSequence, higher, logIndexOf, lower, step } from '../view.ts'
 import { idsOf, type RequestId } from '../wire/message.ts'
 import type { SenderOrder } from './sender-order.ts'
-
-/** Call this when more is durable here, or when others may have reported more. */
-export function updateProgress({ log, quorum }: Node, viewState: ViewState): void {
-  const { receivedUpTo } = log
-  const stableUpTo = viewState.peers.stableUpTo(receivedUpTo, quorum)
-  viewState.highestSeen = higher(viewState.highestSeen, receivedUpTo)
-  viewState.stableUpTo = higher(viewState.stableUpTo, stableUpTo)
-}
 
 export type DeliveryOptions = {
   readonly log: SequenceLog

@@ -5,7 +5,7 @@ import { Delivery } from './delivery.ts'
 import { defaultSequencerConfig } from '../config.ts'
 import { RequestPool } from './request-pool.ts'
 import { SenderOrder } from './sender-order.ts'
-import { newStreak } from './sole-sender.ts'
+import { newStreak } from './streak.ts'
 import { takeTurn } from './take-turn.ts'
 import { SequenceLog } from '../log/sequence-log.ts'
 import {

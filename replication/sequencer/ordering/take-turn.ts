@@ -9,7 +9,8 @@
  * all such requests that it holds, up to a limit. If there are none, it waits.
  */
 import { assert } from '../../../common/assert.ts'
-import type { Node, ViewState } from '../node.ts'
+import type { ViewState } from '../membership/states.ts'
+import type { Node } from '../node.ts'
 import { type GlobalSequence, sequencerOf, step, type ViewMember } from '../view.ts'
 import { maxRequestsPerSequence, type RequestRun, type SequenceMessage } from '../wire/message.ts'
 import { soleSender } from './sole-sender.ts'

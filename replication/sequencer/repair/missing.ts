@@ -1,17 +1,15 @@
 /**
- * Finds out what a member of a view is missing, and whom to ask for it.
+ * Finds out what a member of a view is missing.
  *
  * A member knows that something exists from a higher entry, from a sequence message that names it,
  * or from the reports of others. If the original sender reports it, it was sent before that report
  * (see outbox.ts). So it was lost, or overtaken by the report.
  */
-import { unreachable } from '../../../common/assert.ts'
-import type { Random } from '../../../common/random.ts'
-import type { Node, ViewState } from '../node.ts'
-import type { Peer, Peers } from '../ordering/peers.ts'
-import { type GlobalSequence, higher, sequencerOf, type View } from '../view.ts'
-import type { RequestId } from '../wire/message.ts'
-import type { Missing, SourceOf } from './repair.ts'
+import type { ViewState } from '../membership/states.ts'
+import type { Node } from '../node.ts'
+import { higher, sequencerOf } from '../view.ts'
+import type { Missing } from './repair.ts'
+import { senderOf } from './sources.ts'
 
 /** How many of each kind are considered at a time. */
 const missingMax = { sequences: 64, namedRequests: 256, requestsOfSender: 64 }
@@ -39,50 +37,4 @@ export function findMissing(
     }
   }
   return missing
-}
-
-type ViewSources = {
-  readonly view: View
-  readonly peers: Peers
-  readonly random: Random
-  /** Whether the member was heard lately. A silent one is not asked first. */
-  readonly isHeard: (peer: Peer) => boolean
-}
-
-/**
- * Asks the original sender first. After a timeout it asks any member that has the missing thing,
- * preferably one that has it on disk. A request that no entry names is held for certain only by its
- * sender.
- */
-export function sourceInView({ view, peers, random, isHeard }: ViewSources): SourceOf {
-  const sequencer = (k: GlobalSequence): Peer | undefined => peers.find(sequencerOf(view, k))
-  const originOf = (missing: Missing): Peer | undefined => {
-    switch (missing.kind) {
-      case 'sequence':
-        return sequencer(missing.k)
-      case 'request':
-        return senderOf(peers, missing.id)
-      case 'namedRequest':
-        return senderOf(peers, missing.id) ?? sequencer(missing.k)
-      default:
-        return unreachable(missing)
-    }
-  }
-  return (missing, attempts) => {
-    const origin = originOf(missing)
-    if (missing.kind === 'request') return origin?.id
-    if (attempts === 0 && origin !== undefined && isHeard(origin)) return origin.id
-    const heard = peers.all.filter(isHeard)
-    const durable = heard.filter(({ metadata }) => metadata.receivedUpTo >= missing.k)
-    const seen = heard.filter(({ metadata }) => metadata.highestSeen >= missing.k)
-    const others = durable.length > 0 ? durable : seen
-    const chosen = others[random.integer(0, Math.max(0, others.length - 1))]
-    return (chosen ?? sequencer(missing.k) ?? origin)?.id
-  }
-}
-
-/** Undefined if the sender has restarted since, or is this member. */
-function senderOf(peers: Peers, { sender, incarnation }: RequestId): Peer | undefined {
-  const peer = peers.find(sender)
-  return peer?.incarnation === incarnation ? peer : undefined
 }

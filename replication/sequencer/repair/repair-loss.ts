@@ -3,7 +3,8 @@
  * requests, asks for what it is missing, and sends its status if its own work makes no progress.
  */
 import { catchUpOf } from '../membership/catch-up.ts'
-import type { Node, ViewState } from '../node.ts'
+import type { ViewState } from '../membership/states.ts'
+import type { Node } from '../node.ts'
 import { noteLoss, soleSender } from '../ordering/sole-sender.ts'
 import { findMissing } from './missing.ts'
 

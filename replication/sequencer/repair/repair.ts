@@ -1,6 +1,6 @@
 /**
  * Negative acknowledgements: when to ask for something that is missing, and when to ask again. What
- * is missing, and whom to ask, is in missing.ts.
+ * is missing is in missing.ts, and whom to ask in sources.ts.
  *
  * Rule: a member that sees a gap asks the member that first sent the missing thing, and after a
  * timeout any member that has it; with backoff and jitter, several ids in one datagram. Timeouts

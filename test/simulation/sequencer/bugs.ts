@@ -11,14 +11,14 @@ export const sequencerBugs = {
   acknowledgeBeforeDurable: [
     {
       file: 'node.ts',
-      find: 'const { receivedUpTo } = log',
-      replace: 'const receivedUpTo = log.completeUpTo',
+      find: 'const { receivedUpTo } = log\n  const metadata',
+      replace: 'const receivedUpTo = log.completeUpTo\n  const metadata',
     },
   ],
   /** Q − 1 members make an entry stable. */
   deliverBelowQuorum: [
     {
-      file: 'ordering/delivery.ts',
+      file: 'node.ts',
       find: 'peers.stableUpTo(receivedUpTo, quorum)',
       replace: 'peers.stableUpTo(receivedUpTo, Math.max(1, quorum - 1))',
     },
@@ -74,7 +74,7 @@ export const sequencerBugs = {
   /** A member that has left a view still answers barriers in it, with the position that it had. */
   barrierFromOldView: [
     {
-      file: 'membership/states.ts',
+      file: 'membership/transitions.ts',
       find: "if (before.kind === 'operational') {",
       replace: `if (before.kind === 'operational') {
         node.left = { viewId: before.viewState.view.id, receivedUpTo: log.receivedUpTo }`,
@@ -159,7 +159,7 @@ export const sequencerBugs = {
   /** On leaving a view, entries that miss a request count as complete. */
   recoverPastGap: [
     {
-      file: 'membership/states.ts',
+      file: 'membership/transitions.ts',
       find: 'log.cutTo(log.persistingUpTo, delivery.prefix)',
       replace: `if (before.kind !== 'operational') return
         for (const { id } of log.missingRequests(Infinity)) {

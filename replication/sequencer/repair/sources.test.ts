@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../../common/random.ts'
-import { sourceInView } from './missing.ts'
+import { sourceInView } from './sources.ts'
 import { request, sequence, createPeers, view } from '../ordering/peers.fixture.ts'
 import type { Missing } from './repair.ts'
 import type { GlobalSequence, Incarnation } from '../view.ts'
