@@ -2,7 +2,7 @@
 import type { z } from 'zod'
 import { AppError } from '../common/errors.ts'
 import type { ReadSource } from '../platform/postgres/tables/committed-rows.ts'
-import type { RpcService } from '../platform/rpc/server.ts'
+import type { RpcService } from '../platform/rpc/authorization.ts'
 import { unary } from '../platform/rpc/unary.ts'
 import {
   type ReadRequest,

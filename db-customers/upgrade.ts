@@ -2,8 +2,7 @@
  * What each data version has changed in the customers group. How to add to it:
  * "Change what is stored" in CONTRIBUTING.md.
  */
-import type { Translation } from '../replication/state-machine/application.ts'
-import type { Migration } from '../replication/state-machine/migrations.ts'
+import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { CustomersCommand } from './commands/command.ts'
 
 export const migrations: readonly Migration[] = [

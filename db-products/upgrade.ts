@@ -3,8 +3,7 @@
  * "Change what is stored" in CONTRIBUTING.md.
  */
 import { type DetailName, type Details, detailNames, detailRules } from '../common/item-details.ts'
-import type { Translation } from '../replication/state-machine/application.ts'
-import type { Migration } from '../replication/state-machine/migrations.ts'
+import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { ProductsCommand } from './calls.ts'
 import { fitsVersion9 } from './commands/items.ts'
 import { consortiumCommands } from './consortium/fields.ts'

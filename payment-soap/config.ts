@@ -1,9 +1,8 @@
 /** The variables of the payment service: for the service itself, and for servers that call it. */
 import { type HostPort, hostOf } from '../common/host-port.ts'
-import { deriveKey } from '../platform/secrets/cluster-key.ts'
+import { type Credentials, deriveKey } from '../platform/secrets/cluster-key.ts'
 import { credentialsOf, paymentName } from '../platform/secrets/cluster-secret.ts'
 import { currencyConfig, readCredentials, secretConfig, type TlsFiles } from '../platform/config.ts'
-import type { Credentials } from '../platform/secrets/certificates.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 
 export function paymentConfig(read: ConfigReader) {

@@ -2,7 +2,7 @@
 import type { UntypedServiceImplementation } from '@grpc/grpc-js'
 import type { Deadline } from '../../common/deadline.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
-import type { RpcService } from '../../platform/rpc/server.ts'
+import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { type UnaryCall, unary } from '../../platform/rpc/unary.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
 import { resultOf } from '../../replication/replica/requests.ts'

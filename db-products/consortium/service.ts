@@ -1,6 +1,6 @@
 /** The service of consortium.proto: the command or query for each call. */
 import { z } from 'zod'
-import type { RpcService } from '../../platform/rpc/server.ts'
+import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { readCall, writeCall } from '../../replication/replica/calls.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
 import type { ProductsCommand } from '../calls.ts'

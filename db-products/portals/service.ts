@@ -7,7 +7,7 @@ import {
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { RpcService } from '../../platform/rpc/server.ts'
+import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { readCall, writeCall } from '../../replication/replica/calls.ts'
 import type { ServiceContext } from '../../replication/replica/plan.ts'
 import { partnersDefinition } from '../api.ts'

@@ -12,7 +12,7 @@ import { createServer as createTlsServer } from 'node:https'
 import { type AddressInfo, Server as NetServer } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
-import type { Credentials } from '../secrets/certificates.ts'
+import type { Credentials } from '../secrets/cluster-key.ts'
 import type { Logger } from '../observability/log.ts'
 import { type ConnectionLimits, Connections } from './connections/connections.ts'
 

@@ -14,7 +14,7 @@ import { detectResources, envDetector, resourceFromAttributes } from '@opentelem
 import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base'
 import { errorTable } from '../../common/errors.ts'
 import type { Logger } from './log.ts'
-import type { Tracing } from './traces.ts'
+import type { Tracing } from './spans.ts'
 import { Warnings } from './warnings.ts'
 
 const kinds = { server: SpanKind.SERVER, client: SpanKind.CLIENT }

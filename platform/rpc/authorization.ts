@@ -1,5 +1,9 @@
-/** Who may call what. The certificate of the caller says which role it has. */
-import type { ServerInterceptingCallInterface, ServiceDefinition } from '@grpc/grpc-js'
+/** A service, and who may call what of it. The caller's certificate says which role it has. */
+import type {
+  ServerInterceptingCallInterface,
+  ServiceDefinition,
+  UntypedServiceImplementation,
+} from '@grpc/grpc-js'
 import { type Role, roles } from '../secrets/cluster-secret.ts'
 
 /** The operator may call everything. */
@@ -9,6 +13,11 @@ export type Callers = {
   readonly callersOf?: Readonly<Record<string, readonly Role[]>>
   /** Methods that whoever has a part of the secret may call. */
   readonly openMethods?: readonly string[]
+}
+
+export type RpcService = Callers & {
+  readonly definition: ServiceDefinition
+  readonly implementation: UntypedServiceImplementation
 }
 
 type Call = Pick<ServerInterceptingCallInterface, 'getAuthContext'>

@@ -3,7 +3,7 @@
  */
 import { ChannelCredentials, type ChannelOptions, Client, connectivityState } from '@grpc/grpc-js'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
-import type { Credentials } from '../secrets/certificates.ts'
+import type { Credentials } from '../secrets/cluster-key.ts'
 import { credentialsOf, replicaName } from '../secrets/cluster-secret.ts'
 
 export const MESSAGE_MAX_BYTES = 4 * 1024 * 1024

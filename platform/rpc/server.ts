@@ -11,24 +11,18 @@ import {
   type ServiceDefinition,
   setLogVerbosity,
   status,
-  type UntypedServiceImplementation,
 } from '@grpc/grpc-js'
 import { HealthImplementation } from 'grpc-health-check'
 import type { Logger } from 'pino'
 import { formatHostPort } from '../../common/host-port.ts'
 import { createRequestLog, type RequestLog } from '../observability/request-log.ts'
-import { type Callers, callerOf, type MayCall, refusalOf, rightsOf } from './authorization.ts'
+import { callerOf, type MayCall, refusalOf, rightsOf, type RpcService } from './authorization.ts'
 import { serverOptions } from './channel.ts'
 import { type Listening, listen } from './listen.ts'
 import { callsProto } from './proto.ts'
 import { addReflection } from './reflection.ts'
 import { serveCalls } from './serve-calls.ts'
 import { requestIdIn } from './unary.ts'
-
-export type RpcService = Callers & {
-  readonly definition: ServiceDefinition
-  readonly implementation: UntypedServiceImplementation
-}
 
 export type GrpcServerOptions = {
   readonly host: string

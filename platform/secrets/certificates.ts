@@ -15,15 +15,7 @@ import {
 } from 'node:crypto'
 import { createRequire } from 'node:module'
 import { isIP } from 'node:net'
-import { deriveKey } from './cluster-key.ts'
-
-/** All as PEM. */
-export type Credentials = {
-  /** The authority, whose certificates are trusted. */
-  readonly ca: string
-  readonly certificate: string
-  readonly key: string
-}
+import { type Credentials, deriveKey } from './cluster-key.ts'
 
 /**
  * A certificate for `subject` and a new key. `names`: the host names and IP addresses of the servers

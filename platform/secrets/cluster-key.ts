@@ -6,7 +6,6 @@
  * needs. Everywhere, a `clusterSecret` can be either.
  */
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto'
-import type { Credentials } from './certificates.ts'
 
 export type KeyPurpose =
   | 'datagram'
@@ -20,6 +19,14 @@ export type KeyPurpose =
 
 /** A part begins with this, then comes its JSON as base64url. */
 const partPrefix = 'agora-part-'
+
+/** A certificate with its key (certificates.ts). All as PEM. */
+export type Credentials = {
+  /** The authority, whose certificates are trusted. */
+  readonly ca: string
+  readonly certificate: string
+  readonly key: string
+}
 
 /** The part of a secret for the processes of one role. */
 export type SecretPart = {

@@ -3,13 +3,14 @@
  * *part* is for the processes of one role: it has their certificate and the keys that they need. So
  * somebody who breaks into a seller server cannot change the members of a group.
  */
-import { type Credentials, issueCertificate } from './certificates.ts'
+import { issueCertificate } from './certificates.ts'
 import {
+  type Credentials,
   deriveKey,
   encodePart,
   type KeyPurpose,
-  PartialSecretError,
   parsePart,
+  PartialSecretError,
   rememberMade,
 } from './cluster-key.ts'
 

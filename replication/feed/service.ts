@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import type { RpcService } from '../../platform/rpc/server.ts'
+import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { type ReadContext, type ReadRequest, readCall } from '../replica/calls.ts'
 import { integer } from '../replica/requests.ts'
 import { feedDefinition, pageChangesMax, waitMs } from './client.ts'

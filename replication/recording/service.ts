@@ -1,7 +1,7 @@
 /** The gRPC service of recording.proto. */
 import type { RequestLog } from '../../platform/observability/request-log.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
-import type { RpcService } from '../../platform/rpc/server.ts'
+import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { unary } from '../../platform/rpc/unary.ts'
 import type { Recording } from './events.ts'
 import type { ReadRequest__Output, RecordingsDefinition, RecordingsHandlers } from './gen/index.ts'

@@ -6,7 +6,6 @@ import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Feed } from '../feed/feed.ts'
-import type { Migration } from './migrations.ts'
 
 /**
  * How long the result is kept for repeated requests: `day` if the client chose the request id,
@@ -42,6 +41,17 @@ export type AppliedResult = {
   readonly outcome: Outcome<unknown>
   /** The request id was applied before, and `outcome` is the stored one. */
   readonly replayed: boolean
+}
+
+/** Takes the tables one version forward (migrations.ts). */
+export type Migration = {
+  /** It changes data of the version before this one. */
+  readonly to: number
+  /**
+   * One or more statements on schema `state`. Tables and indexes that are new are created by the
+   * schema, after all migrations.
+   */
+  readonly sql: string
 }
 
 /** Takes a command one version back. */

@@ -9,18 +9,9 @@
 import type { Client } from 'pg'
 import { refuseNewer } from '../../common/newer-data.ts'
 import { feedSchemaSql } from '../feed/feed.ts'
+import type { Migration } from './application.ts'
 import { groupMigrations, stateSchemaSql } from './state-tables.ts'
 import { stateVersion } from './versions.ts'
-
-export type Migration = {
-  /** It changes data of the version before this one. */
-  readonly to: number
-  /**
-   * One or more statements on schema `state`. Tables and indexes that are new are created by the
-   * schema, after all migrations.
-   */
-  readonly sql: string
-}
 
 /** The part of an application that describes its tables. */
 export type Schema = { readonly schemaSql: string; readonly migrations: readonly Migration[] }

@@ -7,7 +7,7 @@ import { defineTable } from '../../platform/postgres/tables/tables.ts'
 import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
-import type { Migration } from './migrations.ts'
+import type { Migration } from './application.ts'
 
 // Results are never updated, so their table reserves no space for that. The small tables do.
 export const stateSchemaSql = `

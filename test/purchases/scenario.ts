@@ -4,7 +4,7 @@
 import fc from 'fast-check'
 import { type Tier, tiers } from '../../common/fair-queue.ts'
 import type { Faults } from './network.ts'
-import type { Store } from './stores/plan.ts'
+import { type Store, storePlans } from './stores/plan.ts'
 
 export type Request = {
   /** After the cart's first request. */
@@ -174,3 +174,21 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
   tiers: fc.array(fc.constantFrom(...tiers), { minLength: 3, maxLength: 3 }),
   queueMax: fc.constantFrom(1, 100, 100),
 })
+
+/** The warehouse keeps only so many units, so that most orders depend on the stores. */
+const spare = fc.constantFrom(0, 0, 0, 2)
+
+export const storeScenarios: fc.Arbitrary<Scenario> = fc
+  .tuple(scenarios, storePlans, spare)
+  .map(([scenario, all, inWarehouse]) => {
+    const unitsOf = (item: number): number =>
+      all.reduce(
+        (sum, { shelves }) => sum + (shelves[item]?.[0] ?? 0) + (shelves[item]?.[1] ?? 0),
+        0,
+      )
+    const items = [0, 1, 2].map((item) => ({
+      price: 5 + item,
+      quantity: unitsOf(item) + inWarehouse,
+    }))
+    return { ...scenario, items, stores: all }
+  })

@@ -5,7 +5,8 @@
 import type { PurchaseBody } from '../../buyer/api.ts'
 import type { LedgerEntry } from './ledger.ts'
 import type { Span } from '../clients/history.ts'
-import type { PurchaseAttempt, Offer, Search } from '../clients/market.ts'
+import type { Offer } from '../clients/people.ts'
+import type { PurchaseAttempt, Search } from '../clients/market.ts'
 
 /** P12. Transitions have group time, and so must `calmSinceUnixMs`. */
 export function settledInTime(

@@ -4,7 +4,7 @@ import type { PurchaseBody } from '../../buyer/api.ts'
 import type { SaleBody } from '../../seller/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { allPages } from '../../common/pages.ts'
-import type { Offer } from '../clients/market.ts'
+import type { Offer } from '../clients/people.ts'
 import type { Partner } from '../clients/trade.ts'
 import { amountOf, expectEqual, isCompleted, unitsOf } from './agreement.ts'
 

@@ -7,22 +7,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { type BuyerClient, createBuyerClient, type PurchaseBody } from '../../buyer/api.ts'
 import type { CartBody } from '../../buyer/api/bodies.ts'
 import { pick } from '../../common/random.ts'
-import { createSellerClient, type SellerClient } from '../../seller/api.ts'
+import { createSellerClient } from '../../seller/api.ts'
 import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'
 import { goodCard, lamp, type Login, signUp, usd } from '../../demo/people.ts'
-import type { Called, Span } from './history.ts'
-import { withOwnRandom, type Round, type Stage } from './people.ts'
+import type { Called } from './history.ts'
+import { type MarketSize, type Offer, withOwnRandom, type Round, type Stage } from './people.ts'
 import { openStores, type Stores } from './tills.ts'
-
-export type Offer = {
-  readonly id: string
-  readonly seller: SellerClient
-  /** Units put up for sale so far, without those taken away. */
-  putUp: number
-  /** All prices in order, each with the call that set it. */
-  readonly prices: (Span & { readonly amount: number })[]
-  readonly votes: { up: number; down: number }
-}
 
 /** The items that a search has found. */
 export type Search = Called<PageBody<ItemBody>>
@@ -51,8 +41,6 @@ export type Market = {
   readonly stores: Stores
   readonly rounds: readonly Round[]
 }
-
-export type MarketSize = { readonly buyers: number; readonly tills: number }
 
 const itemsEach = 3
 

@@ -2,14 +2,27 @@
 import { createBuyerClient } from '../../buyer/api.ts'
 import { pick, type Random, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
-import { createSellerClient } from '../../seller/api.ts'
+import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 import type { ClientOptions } from '../../roles/api/http-client.ts'
-import type { History } from './history.ts'
+import type { History, Span } from './history.ts'
 
 export type Stage = {
   readonly report: ReadyReport
   readonly history: History
   readonly random: Random
+}
+
+export type MarketSize = { readonly buyers: number; readonly tills: number }
+
+/** An item, and what its seller has done with it. */
+export type Offer = {
+  readonly id: string
+  readonly seller: SellerClient
+  /** Units put up for sale so far, without those taken away. */
+  putUp: number
+  /** All prices in order, each with the call that set it. */
+  readonly prices: (Span & { readonly amount: number })[]
+  readonly votes: { up: number; down: number }
 }
 
 /** What one person does, again and again until the run ends. */

@@ -7,8 +7,7 @@ import { type RunningStore, Street, serveOrders } from '../../bench/stores/stree
 import { AppError } from '../../common/errors.ts'
 import { pick } from '../../common/random.ts'
 import type { Receipt } from '../../till/view.ts'
-import type { MarketSize, Offer } from './market.ts'
-import { withOwnRandom, type Round, type Stage } from './people.ts'
+import { type MarketSize, type Offer, type Round, type Stage, withOwnRandom } from './people.ts'
 
 export type TorturedStore = RunningStore & {
   /** All that it has printed. */

@@ -5,8 +5,7 @@ import { PortalClient } from '../../portals/client.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { partnerKey } from '../cluster/settings.ts'
-import type { Offer } from './market.ts'
-import { withOwnRandom, type Round, type Stage } from './people.ts'
+import { type Offer, type Round, type Stage, withOwnRandom } from './people.ts'
 
 /** Units by item. */
 type Lines = Readonly<Record<string, number>>

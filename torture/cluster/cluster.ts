@@ -1,11 +1,11 @@
 /** The cluster that a torture run disturbs, on one machine or on several. */
 import type { QueryResultRow } from 'pg'
+import type { Random } from '../../common/random.ts'
 import type { DatabaseGroup, PlannedProcess } from '../../cluster/plan.ts'
 import { waitUntilReady } from '../../cluster/processes/readiness.ts'
 import { sendSignal } from '../../cluster/processes/running.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { withDatabase } from './databases.ts'
-import type { FaultKind } from '../faults/kinds.ts'
 import type { Machine } from './machine.ts'
 import type { Neighbour } from './neighbour.ts'
 import type { Network } from './network.ts'
@@ -50,6 +50,30 @@ export type SharedDatabase = {
 export type Machines = {
   readonly all: readonly Machine[]
   readonly network: Network
+}
+
+export type InjectedFault = {
+  readonly what: string
+  /** The processes that it disturbs. Without them, the others can work as usual. */
+  readonly disturbs: readonly string[]
+  readonly isClockFast?: boolean
+  /**
+   * Ends the fault. For faults of the network, it returns the number of packets dropped or delayed.
+   * Undefined for faults that do not last, such as killed processes, which the supervisor restarts.
+   */
+  readonly end?: () => Promise<unknown> | unknown
+}
+
+export type FaultKind = {
+  readonly name: string
+  /** Faults of one family never overlap. Default: its name. */
+  readonly family?: string
+  /** Default: half a second. */
+  readonly lastsMinMs?: number
+  /** No other fault overlaps with it. */
+  readonly isAlone?: true
+  /** Chooses its victims at random. */
+  inject(cluster: TortureCluster, random: Random): Promise<InjectedFault> | InjectedFault
 }
 
 /** Far more than any process needs, so that a slow machine fails no test. */

@@ -1,7 +1,11 @@
 /** Faults of clocks. Each ends with a step back to the right time. */
 import { pick, type Random } from '../../common/random.ts'
-import { type Machines, namesAt, type TortureCluster } from '../cluster/cluster.ts'
-import type { InjectedFault } from './kinds.ts'
+import {
+  type InjectedFault,
+  type Machines,
+  namesAt,
+  type TortureCluster,
+} from '../cluster/cluster.ts'
 
 const hourMs = 3_600_000
 

@@ -1,6 +1,6 @@
 /** All kinds of faults in a torture run. */
 import type { Random } from '../../common/random.ts'
-import type { Machines, TortureCluster } from '../cluster/cluster.ts'
+import type { FaultKind, InjectedFault, Machines, TortureCluster } from '../cluster/cluster.ts'
 import { changeSpeed, setAllClocks, setOneClock } from './clocks.ts'
 import { blackOut, cutOff, cutPower, fillDisk, loseDisk } from './machines.ts'
 import { cutOneWay, delay, lose, loseAnswers, partition } from './network.ts'
@@ -14,30 +14,6 @@ import {
   killLeader,
   pause,
 } from './processes.ts'
-
-export type InjectedFault = {
-  readonly what: string
-  /** The processes that it disturbs. Without them, the others can work as usual. */
-  readonly disturbs: readonly string[]
-  readonly isClockFast?: boolean
-  /**
-   * Ends the fault. For faults of the network, it returns the number of packets dropped or delayed.
-   * Undefined for faults that do not last, such as killed processes, which the supervisor restarts.
-   */
-  readonly end?: () => Promise<unknown> | unknown
-}
-
-export type FaultKind = {
-  readonly name: string
-  /** Faults of one family never overlap. Default: its name. */
-  readonly family?: string
-  /** Default: half a second. */
-  readonly lastsMinMs?: number
-  /** No other fault overlaps with it. */
-  readonly isAlone?: true
-  /** Chooses its victims at random. */
-  inject(cluster: TortureCluster, random: Random): Promise<InjectedFault> | InjectedFault
-}
 
 /** Replicas submit their clocks every five seconds. */
 const clockNoticedMs = 6_000

@@ -1,7 +1,11 @@
 /** Faults of whole machines. */
 import { pick, type Random } from '../../common/random.ts'
-import { type TortureCluster, type Machines, namesAt } from '../cluster/cluster.ts'
-import type { InjectedFault } from './kinds.ts'
+import {
+  type InjectedFault,
+  type Machines,
+  namesAt,
+  type TortureCluster,
+} from '../cluster/cluster.ts'
 import type { Machine } from '../cluster/machine.ts'
 import { replaceMember } from './operator.ts'
 

@@ -1,7 +1,11 @@
 /** Faults of the network between machines. Clients still reach all of them. */
 import { pick, type Random, shuffled } from '../../common/random.ts'
-import { type TortureCluster, type Machines, namesAt } from '../cluster/cluster.ts'
-import type { InjectedFault } from './kinds.ts'
+import {
+  type InjectedFault,
+  type Machines,
+  namesAt,
+  type TortureCluster,
+} from '../cluster/cluster.ts'
 import type { NetworkFault } from '../cluster/network.ts'
 
 /** Separates machines from each other. */

@@ -2,8 +2,14 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pick, type Random } from '../../common/random.ts'
 import type { DatabaseGroup } from '../../cluster/plan.ts'
-import { type Host, namesAt, namesIn, type TortureCluster } from '../cluster/cluster.ts'
-import type { FaultKind, InjectedFault } from './kinds.ts'
+import {
+  type FaultKind,
+  type Host,
+  type InjectedFault,
+  namesAt,
+  namesIn,
+  type TortureCluster,
+} from '../cluster/cluster.ts'
 
 /** Far more than it takes, so that a slow machine fails no test. */
 const doneWithinMs = 600_000

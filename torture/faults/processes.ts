@@ -6,8 +6,7 @@ import { readReplication } from '../../cluster/status/status.ts'
 import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
 import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
-import { type TortureCluster, namesIn, signal } from '../cluster/cluster.ts'
-import type { InjectedFault } from './kinds.ts'
+import { type InjectedFault, namesIn, signal, type TortureCluster } from '../cluster/cluster.ts'
 
 const groups = ['buyers', 'sellers', 'payment', 'customers', 'products', 'partners'] as const
 

@@ -4,8 +4,7 @@
  */
 import { setTimeout as sleepForReal } from 'node:timers/promises'
 import { type Random, shuffled } from '../../common/random.ts'
-import type { TortureCluster } from '../cluster/cluster.ts'
-import type { FaultKind, InjectedFault } from './kinds.ts'
+import type { FaultKind, InjectedFault, TortureCluster } from '../cluster/cluster.ts'
 
 /** All times are on the clock of performance.now(). */
 export type FaultRecord = {

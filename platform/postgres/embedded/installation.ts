@@ -27,7 +27,6 @@ import { isPackage } from '../../assets.ts'
 import { whyForeign } from '../../private-folder.ts'
 import { canTraverse, giveTo, isAlive, runAs, waitFor } from '../processes.ts'
 import { type ServerUser, withName } from './server-user.ts'
-import { initdbOptions } from './settings.ts'
 import { findSystemPrograms } from './system-programs.ts'
 
 const run = promisify(execFile)
@@ -40,6 +39,22 @@ export type Binaries = {
 
 /** Only this version reads existing data. The npm package has it, too. */
 const majorVersion = '17'
+
+/** Options of initdb. Their hash is part of the template's name. */
+const initdbOptions = [
+  '--username=agora',
+  '--auth=trust',
+  '--encoding=UTF8',
+  '--locale=C',
+  // Decides what counts as a letter. With locale C that would be ASCII only.
+  ...(process.platform === 'linux' ? ['--lc-ctype=C.UTF-8'] : []),
+  '--locale-provider=builtin',
+  '--builtin-locale=C.UTF-8',
+  '--data-checksums',
+  '--wal-segsize=4', // MB; each replica's copy of the template contains one segment
+  '--no-instructions',
+  '--no-sync', // the template is synced when it is complete, and so is each copy
+] as const
 
 /**
  * Finds programs that `user` can run: those of the system, or else of the npm package, in

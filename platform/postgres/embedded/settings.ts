@@ -71,22 +71,6 @@ export function postgresqlConf(options: { readonly maxConnections: number }): st
 /** Needs no password: only the server's user and root can enter the socket's directory. */
 const pgHbaConf = 'local all all trust\n'
 
-/** Options of initdb. Their hash is part of the template's name. */
-export const initdbOptions = [
-  '--username=agora',
-  '--auth=trust',
-  '--encoding=UTF8',
-  '--locale=C',
-  // Decides what counts as a letter. With locale C that would be ASCII only.
-  ...(process.platform === 'linux' ? ['--lc-ctype=C.UTF-8'] : []),
-  '--locale-provider=builtin',
-  '--builtin-locale=C.UTF-8',
-  '--data-checksums',
-  '--wal-segsize=4', // MB; each replica's copy of the template contains one segment
-  '--no-instructions',
-  '--no-sync', // the template is synced when it is complete, and so is each copy
-] as const
-
 /** Whether the cluster has this postgresql.conf. */
 export async function hasSettings({ cluster }: ClusterLocation, conf: string): Promise<boolean> {
   return (await readFile(join(cluster, 'postgresql.conf'), 'utf8').catch(() => '')) === conf

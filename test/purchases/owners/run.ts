@@ -13,7 +13,15 @@ import { card, turnsOf } from '../market.ts'
 import { LATEST_MS, ModelServer, type Service } from '../network.ts'
 import type { PlantedBug } from './bugs.ts'
 import { type Cart, type Name, names, owners, parts, type Scenario } from './scenario.ts'
-import { checkEnd, checkStatement, isSettled, itemAt, snapshotOf } from './verdict.ts'
+import {
+  checkCharge,
+  checkEnd,
+  checkLimit,
+  checkStatement,
+  isSettled,
+  itemAt,
+  snapshotOf,
+} from './verdict.ts'
 import { World } from './world.ts'
 
 const setUpAtMs = 10_000
@@ -31,7 +39,7 @@ export type Run = {
 }
 
 export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
-  const world = new World(scenario, bug)
+  const world = new World(scenario, bug, { checkCharge, checkLimit })
   const { time } = world.network
   const until = async (atMs: number): Promise<void> => {
     time.after(atMs - time.nowMs(), () => undefined)

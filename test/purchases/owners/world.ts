@@ -32,11 +32,16 @@ import { VirtualTime } from '../virtual-time.ts'
 import type { PlantedBug } from './bugs.ts'
 import { withLie } from './lies.ts'
 import { groupCounts, type Name, names, type Scenario } from './scenario.ts'
-import { checkCharge, checkLimit } from './verdict.ts'
 
 const identities = new Map(names.map((name) => [name, identityOf(name, `the secret of ${name}`)]))
 
 export type Market = ReturnType<World['open']>
+
+/** What is checked while the run goes on (verdict.ts). */
+type Checks = {
+  checkCharge(world: World, name: Name, id: string, amount: number): void
+  checkLimit(world: World, name: Name): void
+}
 
 export class World {
   readonly scenario: Scenario
@@ -46,10 +51,12 @@ export class World {
   readonly network
   readonly markets: Readonly<Record<Name, Market>>
   readonly #bug: PlantedBug | undefined
+  readonly #checks: Checks
 
-  constructor(scenario: Scenario, bug: PlantedBug | undefined) {
+  constructor(scenario: Scenario, bug: PlantedBug | undefined, checks: Checks) {
     this.scenario = scenario
     this.#bug = bug
+    this.#checks = checks
     const random = seededRandom(scenario.seed)
     const faults: Faults = { mishapRate: 0, outages: [], untilMs: 0 }
     this.network = { time: new VirtualTime(random), random, faults }
@@ -80,12 +87,13 @@ export class World {
           apply: this.#bug?.products?.(applyInGroup(number)) ?? applyInGroup(number),
           answers: productsAnswers,
           service: (parts) => productsService(parts, 'USD', number),
-          applied: ({ type }): void => void (type === 'holdUnits' && checkLimit(this, name)),
+          applied: ({ type }): void =>
+            void (type === 'holdUnits' && this.#checks.checkLimit(this, name)),
         }),
     )
     const payments = createPaymentsModel({
       isCardGood: (id) => scenario.carts[Number(id.slice(2))]?.isCardGood === true,
-      onApproved: (id, { amount }): void => checkCharge(this, name, id, amount),
+      onApproved: (id, { amount }): void => this.#checks.checkCharge(this, name, id, amount),
     })
     const partners = names
       .filter((other) => other !== name)

@@ -1,6 +1,5 @@
 /** What happens in the stores during a run, as a value that fast-check can shrink. */
 import fc from 'fast-check'
-import { type Scenario, scenarios } from '../scenario.ts'
 
 /** None of these may ever take a unit that the marketplace has promised. */
 const orderly = ['sell', 'accept', 'accept', 'refuse', 'hand-over', 'hand out', 'hand out'] as const
@@ -62,24 +61,6 @@ const storeWith = (deeds: readonly Deed['what'][]): fc.Arbitrary<Store> =>
     ),
   })
 
-const stores = fc
+export const storePlans = fc
   .constantFrom<readonly Deed['what'][]>(orderly, [...orderly, ...others])
   .chain((deeds) => fc.array(storeWith(deeds), { minLength: 1, maxLength: 3 }))
-
-/** The warehouse keeps only so many units, so that most orders depend on the stores. */
-const spare = fc.constantFrom(0, 0, 0, 2)
-
-export const storeScenarios: fc.Arbitrary<Scenario> = fc
-  .tuple(scenarios, stores, spare)
-  .map(([scenario, all, inWarehouse]) => {
-    const unitsOf = (item: number): number =>
-      all.reduce(
-        (sum, { shelves }) => sum + (shelves[item]?.[0] ?? 0) + (shelves[item]?.[1] ?? 0),
-        0,
-      )
-    const items = [0, 1, 2].map((item) => ({
-      price: 5 + item,
-      quantity: unitsOf(item) + inWarehouse,
-    }))
-    return { ...scenario, items, stores: all }
-  })

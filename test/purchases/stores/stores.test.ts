@@ -4,7 +4,7 @@ import { expectBugFound } from '../planted.ts'
 import { expectRulesKept, expectSameRuns, fixedUnlessAsked } from '../property.ts'
 import { run } from '../run.ts'
 import { storeBugs } from './bugs.ts'
-import { storeScenarios } from './plan.ts'
+import { storeScenarios } from '../scenario.ts'
 
 // test/system/seeds/ runs many more.
 it('stores keep the rules, whatever is lost, late or repeated [T1, T2, T4, T5, T7, T8, T9, T10, T11]', async () => {

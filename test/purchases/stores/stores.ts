@@ -12,9 +12,8 @@ import { warehouseOf } from '../../../db-products/stores/units.ts'
 import { items, sales } from '../../../db-products/items/tables.ts'
 import type { PlantedBug } from '../bugs.ts'
 import { idOf, unitsOf } from '../watch.ts'
-import type { World } from '../world.ts'
 import { closingTimeMs, isOrderly } from './plan.ts'
-import { ModelStore } from './tills.ts'
+import { ModelStore, type Surroundings } from './tills.ts'
 
 /** Its units are in a store, or should be. */
 export const isOrderOpen = (state: StoreOrderState): boolean =>
@@ -28,7 +27,7 @@ export class Stores {
   readonly all: ModelStore[] = []
   /** The states that orders have been in, and why they have moved. */
   readonly reached = new Set<string>()
-  readonly #world: () => World
+  readonly #world: () => Surroundings
   /** By store: group time when its till was last heard from. */
   readonly #heardAtMs = new Map<number, number>()
   /** By number: each offer, as it was made. */
@@ -41,7 +40,7 @@ export class Stores {
   /** `STORE ORDER` */
   readonly #refusals = new Set<string>()
 
-  constructor(world: () => World) {
+  constructor(world: () => Surroundings) {
     this.#world = world
   }
 

@@ -4,14 +4,26 @@
  */
 import { AppError } from '../../../common/errors.ts'
 import type { Report, TillRequest } from '../../../common/stores.ts'
+import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { answerTill } from '../../../seller/server/stores/reports.ts'
 import type { Products } from '../../../roles/server/groups.ts'
 import { Books, type Entry } from '../../../till/books.ts'
 import { type Disk, type OrderAction, Till } from '../../../till/till.ts'
-import { call, ModelServer } from '../network.ts'
-import { category, idOf } from '../watch.ts'
-import type { World } from '../world.ts'
+import type { Group } from '../group.ts'
+import { call, ModelServer, type Network } from '../network.ts'
+import type { Scenario } from '../scenario.ts'
+import { category, idOf, type Watch } from '../watch.ts'
 import { closingTimeMs, type Deed, type Store } from './plan.ts'
+
+/** What the stores see of the world of a run. */
+export type Surroundings = {
+  readonly scenario: Scenario
+  readonly network: Network
+  readonly products: Group<ProductsCommand>
+  readonly watch: Watch
+  readonly stores: { age(id: number, byMs: number): void }
+  groupTimeMs(): number
+}
 
 const ASK_EVERY_MS = 4_000
 const keyHash = 'a'.repeat(64)
@@ -40,7 +52,7 @@ class MemoryDisk implements Disk {
 export class ModelStore {
   readonly id: number
   readonly #plan: Store
-  readonly #world: World
+  readonly #world: Surroundings
   #disk = new MemoryDisk()
   #backup: readonly Entry[] | undefined
   /** On any of its disks, by id. */
@@ -49,7 +61,7 @@ export class ModelStore {
   readonly endangered = new Set<string>()
   hasLostItsDisk = false
 
-  constructor(id: number, plan: Store, world: World) {
+  constructor(id: number, plan: Store, world: Surroundings) {
     this.id = id
     this.#plan = plan
     this.#world = world

@@ -4,8 +4,7 @@ import { purchaseStates } from '../../../common/purchase-states.ts'
 import { storeOrderStates } from '../../../common/stores.ts'
 import { expectRulesKept } from '../../purchases/property.ts'
 import { run } from '../../purchases/run.ts'
-import { scenarios } from '../../purchases/scenario.ts'
-import { storeScenarios } from '../../purchases/stores/plan.ts'
+import { scenarios, storeScenarios } from '../../purchases/scenario.ts'
 
 it('purchases keep the rules in 150 runs, which reach every state', async () => {
   const reached = await expectRulesKept(scenarios, run, { seed: 2, numRuns: 150 })
