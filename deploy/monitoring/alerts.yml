@@ -12,7 +12,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The {{ $labels.group }} group takes no writes. Start its members that are down.
-          help: docs/operating/operations.md#a-group-has-too-few-members
+          help: docs/operating/troubleshooting.md#too-few-members
 
       - alert: AgoraNoMemberToSpare
         expr: >-
@@ -23,7 +23,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: If one more member of the {{ $labels.group }} group fails, it takes no writes.
-          help: docs/operating/operations.md#a-group-has-too-few-members
+          help: docs/operating/troubleshooting.md#too-few-members
 
       - alert: AgoraNoPayments
         expr: up{job="agora", group="payment"} == 0 unless on () sum(up{job="agora"}) == 0
@@ -31,7 +31,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Nobody can buy. The payment service does not answer.
-          help: docs/operating/operations.md#a-process-is-down-or-keeps-restarting
+          help: docs/operating/troubleshooting.md#a-process-that-is-down-or-keeps-restarting
 
       - alert: AgoraProcessDown
         expr: up{job="agora"} == 0 unless on () sum(up{job="agora"}) == 0
@@ -39,14 +39,14 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.process }} at {{ $labels.instance }} does not answer."
-          help: docs/operating/operations.md#a-process-is-down-or-keeps-restarting
+          help: docs/operating/troubleshooting.md#a-process-that-is-down-or-keeps-restarting
 
       - alert: AgoraProcessRestarts
         expr: changes(agora_process_start_time_seconds{job="agora"}[10m]) >= 3
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.process }} has restarted {{ $value }} times in 10 minutes."
-          help: docs/operating/operations.md#a-process-is-down-or-keeps-restarting
+          help: docs/operating/troubleshooting.md#a-process-that-is-down-or-keeps-restarting
 
       - alert: AgoraNotMonitored
         expr: sum(up{job="agora"}) == 0 or absent(up{job="agora"})
@@ -54,7 +54,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Prometheus reaches no process. Does `./agora metrics` run?
-          help: docs/operating/operations.md#prometheus-reaches-nothing
+          help: docs/operating/monitoring.md#prometheus-and-grafana
 
       - alert: AgoraRequestsFail
         expr: >-
@@ -65,7 +65,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $value | humanizePercentage }} of the requests of buyers and sellers fail."
-          help: docs/operating/operations.md#requests-fail
+          help: docs/operating/troubleshooting.md#failing-requests
 
       - alert: AgoraDiskAlmostFull
         expr: agora_replica_disk_free_bytes < 1e9
@@ -73,14 +73,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "The disk of {{ $labels.process }} has only {{ $value | humanize1024 }}B left."
-          help: docs/operating/operations.md#a-disk-is-almost-full
+          help: docs/operating/troubleshooting.md#a-full-or-failing-disk
 
       - alert: AgoraRowsDiffer
         expr: max by (group) (agora_replica_check_differing_members) > 0
         labels: { severity: critical }
         annotations:
-          summary: A replica of the {{ $labels.group }} group has other rows than the majority.
-          help: docs/operating/operations.md#a-replica-has-other-rows
+          summary: A replica of the {{ $labels.group }} group has diverged from the majority.
+          help: docs/operating/troubleshooting.md#diverged-replicas
 
       - alert: AgoraClockWrong
         expr: abs(agora_replica_group_time_lag_seconds) > 15 and agora_replica_writable == 1
@@ -88,7 +88,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "The clock of {{ $labels.process }} is {{ $value | humanizeDuration }} off."
-          help: docs/operating/operations.md#a-clock-is-wrong
+          help: docs/operating/troubleshooting.md#a-wrong-clock
 
       - alert: AgoraWrongSecret
         expr: rate(agora_replica_udp_datagrams_refused_total{reason="forged"}[5m]) > 0
@@ -96,7 +96,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.process }} gets datagrams that were made with another secret."
-          help: docs/operating/operations.md#a-process-has-another-secret
+          help: docs/operating/troubleshooting.md#a-wrong-secret
 
       - alert: AgoraFeedNotDelivered
         expr: sum by (receiver) (rate(agora_outlet_failures_total[2m])) > 0
@@ -104,4 +104,4 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.receiver }} does not take the feed."
-          help: docs/operating/operations.md#a-receiver-does-not-take-the-feed
+          help: docs/operating/troubleshooting.md#an-undelivered-feed
