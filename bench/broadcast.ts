@@ -3,6 +3,7 @@
  * corosync.
  */
 import { Command, InvalidArgumentError, Option } from 'commander'
+import { benchmark, type Scope } from './benchmark.ts'
 import { someOf } from './command-line.ts'
 import {
   type CorosyncTransport,
@@ -42,7 +43,7 @@ export function broadcastBench(): Command {
   const command = new Command('broadcast').description(
     'measure the customers group alone: replicas with PostgreSQL and logs, no marketplace',
   )
-  return addGroupOptions(command, Object.keys(others))
+  addGroupOptions(command, Object.keys(others))
     .option('--kinds <list>', `some of ${kinds.join(', ')}`, someOf(kinds), ['write'])
     .addOption(
       new Option('--submit-at <where>', 'call one member, or all (default: both in turn)').choices(
@@ -52,10 +53,9 @@ export function broadcastBench(): Command {
     .option('--no-durability', 'keep logs in memory, like systems that store nothing on disk')
     .option('--loss <list>', 'percentages of datagrams to lose, each in a new group', loss, [0])
     .option('--multicast [group]', `use IP multicast (default: ${defaultMulticast})`)
-    .action(async (flags: BroadcastFlags) => {
-      process.exitCode = await measureGroup(benchOf(flags), flags)
-    })
-    .addCommand(drillsCommand(sequencer, sequencerDrills))
+  const measure = (flags: BroadcastFlags, scope: Scope) =>
+    measureGroup(benchOf(flags), flags, scope)
+  return benchmark(measure, command).addCommand(drillsCommand(sequencer, sequencerDrills))
 }
 
 function corosync(transport: CorosyncTransport): OtherSystem {

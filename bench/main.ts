@@ -4,17 +4,17 @@
  */
 import { Command } from 'commander'
 import { broadcastBench } from './broadcast.ts'
-import { positive, positives, someOf, untilInterrupted, writeReport } from './command-line.ts'
+import { basePortOption, benchmark } from './benchmark.ts'
+import { positive, positives, someOf } from './command-line.ts'
 import { datagramsBench } from './datagrams/command.ts'
 import { failuresBench } from './failures/command.ts'
 import { feedBench } from './marketplace/feed.ts'
 import { idleBench } from './marketplace/idle.ts'
 import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
-import { type MarketplaceFlags, measureInTurns } from './marketplace/turns.ts'
+import { measureInTurns } from './marketplace/turns.ts'
 import { consortiumBench } from './consortium/command.ts'
 import { raftBench } from './raft.ts'
-import { describeMachine, formatRuns } from './report.ts'
 import { catalogueBench } from './search/catalogue.ts'
 import { searchBench } from './search/command.ts'
 import { spikeBench } from './spike/command.ts'
@@ -55,13 +55,10 @@ export async function runBench(words: readonly string[]): Promise<number> {
       '--data-dir <folder>',
       'measure the running cluster of this folder; this adds items to it, and buys its stock',
     )
-    .option('--base-port <port>', 'first port of a new cluster', positive, 15_000)
-    .option('--out <file>', 'write the report to this file as well')
+    .addOption(basePortOption('a new cluster'))
     .addHelpText('after', `${mixHelp.join('\n')}\n${besideHelp}`)
     .enablePositionalOptions()
-    .action(async (flags: MarketplaceFlags) => {
-      process.exitCode = await untilInterrupted((signal) => measureMarketplace(flags, signal))
-    })
+  benchmark(measureInTurns, program)
     .addCommand(failuresBench())
     .addCommand(idleBench())
     .addCommand(feedBench())
@@ -75,10 +72,4 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(catalogueBench())
   await program.parseAsync([...words], { from: 'user' })
   return Number(process.exitCode ?? 0)
-}
-
-async function measureMarketplace(flags: MarketplaceFlags, signal: AbortSignal): Promise<number> {
-  const runs = await measureInTurns(flags, signal)
-  writeReport(`Machine: ${describeMachine()}.\n\n${formatRuns(runs)}\n`, flags.out)
-  return runs.some(({ summary, elections }) => summary.errorCount > 0 || elections > 0) ? 1 : 0
 }

@@ -1,5 +1,6 @@
 /** `./agora bench raft`: measures the replication of the products group alone, or beside etcd. */
 import { Command } from 'commander'
+import { benchmark, type Report, type Scope } from './benchmark.ts'
 import { someOf } from './command-line.ts'
 import { drillsCommand } from './drills/command.ts'
 import { raftDrills } from './drills/drills.ts'
@@ -18,25 +19,28 @@ const loads = {
 type LoadName = keyof typeof loads
 const loadNames = Object.keys(loads) as LoadName[]
 
+type RaftFlags = GroupFlags & { readonly loads: readonly LoadName[] }
+
 export function raftBench(): Command {
   const command = new Command('raft').description(
     'measure the products group alone: replicas with PostgreSQL and durable logs, no marketplace',
   )
-  return addGroupOptions(command, Object.keys(others))
-    .option('--loads <list>', `some of ${loadNames.join(', ')}`, someOf(loadNames), [
-      'write',
-      'read',
-      'read-follower',
-    ])
-    .action(async (flags: GroupFlags & { readonly loads: readonly LoadName[] }) => {
-      const bench = {
-        protocol: raft,
-        loads: flags.loads.map((name) => loads[name]),
-        variants: [{ name: 'Agora', environment: {}, memberArguments: [] }],
-        others,
-        about: 'durable logs',
-      }
-      process.exitCode = await measureGroup(bench, flags)
-    })
-    .addCommand(drillsCommand(raft, raftDrills))
+  addGroupOptions(command, Object.keys(others)).option(
+    '--loads <list>',
+    `some of ${loadNames.join(', ')}`,
+    someOf(loadNames),
+    ['write', 'read', 'read-follower'],
+  )
+  return benchmark(measure, command).addCommand(drillsCommand(raft, raftDrills))
+}
+
+function measure(flags: RaftFlags, scope: Scope): Promise<Report> {
+  const bench = {
+    protocol: raft,
+    loads: flags.loads.map((name) => loads[name]),
+    variants: [{ name: 'Agora', environment: {}, memberArguments: [] }],
+    others,
+    about: 'durable logs',
+  }
+  return measureGroup(bench, flags, scope)
 }

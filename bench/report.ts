@@ -12,6 +12,9 @@ export function describeMachine(): string {
   return `${cpus().length} cores (${first?.model.trim() ?? 'unknown'}), ${memory} GiB, Node ${process.versions.node}, ${process.platform}`
 }
 
+/** The first sentence of a report. */
+export const machineLine = (): string => `Machine: ${describeMachine()}.`
+
 /**
  * Runs of the whole marketplace, in the order in which they were made: how the sides compare, an
  * overview, and the middle run of each series by operation and by kind of process.

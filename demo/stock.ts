@@ -1,6 +1,7 @@
 /** Gives one demo seller what is missing of its offers. An interrupted run can be repeated. */
 import { createHash } from 'node:crypto'
 import type { FieldProblem } from '../common/errors.ts'
+import { allPages } from '../common/pages.ts'
 import { picturePath } from '../common/pictures.ts'
 import type { SellerClient } from '../seller/api.ts'
 import { ApiProblem, type ProblemBody } from '../roles/api/api-problem.ts'
@@ -101,13 +102,7 @@ const pathOf = (drawing: string): string =>
   picturePath(createHash('sha256').update(drawing, 'latin1').digest('hex'))
 
 async function ownItems(client: SellerClient): Promise<ItemBody[]> {
-  let page = await client.listItems({ limit: 100 })
-  const items = [...page.items]
-  while (page.next !== null) {
-    page = await client.nextPage(page.next)
-    items.push(...page.items)
-  }
-  return items
+  return await allPages(await client.listItems({ limit: 100 }), (next) => client.nextPage(next))
 }
 
 function inParts<Entry>(all: readonly Entry[], size: number): Entry[][] {

@@ -7,46 +7,41 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'
 import { nodeFlags } from '../../cluster/processes/runtime.ts'
 import { assetPath } from '../../platform/assets.ts'
-import { positive, untilInterrupted, writeReport } from '../command-line.ts'
-import { describeMachine } from '../report.ts'
+import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
+import { positive } from '../command-line.ts'
+import { machineLine } from '../report.ts'
 
-type DatagramFlags = { readonly seconds: number; readonly basePort: number; readonly out?: string }
+type DatagramFlags = { readonly seconds: number; readonly basePort: number }
 
 const memberCount = 5
 
 export function datagramsBench(): Command {
-  return new Command('datagrams')
+  const command = new Command('datagrams')
     .description('measure encrypted datagrams between five processes, without a protocol')
     .option('--seconds <n>', 'measured time, after warming up for as long', positive, 3)
-    .option('--base-port <port>', 'first port of the processes', positive, 16_500)
-    .option('--out <file>', 'write the report to this file as well')
-    .action(async (flags: DatagramFlags) => {
-      process.exitCode = await untilInterrupted((signal) => measure(flags, signal))
-    })
+    .addOption(basePortOption('the processes', 16_500))
+  return benchmark(measure, command)
 }
 
-async function measure({ seconds, basePort, out }: DatagramFlags, signal: AbortSignal) {
+async function measure({ seconds, basePort }: DatagramFlags, scope: Scope): Promise<Report> {
+  const { signal, stops } = scope
   const members = Array.from({ length: memberCount }, (_, id) => {
     const ports = [id, (id + 1) % memberCount].map((offset) => String(basePort + offset))
     return fork(assetPath('dist/bench/datagrams/member.js'), ports, { execArgv: [...nodeFlags] })
   })
+  for (const member of members) stops.add(() => void member.kill())
   const count = async (): Promise<number> => {
     for (const member of members) member.send('count')
     return (await Promise.all(members.map(answerOf))).reduce((sum, one) => sum + one)
   }
-  try {
-    await Promise.all(members.map(answerOf))
-    // All listen now. With the first question, each starts one datagram on its way.
-    await count()
-    await sleep(seconds * 1_000, undefined, { signal })
-    const before = await count()
-    await sleep(seconds * 1_000, undefined, { signal })
-    const perSecond = Math.round(((await count()) - before) / seconds)
-    writeReport(`Machine: ${describeMachine()}.\n\n${perSecond} datagrams a second.\n`, out)
-    return 0
-  } finally {
-    for (const member of members) member.kill()
-  }
+  await Promise.all(members.map(answerOf))
+  // All listen now. With the first question, each starts one datagram on its way.
+  await count()
+  await sleep(seconds * 1_000, undefined, { signal })
+  const before = await count()
+  await sleep(seconds * 1_000, undefined, { signal })
+  const perSecond = Math.round(((await count()) - before) / seconds)
+  return { paragraphs: [machineLine(), `${perSecond} datagrams a second.`] }
 }
 
 function answerOf(member: ChildProcess): Promise<number> {

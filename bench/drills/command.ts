@@ -6,10 +6,11 @@ import { loadavg } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command, InvalidArgumentError } from 'commander'
-import { positive, say, untilInterrupted, writeReport } from '../command-line.ts'
+import { benchmark, type Report, type Scope } from '../benchmark.ts'
+import { positive, say } from '../command-line.ts'
 import { Group, type GroupProtocol } from '../group/group.ts'
 import { addSharedOptions } from '../group/measure-group.ts'
-import { describeMachine } from '../report.ts'
+import { describeMachine, machineLine } from '../report.ts'
 import type { Drill, Figures } from './drill.ts'
 import { type DoneDrill, drillAsJson, formatDrills, isPassed } from './report.ts'
 import { writeGapMs, Writers } from './writers.ts'
@@ -25,7 +26,6 @@ type DrillsFlags = {
   readonly parentDir?: string
   readonly logs?: string
   readonly json?: boolean
-  readonly out?: string
 }
 
 /** Before the first round, so that the code of the members is compiled. */
@@ -45,29 +45,30 @@ export function drillsCommand(protocol: GroupProtocol, drills: readonly Drill[])
   const command = new Command('drills').description(
     'kill, pause and wipe members under load, and measure how long writes stop',
   )
-  return addSharedOptions(command)
+  addSharedOptions(command)
     .argument('[name...]', `some of ${names} (default: all)`, find, [])
     .option('--clients <n>', 'clients that write all the time (default: 10, or 100)', positive)
     .option('--rounds <n>', 'repetitions of each drill (default: its own number)', positive)
     .option('--entries <n>', 'entries that far-behind and memory write', positive, 1_000_000)
     .option('--pause <seconds>', 'how long a member is paused', positive, 10)
     .option('--logs <folder>', "copy the members' logs to this folder")
-    .action(async (chosen: readonly Drill[], flags: DrillsFlags) => {
-      process.exitCode = await untilInterrupted(async (signal) => {
-        if (flags.members === 1) throw new Error('Drills need a group of 3, 5 or 7 members.')
-        const done: DoneDrill[] = []
-        for (const drill of chosen.length === 0 ? drills : chosen) {
-          done.push(await runDrill(protocol, drill, flags, signal))
-        }
-        const { members, size } = flags
-        const machine = describeMachine()
-        const report = flags.json
-          ? `${JSON.stringify({ machine, flags, drills: done.map(drillAsJson) })}\n`
-          : `Machine: ${machine}. ${members} members, ${size}-byte commands, one row each.\n\n${formatDrills(done)}\n`
-        writeReport(report, flags.out)
-        return done.every(isPassed) ? 0 : 1
-      })
-    })
+  return benchmark(async (flags: DrillsFlags, { signal }: Scope) => {
+    if (flags.members === 1) throw new Error('Drills need a group of 3, 5 or 7 members.')
+    const [chosen] = command.processedArgs as [readonly Drill[]]
+    const done: DoneDrill[] = []
+    for (const drill of chosen.length === 0 ? drills : chosen) {
+      done.push(await runDrill(protocol, drill, flags, signal))
+    }
+    return reportOf(done, flags)
+  }, command)
+}
+
+function reportOf(done: readonly DoneDrill[], flags: DrillsFlags): Report {
+  const about = `${flags.members} members, ${flags.size}-byte commands, one row each.`
+  const paragraphs = flags.json
+    ? [JSON.stringify({ machine: describeMachine(), flags, drills: done.map(drillAsJson) })]
+    : [`${machineLine()} ${about}`, formatDrills(done)]
+  return { paragraphs, isFailed: !done.every(isPassed) }
 }
 
 async function runDrill(

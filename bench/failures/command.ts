@@ -10,11 +10,11 @@ import { seed } from '../../demo/seed.ts'
 import { killProcess } from '../../cluster/control/control.ts'
 import { untilWhole } from '../../cluster/status/problems.ts'
 import { readStatus } from '../../cluster/status/status.ts'
-import { positive, positives, say, untilInterrupted, writeReport } from '../command-line.ts'
+import { basePortOption, measureAndReport, type Report, type Scope } from '../benchmark.ts'
+import { positive, positives, say } from '../command-line.ts'
 import { NewCluster, type Target } from '../marketplace/cluster.ts'
 import { Crowd } from '../marketplace/crowd.ts'
 import { mixes } from '../marketplace/mixes.ts'
-import { setupsOf } from '../marketplace/setups.ts'
 import { type Condition, conditions, type Scene } from './conditions.ts'
 import { type FailureRun, formatFailures, openPage } from './report.ts'
 
@@ -37,35 +37,27 @@ export function failuresBench(): Command {
     .option('--repeat <n>', 'runs of each condition and number', positive, 10)
     .option('--seconds <n>', 'measured time of each run, from the failure on', positive, 5)
     .option('--warm-up <n>', 'seconds before the first run of each number', positive, 20)
-    .option('--base-port <port>', 'first port of the new cluster', positive, 15_000)
+    .addOption(basePortOption('the new cluster'))
     .option(
       '--into <page>',
       'put the table and the pictures into this page: docs/internals/performance.md',
     )
-    .action(async (flags: Flags) => {
-      process.exitCode = await untilInterrupted((signal) => measureAndReport(flags, signal))
-    })
+    .action((flags: Flags) => measureAndReport(measure, flags))
 }
 
-/** Resolves with the exit code: 1 if a call has failed. */
-async function measureAndReport(flags: Flags, signal: AbortSignal): Promise<number> {
+async function measure(flags: Flags, scope: Scope): Promise<Report> {
   const page = flags.into === undefined ? undefined : openPage(flags.into)
-  const [setup] = setupsOf({})
-  if (setup === undefined) throw new Error('setupsOf() has returned nothing')
-  const cluster = new NewCluster(setup)
+  say('Starting a marketplace ...')
+  const target = await new NewCluster(scope).start(flags.basePort)
+  await seed({ ...target, servers: target.sellers })
   const runs: FailureRun[] = []
-  try {
-    say('Starting a marketplace ...')
-    const target = await cluster.start(flags.basePort, signal)
-    await seed({ ...target, servers: target.sellers })
-    for (const count of flags.clients)
-      runs.push(...(await measureLoad(target, count, flags, signal)))
-  } finally {
-    await cluster.remove()
+  for (const count of flags.clients) {
+    runs.push(...(await measureLoad(target, count, flags, scope.signal)))
   }
-  writeReport(`${formatFailures(runs)}\n`, undefined)
-  await page?.write(runs)
-  return runs.some(({ summary }) => summary.errorCount > 0) ? 1 : 0
+  // After the table is printed, so that an error in writing the page loses no result.
+  scope.stops.add(() => page?.write(runs))
+  const isFailed = runs.some(({ summary }) => summary.errorCount > 0)
+  return { paragraphs: [formatFailures(runs)], isFailed }
 }
 
 async function measureLoad(target: Target, count: number, flags: Flags, signal: AbortSignal) {

@@ -2,17 +2,13 @@
  * The options of `./agora bench raft` and `./agora bench broadcast`, and what they do: run every
  * load on every system in turn, and report.
  */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { Session } from 'node:inspector/promises'
+import { join } from 'node:path'
 import { type Command, InvalidArgumentError, Option } from 'commander'
-import {
-  groupSize,
-  positive,
-  positives,
-  profileThisProcess,
-  say,
-  untilInterrupted,
-  writeReport,
-} from '../command-line.ts'
-import { describeMachine } from '../report.ts'
+import { basePortOption, type Report, type Scope } from '../benchmark.ts'
+import { groupSize, positive, positives, say } from '../command-line.ts'
+import { describeMachine, machineLine } from '../report.ts'
 import { startAgora } from './agora-system.ts'
 import { keyBytes } from './command.ts'
 import type { GroupProtocol } from './group.ts'
@@ -34,7 +30,6 @@ export type GroupFlags = {
   readonly parentDir?: string
   readonly cpuProf?: string
   readonly json?: boolean
-  readonly out?: string
 }
 
 /** A group of Agora's that is measured. A run may compare several. */
@@ -80,10 +75,9 @@ export function addSharedOptions(command: Command): Command {
   return command
     .option('--members <n>', 'members of the group: 1, 3, 5 or 7', groupSize, 5)
     .option('--size <bytes>', 'size of a command', commandSize, 256)
-    .option('--base-port <port>', 'first port of the members', positive, 16_500)
+    .addOption(basePortOption('the members', 16_500))
     .option('--parent-dir <folder>', 'folder for temporary data (default: that of the system)')
     .option('--json', 'print all figures of all runs as JSON instead of tables')
-    .option('--out <file>', 'write the report to this file as well')
 }
 
 export function addGroupOptions(command: Command, others: readonly string[]): Command {
@@ -116,21 +110,19 @@ function commandSize(text: string): number {
   return value
 }
 
-/** Resolves with the exit code: 1 when any call failed, 130 when it was interrupted. */
-export async function measureGroup(bench: GroupBench, flags: GroupFlags): Promise<number> {
-  const endProfile = flags.cpuProf && (await profileThisProcess(flags.cpuProf))
-  try {
-    return await untilInterrupted(async (signal) => {
-      const systems = await runAll(bench, flags, signal)
-      const report =
-        flags.json === true ? toJson(flags, systems) : toMarkdown(bench, flags, systems)
-      writeReport(report, flags.out)
-      const loads = systems.flatMap(({ runs }) => runs.flat())
-      const isFailed = ({ summary }: MeasuredLoad) => summary.errorCount > 0 || summary.calls === 0
-      return loads.some(isFailed) ? 1 : 0
-    })
-  } finally {
-    if (endProfile) await endProfile()
+export async function measureGroup(
+  bench: GroupBench,
+  flags: GroupFlags,
+  { signal, stops }: Scope,
+): Promise<Report> {
+  if (flags.cpuProf) stops.add(await profileThisProcess(flags.cpuProf))
+  const systems = await runAll(bench, flags, signal)
+  const loads = systems.flatMap(({ runs }) => runs.flat())
+  return {
+    paragraphs: flags.json
+      ? [JSON.stringify({ machine: describeMachine(), flags, systems })]
+      : paragraphsOf(bench, flags, systems),
+    isFailed: loads.some(({ summary }) => summary.errorCount > 0 || summary.calls === 0),
   }
 }
 
@@ -206,22 +198,32 @@ async function runLoads(
   return measured
 }
 
-function toMarkdown(
+function paragraphsOf(
   { about, variants }: GroupBench,
   flags: GroupFlags,
   systems: readonly SystemRuns[],
-): string {
+): string[] {
   const { members, apply, size, seconds, warmUp, repeat, grpc } = flags
   const applied = apply === 'none' ? 'nothing applied' : 'one row applied per command'
   const asked = grpc ? 'client over gRPC on the same machine' : 'calls made inside the member'
   return [
-    `Machine: ${describeMachine()}.`,
+    machineLine(),
     `${members} members, ${about}, ${applied}, ${size}-byte commands, ${asked}; ` +
       `${seconds} s each after ${warmUp} s of warming up, ${repeat === 1 ? 'one run' : `medians of ${repeat} runs`}.`,
-    `${formatLoads(systems.slice(0, variants.length), systems[variants.length])}\n`,
-  ].join('\n\n')
+    formatLoads(systems.slice(0, variants.length), systems[variants.length]),
+  ]
 }
 
-function toJson(flags: GroupFlags, systems: readonly SystemRuns[]): string {
-  return `${JSON.stringify({ machine: describeMachine(), flags, systems })}\n`
+/** Profiles until the returned function is called, which writes `client.cpuprofile`. */
+async function profileThisProcess(folder: string): Promise<() => Promise<void>> {
+  const session = new Session()
+  session.connect()
+  await session.post('Profiler.enable')
+  await session.post('Profiler.start')
+  return async () => {
+    const { profile } = await session.post('Profiler.stop')
+    session.disconnect()
+    mkdirSync(folder, { recursive: true })
+    writeFileSync(join(folder, 'client.cpuprofile'), JSON.stringify(profile))
+  }
 }

@@ -14,11 +14,13 @@ import { clusterConfig } from '../../cluster/config.ts'
 import { generousLimits } from '../../cluster/generous-limits.ts'
 import { planCluster, portalAddresses, serverUrls } from '../../cluster/plan.ts'
 import { readStatus } from '../../cluster/status/status.ts'
+import { packageRoot } from '../../platform/assets.ts'
 import { loadConfig, processEnvironment } from '../../platform/config.ts'
 import type { Environment } from '../../platform/config-reader.ts'
 import { dropDatabase } from '../../platform/postgres/primary.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
 import { readText } from '../../platform/text-file.ts'
+import type { Scope } from '../benchmark.ts'
 import { say } from '../command-line.ts'
 import { type Counted, findProcesses, pidsOf, processorTimeIsKnown } from '../processor-time.ts'
 
@@ -54,31 +56,43 @@ export type Setup = {
   readonly items: number | undefined
 }
 
+export const thisBuild: Setup = {
+  name: 'this',
+  folder: packageRoot,
+  node: process.execPath,
+  settings: {},
+  items: undefined,
+}
+
 export function runningTarget(dataDir: string): Target {
   return targetOf(existingCluster(dataDir))
 }
 
-/** A cluster in a temporary folder. Call remove() in the end, even if start() has failed. */
+/** A cluster in a temporary folder. It is removed at the end of its scope. */
 export class NewCluster {
   readonly #setup: Setup
+  readonly #signal: AbortSignal
   readonly #directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-bench-')))
   readonly #databaseUrl: string | undefined
   readonly #settings: Environment
   #paused: number[] = []
 
-  constructor(setup: Setup) {
+  constructor({ signal, stops }: Scope, differences: Partial<Setup> = {}) {
+    const setup = { ...thisBuild, ...differences }
     // Each build has its own compiled code, and `npm start` must find the right Node.js.
     const { NODE_COMPILE_CACHE: _, ...inherited } = processEnvironment()
     const PATH = `${dirname(setup.node)}${delimiter}${inherited.PATH}`
     const given = { ...inherited, PATH, ...generousLimits, ...setup.settings }
     this.#setup = setup
+    this.#signal = signal
     this.#databaseUrl = ownDatabase(given, basename(this.#directory.path))
     this.#settings = { ...given, ...(this.#databaseUrl && { DATABASE_URL: this.#databaseUrl }) }
+    stops.add(() => this.#remove())
   }
 
   /** As people do it: with `npm start`. */
-  async start(basePort: number, signal: AbortSignal): Promise<Target> {
-    signal.throwIfAborted()
+  async start(basePort: number): Promise<Target> {
+    this.#signal.throwIfAborted()
     const { path } = this.#directory
     const readyFile = join(path, 'ready.json')
     const flags = ['--data-dir', path, '--base-port', String(basePort), '--ready-file', readyFile]
@@ -104,7 +118,7 @@ export class NewCluster {
         throw new Error(`${said}The cluster to be measured did not start.`)
       }
       // `down` cannot stop a cluster that has not written its record yet.
-      if (signal.aborted && !child.killed) child.kill()
+      if (this.#signal.aborted && !child.killed) child.kill()
       await sleep(50)
     }
     rmSync(readyFile)
@@ -126,7 +140,7 @@ export class NewCluster {
     await down(this.#directory, { purge: false })
   }
 
-  async remove(): Promise<void> {
+  async #remove(): Promise<void> {
     this.resume()
     await down(this.#directory, { purge: true })
     rmSync(this.#directory.path, { recursive: true, force: true })

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { createBuyerClient } from '../../buyer/api.ts'
 import { seededRandom } from '../../common/random.ts'
+import { signUp } from '../../demo/people.ts'
 import { createSellerClient } from '../../seller/api.ts'
 import type { AccountClient } from '../../roles/api/account-client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
@@ -95,11 +96,8 @@ export class Crowd {
   }
 
   async #logIn<Client extends AccountClient<unknown>>(client: Client): Promise<Client> {
-    const username = `bench-${randomBytes(6).toString('hex')}`
-    const account = { username, password: 'a benchmark password' }
     this.#clients.push(client)
-    await client.createAccount(account)
-    await client.login(account)
+    await signUp(client, `bench-${randomBytes(6).toString('hex')}`)
     return client
   }
 

@@ -4,12 +4,12 @@
 import { Command } from 'commander'
 import { seedGenerated } from '../../demo/seed.ts'
 import { PortalClient } from '../../portals/client.ts'
-import { positive, say, someOf, untilInterrupted, writeReport } from '../command-line.ts'
-import { describeMachine, formatRatios, median, table } from '../report.ts'
-import { NewCluster, type Setup, type Target } from './cluster.ts'
+import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
+import { positive, say, someOf } from '../command-line.ts'
+import { machineLine, formatRatios, median, table } from '../report.ts'
+import { NewCluster, type Target } from './cluster.ts'
 import { Crowd } from './crowd.ts'
 import { type MixName, mixes } from './mixes.ts'
-import { setupsOf } from './setups.ts'
 
 type FeedFlags = {
   readonly items: number
@@ -18,7 +18,6 @@ type FeedFlags = {
   readonly seconds: number
   readonly repeat: number
   readonly basePort: number
-  readonly out?: string
 }
 
 /** Calls per second in three situations, and how long the reader has needed for how many rows. */
@@ -27,43 +26,35 @@ type Round = Readonly<Record<'alone' | 'joining' | 'following' | 'joinSeconds' |
 const warmUpMs = 20_000
 
 export function feedBench(): Command {
-  return new Command('feed')
+  const command = new Command('feed')
     .description('measure a reader that joins the feed while people write')
     .option('--items <n>', 'generated items', positive, 100_000)
     .option('--clients <n>', 'sellers, and as many buyers', positive, 10)
     .option('--mix <list>', 'what they do', someOf<MixName>(['writes', 'all']), ['writes'])
     .option('--seconds <n>', 'measured time without a reader, and with one', positive, 15)
     .option('--repeat <n>', 'rounds; reports medians', positive, 5)
-    .option('--base-port <port>', 'first port of the cluster', positive, 15_000)
-    .option('--out <file>', 'write the report to this file as well')
-    .action(async (flags: FeedFlags) => {
-      process.exitCode = await untilInterrupted((signal) => measure(flags, signal))
-    })
+    .addOption(basePortOption())
+  return benchmark(measure, command)
 }
 
-async function measure(flags: FeedFlags, signal: AbortSignal): Promise<number> {
-  const own = setupsOf(flags)[0] as Setup
+async function measure(flags: FeedFlags, scope: Scope): Promise<Report> {
+  const { signal } = scope
   // The receivers of a real marketplace must not hear of this one.
   const settings = { PARTNER_KEYS: '', FEED_KEYS: '', MQTT_URL: '', WEBHOOK_URLS: '' }
-  const cluster = new NewCluster({ ...own, settings, flags: ['--partners', '1'] })
-  try {
-    const target = await cluster.start(flags.basePort, signal)
-    await seedGenerated({ ...target, servers: target.sellers }, flags.items, signal)
-    const rows: string[][] = []
-    for (const mix of flags.mix) rows.push(rowOf(mix, await measureMix(target, mix, flags, signal)))
-    const header = [
-      'mix',
-      'rows',
-      'joined in, s',
-      'calls/s alone',
-      'joining : alone',
-      'following : alone',
-    ]
-    writeReport(`Machine: ${describeMachine()}.\n\n${table(header, rows)}\n`, flags.out)
-    return 0
-  } finally {
-    await cluster.remove()
-  }
+  const cluster = new NewCluster(scope, { settings, flags: ['--partners', '1'] })
+  const target = await cluster.start(flags.basePort)
+  await seedGenerated({ ...target, servers: target.sellers }, flags.items, signal)
+  const rows: string[][] = []
+  for (const mix of flags.mix) rows.push(rowOf(mix, await measureMix(target, mix, flags, signal)))
+  const header = [
+    'mix',
+    'rows',
+    'joined in, s',
+    'calls/s alone',
+    'joining : alone',
+    'following : alone',
+  ]
+  return { paragraphs: [machineLine(), table(header, rows)] }
 }
 
 async function measureMix(target: Target, mix: MixName, flags: FeedFlags, signal: AbortSignal) {

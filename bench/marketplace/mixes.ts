@@ -2,6 +2,7 @@
 import type { BuyerClient, SearchQuery } from '../../buyer/api.ts'
 import { pick, type Random } from '../../common/random.ts'
 import { drawWord, generatedItem } from '../../demo/generated.ts'
+import { goodCard } from '../../demo/people.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
 
@@ -38,12 +39,6 @@ export type MixName = keyof typeof mixes
 
 const words = ['red', 'shoe', 'lamp', 'book', 'travel', 'audio', 'kitchen', 'garden'] as const
 const categories = 20
-const card = {
-  name: 'Bench Buyer',
-  number: '4242424242424242',
-  expiration: '12/39',
-  securityCode: '123',
-} as const
 
 async function sell(client: SellerClient, { measure, random, currency }: Task): Promise<never> {
   for (;;) {
@@ -93,7 +88,7 @@ async function buy(client: BuyerClient, { measure, random }: Task): Promise<neve
     // Sellers change prices all the time; without this, purchases would be refused.
     const shown = removed ?? added
     const seen = (await measure('accept prices', () => client.acceptPrices(shown))) ?? shown
-    const bought = await measure('buy', () => client.buy(seen, card))
+    const bought = await measure('buy', () => client.buy(seen, goodCard))
     if (bought === undefined) await measure('clear cart', () => client.clearCart())
     await measure('list purchases', () => client.listPurchases())
     if (bought !== undefined && !voted.has(item.id) && random.next() < 0.2) {
@@ -159,7 +154,7 @@ async function shop(client: BuyerClient, task: Task): Promise<never> {
   for (let changes = 1; ; changes += 1) {
     const { id } = await browse(client, task)
     const cart = await task.measure('add to cart', () => client.addToCart(id, 1))
-    if (cart && changes % 5 === 0) await task.measure('buy', () => client.buy(cart, card))
+    if (cart && changes % 5 === 0) await task.measure('buy', () => client.buy(cart, goodCard))
   }
 }
 
@@ -196,7 +191,7 @@ async function buyOnly(client: BuyerClient, task: Task): Promise<never> {
     const { id } = await findItem(client, task)
     for (let left = 10; left > 0; left -= 1) {
       const cart = await task.measure('add to cart', () => client.addToCart(id, 1))
-      if (cart) await task.measure('buy', () => client.buy(cart, card))
+      if (cart) await task.measure('buy', () => client.buy(cart, goodCard))
     }
   }
 }

@@ -2,10 +2,9 @@
 import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { Option } from 'commander'
-import { packageRoot } from '../../platform/assets.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { positive } from '../command-line.ts'
-import type { Setup } from './cluster.ts'
+import { type Setup, thisBuild } from './cluster.ts'
 
 export const besideOption = (): Option =>
   new Option('--beside <other...>', 'compare with other marketplaces, in turns; see below')
@@ -28,7 +27,7 @@ export function setupsOf(flags: {
 }): Setup[] {
   const { beside = [], items } = flags
   const settings = beside.includes('postgres') ? replicas : {}
-  const own = { name: 'this', folder: packageRoot, node: process.execPath, settings, items }
+  const own = { ...thisBuild, settings, items }
   return [own, ...beside.map((name) => ({ ...own, name, ...differenceOf(name) }))]
 }
 

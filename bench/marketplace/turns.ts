@@ -3,9 +3,9 @@
  * are started first. While one is measured, the others are paused.
  */
 import { seed, seedGenerated } from '../../demo/seed.ts'
-import { StopList } from '../../replication/replica/engine.ts'
+import type { Report, Scope } from '../benchmark.ts'
 import { say } from '../command-line.ts'
-import type { Run } from '../report.ts'
+import { formatRuns, machineLine, type Run } from '../report.ts'
 import { NewCluster, runningTarget, type Target } from './cluster.ts'
 import { Crowd } from './crowd.ts'
 import { type MixName, mixes } from './mixes.ts'
@@ -21,7 +21,6 @@ export type MarketplaceFlags = {
   readonly beside?: readonly string[]
   readonly dataDir?: string
   readonly basePort: number
-  readonly out?: string
 }
 
 /** `cluster`: only if it has to make way for others. */
@@ -33,27 +32,20 @@ const sidesMax = 5
 /** Before each run. */
 const settleMs = 1_000
 
-export async function measureInTurns(flags: MarketplaceFlags, signal: AbortSignal): Promise<Run[]> {
-  const stops = new StopList()
-  try {
-    const sides = await openSides(flags, stops, signal)
-    const runs: Run[] = []
-    for (const mix of flags.mix) {
-      for (const clients of flags.clients) {
-        runs.push(...(await measureLoad(sides, { ...flags, mix, clients }, signal)))
-      }
+export async function measureInTurns(flags: MarketplaceFlags, scope: Scope): Promise<Report> {
+  const sides = await openSides(flags, scope)
+  const runs: Run[] = []
+  for (const mix of flags.mix) {
+    for (const clients of flags.clients) {
+      runs.push(...(await measureLoad(sides, { ...flags, mix, clients }, scope.signal)))
     }
-    return runs
-  } finally {
-    await stops.stop()
   }
+  const isFailed = runs.some(({ summary, elections }) => summary.errorCount > 0 || elections > 0)
+  return { paragraphs: [machineLine(), formatRuns(runs)], isFailed }
 }
 
-async function openSides(
-  flags: MarketplaceFlags,
-  stops: StopList,
-  signal: AbortSignal,
-): Promise<Side[]> {
+async function openSides(flags: MarketplaceFlags, scope: Scope): Promise<Side[]> {
+  const { signal } = scope
   if (flags.dataDir !== undefined) {
     const target = runningTarget(flags.dataDir)
     if (flags.items)
@@ -66,9 +58,8 @@ async function openSides(
   for (const setup of setups) {
     const { name, items } = setup
     say(`Starting a marketplace (${name}) ...`)
-    const cluster = new NewCluster(setup)
-    stops.add(() => cluster.remove())
-    const target = await cluster.start(flags.basePort + sides.length * portsApart, signal)
+    const cluster = new NewCluster(scope, setup)
+    const target = await cluster.start(flags.basePort + sides.length * portsApart)
     const sellers = { ...target, servers: target.sellers }
     await (items === undefined ? seed(sellers) : seedGenerated(sellers, items, signal))
     if (setups.length === 1) return [{ name, target }]

@@ -4,13 +4,12 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Command } from 'commander'
-import { packageRoot } from '../../platform/assets.ts'
-import { StopList } from '../../replication/replica/engine.ts'
-import { groupSize, positive, say, untilInterrupted, writeReport } from '../command-line.ts'
+import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
+import { groupSize, positive, say } from '../command-line.ts'
 import { NewCluster, type Target } from '../marketplace/cluster.ts'
 import { measureLoad, portsApart, type Side } from '../marketplace/turns.ts'
 import { readMemoryMiB, readProcessorUse, readResidentMiB, totalMs } from '../processor-time.ts'
-import { describeMachine, formatRatios, median, type Run, table } from '../report.ts'
+import { machineLine, formatRatios, median, type Run, table } from '../report.ts'
 import { importCatalogue } from './import.ts'
 
 type CatalogueFlags = {
@@ -22,7 +21,6 @@ type CatalogueFlags = {
   readonly warmUp: number
   readonly repeat: number
   readonly basePort: number
-  readonly out?: string
 }
 
 /** By the title of their row. Those of the searches have a value for each run. */
@@ -33,7 +31,7 @@ type Filled = Side & { readonly imported: Figures }
 const settleMs = 3_000
 
 export function catalogueBench(): Command {
-  return new Command('catalogue')
+  const command = new Command('catalogue')
     .description('measure import, memory and search, with descriptions and without')
     .option('--items <n>', 'how many generated items to import', positive, 200_000)
     .option('--length <n>', 'characters of each description', positive, 500)
@@ -42,54 +40,39 @@ export function catalogueBench(): Command {
     .option('--seconds <n>', 'measured time of each run of searches', positive, 4)
     .option('--warm-up <n>', 'seconds of searches before the first run', positive, 15)
     .option('--repeat <n>', 'runs in each marketplace; reports medians', positive, 5)
-    .option('--base-port <port>', 'first port of the first cluster', positive, 15_000)
-    .option('--out <file>', 'write the report to this file as well')
-    .action(async (flags: CatalogueFlags) => {
-      process.exitCode = await untilInterrupted((signal) => compare(flags, signal))
-    })
+    .addOption(basePortOption('the first cluster'))
+  return benchmark(compare, command)
 }
 
-/** Resolves with the exit code: 1 if a search has failed. */
-async function compare(flags: CatalogueFlags, signal: AbortSignal): Promise<number> {
-  const stops = new StopList()
-  try {
-    const bare = { ...flags, length: 0, basePort: flags.basePort + portsApart }
-    const sides = [
-      await fill('with descriptions', flags, stops, signal),
-      await fill('without', bare, stops, signal),
-    ]
-    const runs = await measureLoad(sides, { ...flags, mix: 'search' }, signal)
-    const columns: Figures[] = []
-    for (const { name, target, imported } of sides) {
-      const searched = searchFigures(runs.filter(({ side }) => side === name))
-      columns.push({ ...imported, ...(await memoryFigures(target)), ...searched })
-    }
-    const report = table(['', ...sides.map(({ name }) => name), 'ratio'], rowsOf(columns))
-    const failed = runs.reduce((sum, { summary }) => sum + summary.errorCount, 0)
-    const about = `${flags.items} items, ${flags.products} replicas. ${failed} searches failed.`
-    writeReport(`Machine: ${describeMachine()}.\n${about}\n\n${report}\n`, flags.out)
-    return failed > 0 ? 1 : 0
-  } finally {
-    await stops.stop()
+async function compare(flags: CatalogueFlags, scope: Scope): Promise<Report> {
+  const bare = { ...flags, length: 0, basePort: flags.basePort + portsApart }
+  const sides = [await fill('with descriptions', flags, scope), await fill('without', bare, scope)]
+  const runs = await measureLoad(sides, { ...flags, mix: 'search' }, scope.signal)
+  const columns: Figures[] = []
+  for (const { name, target, imported } of sides) {
+    const searched = searchFigures(runs.filter(({ side }) => side === name))
+    columns.push({ ...imported, ...(await memoryFigures(target)), ...searched })
   }
+  const report = table(['', ...sides.map(({ name }) => name), 'ratio'], rowsOf(columns))
+  const failed = runs.reduce((sum, { summary }) => sum + summary.errorCount, 0)
+  const about = `${flags.items} items, ${flags.products} replicas. ${failed} searches failed.`
+  return { paragraphs: [`${machineLine()}\n${about}`, report], isFailed: failed > 0 }
 }
 
 /** Leaves the marketplace paused. */
 async function fill(
   name: string,
   { items, length, products, basePort }: CatalogueFlags,
-  stops: StopList,
-  signal: AbortSignal,
+  scope: Scope,
 ): Promise<Filled> {
+  const { signal } = scope
   say(`Starting a marketplace (${name}) ...`)
-  const cluster = new NewCluster({
-    ...{ name, folder: packageRoot, node: process.execPath, items },
+  const cluster = new NewCluster(scope, {
     // The buyers of one marketplace wait while the other one warms up.
     settings: { ITEMS_MAX: String(items), SESSION_IDLE_SECONDS: '86400' },
     flags: ['--products', String(products)],
   })
-  stops.add(() => cluster.remove())
-  const target = await cluster.start(basePort, signal)
+  const target = await cluster.start(basePort)
   const processes = await target.processes()
   if (processes.length === 0) throw new Error('This needs Linux, and databases of its own.')
   say(`Importing ${items} items ...`)

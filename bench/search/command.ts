@@ -9,45 +9,34 @@ import type { IndexedItem } from '../../db-products/search/segment.ts'
 import { generatedItem } from '../../demo/generated.ts'
 import { removePostgresData } from '../../platform/postgres/embedded/embedded-server.ts'
 import { startPostgres } from '../../platform/postgres/postgres.ts'
-import { StopList } from '../../replication/replica/engine.ts'
-import { positive, say, untilInterrupted, writeReport } from '../command-line.ts'
+import { benchmark, type Report, type Scope } from '../benchmark.ts'
+import { positive, say } from '../command-line.ts'
 import { searches } from '../marketplace/mixes.ts'
-import { describeMachine, median, table } from '../report.ts'
+import { machineLine, median, table } from '../report.ts'
 import { engines, type Find } from './engines.ts'
 
-type SearchFlags = { readonly items: number; readonly repeat: number; readonly out?: string }
+type SearchFlags = { readonly items: number; readonly repeat: number }
 
 export function searchBench(): Command {
-  return new Command('search')
+  const command = new Command('search')
     .description("measure the search index alone, beside PostgreSQL's text search and SQLite")
     .option('--items <n>', 'how many generated items to search', positive, 200_000)
     .option('--repeat <n>', 'searches of each kind; reports medians', positive, 25)
-    .option('--out <file>', 'write the report to this file as well')
-    .action(async (flags: SearchFlags) => {
-      process.exitCode = await untilInterrupted(async (signal) => {
-        const rows = await withPostgres((postgres) => compare(postgres, flags, signal))
-        const report = table(['median, ms', ...Object.keys(engines)], rows)
-        writeReport(`Machine: ${describeMachine()}.\n\n${report}\n`, flags.out)
-        return 0
-      })
-    })
+  return benchmark(compare, command)
 }
 
-async function withPostgres<T>(work: (postgres: Client) => Promise<T>): Promise<T> {
+async function newPostgres({ stops }: Scope): Promise<Client> {
   const dataDir = mkdtempSync(join(tmpdir(), 'agora-bench-'))
-  const stops = new StopList()
   stops.add(() => rmSync(dataDir, { recursive: true }))
   stops.add(() => removePostgresData(dataDir))
-  try {
-    const postgres = await startPostgres({ dataDir, runtimeName: 'search' })
-    stops.add(() => postgres.stop())
-    return await work(await postgres.connect('search'))
-  } finally {
-    await stops.stop()
-  }
+  const postgres = await startPostgres({ dataDir, runtimeName: 'search' })
+  stops.add(() => postgres.stop())
+  return await postgres.connect('search')
 }
 
-async function compare(postgres: Client, flags: SearchFlags, signal: AbortSignal) {
+async function compare(flags: SearchFlags, scope: Scope): Promise<Report> {
+  const { signal } = scope
+  const postgres = await newPostgres(scope)
   const items = Array.from({ length: flags.items }, (_, number) => itemOf(number))
   const finds: Find[] = []
   for (const [name, build] of Object.entries(engines)) {
@@ -74,7 +63,7 @@ async function compare(postgres: Client, flags: SearchFlags, signal: AbortSignal
     )
     rows.push([kind, ...cells])
   }
-  return rows
+  return { paragraphs: [machineLine(), table(['median, ms', ...Object.keys(engines)], rows)] }
 }
 
 function itemOf(number: number): IndexedItem {

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { generatedDescription, generatedItem } from '../../demo/generated.ts'
+import { password } from '../../demo/people.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { createSellerClient } from '../../seller/api.ts'
@@ -14,7 +15,7 @@ import type { Target } from '../marketplace/cluster.ts'
 /** `descriptionLength`: in characters; 0 for none. */
 type Catalogue = { readonly items: number; readonly descriptionLength: number }
 
-const account = { username: 'importer', password: 'a benchmark password' }
+const account = { username: 'importer', password }
 const rowsAtOnce = 1_000
 
 /** Resolves with the seconds from the start of the command to its end. Rejects if a row fails. */

@@ -1,31 +1,26 @@
 /** `./agora bench spike`: a rush for one item, first without faults, then while a server dies. */
 import { Command } from 'commander'
 import { killProcess } from '../../cluster/control/control.ts'
-import { positive, say, untilInterrupted, writeReport } from '../command-line.ts'
+import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
+import { positive, say } from '../command-line.ts'
 import { generousLimits } from '../../cluster/generous-limits.ts'
-import { NewCluster, type Setup } from '../marketplace/cluster.ts'
-import { setupsOf } from '../marketplace/setups.ts'
-import { describeMachine, table } from '../report.ts'
+import { NewCluster } from '../marketplace/cluster.ts'
+import { machineLine, table } from '../report.ts'
 import { runSpike, type SpikeResult } from './spike.ts'
 
 type SpikeFlags = Readonly<
   Record<'purchases' | 'premiumEvery' | 'units' | 'seconds' | 'basePort', number>
-> & {
-  readonly out?: string
-}
+>
 
 export function spikeBench(): Command {
-  return new Command('spike')
+  const command = new Command('spike')
     .description('measure the queue: many buyers want one item at once, and a server dies')
     .option('--purchases <n>', 'each by another buyer', positive, 2_000)
     .option('--premium-every <n>', '5: every fifth buyer is premium', positive, 5)
     .option('--units <n>', 'of the item', positive, 500)
     .option('--seconds <n>', 'in which all purchases are sent', positive, 10)
-    .option('--base-port <port>', 'first port of the cluster', positive, 15_000)
-    .option('--out <file>', 'write the report to this file as well')
-    .action(async (flags: SpikeFlags) => {
-      process.exitCode = await untilInterrupted((signal) => measure(flags, signal))
-    })
+    .addOption(basePortOption())
+  return benchmark(measure, command)
 }
 
 const header = [
@@ -42,38 +37,32 @@ const header = [
   'longest, s',
 ]
 
-/** Resolves with 1 if a unit, a payment or a buyer was not treated as promised. */
-async function measure(flags: SpikeFlags, signal: AbortSignal): Promise<number> {
+/** Fails if a unit, a payment or a buyer was not treated as promised. */
+async function measure(flags: SpikeFlags, scope: Scope): Promise<Report> {
   const { purchases, premiumEvery, units, seconds } = flags
   const options = { purchases, premiumEvery, units, withinMs: seconds * 1_000 }
   // The usual limits, although all buyers have one address. Only their passwords are cheap.
   const usual = Object.fromEntries(Object.keys(generousLimits).map((name) => [name, '']))
   const settings = { ...usual, ARGON2_MEMORY_KIB: '1024' }
-  const started = new NewCluster({ ...(setupsOf({})[0] as Setup), settings })
-  try {
-    const { cluster } = await started.start(flags.basePort, signal)
-    say('Warming up: the processes need time to compile their code ...')
-    await runSpike(cluster, { ...options, purchases: 800, units: 600, withinMs: 4_000 })
-    const faults = {
-      'no fault': undefined,
-      'buyer-1 dies halfway': () => killProcess(cluster.directory, 'buyer-1'),
-    }
-    const rows: string[][] = []
-    let isKept = true
-    for (const [name, halfway] of Object.entries(faults)) {
-      signal.throwIfAborted()
-      say(`Spike: ${name} ...`)
-      const result = await runSpike(cluster, { ...options, halfway })
-      const { sold, charged, held, overloaded, outcomes } = result
-      isKept &&= sold === Math.min(units, purchases) && charged === sold && held + overloaded === 0
-      isKept &&= sold + (outcomes.OUT_OF_STOCK ?? 0) === purchases
-      rows.push([name, ...cellsOf(result)])
-    }
-    writeReport(`Machine: ${describeMachine()}.\n\n${table(header, rows)}\n`, flags.out)
-    return isKept ? 0 : 1
-  } finally {
-    await started.remove()
+  const { cluster } = await new NewCluster(scope, { settings }).start(flags.basePort)
+  say('Warming up: the processes need time to compile their code ...')
+  await runSpike(cluster, { ...options, purchases: 800, units: 600, withinMs: 4_000 })
+  const faults = {
+    'no fault': undefined,
+    'buyer-1 dies halfway': () => killProcess(cluster.directory, 'buyer-1'),
   }
+  const rows: string[][] = []
+  let isKept = true
+  for (const [name, halfway] of Object.entries(faults)) {
+    scope.signal.throwIfAborted()
+    say(`Spike: ${name} ...`)
+    const result = await runSpike(cluster, { ...options, halfway })
+    const { sold, charged, held, overloaded, outcomes } = result
+    isKept &&= sold === Math.min(units, purchases) && charged === sold && held + overloaded === 0
+    isKept &&= sold + (outcomes.OUT_OF_STOCK ?? 0) === purchases
+    rows.push([name, ...cellsOf(result)])
+  }
+  return { paragraphs: [machineLine(), table(header, rows)], isFailed: !isKept }
 }
 
 function cellsOf(result: SpikeResult): string[] {

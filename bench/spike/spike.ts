@@ -5,6 +5,7 @@ import { type BuyerClient, createBuyerClient } from '../../buyer/api.ts'
 import type { Tier } from '../../common/fair-queue.ts'
 import { errorTable } from '../../common/errors.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
+import { goodCard, password } from '../../demo/people.ts'
 import { PaymentLedger } from '../../operator/backup/payments.ts'
 import { newWrite, soon } from '../../operator/purchases/desk.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
@@ -43,8 +44,6 @@ export type SpikeResult = {
 
 type Buyer = { readonly client: BuyerClient; readonly tier: Tier }
 
-const password = 'the password of the spike'
-const card = { name: 'Buyer', number: '4242424242424242', expiration: '12/39', securityCode: '123' }
 const price = 1_999
 const preparedAtOnce = 50
 const giveUpAfterMs = 120_000
@@ -97,7 +96,7 @@ async function spike(cluster: Cluster, buyers: readonly Buyer[], options: SpikeO
   const ready: (Buyer & { readonly buy: () => Promise<unknown> })[] = []
   await eachOf(buyers, async (buyer) => {
     const cart = await buyer.client.addToCart(item.id, 1)
-    ready.push({ ...buyer, buy: () => buyer.client.buy(cart, card) })
+    ready.push({ ...buyer, buy: () => buyer.client.buy(cart, goodCard) })
   })
 
   const before = await countPayments(cluster)

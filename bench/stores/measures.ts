@@ -1,10 +1,11 @@
 /** What `./agora bench stores` measures. Each function opens stores of its own. */
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient } from '../../buyer/api.ts'
+import { allPages } from '../../common/pages.ts'
 import type { StoreOrderBody } from '../../common/stores.ts'
+import { goodCard } from '../../demo/people.ts'
 import { type RunningStore, type Street, serveOrders } from './street.ts'
 
-const card = { name: 'Buyer', number: '4242424242424242', expiration: '12/39', securityCode: '123' }
 const ITEMS = 50
 
 async function putUp({ seller }: Street, quantity: number): Promise<string> {
@@ -67,7 +68,7 @@ export async function measureSpread(
     const buy = async (buyer: BuyerClient): Promise<void> => {
       while (left > 0) {
         left -= 1
-        await buyer.buy(await buyer.addToCart(itemId, 1), card)
+        await buyer.buy(await buyer.addToCart(itemId, 1), goodCard)
       }
     }
     await Promise.all(buyers.map(buy))
@@ -75,11 +76,7 @@ export async function measureSpread(
   } finally {
     clearInterval(serving)
   }
-  let page = await seller.listStoreOrders({ limit: 100 })
-  const all = [...page.items]
-  while (page.next !== null) {
-    page = await seller.nextPage<StoreOrderBody>(page.next)
-    all.push(...page.items)
-  }
+  const first = await seller.listStoreOrders({ limit: 100 })
+  const all = await allPages(first, (next) => seller.nextPage<StoreOrderBody>(next))
   return stores.map(({ id }) => all.filter(({ storeId }) => storeId === id).length)
 }
