@@ -1,0 +1,60 @@
+// Which folder may import which. check-borders.mjs enforces it in `npm run lint`.
+// A name stands for a folder and for a file: `buyer/api` is buyer/api/ and buyer/api.ts.
+
+const base = ['common', 'platform']
+const databases = [
+  'db-customers/api',
+  'db-customers/config',
+  'db-products/api',
+  'db-products/config',
+]
+const payments = ['payment-soap/client', 'payment-soap/config']
+const clients = ['buyer/api', 'seller/api', 'roles/api']
+/** A protocol core sees neither the other core, nor the driver, the storage or the transport. */
+const pureCore = ['common', 'replication/protocol', 'replication/replicated-log']
+/** What those need who start and operate the marketplace. */
+const marketplace = [
+  ...[...base, 'replication', ...databases, ...payments],
+  ...['roles', 'buyer', 'seller', 'consortium', 'portals', 'till'],
+]
+
+/** From the bottom up. The longest name that fits a file counts. */
+export const mayImport = {
+  common: [],
+  platform: ['common'],
+  replication: base,
+  'replication/raft': pureCore,
+  'replication/sequencer': pureCore,
+  'db-customers': [...base, 'replication'],
+  'db-products': [...base, 'replication'],
+  'payment-soap': base,
+  roles: [...base, ...databases],
+  consortium: [...base, 'db-products/api', 'roles'],
+  seller: [...base, ...databases, 'roles'],
+  buyer: [...base, ...databases, ...payments, 'roles', 'consortium'],
+  portals: [...base, ...databases, 'roles'],
+  till: [...base, 'roles'],
+  demo: [...base, 'roles', 'seller'],
+  cluster: [...marketplace, 'demo'],
+  operator: [...marketplace, 'cluster', 'payment-soap/ledger-copy'],
+  deploy: [...marketplace, 'cluster'],
+  bench: [...marketplace, 'demo', 'cluster', 'operator', 'db-products/search'],
+  torture: [...marketplace, 'demo', 'cluster', 'deploy', 'bench'],
+  launcher: [...marketplace, 'demo', 'cluster', 'operator', 'bench', 'torture'],
+  // It runs in a browser, so it imports no platform.
+  web: [
+    ...['common', ...clients, 'seller/import', 'payment-soap/card', 'consortium/views', 'till'],
+    ...['cluster/page', 'replication/recording', 'docs'],
+  ],
+  index: ['common', ...clients],
+  scripts: [],
+}
+
+const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder}/${part}`)
+
+/** Borders within the folders above. */
+export const neverImports = [
+  { from: ofRoles('api'), to: [...ofRoles('server'), ...ofRoles('cli')] },
+  { from: ofRoles('cli'), to: ofRoles('server') },
+  { from: ofRoles('server'), to: ofRoles('cli') },
+]

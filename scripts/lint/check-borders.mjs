@@ -1,0 +1,89 @@
+// Checks the imports of all source files against the tables of borders.mjs. Tests beside the code
+// may import what their top-level folder may, and test/. Those in test/ may import everything.
+// Usage: node scripts/lint/check-borders.mjs [ROOT]
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, posix, resolve } from 'node:path'
+import process from 'node:process'
+import { pathToFileURL } from 'node:url'
+
+const root = resolve(process.argv[2] ?? join(import.meta.dirname, '../..'))
+const tables = 'scripts/lint/borders.mjs'
+/**
+ * @type {{
+ *   mayImport: Record<string, string[]>,
+ *   neverImports: { from: string[], to: string[] }[],
+ * }}
+ */
+const { mayImport, neverImports } = await import(pathToFileURL(join(root, tables)).href)
+
+/** @type {(path: string) => boolean} */
+const isTest = (path) => /^test\/|\.(test|fixture)\.\w+$|\/testing[/.]/.test(path)
+/** @type {(path: string, names: string[]) => boolean} */
+const isIn = (path, names) =>
+  names.some((name) => path === `${name}.ts` || path.startsWith(`${name}/`))
+/** @type {(path: string) => string} */
+const topOf = (path) => path.split('/')[0].replace(/\.ts$/, '')
+
+/** @type {(folder: string) => string[]} */
+function sourcesIn(folder) {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const path = posix.join(folder, entry.name)
+    if (/^(\..*|node_modules|dist|gen)$/.test(entry.name)) return []
+    if (entry.isDirectory()) return path === 'test' ? [] : sourcesIn(path)
+    return /\.(tsx?|mjs)$/.test(path) && path !== 'vitest.config.ts' ? [path] : []
+  })
+}
+
+/** Also those of types, and those that are loaded later. @type {(file: string) => string[]} */
+function importsOf(file) {
+  const text = readFileSync(join(root, file), 'utf8')
+  const found = text.matchAll(/\b(?:from|import)[\s(]+['"](\.\.?\/[^'"]+)['"]/g)
+  return [...found].map(([, path]) => posix.join(posix.dirname(file), path))
+}
+
+/** @type {(file: string, imported: string) => boolean} */
+function isAllowed(file, imported) {
+  const top = topOf(file)
+  if (isTest(file)) {
+    return imported === 'package.json' || isIn(imported, [top, ...mayImport[top], 'test'])
+  }
+  const [row] = Object.keys(mayImport)
+    .filter((name) => isIn(file, [name]))
+    .sort((a, b) => b.length - a.length)
+  const isBarred = neverImports.some(({ from, to }) => isIn(file, from) && isIn(imported, to))
+  return isIn(imported, [row, ...mayImport[row]]) && !isBarred
+}
+
+/** @type {(file: string) => string[]} */
+function problemsOf(file) {
+  if (!Object.hasOwn(mayImport, topOf(file))) return [`${topOf(file)} has no row in ${tables}.`]
+  return importsOf(file).flatMap((imported) => {
+    if (isTest(imported) && !isTest(file)) return `${file} is no test, and imports ${imported}.`
+    return isAllowed(file, imported) ? [] : `${file} may not import ${imported}. See ${tables}.`
+  })
+}
+
+/** A circle of top-level folders that the table allows, if there is one. */
+function findCircle() {
+  const entries = Object.entries(mayImport)
+  const cleared = new Set()
+  /** @type {(folder: string, way: string[]) => string[] | undefined} */
+  const visit = (folder, way) => {
+    if (way.includes(folder)) return [...way.slice(way.indexOf(folder)), folder]
+    if (cleared.has(folder)) return undefined
+    const names = entries.flatMap(([row, allowed]) => (topOf(row) === folder ? allowed : []))
+    for (const next of names.map(topOf).filter((other) => other !== folder)) {
+      const circle = visit(next, [...way, folder])
+      if (circle !== undefined) return circle
+    }
+    cleared.add(folder)
+    return undefined
+  }
+  return entries.map(([row]) => visit(topOf(row), [])).find(Boolean)
+}
+
+const problems = new Set(sourcesIn('.').flatMap(problemsOf))
+const circle = findCircle()
+if (circle !== undefined) problems.add(`${tables} allows a circle: ${circle.join(' -> ')}.`)
+for (const problem of problems) console.error(problem)
+process.exitCode = problems.size > 0 ? 1 : 0
