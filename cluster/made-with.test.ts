@@ -6,9 +6,9 @@ import { memberId } from '../common/member.ts'
 import { secretDigest } from '../replication/replica/data-settings.ts'
 import { existingCluster, newCluster } from './cluster.ts'
 import { ClusterDirectory } from './directory.ts'
-import { dataProblems } from './made-with.ts'
 import { writeMemberChange } from './member-changes.ts'
 import type { ClusterShape } from './plan.ts'
+import { dataProblems } from './start/data-problems.ts'
 
 let directory: ClusterDirectory
 beforeEach(() => {

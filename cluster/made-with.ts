@@ -1,6 +1,6 @@
 /**
  * What the data of a directory was made with. `./agora up` continues with the same groups and the
- * same currency, and refuses to start others.
+ * same currency.
  */
 import { existsSync, lstatSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -10,14 +10,11 @@ import {
   groupNumbers,
   productDbsVariable,
   productGroupName,
-  productGroupOf,
   SLOTS,
 } from '../common/product-groups.ts'
-import { contradictions, otherSecret, secretDigest } from '../replication/replica/data-settings.ts'
-import type { Cluster } from './cluster.ts'
 import type { ClusterDirectory } from './directory.ts'
 import { applyMemberChanges, readMemberChanges } from './member-changes.ts'
-import { type ClusterShape, localAddresses, type ReplicaGroup, replicaGroups } from './plan.ts'
+import { type ClusterShape, localAddresses, type ReplicaGroup } from './plan.ts'
 
 export type MadeWith = {
   /** What `up` starts if it is not told anything else. */
@@ -93,55 +90,4 @@ function serversIn(recorded: Readonly<Record<string, string>>): Partial<ClusterS
   const chosen = localAddresses({ ...shape, customers: 1, products: 1 })
   const isSame = chosen.SELLER_SERVERS === SELLER_SERVERS && chosen.BUYER_SERVERS === BUYER_SERVERS
   return isSame ? shape : {}
-}
-
-const beginAnew = 'To delete the data and begin anew: ./agora down --purge'
-
-/**
- * With another engine, a group would begin empty. New accounts would then get the ids of old ones,
- * and with them their items in the other group.
- */
-export function engineProblems({ config, directory }: Cluster): string[] {
-  const recorded = directory.recordedEnvironment()
-  if (recorded.CUSTOMER_DBS === undefined) return []
-  const problems = Object.entries(config.engines).flatMap(([group, engine]) => {
-    const variable = `${group.toUpperCase()}_ENGINE`
-    const before = recorded[variable] || 'replicas'
-    if (before === engine) return []
-    return `This marketplace was made with ${variable}=${before}. Set that to continue with its data.`
-  })
-  return problems.length === 0 ? [] : [...problems, beginAnew]
-}
-
-/** Why this cluster must not use the data in its directory. */
-export function dataProblems(cluster: Cluster): string[] {
-  const { config, directory } = cluster
-  const ofEngines = engineProblems(cluster)
-  if (ofEngines.length > 0) return ofEngines
-  const made = madeWith(directory)
-  if (made === undefined) return []
-  const data = `The data in ${directory.path}`
-  const problems = replicaGroups(config).flatMap(({ kind, name, members }) => {
-    const before = made.members[name]?.join(', ') ?? ''
-    const ids = members.map(({ id }) => id).join(', ')
-    if (before === '' || before === ids) return []
-    const variable =
-      kind === 'customers' ? 'CUSTOMER_DBS' : productDbsVariable(productGroupOf(name))
-    return (
-      `${data} was made with the ${name} replicas ${before}, and this start has ${ids}. Leave ` +
-      `out --${kind} and ${variable} to continue with it.`
-    )
-  })
-  const { productGroups = 1 } = made.shape
-  if (config.productGroups.length < productGroups) {
-    problems.push(
-      `${data} has items in ${productGroups} products groups. Groups can be added, but not taken ` +
-        'away. Leave out --product-groups and PRODUCT_GROUPS to continue with it.',
-    )
-  }
-  problems.push(...contradictions(data, { currency: made.currency }, { currency: config.currency }))
-  const isOtherSecret =
-    made.secretDigest !== undefined && made.secretDigest !== secretDigest(config.clusterSecret)
-  if (isOtherSecret && !config.clusterSecretChanged) problems.push(otherSecret(data))
-  return problems.length === 0 ? [] : [...problems, beginAnew]
 }

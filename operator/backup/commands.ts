@@ -8,7 +8,8 @@ import {
   storedRowsId,
 } from '../../replication/state-machine/restore.ts'
 import type { ReplicaGroup } from '../../cluster/plan.ts'
-import { type Header, readBackup, type Row, stateVersionOf, type Totals } from './file.ts'
+import { type Header, readBackup, stateVersionOf, type Totals } from './file.ts'
+import type { Row } from './lines.ts'
 
 type Group = ReplicaGroup['name']
 

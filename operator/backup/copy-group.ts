@@ -10,8 +10,8 @@ import {
 import { connectToSource, type StateSource } from '../../replication/transfer/rpc.ts'
 import { isRestored } from '../../replication/state-machine/restore.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import type { Row, RowsLine } from './file.ts'
-import { linesOf, rowOf } from './lines.ts'
+import type { RowsLine } from './file.ts'
+import { linesOf, type Row, rowOf } from './lines.ts'
 import type { GroupSnapshot } from './snapshots.ts'
 
 /** A command that restores rows must be smaller than 256 KiB. */

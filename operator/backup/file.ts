@@ -15,7 +15,7 @@ import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import type { TableShape } from '../../replication/transfer/export-files.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import type { ReplicaGroup } from '../../cluster/plan.ts'
-import { linesOf } from './lines.ts'
+import { linesOf, type Row } from './lines.ts'
 
 export const formatVersion = 1
 
@@ -36,8 +36,6 @@ export function stateVersionOf(header: Header, group: ReplicaGroup['name']): num
   return header.stateVersions?.[group] ?? header.stateVersion
 }
 
-/** As PostgreSQL writes them as text. */
-export type Row = readonly (string | null)[]
 export type RowsLine = {
   readonly group: ReplicaGroup['name']
   readonly table: string

@@ -1,5 +1,7 @@
 /** Reads text by the line, and rows as COPY of PostgreSQL writes them. */
-import type { Row } from './file.ts'
+
+/** As PostgreSQL writes them as text. */
+export type Row = readonly (string | null)[]
 
 /** Without the line feeds. Text after the last one is not a line. */
 export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {

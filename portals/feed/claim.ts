@@ -6,6 +6,16 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PartnersClient } from '../../db-products/api.ts'
+import type { Feeds } from './everything.ts'
+
+/** What an outlet works with. It runs until `signal` is aborted, or until it fails. */
+export type OutletContext = {
+  readonly feeds: Feeds
+  readonly claim: Claim
+  readonly signal: AbortSignal
+  /** For a failure after which it goes on. */
+  readonly onProblem: (error: Error) => void
+}
 
 export type ClaimOptions = {
   readonly group: Pick<PartnersClient, 'putBookmark'>

@@ -11,7 +11,7 @@ import { connect, type IClientOptions, type MqttClient, type MqttProtocol } from
 import { z } from 'zod'
 import { hostOf } from '../../common/host-port.ts'
 import { unlessAborted } from '../../platform/abort.ts'
-import type { OutletContext } from './outlets.ts'
+import type { OutletContext } from './claim.ts'
 import { followTopics, isBadCursor, noticeTopic, topics } from './topics.ts'
 
 const cursorTopic = `${noticeTopic}/cursor`

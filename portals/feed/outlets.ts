@@ -11,19 +11,10 @@ import type { Logger } from '../../platform/observability/log.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import { Warnings } from '../../platform/observability/warnings.ts'
 import type { PartnersConfig } from '../config.ts'
-import { Claim } from './claim.ts'
+import { Claim, type OutletContext } from './claim.ts'
 import type { Feeds } from './everything.ts'
 import { publishTo } from './external-broker.ts'
 import { postTo } from './webhook.ts'
-
-/** What an outlet works with. It runs until `signal` is aborted, or until it fails. */
-export type OutletContext = {
-  readonly feeds: Feeds
-  readonly claim: Claim
-  readonly signal: AbortSignal
-  /** For a failure after which it goes on. */
-  readonly onProblem: (error: Error) => void
-}
 
 export type OutletsOptions = {
   readonly config: Pick<PartnersConfig, 'mqttUrl' | 'webhookUrls' | 'webhookSecret'>

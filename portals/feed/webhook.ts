@@ -9,7 +9,7 @@ import { Webhook } from 'standardwebhooks'
 import type { Change } from '../../db-products/api.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
 import { changeAsJson, followEverything } from './everything.ts'
-import type { OutletContext } from './outlets.ts'
+import type { OutletContext } from './claim.ts'
 import { isBadCursor } from './topics.ts'
 
 export type Receiver = { readonly url: string; readonly secret: string }

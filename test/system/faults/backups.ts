@@ -2,7 +2,8 @@
 import type { PurchaseState } from '../../../common/purchase-states.ts'
 import type { PurchaseRow } from '../../../db-customers/tables.ts'
 import type { ReservationRow } from '../../../db-products/items/tables.ts'
-import { readBackup, type Row } from '../../../operator/backup/file.ts'
+import { readBackup } from '../../../operator/backup/file.ts'
+import type { Row } from '../../../operator/backup/lines.ts'
 import type { DatabaseGroup } from '../../../cluster/plan.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 
