@@ -76,13 +76,13 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
   const complete = { ...defaultShape, ...made?.shape, ...groups, ...shape }
   const addresses = localAddresses(complete)
   const settings = { ...addresses, CURRENCY: made?.currency ?? '', ...trialSettings(directory) }
-  const { partners, productGroups, ...others } = shape
+  const { portals, productGroups, ...others } = shape
   const isPortals = (name: string): boolean => name.endsWith('_PORTALS')
   // Adding portals or groups moves nothing else.
   const isOpen = (name: string): boolean =>
     name === 'PRODUCT_GROUPS'
       ? productGroups === undefined
-      : Object.keys(others).length === 0 && !(isPortals(name) && partners !== undefined)
+      : Object.keys(others).length === 0 && !(isPortals(name) && portals !== undefined)
   const fromEnvironment = addressVariables.filter(isOpen)
   return loadCluster(directory, settings, { fromEnvironment, secret: () => directory.secret() })
 }
@@ -168,7 +168,10 @@ const addressVariables = [
 
 const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
 
-/** Other terminals must use the same as the processes. */
+/**
+ * Other terminals must use the same as the processes. CONSORTIUM is stored and passed on under its
+ * former name, which every release reads.
+ */
 const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'PARTNERS']
 
 function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string, string> {
@@ -191,6 +194,7 @@ function loadCluster(
 ): Cluster {
   const given = processEnvironment()
   const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
+  if (given.CONSORTIUM) environment.PARTNERS = given.CONSORTIUM
   for (const name of [...fromEnvironment, ...sharedVariables]) {
     environment[name] = given[name] || (environment[name] ?? '')
   }

@@ -5,7 +5,7 @@ import { loadConfig } from '../platform/config.ts'
 import { ConfigError, type Environment } from '../platform/config-reader.ts'
 import { paymentConfig } from '../payment-soap/config.ts'
 import { clusterConfig } from './config.ts'
-import { type Group, programs } from './plan.ts'
+import { type Group, groupName, programs } from './plan.ts'
 
 const secret = { CLUSTER_SECRET: 'sixteen letters!' }
 const load = (environment: Environment = {}) =>
@@ -269,6 +269,6 @@ it('a machine with the part of the secret for one group can start that group', (
     const part = { CLUSTER_SECRET: secretFor(group, whole) }
     expect(secretFor(group, load(part).clusterSecret)).toBe(part.CLUSTER_SECRET)
     const other = group === 'products' ? 'customers' : 'products'
-    expect(() => secretFor(other, part.CLUSTER_SECRET)).toThrow(`only for ${group}`)
+    expect(() => secretFor(other, part.CLUSTER_SECRET)).toThrow(`only for ${groupName(group)}`)
   }
 })

@@ -5,7 +5,7 @@
 import { buyerConfig } from '../buyer/config.ts'
 import { customersReplicaConfig } from '../db-customers/config.ts'
 import { productsReplicaConfig } from '../db-products/config.ts'
-import { partnersConfig } from '../portals/config.ts'
+import { portalsConfig } from '../portals/config.ts'
 import type { ProcessConfig } from '../platform/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { sellerConfig } from '../seller/config.ts'
@@ -17,7 +17,7 @@ export function clusterConfig(read: ConfigReader) {
     ...sellerConfig(read),
     // Reads the variables of the payment service, too.
     ...buyerConfig(read),
-    ...partnersConfig(read),
+    ...portalsConfig(read),
     ...customersReplicaConfig(read),
     ...productsReplicaConfig(read),
   }

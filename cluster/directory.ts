@@ -108,7 +108,8 @@ export class ClusterDirectory {
   /** See member-changes.ts. */
   readonly memberChanges: string
   /**
-   * MARKETPLACE_NAME and PARTNERS as JSON, if `./agora up --consortium` has made this marketplace.
+   * MARKETPLACE_NAME and PARTNERS (the former name of CONSORTIUM) as JSON, if
+   * `./agora up --consortium` has made this marketplace.
    */
   readonly trialSettings: string
   readonly #record: string

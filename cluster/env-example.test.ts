@@ -72,9 +72,11 @@ function readInCode(): Map<string, string> {
   return found
 }
 
+const notProduct = /^\.|^(node_modules|dist|test|testing|torture|gen)$|\.test\.ts$/
+
 function sources(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    if (/^\.|^(node_modules|dist|test|testing|gen)$|\.test\.ts$/.test(entry.name)) return []
+    if (notProduct.test(entry.name)) return []
     const path = join(folder, entry.name)
     return entry.isDirectory() ? sources(path) : [path]
   })

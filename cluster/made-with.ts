@@ -85,7 +85,7 @@ function serversIn(recorded: Readonly<Record<string, string>>): Partial<ClusterS
   const [sellers, buyers] = [SELLER_SERVERS, BUYER_SERVERS].map((list) => list.split(',').length)
   const basePort = Number(/^127\.0\.0\.1:(\d+)/.exec(SELLER_SERVERS)?.[1])
   if (sellers === undefined || buyers === undefined || Number.isNaN(basePort)) return {}
-  const portals = ADMIN_PORTALS === '' ? {} : { partners: ADMIN_PORTALS.split(',').length }
+  const portals = ADMIN_PORTALS === '' ? {} : { portals: ADMIN_PORTALS.split(',').length }
   const shape = { sellers, buyers, basePort, ...portals }
   const chosen = localAddresses({ ...shape, customers: 1, products: 1 })
   const isSame = chosen.SELLER_SERVERS === SELLER_SERVERS && chosen.BUYER_SERVERS === BUYER_SERVERS

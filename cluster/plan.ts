@@ -17,7 +17,10 @@ import { assetPath } from '../platform/assets.ts'
 import type { TlsFiles } from '../platform/config.ts'
 import type { ClusterConfig } from './config.ts'
 
-/** Each group of processes and its program. */
+/**
+ * Each group of processes and its program. The portals are `partners` in records, certificates and
+ * the names of systemd units. People see groupName().
+ */
 export const programs = {
   customers: 'db-customers/main.js',
   products: 'db-products/main.js',
@@ -29,6 +32,18 @@ export const programs = {
 
 export type Group = keyof typeof programs
 export type DatabaseGroup = 'customers' | 'products'
+
+/** For messages. */
+export function groupName(group: Group): string {
+  return group === 'partners' ? 'portals' : group
+}
+
+/** The group that somebody has typed. `seller` and `sellers` mean the same. */
+export function groupCalled(text: string): Group | undefined {
+  return (Object.keys(programs) as Group[]).find((group) =>
+    [group, groupName(group)].some((name) => name === text || name === `${text}s`),
+  )
+}
 
 export function isDatabaseGroup(group: Group): group is DatabaseGroup {
   return group === 'customers' || group === 'products'
@@ -173,7 +188,7 @@ export type ClusterShape = {
   readonly sellers: number
   readonly buyers: number
   /** Portals of each kind. Default: none. */
-  readonly partners?: number
+  readonly portals?: number
   /** For the database groups: how many, or their ids. */
   readonly customers: number | readonly number[]
   readonly products: number | readonly number[]
@@ -227,8 +242,8 @@ export function localAddresses({ basePort, ...shape }: ClusterShape): Record<str
   const sellers = webPorts(basePort, shape.sellers)
   const buyers = webPorts(Math.max(basePort + 20, sellers.next), shape.buyers)
   const payment = webPorts(Math.max(basePort + 90, buyers.next), 1)
-  const admin = webPorts(Math.max(basePort + 100, payment.next), shape.partners ?? 0)
-  const order = webPorts(admin.next, shape.partners ?? 0)
+  const admin = webPorts(Math.max(basePort + 100, payment.next), shape.portals ?? 0)
+  const order = webPorts(admin.next, shape.portals ?? 0)
   const servers = ({ ports }: WebPorts) => ports.map((port) => `127.0.0.1:${port}`).join(',')
   return {
     SELLER_SERVERS: servers(sellers),

@@ -1,10 +1,12 @@
 /**
- * Finds the servers for `./agora buyer`, `./agora seller` and `./agora partner`. They may be on
+ * Finds the servers for `./agora buyer`, `./agora seller` and `./agora portal`. They may be on
  * other machines: a client reads no secret of the cluster, and creates nothing.
  */
 import { parseHostPort } from '../common/host-port.ts'
 import type { PortalClientOptions } from '../portals/client.ts'
 import { currencyConfig, loadConfigOrExit, processEnvironment } from '../platform/config.ts'
+import { ConfigError, ConfigReader, type Environment } from '../platform/config-reader.ts'
+import { nameInUse } from '../platform/former-names.ts'
 import { readText } from '../platform/text-file.ts'
 import type { Role, ServerAddresses } from '../roles/cli/context.ts'
 import { UsageError } from '../roles/cli/failures.ts'
@@ -56,15 +58,24 @@ export function findPortals(flags: ServerFlags): PortalClientOptions {
   const portals = addresses.split(/[\s,]+/).filter((address) => address !== '')
   if (portals.length === 0) {
     throw new UsageError(
-      'There are no portals. Start them: npm start -- --partners. Or name one: --server',
+      'There are no portals. Start them: npm start -- --portals. Or name one: --server',
     )
   }
   const wrong = portals.find((address) => parseHostPort(address) === undefined)
   if (wrong) throw new UsageError(`${wrong} is not the address of a portal. Expected host:port.`)
   const caPath = flags.ca ?? environment.TLS_CA
-  const key = environment.PARTNER_KEY || undefined
-  if (key && !/^[\x21-\x7e]+$/.test(key)) throw new UsageError('PARTNER_KEY is not a key.')
-  return { portals, key, ca: caPath ? readText(caPath) : undefined }
+  return { portals, key: portalKey(environment), ca: caPath ? readText(caPath) : undefined }
+}
+
+/** Throws UsageError. */
+function portalKey(environment: Environment): string | undefined {
+  const { PORTAL_KEY, PARTNER_KEY } = environment
+  const read = new ConfigReader({ PORTAL_KEY, PARTNER_KEY })
+  const variable = nameInUse(read, 'PORTAL_KEY')
+  if (read.problems().length > 0) throw new UsageError(new ConfigError(read.problems()).message)
+  const key = environment[variable] || undefined
+  if (key && !/^[\x21-\x7e]+$/.test(key)) throw new UsageError(`${variable} is not a key.`)
+  return key
 }
 
 function recordedServers(role: Role, dataDir: string | undefined): string {

@@ -1,11 +1,11 @@
-/** PARTNERS and MARKETPLACE_NAME, as people write them. */
+/** CONSORTIUM and MARKETPLACE_NAME, as people write them. */
 import { expect, it } from 'vitest'
 import { loadConfig } from '../platform/config.ts'
 import { consortiumConfig, formatPartner } from './config.ts'
 
 const key = 'k'.repeat(43)
-const load = (PARTNERS: string, MARKETPLACE_NAME = 'sud') =>
-  loadConfig(consortiumConfig, { PARTNERS, MARKETPLACE_NAME })
+const load = (CONSORTIUM: string, MARKETPLACE_NAME = 'sud') =>
+  loadConfig(consortiumConfig, { CONSORTIUM, MARKETPLACE_NAME })
 
 it('reads several partners, each with several servers', () => {
   const { partners } = load(

@@ -1,6 +1,7 @@
 /** The variables of a consortium: our own name, and the other marketplaces. */
 import { marketplaceNamePattern } from '../common/trades.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
+import { nameInUse } from '../platform/former-names.ts'
 
 export type Partner = {
   readonly name: string
@@ -17,7 +18,8 @@ export type ConsortiumConfig = ReturnType<typeof consortiumConfig>
 const nameRule = 'up to 32 small letters, digits and hyphens, beginning with a letter'
 
 export function consortiumConfig(read: ConfigReader) {
-  const entries = read.optional('PARTNERS') === undefined ? [] : read.list('PARTNERS', '')
+  const variable = nameInUse(read, 'CONSORTIUM')
+  const entries = read.optional(variable) === undefined ? [] : read.list(variable, '')
   const marketplaceName = read.optional('MARKETPLACE_NAME') ?? ''
   if ((entries.length > 0 || marketplaceName) && !marketplaceNamePattern.test(marketplaceName)) {
     read.refuse('MARKETPLACE_NAME', `the name by which partners know you: ${nameRule}`)
@@ -27,12 +29,16 @@ export function consortiumConfig(read: ConfigReader) {
     const partner = parsePartner(entry)
     const names = [marketplaceName, ...partners.map(({ name }) => name)]
     if (typeof partner === 'string') {
-      read.refuse('PARTNERS', `NAME URL KEY UNITS for each partner (${partner})`, entry)
+      read.refuse(variable, `NAME URL KEY UNITS for each partner (${partner})`, entry)
     } else if (names.includes(partner.name)) {
-      read.refuse('PARTNERS', `each partner once, and not your own name (${partner.name})`)
+      read.refuse(variable, `each partner once, and not your own name (${partner.name})`)
     } else partners.push(partner)
   }
-  const partnerItemsMax = read.integer('PARTNER_ITEMS_MAX', 300_000, [0, 10_000_000])
+  const partnerItemsMax = read.integer(
+    nameInUse(read, 'CONSORTIUM_ITEMS_MAX'),
+    300_000,
+    [0, 10_000_000],
+  )
   return { marketplaceName, partners, partnerItemsMax }
 }
 
@@ -50,7 +56,7 @@ function parsePartner(entry: string): Partner | string {
   return { name, urls: urls.map((url) => new URL(url).origin), publicKey, unitsMax: Number(units) }
 }
 
-/** As an entry of PARTNERS. */
+/** As an entry of CONSORTIUM. */
 export function formatPartner({ name, urls, publicKey, unitsMax }: Partner): string {
   return [name, ...urls, publicKey, unitsMax].join(' ')
 }

@@ -108,14 +108,14 @@ export class Link {
     )
     if (answer instanceof Error) return `${url} does not answer (${answer.message})`
     const json = jsonIn(answer.body)
-    if (answer.status === 404) return `${url} has no PARTNERS yet, or is not a buyer server`
+    if (answer.status === 404) return `${url} has no partners yet, or is not a buyer server`
     if (answer.status !== 200) {
       // Refusals are not signed. They decide nothing, but they help whoever sets things up.
       const { detail } = Object(json)
       return `${url} answers ${answer.status}${typeof detail === 'string' ? `: ${detail}` : ''}`
     }
     if (!(await isSignedBy(this.partner, { request, answer }))) {
-      return `the answer of ${url} is not signed with the key that PARTNERS has`
+      return `the answer of ${url} is not signed with the key that we have for it`
     }
     return { reply: call.reply.safeParse(json).data, evidence: JSON.stringify({ request, answer }) }
   }

@@ -9,15 +9,15 @@ import { type Evidence, isSignedBy } from './signatures.ts'
 import { compareStatements } from './statement.ts'
 import type { Freed, Overview, PartnerView, Statement } from './views.ts'
 
-/** Undefined: it was a partner, but is no longer in PARTNERS. Throws INVALID_ARGUMENT. */
+/** Undefined: it was a partner, but is no longer in CONSORTIUM. Throws INVALID_ARGUMENT. */
 async function partnerCalled(home: Home, name: string): Promise<Partner | undefined> {
   const found = home.partners.find((one) => one.name === name)
   const wasPartner = async () =>
     marketplaceNamePattern.test(name) &&
     (await firstBooks(home).read('getCatalogue', { partner: name }, deadlineOf(home))).step > 0
   if (found !== undefined || (await wasPartner())) return found
-  const names = home.partners.map((one) => one.name).join(', ') || 'nobody'
-  const message = `PARTNERS has no ${name}. It has: ${names}.`
+  const names = home.partners.map((one) => one.name).join(', ') || 'none'
+  const message = `${name} is not a partner. The partners are: ${names}.`
   throw new AppError('INVALID_ARGUMENT', { message })
 }
 
@@ -46,8 +46,8 @@ async function viewOf(home: Home, name: string, month: string): Promise<PartnerV
   const listed = home.partners.find((one) => one.name === name)
   const isReachable = listed !== undefined && catalogue.isReachable
   const unasked =
-    'none of our buyer servers has asked it lately. After a change of PARTNERS, restart them'
-  const former = `it is no longer in PARTNERS. To clear up: ./agora partners revoke ${name}`
+    'none of our buyer servers has asked it lately. Restart them if you have just added it'
+  const former = `it is no longer a partner. To clear up: ./agora consortium revoke ${name}`
   const sum = (what: 'held' | 'buying' | 'selling') =>
     balances.reduce((all, one) => all + one[what], 0)
   return {
@@ -103,7 +103,7 @@ export async function revoke(
   return freed
 }
 
-/** All that the partner has signed about a purchase. `isSigned`: with the key in PARTNERS. */
+/** All that the partner has signed about a purchase. `isSigned`: with the key in CONSORTIUM. */
 export async function readEvidence(home: Home, name: string, purchase_id: string) {
   const partner = await partnerCalled(home, name)
   const trades = await Promise.all(

@@ -75,7 +75,8 @@ export async function compareStatements(
 ): Promise<Statement> {
   const { currency } = home
   const theirPage = async (cursor: string): Promise<StatementPage> => {
-    if (link === undefined) throw new AppError('UNAVAILABLE', { message: 'it is not in PARTNERS' })
+    if (link === undefined)
+      throw new AppError('UNAVAILABLE', { message: 'it is no longer a partner' })
     const path = `/statements/${month}?${new URLSearchParams({ cursor })}`
     const limits = { patienceMs: 3_000, attemptMs: 6_000, answerMaxBytes: PAGE_MAX_BYTES }
     const { reply } = await link.ask({ method: 'GET', path, reply: statementPage, ...limits })

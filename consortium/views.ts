@@ -3,14 +3,14 @@ import type { Side } from '../common/trades.ts'
 
 export type PartnerView = {
   readonly name: string
-  /** It is in PARTNERS. */
+  /** It is in CONSORTIUM. */
   readonly isListed: boolean
   readonly isReachable: boolean
   /** Why not. */
   readonly problem: string | null
   /** Its items that are for sale here. */
   readonly items: number
-  /** It has reached PARTNER_ITEMS_MAX, so its new items are left out. */
+  /** It has reached CONSORTIUM_ITEMS_MAX, so its new items are left out. */
   readonly isFull: boolean
   /** Since we last had all its changes. Null: the first load is not complete. */
   readonly behindSeconds: number | null
@@ -30,7 +30,7 @@ export type Overview = {
 }
 
 export function catalogueText({ behindSeconds, isReachable, isFull }: PartnerView): string {
-  if (isFull && isReachable) return 'cut off at PARTNER_ITEMS_MAX'
+  if (isFull && isReachable) return 'cut off at CONSORTIUM_ITEMS_MAX'
   if (behindSeconds === null) return isReachable ? 'loading' : 'not loaded'
   // Group time moves in steps of five seconds.
   if (isReachable && behindSeconds <= 6) return 'up to date'

@@ -1,52 +1,71 @@
-/** The commands that read or use a running marketplace: the prompts of its people, and the feed. */
-import { type Command, Option } from 'commander'
-import { stateFolder } from '../platform/terminal/state-folder.ts'
-import type { ServerFlags } from '../roles/cli/run.ts'
-import { existingCluster } from '../cluster/cluster.ts'
+/** The commands that use a marketplace through its servers, which may be on other machines. */
+import type { Command } from 'commander'
+import { parseCount } from '../cluster/flags.ts'
 import { findCurrency, findPortals, findServers } from '../cluster/servers.ts'
+import { stateFolder } from '../platform/terminal/state-folder.ts'
+import { serverOptions } from '../roles/cli/program.ts'
+import type { ServerFlags } from '../roles/cli/run.ts'
+import { handOver, type Run } from './hand-over.ts'
 
 export function addPromptCommands(program: Command): void {
-  /** Only the role's own program knows its commands and flags. */
-  const add = (role: string, run: (words: string[], stateDir: string) => Promise<number>) =>
-    program
-      .command(role)
-      .description(`open the ${role}'s prompt, or run one of its commands`)
-      .helpOption(false)
-      .allowUnknownOption()
-      .passThroughOptions()
-      .argument('[words...]')
-      .action(async (words: string[]) => {
-        process.exitCode = await run(words, stateFolder())
-      })
-  for (const role of ['seller', 'buyer'] as const) {
-    add(role, async (words, stateDir) => {
+  for (const role of ['buyer', 'seller'] as const) {
+    const description = `open the ${role}'s prompt, or run one of its commands`
+    handOver(program.command(role), description, async (words) => {
       const { runCli } =
         role === 'seller' ? await import('../seller/cli.ts') : await import('../buyer/cli.ts')
       const locate = (flags: ServerFlags) => findServers(role, flags)
-      return await runCli(words, { locate, findCurrency, stateDir })
+      return await runCli(words, { locate, findCurrency, stateDir: stateFolder() })
     })
   }
-  add('till', async (words, stateDir) => {
-    const { runCli } = await import('../till/cli/run.ts')
-    return await runCli(words, { locate: (flags) => findServers('seller', flags), stateDir })
-  }).description("open the prompt of a store's till, or run one of its commands")
-  add('partner', async (words, stateDir) => {
-    const { runCli } = await import('../portals/cli/run.ts')
-    return await runCli(words, { locate: findPortals, stateDir })
-  })
+  handOver(
+    program.command('till'),
+    "open the prompt of a store's till, or run one of its commands",
+    runTill,
+  )
+  const aboutPortal = 'open a prompt for the portals, or run one of its commands'
+  handOver(program.command('portal'), aboutPortal, runPortal)
+  handOver(program.command('partner', { hidden: true }), aboutPortal, runPortal)
 }
 
-export function addFeedCommand(addClusterCommand: (name: string, says: string) => Command): void {
-  addClusterCommand(
-    'feed',
-    'print all that the marketplace has, then each change, as lines of JSON',
-  )
-    .addOption(new Option('--new', 'only what happens from now on').conflicts('cursor'))
-    .option('--cursor <cursor>', 'go on after a cursor that it has printed')
-    .addHelpText('after', '\nExit code 5: the cursor is too old. See docs/integrating/feed.md.')
-    .action(async (flags) => {
-      const { printFeed } = await import('../operator/feed/print-feed.ts')
-      const cursor = flags.new ? 'now' : (flags.cursor ?? '')
-      process.exitCode = await printFeed(existingCluster(flags.dataDir), cursor)
+const runTill: Run = async (words) => {
+  const { runCli } = await import('../till/cli/run.ts')
+  const locate = (flags: ServerFlags) => findServers('seller', flags)
+  return await runCli(words, { locate, stateDir: stateFolder() })
+}
+
+const runPortal: Run = async (words) => {
+  const { runCli } = await import('../portals/cli/run.ts')
+  return await runCli(words, { locate: findPortals, stateDir: stateFolder() })
+}
+
+export function addSeedCommand(program: Command): void {
+  addClientCommand(program, 'seed', 'add demo sellers and items to a running marketplace')
+    .option('--items <n>', 'add this many generated items instead, for tests', parseCount)
+    .action(async (flags: ServerFlags & { readonly items?: number }) => {
+      const { runSeed } = await import('../demo/seed.ts')
+      process.exitCode = await runSeed(findServers('seller', flags), flags.items)
     })
+}
+
+export function addStartClientsCommand(program: Command): void {
+  addClientCommand(
+    program,
+    'start-clients',
+    'open several prompts side by side in tmux, each with its own session',
+  )
+    .addArgument(program.createArgument('<role>').choices(['seller', 'buyer']))
+    .option('-n, --number <n>', 'how many', parseCount, 3)
+    .action(async (role: 'seller' | 'buyer', flags: ServerFlags & { readonly number: number }) => {
+      const { startClients } = await import('./start-clients.ts')
+      // Before the prompts open, which would close at once.
+      findServers(role, flags)
+      process.exitCode = startClients(role, flags)
+    })
+}
+
+function addClientCommand(program: Command, name: string, description: string): Command {
+  return serverOptions().reduce(
+    (command, option) => command.addOption(option),
+    program.command(name).description(description),
+  )
 }

@@ -13,6 +13,7 @@ import { isCurrency } from '../common/money.ts'
 import { assetPath, isPackage } from './assets.ts'
 import type { Credentials } from './secrets/cluster-key.ts'
 import { ConfigError, ConfigReader, type Environment } from './config-reader.ts'
+import { otherName } from './former-names.ts'
 import { logLevels } from './observability/log.ts'
 import { whyForeign } from './private-folder.ts'
 import { EncodingError, readText } from './text-file.ts'
@@ -112,8 +113,16 @@ export function processEnvironment(): Environment {
 }
 
 function addSettings(file: string): void {
-  for (const [name, value] of Object.entries(readSettings(file))) {
+  const settings = readSettings(file)
+  for (const [name, value] of Object.entries(settings)) {
     if (value === undefined) continue
+    // The environment comes before the file, also under the other name of a variable.
+    const other = otherName(name)
+    if (other !== undefined && !(other in settings) && (process.env[other] ?? value) !== value) {
+      // A supervisor that knows only one name passes on what it reads in the file under the other.
+      if (process.env[name] === value) delete process.env[name]
+      continue
+    }
     const isPath = pathVariables.includes(name) && value !== ''
     process.env[name] ??= isPath ? resolve(dirname(file), expandHome(value)) : value
   }

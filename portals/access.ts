@@ -3,7 +3,7 @@ import type { Metadata } from '@grpc/grpc-js'
 import { AppError } from '../common/errors.ts'
 import { isLoopback } from '../common/host-port.ts'
 import { equalSecrets } from '../platform/secrets/cluster-key.ts'
-import type { PartnersConfig } from './config.ts'
+import type { PortalsConfig } from './config.ts'
 import { KEY_METADATA } from './protos.ts'
 
 /** `address`: the caller's IP address. */
@@ -12,18 +12,18 @@ export type Caller = { readonly address: string; readonly key: string | undefine
 /** Throws UNAUTHENTICATED. */
 export type Admit = (caller: Caller) => void
 
-const variables = { partnerKeys: 'PARTNER_KEYS', feedKeys: 'FEED_KEYS' } as const
+const variables = { portalKeys: 'PORTAL_KEYS', feedKeys: 'FEED_KEYS' } as const
 
 /**
  * Admits those who show one of the `wanted` keys. Once there are keys of any kind, this machine
  * needs one, too: a proxy on it would otherwise let everybody in.
  */
 export function admitting(
-  config: Pick<PartnersConfig, keyof typeof variables>,
+  config: Pick<PortalsConfig, keyof typeof variables>,
   wanted: keyof typeof variables,
 ): Admit {
   const keys = config[wanted]
-  const hasNoKeys = config.partnerKeys.length + config.feedKeys.length === 0
+  const hasNoKeys = config.portalKeys.length + config.feedKeys.length === 0
   return ({ address, key }) => {
     if (hasNoKeys && isLoopback(address.replace(/^::ffff:/, ''))) return
     if (keys.length === 0)

@@ -36,7 +36,7 @@ export type StreamOptions = {
 
 /** Long enough for a group to elect a leader several times. */
 const timeoutMs = 8_000
-/** For each method, so that partners cannot use up the streams of the operator. */
+/** For each method, so that businesses cannot use up the streams of the operator. */
 const streamsMax = 200
 
 export class Calls {
@@ -118,7 +118,7 @@ export class Calls {
     throw new AppError('UNAVAILABLE', { message: 'This portal is stopping. Use another one' })
   }
 
-  /** Rejects only with an AppError whose message a partner may read. */
+  /** Rejects only with an AppError whose message a business may read. */
   async #run<T>(admit: Admit, call: Call, work: (options: () => CallOptions) => Promise<T>) {
     const method = methodOf(call)
     const requestId = requestIdIn(call.metadata)

@@ -1,5 +1,5 @@
 /**
- * A partner's client of the portals. When a portal fails, it repeats the call at the next one, with
+ * A client of the portals. When a portal fails, it repeats the call at the next one, with
  * the same idempotency key.
  */
 import { randomInt, randomUUID } from 'node:crypto'

@@ -4,12 +4,13 @@ import { customersGroupConfig } from '../db-customers/config.ts'
 import { productsGroupConfig } from '../db-products/config.ts'
 import { currencyConfig, type ProcessConfig, secretConfig } from '../platform/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
+import { nameInUse } from '../platform/former-names.ts'
 import { readCategoryNames } from '../roles/config.ts'
 
 export type PortalKind = 'admin' | 'order'
-export type PartnersConfig = ProcessConfig & ReturnType<typeof partnersConfig>
+export type PortalsConfig = ProcessConfig & ReturnType<typeof portalsConfig>
 
-export function partnersConfig(read: ConfigReader) {
+export function portalsConfig(read: ConfigReader) {
   const webhookUrls = urls(read, 'WEBHOOK_URLS')
   const hint = 'with which webhooks are signed'
   return {
@@ -20,7 +21,7 @@ export function partnersConfig(read: ConfigReader) {
     categoryNames: readCategoryNames(read),
     portals: { admin: portals(read, 'admin'), order: portals(read, 'order') },
     /** For the portals and their brokers. */
-    partnerKeys: keys(read, 'PARTNER_KEYS'),
+    portalKeys: keys(read, nameInUse(read, 'PORTAL_KEYS')),
     /** For the stream of all changes. */
     feedKeys: keys(read, 'FEED_KEYS'),
     /** A broker of the operator's own. */

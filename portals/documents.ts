@@ -1,6 +1,6 @@
 /**
- * The JSON that partners send and get. They write prices as decimals (2.50), and numbers as numbers
- * or as text. Fields that Agora does not know are stored, and come back.
+ * The JSON that businesses send and get. They write prices as decimals (2.50), and numbers as
+ * numbers or as text. Fields that Agora does not know are stored, and come back.
  */
 import { z } from 'zod'
 import { AppError } from '../common/errors.ts'

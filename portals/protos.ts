@@ -14,7 +14,7 @@ export const feedService = () => loadService<FeedDefinition>(watchProto, 'agora.
 export const KEY_METADATA = 'x-api-key'
 export const IDEMPOTENCY_METADATA = 'idempotency-key'
 
-/** Partners' programs were generated from this file with different package names. */
+/** Programs of businesses were generated from this file with different package names. */
 export function underAllPaths(definition: ServiceDefinition): ServiceDefinition[] {
   return ['', 'project.', 'server.'].map((prefix) =>
     Object.fromEntries(

@@ -21,7 +21,7 @@ import { addReflection } from '../platform/rpc/reflection.ts'
 import { onShutdown } from '../platform/shutdown.ts'
 import { admitting } from './access.ts'
 import { Calls } from './calls.ts'
-import { partnersConfig, portalName, portsOf } from './config.ts'
+import { portalsConfig, portalName, portsOf } from './config.ts'
 import { startBroker } from './feed/broker.ts'
 import { type Outlets, startOutlets } from './feed/outlets.ts'
 import { watchHandlers } from './feed/watch.ts'
@@ -31,7 +31,7 @@ import * as protos from './protos.ts'
 /** How long a portal that stops waits for its calls. */
 const GRACE_MS = 8_000
 
-const config = loadConfigOrExit(partnersConfig)
+const config = loadConfigOrExit(portalsConfig)
 const { kind, name, address } = whichPortal()
 const { host } = address
 const ports = portsOf(address)
@@ -49,7 +49,7 @@ const feeds = {
   customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
   products: createProductsFeed({ groups: config.productGroups, ...shared }),
 }
-const admit = admitting(config, 'partnerKeys')
+const admit = admitting(config, 'portalKeys')
 
 let outlets: Outlets | undefined
 
@@ -124,7 +124,7 @@ async function serveCalls(): Promise<() => Promise<void>> {
 async function readiness() {
   try {
     await group.getBookmarks({}, { deadline: { atUnixMs: Date.now() + 1_500 } })
-    // A receiver that is down is no reason to keep partners away from this portal.
+    // A receiver that is down is no reason to keep businesses away from this portal.
     const feed = { ready: true, detail: outlets?.describe().join('; ') ?? '' }
     return { ready: true, checks: { products: { ready: true }, feed } }
   } catch (error) {

@@ -37,8 +37,8 @@ function setupOf(name: Name, other: Name, { basePort, replicas }: Flags): Partia
   const secretOf = (one: Name) => `the secret of ${one} in a benchmark`
   const { publicKey } = identityOf(other, secretOf(other))
   const urls = [`http://127.0.0.1:${basePort + portsOf[other] + 20}`]
-  const PARTNERS = formatPartner({ name: other, urls, publicKey, unitsMax: 1_000 })
-  const settings = { MARKETPLACE_NAME: name, PARTNERS, CLUSTER_SECRET: secretOf(name) }
+  const CONSORTIUM = formatPartner({ name: other, urls, publicKey, unitsMax: 1_000 })
+  const settings = { MARKETPLACE_NAME: name, CONSORTIUM, CLUSTER_SECRET: secretOf(name) }
   const flags = `--customers ${replicas} --products ${replicas} --sellers 1 --buyers 1`.split(' ')
   return { settings, flags }
 }

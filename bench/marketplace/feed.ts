@@ -40,8 +40,8 @@ export function feedBench(): Command {
 async function measure(flags: FeedFlags, scope: Scope): Promise<Report> {
   const { signal } = scope
   // The receivers of a real marketplace must not hear of this one.
-  const settings = { PARTNER_KEYS: '', FEED_KEYS: '', MQTT_URL: '', WEBHOOK_URLS: '' }
-  const cluster = new NewCluster(scope, { settings, flags: ['--partners', '1'] })
+  const settings = { PORTAL_KEYS: '', FEED_KEYS: '', MQTT_URL: '', WEBHOOK_URLS: '' }
+  const cluster = new NewCluster(scope, { settings, flags: ['--portals', '1'] })
   const target = await cluster.start(flags.basePort)
   await seedGenerated({ ...target, servers: target.sellers }, flags.items, signal)
   const rows: string[][] = []

@@ -20,7 +20,7 @@ import { Silence } from './silence.ts'
 
 const HINT_WITHIN_MS = 1_000
 
-/** For a server without PARTNERS. The items of former partners may still be in carts. */
+/** For a server without CONSORTIUM. The items of former partners may still be in carts. */
 const noPartners: PartnerOwners = {
   hold: () => Promise.reject(new AppError('PARTNER_UNAVAILABLE')),
   tell: () => undefined,

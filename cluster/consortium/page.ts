@@ -1,6 +1,4 @@
-/**
- * The server of the page about partners. It is only for this machine, and all it tells needs a key.
- */
+/** The server of the consortium page. It is only for this machine, and all it tells needs a key. */
 import { z } from 'zod'
 import { monthPattern } from '../../common/trades.ts'
 import { openHome } from '../../consortium/http.ts'
@@ -17,9 +15,9 @@ import { createRequestLog } from '../../platform/observability/request-log.ts'
 import type { Cluster } from '../cluster.ts'
 
 /** `url` has the key. */
-export type PartnersPage = { readonly url: string; close(): Promise<void> }
+export type ConsortiumPage = { readonly url: string; close(): Promise<void> }
 
-export async function servePartnersPage({ config }: Cluster): Promise<PartnersPage> {
+export async function serveConsortiumPage({ config }: Cluster): Promise<ConsortiumPage> {
   const logger = createLogger({ name: 'partners-page', level: 'error' })
   const home = openHome(config, logger)
   const key = signText(deriveKey(config.clusterSecret, 'cluster-page'), 'partners').slice(0, 16)

@@ -109,7 +109,8 @@ function start(own: Marketplace, all: readonly Marketplace[]) {
     process.execPath,
     [assetPath('dist/launcher/main.js'), 'up', '--json', ...flags],
     {
-      env: { ...process.env, ...settings },
+      // Under both names, in case the user has set one for a marketplace of their own.
+      env: { ...process.env, ...settings, CONSORTIUM: settings.PARTNERS },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   )
@@ -152,7 +153,7 @@ function announce(report: TrialReport): void {
     ([name, { buyers, sellers, partnersPage }]) => `${name}
   the shop         ${buyers[0]}
   seller's desk    ${sellers[0]}
-  partners page    ${partnersPage}`,
+  consortium page  ${partnersPage}`,
   )
   const nord = relative('', report.nord?.dataDir ?? '')
   say(`
@@ -162,8 +163,8 @@ ${blocks.join('\n')}
 
 Try, in another terminal in this folder. Commands mean sud, unless --data-dir names another one:
   ./agora buyer                       buy something that nord sells
-  ./agora partners                    who can be reached, and who owes what
-  ./agora partners statement nord     compare the lists of both sides
+  ./agora consortium                  who can be reached, and who owes what
+  ./agora consortium statement nord   compare the lists of both sides
   ./agora kill buyer-0 --data-dir ${nord}
                                       cut nord off; restart instead of kill brings it back
 

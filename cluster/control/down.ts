@@ -11,6 +11,7 @@ import { AlreadyRunning } from '../../platform/postgres/replica-lock.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../directory.ts'
+import { groupName } from '../plan.ts'
 import { trialDirectories } from '../consortium/trial-folders.ts'
 import {
   isRunning,
@@ -59,7 +60,7 @@ async function downOne(directory: ClusterDirectory, { purge }: DownOptions): Pro
 async function stopSupervisor(part: ClusterDirectory): Promise<boolean> {
   const supervisor = runningSupervisor(part)
   if (supervisor === undefined) return true
-  const what = part.group === undefined ? 'the cluster' : `the group ${part.group}`
+  const what = part.group === undefined ? 'the cluster' : `the group ${groupName(part.group)}`
   say(`Stopping ${what} in ${part.path} (process ${supervisor}) ...`)
   sendSignal(supervisor, 'SIGTERM')
   // After Ctrl-Z, it sees SIGTERM only once it runs again.

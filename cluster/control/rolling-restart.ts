@@ -6,7 +6,7 @@
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
-import { type Group, teamOf } from '../plan.ts'
+import { type Group, groupCalled, teamOf } from '../plan.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
 import { stopForRestart, supervisedProcesses } from './control.ts'
@@ -46,7 +46,8 @@ export async function restartRolling(
     ({ process: { name, group, state } }) =>
       state !== 'stopping' &&
       (only === undefined ||
-        [name, teamOf({ name, group }), group, group.replace(/s$/, '')].includes(only)),
+        groupCalled(only) === group ||
+        [name, teamOf({ name, group })].includes(only)),
   )
   if (targets.length === 0) {
     const names = new Set(supervised.map(({ process }) => process.name))

@@ -27,7 +27,7 @@ export async function checkCluster(
   const ports = runsHere ? [] : [checkPorts(await portProblems(local), local.length)]
   const hasBuyers = local.some(({ group }) => group === 'buyers')
   const rules = (hasBuyers ? rulesProblems(cluster) : []).map((problem) =>
-    error('screening', problem, 'mend the file, or unset SCREENING_RULES'),
+    error('screening', problem, 'fix the file, or unset SCREENING_RULES'),
   )
   if (running.size === 0) return [...ports, ...rules, ok('cluster', 'not started')]
   return [
@@ -51,7 +51,7 @@ async function checkPartners({ config }: Cluster): Promise<Finding[]> {
   return partners.map(({ name, problem }) =>
     problem === null
       ? ok(name, 'can be reached')
-      : warning(name, problem, 'see ./agora partners, and docs/operating/consortium.md'),
+      : warning(name, problem, 'see ./agora consortium, and docs/operating/consortium.md'),
   )
 }
 

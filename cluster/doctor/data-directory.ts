@@ -5,7 +5,7 @@ import { open, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
 import { createMinBytes, freeBytes } from '../../platform/postgres/disk-space.ts'
 import type { ClusterDirectory } from '../directory.ts'
-import { isOpenToAll, settingsWithSecrets } from '../settings-file.ts'
+import { isOpenToAll, settingsWithSecrets } from '../secrets/settings-file.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
 
 const slowSyncMs = 20

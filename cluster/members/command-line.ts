@@ -1,6 +1,6 @@
 /** The commands and flags of `./agora members`. */
-import { type Command, InvalidArgumentError, Option } from 'commander'
-import { type HostPort, type Member, parseHostPort, parseMember } from '../../common/host-port.ts'
+import { type Command, InvalidArgumentError } from 'commander'
+import { type HostPort, type Member, parseMember } from '../../common/host-port.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
 import {
   groupNumbers,
@@ -10,6 +10,7 @@ import {
 } from '../../common/product-groups.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { aboutProducts, type Cluster, operatorCluster } from '../cluster.ts'
+import { dataDirOption, outputOption, parseAddress, parseCount } from '../flags.ts'
 import type { ReplicaGroup } from '../plan.ts'
 import type { WaitOptions } from './request-change.ts'
 import { addUnsupportedCommands, sharingMembers } from './unsupported.ts'
@@ -31,7 +32,7 @@ type Flags = {
   readonly timeout: number
 }
 
-export function addMembersCommands(program: Command, dataDirOption: () => Option): void {
+export function addMembersCommands(program: Command): void {
   const members = program
     .command('members')
     .description('show the members of a database group; add, remove or replace members')
@@ -40,19 +41,19 @@ export function addMembersCommands(program: Command, dataDirOption: () => Option
       '\nTo change the products group: ./agora members products --help\n' +
         'Further products groups are called products2, products3 and so on.',
     )
-  addUnsupportedCommands(addShow(members, 'customers', dataDirOption))
+  addUnsupportedCommands(addShow(members, 'customers'))
   for (const number of groupNumbers(SLOTS)) {
-    addChanges(addShow(members, productGroupName(number), dataDirOption), number, dataDirOption)
+    addChanges(addShow(members, productGroupName(number)), number)
   }
 }
 
-function addChanges(products: Command, number: number, dataDirOption: () => Option): void {
+function addChanges(products: Command, number: number): void {
   const addChange = (name: string, description: string): Command =>
     products
       .command(name)
       .description(description)
       .option('--no-wait', 'return once the group has agreed, before the change is finished')
-      .option('--timeout <seconds>', 'how long to wait until it is finished', parseSeconds, 600)
+      .option('--timeout <seconds>', 'how long to wait until it is finished', parseCount, 600)
       .addOption(dataDirOption())
       .addHelpText('after', changeHelp)
   const run = async (
@@ -108,21 +109,13 @@ function addChanges(products: Command, number: number, dataDirOption: () => Opti
     )
 }
 
-function addShow(
-  members: Command,
-  group: ReplicaGroup['name'],
-  dataDirOption: () => Option,
-): Command {
+function addShow(members: Command, group: ReplicaGroup['name']): Command {
   const number = productGroupOf(group)
   return members
     .command(group, { hidden: number > 1 })
     .description(`show the members of the ${group} group`)
     .enablePositionalOptions()
-    .addOption(
-      new Option('-o, --output <format>', 'output format')
-        .choices(['table', 'json'])
-        .default('table'),
-    )
+    .addOption(outputOption())
     .option('--json', 'the same as -o json')
     .option('--watch', 'repeat every second')
     .addOption(dataDirOption())
@@ -148,18 +141,4 @@ function parseNewMember(text: string): Member {
 function parseId(text: string): MemberId {
   if (!/^\d{1,2}$/.test(text)) throw new InvalidArgumentError('Expected the id of a member.')
   return memberId(Number(text))
-}
-
-function parseAddress(text: string): HostPort {
-  const address = parseHostPort(text)
-  if (address === undefined) throw new InvalidArgumentError('Expected host:port.')
-  return address
-}
-
-function parseSeconds(text: string): number {
-  const seconds = Number(text)
-  if (!Number.isInteger(seconds) || seconds < 1) {
-    throw new InvalidArgumentError('Expected a whole number, 1 or more.')
-  }
-  return seconds
 }

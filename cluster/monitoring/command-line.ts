@@ -1,13 +1,15 @@
 /** `./agora metrics` and `./agora cluster-page`: small servers that show how a cluster is doing. */
-import { type Command, InvalidArgumentError, Option } from 'commander'
-import { type HostPort, parseHostPort } from '../../common/host-port.ts'
+import { type Command, Option } from 'commander'
 import { say } from '../../roles/cli/output.ts'
 import { existingCluster } from '../cluster.ts'
+import { addClusterCommand, parseAddress } from '../flags.ts'
 
-export function addMonitoringCommands(
-  addCommand: (name: string, description: string) => Command,
-): void {
-  addCommand('metrics', 'let Prometheus read the metrics of all processes, until Ctrl-C')
+export function addMonitoringCommands(program: Command): void {
+  addClusterCommand(
+    program,
+    'metrics',
+    'let Prometheus read the metrics of all processes, until Ctrl-C',
+  )
     .addOption(listenOption('host:port for Prometheus', '127.0.0.1:9464'))
     .addHelpText('after', '\nSee docs/operating/monitoring.md.')
     .action(async ({ dataDir, listen }) => {
@@ -16,7 +18,11 @@ export function addMonitoringCommands(
       await new Promise(() => undefined)
     })
 
-  addCommand('cluster-page', 'serve a page that shows both database groups at work, until Ctrl-C')
+  addClusterCommand(
+    program,
+    'cluster-page',
+    'serve a page that shows both database groups at work, until Ctrl-C',
+  )
     .addOption(listenOption('host:port for browsers', '127.0.0.1:9465'))
     .addHelpText(
       'after',
@@ -34,10 +40,4 @@ function listenOption(description: string, fallback: string): Option {
   return new Option('--listen <address>', description)
     .argParser(parseAddress)
     .default(parseAddress(fallback), fallback)
-}
-
-function parseAddress(text: string): HostPort {
-  const address = parseHostPort(text)
-  if (address !== undefined) return address
-  throw new InvalidArgumentError('Expected host:port.')
 }

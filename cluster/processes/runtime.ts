@@ -1,4 +1,4 @@
-/** How Node.js runs the processes of a cluster. docs/internals/performance.md says what else was tried. */
+/** How Node.js runs the processes of a cluster. */
 import { assetPath } from '../../platform/assets.ts'
 import { readText } from '../../platform/text-file.ts'
 

@@ -1,18 +1,11 @@
-/** The flags of `./agora up`. */
-import { type Command, InvalidArgumentError } from 'commander'
+/** The flags of `./agora up` and `./agora start-server-group`. */
+import { type Command, InvalidArgumentError, Option, type OptionValues } from 'commander'
 import { SLOTS } from '../../common/product-groups.ts'
 import { readText } from '../../platform/text-file.ts'
-import { newCluster } from '../cluster.ts'
-import { serverUrls } from '../plan.ts'
+import { joinedCluster, newCluster } from '../cluster.ts'
+import { addClusterCommand, groupChoices, parseCount, parseGroup } from '../flags.ts'
+import { type Group, serverUrls } from '../plan.ts'
 import { trialNames } from '../consortium/trial-folders.ts'
-
-export function parseCount(text: string): number {
-  const count = Number(text)
-  if (!Number.isInteger(count) || count < 1) {
-    throw new InvalidArgumentError('Expected a whole number, 1 or more.')
-  }
-  return count
-}
 
 function parsePortals(text: string): number {
   return text === '0' ? 0 : parseCount(text)
@@ -28,8 +21,8 @@ const from = (min: number, max: number) => (text: string) => {
   throw new InvalidArgumentError(`Expected ${min} to ${max}.`)
 }
 
-export function addUpCommand(addClusterCommand: (name: string, says: string) => Command): void {
-  addClusterCommand('up', 'start a whole cluster on this machine, and run it until Ctrl-C')
+export function addUpCommand(program: Command): void {
+  addClusterCommand(program, 'up', 'start a whole cluster on this machine, and run it until Ctrl-C')
     .option('--customers <n>', 'replicas of the customers group: 1, 3, 5 or 7', parseGroupSize)
     .option('--products <n>', 'replicas of the products group: 1, 3, 5 or 7', parseGroupSize)
     .option(
@@ -39,7 +32,12 @@ export function addUpCommand(addClusterCommand: (name: string, says: string) => 
     )
     .option('--sellers <n>', 'seller servers', parseCount)
     .option('--buyers <n>', 'buyer servers', parseCount)
-    .option('--partners [n]', 'portals for partners: 2 of each kind, or n; 0: none', parsePortals)
+    .option(
+      '--portals [n]',
+      'portals for businesses: 2 of each kind, or n; 0: none (formerly --partners)',
+      parsePortals,
+    )
+    .addOption(new Option('--partners [n]').argParser(parsePortals).conflicts('portals').hideHelp())
     .option(
       '--consortium <n>',
       "instead: n small marketplaces that sell each other's goods",
@@ -52,40 +50,56 @@ export function addUpCommand(addClusterCommand: (name: string, says: string) => 
     .option('--ready-file <file>', 'when everything is ready, write the same JSON to a file')
     .option('--ready-timeout <seconds>', 'how long to wait until it is ready', parseCount, 120)
     .action(async (flags) => {
-      const { customers, products, productGroups, sellers, buyers, basePort, dataDir } = flags
-      const partners = flags.partners === true ? 2 : flags.partners
-      const all = { customers, products, productGroups, sellers, buyers, partners, basePort }
-      const shape = Object.fromEntries(
-        Object.entries(all).filter(([, value]) => value !== undefined),
-      )
-      const options = {
-        json: flags.json === true,
-        readyFile: flags.readyFile,
-        readyTimeoutMs: flags.readyTimeout * 1_000,
-      }
-      if (flags.consortium !== undefined) {
-        const { upTrial } = await import('../consortium/trial.ts')
-        const trial = {
-          dataDir,
-          shape,
-          count: flags.consortium,
-          withDemoItems: flags.seed !== false,
-        }
-        process.exitCode = await upTrial({ ...options, ...trial })
-        return
-      }
-      const cluster = newCluster(dataDir, shape)
-      const { config } = cluster
-      // If it fails, the user is told. The marketplace runs all the same.
-      const addDemoItems = async (): Promise<void> => {
-        const { runSeed } = await import('../../demo/seed.ts')
-        const ca = config.tls && readText(config.tls.caPath)
-        await runSeed({ servers: serverUrls(config).sellers, ca })
-      }
-      const { up } = await import('./up.ts')
-      process.exitCode = await up(cluster, {
-        ...options,
-        ...(flags.seed && { beforeReady: addDemoItems }),
-      })
+      process.exitCode = await runUp(flags)
+    })
+}
+
+/** Resolves with the exit code once everything has stopped again. */
+async function runUp(flags: OptionValues): Promise<number> {
+  const { customers, products, productGroups, sellers, buyers, basePort, dataDir } = flags
+  const asked = flags.portals ?? flags.partners
+  const portals = asked === true ? 2 : asked
+  const all = { customers, products, productGroups, sellers, buyers, portals, basePort }
+  const shape = Object.fromEntries(Object.entries(all).filter(([, value]) => value !== undefined))
+  const options = {
+    json: flags.json === true,
+    readyFile: flags.readyFile,
+    readyTimeoutMs: flags.readyTimeout * 1_000,
+  }
+  if (flags.consortium !== undefined) {
+    const { upTrial } = await import('../consortium/trial.ts')
+    const trial = {
+      dataDir,
+      shape,
+      count: flags.consortium,
+      withDemoItems: flags.seed !== false,
+    }
+    return await upTrial({ ...options, ...trial })
+  }
+  const cluster = newCluster(dataDir, shape)
+  const { config } = cluster
+  // If it fails, the user is told. The marketplace runs all the same.
+  const addDemoItems = async (): Promise<void> => {
+    const { runSeed } = await import('../../demo/seed.ts')
+    const ca = config.tls && readText(config.tls.caPath)
+    await runSeed({ servers: serverUrls(config).sellers, ca })
+  }
+  const { up } = await import('./up.ts')
+  return await up(cluster, {
+    ...options,
+    ...(flags.seed && { beforeReady: addDemoItems }),
+  })
+}
+
+export function addStartServerGroupCommand(program: Command): void {
+  addClusterCommand(
+    program,
+    'start-server-group',
+    'start the processes of one group that belong to this machine',
+  )
+    .argument('<group>', groupChoices, parseGroup)
+    .action(async (group: Group, { dataDir }) => {
+      const { startServerGroup } = await import('./start-server-group.ts')
+      process.exitCode = await startServerGroup(joinedCluster(dataDir), group)
     })
 }

@@ -34,5 +34,5 @@ export async function whyNoRestart(cluster: Cluster, only = 'buyers'): Promise<s
   const name = invalid.find((one) => [one, 'buyer', 'buyers'].includes(only))
   if (name === undefined) return undefined
   return `${name} would not start again, because its screening file is not valid.
-Nothing was restarted. Mend the file first; ${howToCheckRules}`
+Nothing was restarted. Fix the file first; ${howToCheckRules}`
 }

@@ -5,7 +5,7 @@ import { secretDigest } from '../../replication/replica/data-settings.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import type { PlannedProcess } from '../plan.ts'
-import { isOpenToAll, settingsWithSecrets } from '../settings-file.ts'
+import { isOpenToAll, settingsWithSecrets } from '../secrets/settings-file.ts'
 import { Supervisor, type SupervisorOptions } from '../processes/supervisor.ts'
 
 export type RunOptions = SupervisorOptions & {

@@ -8,9 +8,15 @@ import { say } from '../../roles/cli/output.ts'
 import { rulesProblems } from './rules-file.ts'
 import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster.ts'
 import type { ClusterDirectory } from '../directory.ts'
-import { engineProblems } from './data-problems.ts'
-import { type Group, isDatabaseGroup, type PlannedProcess, planCluster } from '../plan.ts'
+import {
+  type Group,
+  groupName,
+  isDatabaseGroup,
+  type PlannedProcess,
+  planCluster,
+} from '../plan.ts'
 import { stopLeftovers } from '../control/down.ts'
+import { engineProblems } from './data-problems.ts'
 import { onThisMachine, portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
 import { recordIn, runUntilStopped } from './run.ts'
@@ -21,11 +27,12 @@ const readyTimeoutMs = 120_000
 /** Why the group cannot start. Also stops what an earlier run has left behind. */
 async function startProblems(
   own: ClusterDirectory,
+  group: Group,
   plans: readonly PlannedProcess[],
 ): Promise<string[]> {
   const supervisor = runningSupervisor(own)
   if (supervisor !== undefined) {
-    const command = `./agora start-server-group ${own.group}`
+    const command = `./agora start-server-group ${groupName(group)}`
     return [`${command} already runs in ${own.path} (process ${supervisor}).`]
   }
   const { stopped, elsewhere } = await stopLeftovers(own)
@@ -39,7 +46,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   const processes = planCluster(cluster.config).filter((plan) => plan.group === group)
   const plans = await onThisMachine(processes)
   if (plans.length === 0) {
-    say(`No ${group} address belongs to this machine:`)
+    say(`No ${groupName(group)} address belongs to this machine:`)
     for (const plan of processes) say(`  ${plan.name} ${formatHostPort(plan)}`)
     return exitCodes.usage
   }
@@ -48,7 +55,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   const problems = [
     ...engineProblems(cluster),
     ...(group === 'buyers' ? rulesProblems(cluster) : []),
-    ...(await startProblems(own, plans)),
+    ...(await startProblems(own, group, plans)),
   ]
   if (problems.length > 0) {
     for (const problem of problems) say(problem)

@@ -12,12 +12,12 @@ import { say } from '../../roles/cli/output.ts'
 import { rulesProblems } from './rules-file.ts'
 import { type Cluster, environmentOf } from '../cluster.ts'
 import type { ProcessRecord } from '../directory.ts'
-import { dataProblems } from './data-problems.ts'
 import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../plan.ts'
 import type { ClusterPage } from '../page/server.ts'
-import type { PartnersPage } from '../consortium/page.ts'
+import type { ConsortiumPage } from '../consortium/page.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
 import { stopLeftovers } from '../control/down.ts'
+import { dataProblems } from './data-problems.ts'
 import { watchGroups } from './group-problems.ts'
 import { portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
@@ -32,9 +32,9 @@ export type ReadyReport = {
   readonly payment: string
   /** With the key for its buttons. */
   readonly clusterPage: string
-  /** With its key. Only with PARTNERS. */
+  /** The consortium page, with its key. Only with CONSORTIUM. */
   readonly partnersPage?: string
-  /** As `host:port`. Empty without --partners. */
+  /** As `host:port`. Empty without --portals. */
   readonly adminPortals: readonly string[]
   readonly orderPortals: readonly string[]
   readonly brokers: readonly string[]
@@ -67,7 +67,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
   const startedAtUnixMs = Date.now()
   let current = cluster
   let page: ClusterPage | undefined
-  let partnersPage: PartnersPage | undefined
+  let consortiumPage: ConsortiumPage | undefined
   const running = runUntilStopped({
     directory,
     plans,
@@ -88,14 +88,14 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       }
       page = await openClusterPage(cluster)
       if (cluster.config.partners.length > 0) {
-        partnersPage = await (await import('../consortium/page.ts')).servePartnersPage(cluster)
+        consortiumPage = await (await import('../consortium/page.ts')).serveConsortiumPage(cluster)
       }
       if (!signal.aborted) await options.beforeReady?.()
       // Somebody has stopped the cluster during its start: it must not be reported as ready.
       if (signal.aborted) return true
       const report = {
         ...readyReport(cluster, supervisor.processes(), page.url),
-        ...(partnersPage && { partnersPage: partnersPage.url }),
+        ...(consortiumPage && { partnersPage: consortiumPage.url }),
       }
       if (options.readyFile !== undefined) {
         writeFileAtomically(options.readyFile, `${JSON.stringify(report, undefined, 2)}\n`)
@@ -105,7 +105,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       return true
     },
   })
-  return await running.finally(() => Promise.all([page?.close(), partnersPage?.close()]))
+  return await running.finally(() => Promise.all([page?.close(), consortiumPage?.close()]))
 }
 
 /** Only for this machine. The marketplace does not need it, so any port will do if its own is taken. */
@@ -211,7 +211,7 @@ function readyReport(
 
 function announce(report: ReadyReport, { config }: Cluster, tookMs: number): void {
   const rules = config.screeningRules === usualRules ? 'the usual rules' : config.screeningRules
-  const partners = report.partnersPage ? `\n  partners page    ${report.partnersPage}` : ''
+  const consortium = report.partnersPage ? `\n  consortium page  ${report.partnersPage}` : ''
   say(`
 Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
   seller servers   ${shortUrls(report.sellers)}   (REST API: /docs)
@@ -222,7 +222,7 @@ Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
 Open in a browser:
   the shop         ${report.buyers[0]}
   seller's desk    ${report.sellers[0]}
-  cluster page     ${report.clusterPage}${partners}
+  cluster page     ${report.clusterPage}${consortium}
 
 Or try, in another terminal in this folder:
   ./agora seed                  add demo items, if you have not used --seed
@@ -238,7 +238,7 @@ Ctrl-C stops everything. The data is kept for the next start.`)
 
 function portalLines({ adminPortals, orderPortals, brokers }: ReadyReport): string {
   const lines = [
-    ['admin portals', adminPortals, 'gRPC; try ./agora partner'],
+    ['admin portals', adminPortals, 'gRPC; try ./agora portal'],
     ['order portals', orderPortals, 'gRPC'],
     ['brokers', brokers, 'MQTT'],
   ] as const

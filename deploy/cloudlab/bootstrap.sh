@@ -141,14 +141,14 @@ step_services() {
   for group in $groups; do
     if is_running "$group" && [ "$(cat "$home/started/$group")" = "$version" ]; then continue; fi
     stop "$group"
-    echo "Starting $group"
+    echo "Starting ${group/partners/portals}"
     start "$group"
     write "$home/started/$group" "$version"
     started+=("$group")
   done
   for group in "${started[@]}"; do
     until grep -q ^Starting "$home/$group.log"; do
-      is_running "$group" || fail "$group: $(tail -n 1 "$home/$group.log")"
+      is_running "$group" || fail "${group/partners/portals}: $(tail -n 1 "$home/$group.log")"
       sleep 0.2
     done
   done

@@ -8,9 +8,11 @@
 # shellcheck source-path=SCRIPTDIR
 . "$(dirname "$0")/machines.sh"
 
-groups='customers products seller buyer payment partners'
-[[ " $groups " = *" ${1:-payment} "* ]] || fail "There is no group $1. The groups are: $groups"
+groups='customers products seller buyer payment portals'
+[[ " $groups partners " = *" ${1:-payment} "* ]] || fail "There is no group $1. The groups are: $groups"
 for group in ${1:-$groups}; do
+  # The machines may run a release that knows the portals only by their former name.
+  group=${group/portals/partners}
   while read -r login processes; do
     if grep -qw "${group/partners/portal}" <<<"$processes"; then
       on "$login" "$home/agora restart --rolling $group" </dev/null

@@ -5,14 +5,13 @@ import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
+import { addClusterCommand } from '../../cluster/flags.ts'
 
 const exitCodesHelp = `
 Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does not answer.`
 
-export function addBackupCommands(
-  addClusterCommand: (nameAndArguments: string, description: string) => Command,
-): void {
-  addClusterCommand('backup', 'copy the whole marketplace into a file while it is used')
+export function addBackupCommands(program: Command): void {
+  addClusterCommand(program, 'backup', 'copy the whole marketplace into a file while it is used')
     .argument('<file>', 'a new file; the usual ending is .gz')
     .addHelpText(
       'after',
@@ -23,7 +22,7 @@ export function addBackupCommands(
       const cluster = clusterWithReplicas(dataDir)
       process.exitCode = await exitCodeOf(() => backup(cluster, file))
     })
-  addClusterCommand('restore', 'fill a new, running marketplace from a backup')
+  addClusterCommand(program, 'restore', 'fill a new, running marketplace from a backup')
     .argument('<file>', 'what ./agora backup has written')
     .option('--keep-payments', 'the payment service still has its ledger: leave it as it is')
     .addHelpText(

@@ -1,5 +1,6 @@
-/** The commands and flags of `./agora partners`. */
+/** The commands and flags of `./agora consortium`. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
+import { addClusterCommand, dataDirOption } from '../../cluster/flags.ts'
 import { monthOf, monthPattern } from '../../common/trades.ts'
 
 const commands = () => import('./commands.ts')
@@ -9,25 +10,35 @@ function parseMonth(text: string): string {
   return text
 }
 
-export function addPartnersCommands(program: Command, dataDirOption: () => Option): void {
-  const withFlags = (command: Command): Command =>
-    command.addOption(dataDirOption()).option('--json', 'print the result as JSON')
-  const partners = withFlags(program.command('partners'))
+export function addConsortiumCommands(program: Command): void {
+  define(program.command('consortium'), 'CONSORTIUM (PARTNERS up to Agora 0.2)').addHelpText(
+    'after',
+    'Its former name, ./agora partners, still works.',
+  )
+  define(program.command('partners', { hidden: true }), 'PARTNERS')
+}
+
+const withFlags = (command: Command): Command =>
+  command.addOption(dataDirOption()).option('--json', 'print the result as JSON')
+
+/** `variable`: what `key` calls the setting of the partner, which may run an older release. */
+function define(consortium: Command, variable: string): Command {
+  withFlags(consortium)
     .description('show the marketplaces that trade with this one; see docs/operating/consortium.md')
     .enablePositionalOptions()
     .addHelpText('after', '\nExit code: 0, or 1 if a partner cannot be reached.')
     .action(async (flags) => (await commands()).show(flags))
   /** Flags may also come before the name of the command. */
   const add = (name: string, description: string): Command =>
-    withFlags(partners.command(name))
+    withFlags(consortium.command(name))
       .description(description)
       .hook(
         'preAction',
-        (command) => void Object.assign(command.opts(), partners.opts(), { ...command.opts() }),
+        (command) => void Object.assign(command.opts(), consortium.opts(), { ...command.opts() }),
       )
 
-  add('key', 'print the entry that a partner adds to its PARTNERS').action(async (flags) =>
-    (await commands()).key(flags),
+  add('key', `print the entry that a partner adds to its ${variable}`).action(async (flags) =>
+    (await commands()).key(flags, variable),
   )
   add('statement <partner>', 'show what each owes the other, and compare the lists of both sides')
     .addOption(
@@ -48,9 +59,10 @@ export function addPartnersCommands(program: Command, dataDirOption: () => Optio
   add('revoke <partner>', 'free the units that a vanished partner holds, and withdraw its items')
     .option('--force', 'free the units even if it can be reached; its items then stay')
     .action(async (name: string, flags) => (await commands()).revoke(name, flags))
-  partners
-    .command('page')
-    .description('serve the page about partners to this machine; ./agora up does that by itself')
-    .addOption(dataDirOption())
-    .action(async (flags) => (await commands()).page({ ...partners.opts(), ...flags }))
+  addClusterCommand(
+    consortium,
+    'page',
+    'serve the consortium page to this machine; ./agora up does that by itself',
+  ).action(async (flags) => (await commands()).page({ ...consortium.opts(), ...flags }))
+  return consortium
 }

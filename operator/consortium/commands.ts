@@ -1,4 +1,4 @@
-/** `./agora partners` and its commands. Each sets the exit code. */
+/** `./agora consortium` and its commands. Each sets the exit code. */
 import { once } from 'node:events'
 import { AppError, errorTable, isRetryable } from '../../common/errors.ts'
 import { isLoopback } from '../../common/host-port.ts'
@@ -28,7 +28,7 @@ import { serverUrls } from '../../cluster/plan.ts'
 type Flags = { readonly dataDir?: string; readonly json?: boolean }
 
 const usualUnitsMax = 1_000
-const unchecked = 'cannot be checked: PARTNERS no longer has this key'
+const unchecked = 'cannot be checked: no partner has this key any more'
 
 const print = ({ json = false }: Flags, result: unknown, text: string): void =>
   printResult({ json }, result, text)
@@ -66,7 +66,7 @@ function overviewText({ name, month, currency, partners }: Overview): string {
     return `This marketplace has no partners.
   To try three that trade with each other:  ./agora up --consortium 3
   To add one:                               see docs/operating/consortium.md
-  For the portals of business partners:     ./agora partner`
+  For the portals, where businesses order:  ./agora portal`
   }
   const money = (amount: number) => formatMoney({ amount, currency })
   const columns: Column<PartnerView>[] = [
@@ -87,7 +87,8 @@ function overviewText({ name, month, currency, partners }: Overview): string {
   ].join('\n')
 }
 
-export function key(flags: Flags): void {
+/** `variable`: where the partner puts the line. */
+export function key(flags: Flags, variable: string): void {
   const { config } = operatorCluster(flags.dataDir)
   if (config.marketplaceName === '') {
     throw new UsageError(
@@ -102,7 +103,7 @@ export function key(flags: Flags): void {
       'These addresses work only on this machine. For others, see docs/operating/several-machines.md.',
     )
   }
-  say(`Give this line to your partner, for its PARTNERS. It has no secret.
+  say(`Give this line to your partner, for its ${variable}. It has no secret.
 The partner must be able to reach these addresses.
 The number is how many of its units you may hold at a time. It can choose another one.`)
   print(flags, entry, formatPartner(entry))
@@ -154,7 +155,7 @@ function statementText(statement: Statement): string {
   ])
   const hint = `Items have the ids of their owner.
 A purchase of the last seconds may still be on its way.
-To see what ${partner} has signed: ./agora partners evidence ${partner} PURCHASE`
+To see what ${partner} has signed: ./agora consortium evidence ${partner} PURCHASE`
   return [...lines, 'The lists differ:', '', named, '', hint].join('\n')
 }
 
@@ -189,9 +190,9 @@ export function revoke(name: string, flags: Flags & { readonly force?: boolean }
 }
 
 export async function page({ dataDir }: Flags): Promise<void> {
-  const { servePartnersPage } = await import('../../cluster/consortium/page.ts')
-  const served = await servePartnersPage(operatorCluster(dataDir))
-  say(`The page about partners: ${served.url}\nCtrl-C ends it.`)
+  const { serveConsortiumPage } = await import('../../cluster/consortium/page.ts')
+  const served = await serveConsortiumPage(operatorCluster(dataDir))
+  say(`The consortium page: ${served.url}\nCtrl-C ends it.`)
   await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
   await served.close()
 }

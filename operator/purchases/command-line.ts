@@ -1,5 +1,6 @@
 /** The operator's commands about purchases: `./agora screening`, `refund` and `tier`. */
-import { Argument, type Command, Option } from 'commander'
+import { Argument, type Command } from 'commander'
+import { addClusterCommand } from '../../cluster/flags.ts'
 import { tiers } from '../../common/fair-queue.ts'
 import { wholeNumber } from '../../roles/cli/accounts.ts'
 import type { Desk } from './desk.ts'
@@ -11,13 +12,9 @@ async function atDesk(flags: Flags, work: (desk: Desk) => Promise<void>): Promis
   process.exitCode = await withDesk(flags, work)
 }
 
-export function addCheckoutCommands(program: Command, dataDirOption: () => Option): void {
+export function addPurchaseCommands(program: Command): void {
   const add = (parent: Command, name: string, description: string): Command =>
-    parent
-      .command(name)
-      .description(description)
-      .addOption(dataDirOption())
-      .addOption(new Option('--json', 'print the result as JSON'))
+    addClusterCommand(parent, name, description).option('--json', 'print the result as JSON')
 
   const screening = program
     .command('screening')

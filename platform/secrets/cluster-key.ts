@@ -41,7 +41,7 @@ export class PartialSecretError extends Error {
 
   constructor({ role }: Pick<SecretPart, 'role'>) {
     super(
-      `The CLUSTER_SECRET here is only for ${role}. ` +
+      `The CLUSTER_SECRET here is only for ${role === 'partners' ? 'portals' : role}. ` +
         'Do this on a machine that has the whole secret.',
     )
   }

@@ -1,4 +1,4 @@
-/** The commands of `./agora partner`. Each is one call of a portal, or two for an update. */
+/** The commands of `./agora portal`. Each is one call of a portal, or two for an update. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
@@ -57,7 +57,7 @@ function addProductCommands(program: Command, context: () => Context): void {
   program.commandsGroup('Products:')
   program
     .command('create-product <product> <name>')
-    .description('put a product up for sale, to partners and to buyers')
+    .description('put a product up for sale, to businesses and to buyers')
     .requiredOption('--price <amount>', 'price per unit, for example 2.50')
     .option('--quantity <units>', 'units for sale', '1')
     .addOption(setOption())

@@ -1,4 +1,4 @@
-/** `./agora partner`: runs one command, or a prompt for the same commands. */
+/** `./agora portal`: runs one command, or a prompt for the same commands. */
 import { join } from 'node:path'
 import { Option } from 'commander'
 import { type ExitCode, exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
@@ -13,7 +13,7 @@ import type { ServerFlags } from '../../roles/cli/run.ts'
 import { PortalClient, type PortalClientOptions, PortalError } from '../client.ts'
 import { addCommands } from './commands.ts'
 
-export type PartnerEnvironment = {
+export type PortalEnvironment = {
   /** The folder for the history of the prompt. */
   readonly stateDir: string
   /** Throws UsageError if it finds no portal. */
@@ -23,7 +23,8 @@ export type PartnerEnvironment = {
 type Flags = ServerFlags & { readonly json?: true }
 
 const definition = {
-  role: 'partner',
+  role: 'portal',
+  description: 'Commands for the portals. The former name, ./agora partner, still works.',
   addCommands,
   flags: () => [
     new Option('--server <address>', 'a portal as host:port, or several with commas between them'),
@@ -45,7 +46,7 @@ const definition = {
 export const commands = () => commandsOf(definition)
 
 /** Resolves with the exit code. */
-export async function runCli(words: readonly string[], environment: PartnerEnvironment) {
+export async function runCli(words: readonly string[], environment: PortalEnvironment) {
   let client: PortalClient | undefined
   let flags: Flags = {}
   let json = false
@@ -61,7 +62,7 @@ export async function runCli(words: readonly string[], environment: PartnerEnvir
   const report = (error: unknown): ExitCode =>
     error instanceof PortalError
       ? reportRefusal(error, json)
-      : reportFailure(error, { role: 'partner', json, inPrompt })
+      : reportFailure(error, { role: 'portal', json, inPrompt })
 
   const runOne = async (typed: readonly string[]) => {
     let understood = false
@@ -90,7 +91,8 @@ export async function runCli(words: readonly string[], environment: PartnerEnvir
     if (process.stdin.isTTY) say('Type help for all commands.')
     return await readCommands({
       text: () =>
-        `${styled('stderr', 'bold', 'partner')} · ${styled('stderr', 'dim', opened.portal)}> `,
+        `${styled('stderr', 'bold', 'portal')} · ${styled('stderr', 'dim', opened.portal)}> `,
+      // The file keeps the former name of the command, and with it the lines of earlier releases.
       history: new HistoryFile(join(environment.stateDir, 'partner.history')),
       valuesOf: (name) => [
         ...new Set(used.flatMap((one) => (one.name === name && name !== 'name' ? one.id : []))),
@@ -108,7 +110,7 @@ export async function runCli(words: readonly string[], environment: PartnerEnvir
 function reportRefusal({ code, message }: PortalError, json: boolean): ExitCode {
   if (json) printResult({ json }, { error: code, description: message }, '')
   say(`${styled('stderr', 'red', String(code))}: ${message}`)
-  if (code === 401) say('Set PARTNER_KEY to your key, in the environment or in .env.')
+  if (code === 401) say('Set PORTAL_KEY to your key, in the environment or in .env.')
   if (code === 502) say('Check the cluster: ./agora status')
   // At the portals, 422 means that there are too few units.
   return code === 422 ? exitCodes.conflict : exitCodeOfStatus(code)

@@ -98,7 +98,7 @@ async function createBroker(options: BrokerOptions, newcomers: Newcomers): Promi
 const idPrefix = 'mqtt '
 
 const policy: AedesOptions = {
-  // Partners choose their ids without knowing of each other. With the key in it, an id is their
+  // Businesses choose their ids without knowing of each other. With the key in it, an id is their
   // own.
   preConnect: (_client, packet, done) => {
     const { clientId, password, username } = packet

@@ -10,14 +10,14 @@ import type { PartnersClient } from '../../db-products/api.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import { Warnings } from '../../platform/observability/warnings.ts'
-import type { PartnersConfig } from '../config.ts'
+import type { PortalsConfig } from '../config.ts'
 import { Claim, type OutletContext } from './claim.ts'
 import type { Feeds } from './everything.ts'
 import { publishTo } from './external-broker.ts'
 import { postTo } from './webhook.ts'
 
 export type OutletsOptions = {
-  readonly config: Pick<PartnersConfig, 'mqttUrl' | 'webhookUrls' | 'webhookSecret'>
+  readonly config: Pick<PortalsConfig, 'mqttUrl' | 'webhookUrls' | 'webhookSecret'>
   readonly group: PartnersClient
   readonly feeds: Feeds
   readonly holder: string

@@ -35,7 +35,7 @@ export type CliContext<Client extends AccountClient<unknown>> = TypedContext & {
 
 export type TypedContext = {
   /** For a till, with the number of its store. */
-  readonly role: Role | 'partner' | `till${string}`
+  readonly role: Role | 'portal' | `till${string}`
   /**
    * Whether the command was typed at our prompt. If so, it cannot read secrets from standard input.
    */

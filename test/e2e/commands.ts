@@ -4,11 +4,11 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { join } from 'node:path'
-import { Command, Option } from 'commander'
-import { addCheckoutCommands } from '../../operator/purchases/command-line.ts'
+import { Command } from 'commander'
+import { addPurchaseCommands } from '../../operator/purchases/command-line.ts'
 import type { ClusterDirectory } from '../../cluster/directory.ts'
 import { findCurrency, findServers } from '../../cluster/servers.ts'
-import { addPartnersCommands } from '../../operator/consortium/command-line.ts'
+import { addConsortiumCommands } from '../../operator/consortium/command-line.ts'
 import type { ServerFlags } from '../../roles/cli/run.ts'
 import type { AgoraRun } from '../../torture/cluster/temporary-cluster.ts'
 
@@ -21,7 +21,7 @@ const prompts = {
 }
 
 type PromptName = keyof typeof prompts
-type Name = PromptName | 'screening' | 'refund' | 'tier' | 'partners'
+type Name = PromptName | 'screening' | 'refund' | 'tier' | 'consortium'
 
 const isPrompt = (name: Name): name is PromptName => name in prompts
 
@@ -67,10 +67,9 @@ async function asUser(dataDir: string, name: PromptName, words: readonly string[
 
 async function asOperator(dataDir: string, words: readonly string[]): Promise<number> {
   const program = new Command('agora').enablePositionalOptions().exitOverride()
-  const dataDirOption = (): Option => new Option('--data-dir <folder>').default(dataDir)
-  addCheckoutCommands(program, dataDirOption)
-  addPartnersCommands(program, dataDirOption)
-  await program.parseAsync(words, { from: 'user' })
+  addPurchaseCommands(program)
+  addConsortiumCommands(program)
+  await program.parseAsync([...words, '--data-dir', dataDir], { from: 'user' })
   const status = Number(process.exitCode ?? 0)
   process.exitCode = undefined
   return status

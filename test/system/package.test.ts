@@ -86,7 +86,7 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
       await market.run('chmod -R a-w node_modules')
       installed = market.filesOf('node_modules')
       market.write('.env', 'CURRENCY=EUR\n')
-      report = await market.start(`npx agora up --seed --partners 1 --base-port ${firstPort}`)
+      report = await market.start(`npx agora up --seed --portals 1 --base-port ${firstPort}`)
     })
     afterAll(async () => {
       await market.stop()
@@ -156,9 +156,9 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
       )
     })
 
-    it('serves partners', async () => {
-      await market.run('agora partner create-client c1 Corner')
-      expect(await market.run('agora partner client c1')).toContain('Corner')
+    it('has portals', async () => {
+      await market.run('agora portal create-client c1 Corner')
+      expect(await market.run('agora portal client c1')).toContain('Corner')
     })
 
     it('completes commands', needs(program('bash')), async () => {

@@ -21,8 +21,8 @@ describe('a Python program', needs(need('Python with grpc and paho', hasPython))
   let cluster: TestCluster
   beforeAll(async () => {
     const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
-    const environment = { PARTNER_KEYS: key }
-    cluster = await startCluster({ flags: [...flags, '--partners', '1'], environment })
+    const environment = { PORTAL_KEYS: key }
+    cluster = await startCluster({ flags: [...flags, '--portals', '1'], environment })
   })
   afterAll(() => cluster?.remove())
 

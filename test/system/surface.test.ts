@@ -33,7 +33,8 @@ it('the record has the keys of every command that prints JSON', () => {
   const commands = recorded('commands').flatMap((fact) => printsJson.exec(fact)?.[1] ?? [])
   expect(commands).toContain('seller stores open')
   // These print no JSON themselves, or share their code with another command.
-  const exempt = /^(seller|buyer|till|partner|till page|members products\d|bench raft.*)$/
+  const exempt =
+    /^(seller|buyer|till|partner|till page|members products\d|(bench raft|portal|consortium).*)$/
   const missing = commands.filter((name) => !exempt.test(name) && !running.json.includes(name))
   expect(missing, 'Run these in test/surface/running/tour.ts').toEqual([])
 })

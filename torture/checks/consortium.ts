@@ -64,7 +64,7 @@ function readStatements({ agoraMeanwhile }: Neighbour): Promise<Statement[]> {
   const months = new Set(times.map((atMs) => new Date(atMs).toISOString().slice(0, 7)))
   return Promise.all(
     [...months].map(async (month) => {
-      const words = ['partners', 'statement', marketplaceNames.ours, '--month', month, '--json']
+      const words = ['consortium', 'statement', marketplaceNames.ours, '--month', month, '--json']
       const { stdout, stderr } = await agoraMeanwhile(words)
       if (stdout === '') throw new Error(`The neighbour has no statement: ${stderr}`)
       return JSON.parse(stdout)

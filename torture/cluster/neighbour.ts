@@ -46,6 +46,6 @@ function asPartnerOf(own: string, name: string, urls: readonly string[], secret:
   const { publicKey } = identityOf(name, secret)
   return {
     MARKETPLACE_NAME: own,
-    PARTNERS: formatPartner({ name, urls, publicKey, unitsMax: 100 }),
+    CONSORTIUM: formatPartner({ name, urls, publicKey, unitsMax: 100 }),
   }
 }

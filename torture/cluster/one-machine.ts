@@ -12,7 +12,7 @@ import { logPlaces, moveLogs } from './logs.ts'
 import { planNeighbour } from './neighbour.ts'
 import { type Settings, WrongClock } from './settings.ts'
 
-const flags = '--customers 3 --products 3 --sellers 2 --buyers 2 --partners 1'.split(' ')
+const flags = '--customers 3 --products 3 --sellers 2 --buyers 2 --portals 1'.split(' ')
 
 export async function startOnOneMachine(settings: Settings): Promise<TortureCluster> {
   const address = '127.0.0.1'

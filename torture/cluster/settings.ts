@@ -18,7 +18,7 @@ export const tortureSettings: Settings = {
   // So that purchases wait in the queue, too.
   PURCHASES_AT_ONCE: '2',
   GROUP_CHECK_INTERVAL_MS: '60000',
-  PARTNER_KEYS: partnerKey,
+  PORTAL_KEYS: partnerKey,
 }
 
 /**

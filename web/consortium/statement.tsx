@@ -84,7 +84,7 @@ function Comparison({ statement: { partner, problem, differences } }: Props) {
       <Notice tone="bad">
         The lists differ in {counted(differences.length, 'purchase')}. One of the last seconds may
         still be on its way. To see what {partner} has signed:{' '}
-        <code>./agora partners evidence {partner} PURCHASE</code>
+        <code>./agora consortium evidence {partner} PURCHASE</code>
       </Notice>
       <div class="card">
         <table>

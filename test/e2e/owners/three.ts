@@ -42,8 +42,8 @@ export type Marketplace = Awaited<ReturnType<typeof marketplaceOf>>
 
 async function marketplaceOf(name: string, report: ReadyReport) {
   const directory = new ClusterDirectory(report.dataDir)
-  /** `./agora partners …` */
-  const partners = (...words: string[]) => command({ directory }, 'partners', ...words)
+  /** `./agora consortium …` */
+  const partners = (...words: string[]) => command({ directory }, 'consortium', ...words)
   const json = async <Result>(...words: string[]): Promise<Result> =>
     JSON.parse((await partners(...words, '--json')).stdout)
   // With two groups, these two are in different ones.

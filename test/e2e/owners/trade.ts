@@ -160,7 +160,7 @@ export function tradeTests(three: () => Three): void {
           code: 'PARTNER_UNAVAILABLE',
         })
         expect((await buyer.cart()).problems).toMatchObject([{ code: 'UNREACHABLE' }])
-        expect(await three().run('partners')).toMatchObject({
+        expect(await three().run('consortium')).toMatchObject({
           status: 1,
           stdout: expect.stringMatching(/nord +no /),
         })
@@ -263,7 +263,7 @@ export function tradeTests(three: () => Three): void {
         })
       }
     }
-    expect(await three().run('partners', 'statement', 'nord')).toMatchObject({
+    expect(await three().run('consortium', 'statement', 'nord')).toMatchObject({
       status: 0,
       stdout: expect.stringContaining('Both lists agree'),
     })

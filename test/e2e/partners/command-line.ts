@@ -1,9 +1,9 @@
-/** `./agora partner`, the command line for the portals. */
+/** `./agora portal`, the command line for the portals. */
 import { expect, it } from 'vitest'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 
 export function commandLineTests(cluster: () => TestCluster): void {
-  it('./agora partner runs a script and single commands, also while a portal is down', () => {
+  it('./agora portal runs a script and single commands, also while a portal is down', () => {
     const { agora } = cluster()
     const script = `create-client shop 'Corner Shop'
       create-product pen 'Blue Pen' --price 2.50 --quantity 40 --set colour=blue
@@ -11,13 +11,13 @@ export function commandLineTests(cluster: () => TestCluster): void {
       update-order first pen=4
       update-product pen --price 3
       order first`
-    const { stdout, status } = agora(['partner'], { input: script })
+    const { stdout, status } = agora(['portal'], { input: script })
     expect([status, stdout]).toEqual([0, expect.stringContaining('Total 10.00 USD')])
     const { adminPortals } = cluster().report
     const servers = ['--server', `127.0.0.1:1,${adminPortals[0]}`]
-    const pen = JSON.parse(agora(['partner', ...servers, 'product', 'pen', '--json']).stdout)
+    const pen = JSON.parse(agora(['portal', ...servers, 'product', 'pen', '--json']).stdout)
     expect(pen).toMatchObject({ price: 3, quantity: 36, held: 4, colour: 'blue' })
-    const exitOf = (words: string) => agora(['partner', ...words.split(' ')]).status
+    const exitOf = (words: string) => agora(['portal', ...words.split(' ')]).status
     expect(
       ['order none', 'update-order first pen=99', 'update-order first pen'].map(exitOf),
     ).toEqual([4, 5, 2])

@@ -16,13 +16,13 @@ let cluster: TestCluster
 beforeAll(async () => {
   const flags = ['--customers', '1', '--products', '3', '--sellers', '2', '--buyers', '1']
   const environment = {
-    PARTNER_KEYS: `${keys.partner},${keys.otherPartner}`,
-    PARTNER_KEY: keys.partner,
+    PORTAL_KEYS: `${keys.partner},${keys.otherPartner}`,
+    PORTAL_KEY: keys.partner,
     FEED_KEYS: keys.operator,
     ARGON2_MEMORY_KIB: '1024',
     ...receiverSettings,
   }
-  cluster = await startCluster({ flags: [...flags, '--partners'], environment })
+  cluster = await startCluster({ flags: [...flags, '--portals'], environment })
 })
 afterAll(async () => {
   closePortals()

@@ -1,6 +1,8 @@
 /**
  * Uses every command that prints JSON, so that lists have entries and optional fields have values.
  * test/system/surface.test.ts names a command that is missing here.
+ *
+ * It says `partner` and `partners`, because releases have these names of `portal` and `consortium`.
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'

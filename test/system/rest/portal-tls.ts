@@ -8,7 +8,7 @@ export function portalTests(given: () => { readonly cluster: TestCluster; readon
   it('a portal is reached only with TLS, at an address in its certificate', async () => {
     const { cluster, ca } = given()
     const [portal = ''] = cluster.report.adminPortals
-    expect(cluster.agora(['partner', 'create-client', 'c1', 'Shop']).status).toBe(0)
+    expect(cluster.agora(['portal', 'create-client', 'c1', 'Shop']).status).toBe(0)
 
     const broker = await connectAsync(`mqtts://${cluster.report.brokers[0]}`, { ca })
     const heard = new Promise((resolve) => broker.subscribe('clients').once('message', resolve))

@@ -73,7 +73,7 @@ beforeAll(async () => {
   ca = readFileSync(caPath)
   tlsFiles = { TLS_CA: caPath, TLS_CERT: certPath, TLS_KEY: keyPath }
   cluster = await startCluster({
-    flags: '--customers 3 --products 3 --sellers 1 --buyers 1 --partners 1'.split(' '),
+    flags: '--customers 3 --products 3 --sellers 1 --buyers 1 --portals 1'.split(' '),
     environment: {
       ...tlsFiles,
       LOG_LEVEL: 'debug',

@@ -85,7 +85,7 @@ export function partnerTests(consortium: () => Consortium): void {
     expect(copy).toMatchObject({ name: 'Novel', keywords: lamp.keywords, soldBy: 'nord' })
     expect((await buy(buyer, copy, 1)).state).toBe('completed')
     await until(async () => (await theirSeller.listSales()).items.length === 1, 'it has the sale')
-    await until(() => cluster.agora(['partners', 'statement', 'nord']).status === 0)
+    await until(() => cluster.agora(['consortium', 'statement', 'nord']).status === 0)
     expect(release.agora(partner, ['partners', 'statement', 'sud']).stdout).toContain('agree')
   })
 

@@ -1,7 +1,7 @@
 /** The .env of Agora, as far as it has secrets. */
 import { statSync } from 'node:fs'
-import { settingsFile } from '../platform/config.ts'
-import { readText } from '../platform/text-file.ts'
+import { settingsFile } from '../../platform/config.ts'
+import { readText } from '../../platform/text-file.ts'
 
 /** The path of the file; undefined if it has no secrets. */
 export function settingsWithSecrets(): string | undefined {
