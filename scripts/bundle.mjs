@@ -4,6 +4,7 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { dirname, join, relative } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
 import { build as buildPages } from 'vite'
 
@@ -140,3 +141,8 @@ for (const { path, text } of outputFiles) {
   replace(path.replace(/js$/, 'bundle.cjs'), code)
   replace(path, programAt(path))
 }
+
+// What a shell completes. See launcher/completion/all-commands.ts.
+const completion = join(root, 'dist/launcher/completion')
+const { allCommands } = await import(pathToFileURL(join(completion, 'all-commands.js')).href)
+replace(join(completion, 'commands.json'), JSON.stringify(allCommands()))

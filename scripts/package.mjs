@@ -78,7 +78,7 @@ function withCommandsOfPackage(code, file) {
 
 function rewriteCode() {
   for (const entry of readdirSync(dist, { recursive: true, withFileTypes: true })) {
-    if (!/\.c?js$/.test(entry.name)) continue
+    if (!/\.c?js$|^commands\.json$/.test(entry.name)) continue
     const file = join(entry.parentPath, entry.name)
     const code = readFileSync(file, 'utf8')
     const rewritten = withCommandsOfPackage(withBundledPackages(code, file), file)

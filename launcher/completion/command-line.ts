@@ -1,10 +1,8 @@
 /**
  * `./agora completion bash|zsh|fish`: a script that lets the shell ask complete.ts at each Tab.
  */
-import { deflateSync } from 'node:zlib'
 import type { Command } from 'commander'
 import { assetPath, isPackage } from '../../platform/assets.ts'
-import { commandTree, withCommand } from '../../platform/terminal/command-tree.ts'
 
 /** With the whole path: in another folder, npx would fetch a package that is not ours. */
 const agora = isPackage ? quoted(assetPath('scripts/agora.mjs')) : './agora'
@@ -80,19 +78,8 @@ export function addCompletionCommand(program: Command): void {
     .addArgument(program.createArgument('<shell>').choices(Object.keys(scripts)))
     .description('print a script that completes commands, flags, processes and ids in a shell')
     .addHelpText('after', setUp)
-    .action(async (shell: Shell) => {
-      const { commands: seller } = await import('../../seller/cli.ts')
-      const { commands: buyer } = await import('../../buyer/cli.ts')
-      const { commands: partner } = await import('../../portals/cli/run.ts')
-      const { commands: till } = await import('../../till/cli/run.ts')
-      const outer = commandTree(program, { flagsPassDown: false })
-      const tree = [seller(), buyer(), partner(), till()].reduce(withCommand, outer)
-      // In base64, because each shell has its own quoting rules. Compressed, because Linux takes
-      // no argument of more than 128 KiB.
-      const commands = deflateSync(JSON.stringify(tree)).toString('base64url')
+    .action((shell: Shell) => {
       const path = assetPath('dist/launcher/completion/complete.js')
-      process.stdout.write(
-        scripts[shell](`${quoted(process.execPath)} ${quoted(path)} ${commands}`),
-      )
+      process.stdout.write(scripts[shell](`${quoted(process.execPath)} ${quoted(path)} -`))
     })
 }

@@ -1,22 +1,25 @@
 /**
- * The shells run this program for each Tab: `node complete.js COMMANDS WORD...`. It prints the
+ * The shells run this program for each Tab: `node complete.js - WORD...`. It prints the
  * words that can replace the last one, each followed by a tab and its description. `@file` and
  * `@folder` tell the shell to complete a path. It imports little, because the user waits for it.
  */
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { inflateSync } from 'node:zlib'
 import type { CommandNode } from '../../platform/terminal/command-tree.ts'
 import { completeWords, findCommand } from '../../platform/terminal/complete-words.ts'
 import { stateFolder } from '../../platform/terminal/state-folder.ts'
 import { SeenIds } from '../../roles/cli/seen-ids.ts'
 
-const [commands = '', ...words] = process.argv.slice(2)
-const bytes = Buffer.from(commands, 'base64url')
-// A script that somebody has saved may have the commands as plain JSON.
-const json = bytes.toString('latin1', 0, 1) === '{' ? bytes : inflateSync(bytes)
-const root = JSON.parse(json.toString()) as CommandNode
+// Scripts that were saved from earlier releases pass the commands of their time instead of `-`.
+const words = process.argv.slice(3)
 const partial = words.pop() ?? ''
+// Former names are not offered, but what follows them is completed.
+if (words[0] === 'partner') words[0] = 'portal'
+if (words[0] === 'partners') words[0] = 'consortium'
+/** See all-commands.ts. */
+const root: CommandNode = JSON.parse(
+  readFileSync(join(import.meta.dirname, 'commands.json'), 'utf8'),
+)
 const found = completeWords(root, { before: words, partial }, (name) => valuesOf(name))
 const { commands: subcommands, flags } = findCommand(root, words)
 const lines = found.map((word) => {

@@ -1,6 +1,6 @@
 /** ./agora completion in real shells: types lines and Tab, and reads the completed lines. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -48,6 +48,10 @@ const cases: readonly (readonly [string, string])[] = [
   ['./agora seller put x --condition n', './agora seller put x --condition new '],
   ['./agora buyer feedback 2-17 u', './agora buyer feedback 2-17 up '],
   ['./agora members products rep', './agora members products replace '],
+  ['./agora por', './agora portal '],
+  ['./agora up --por', './agora up --portals '],
+  ['./agora partner create-c', './agora partner create-client '],
+  ['./agora partners rev', './agora partners revoke '],
   ['./agora help sell', './agora help seller '],
   ['./agora kill pa', './agora kill payment '],
   ['./agora buyer buy --card-file car', './agora buyer buy --card-file card.json '],
@@ -116,6 +120,21 @@ describe('completion in a shell', () => {
         typed,
       ).toEqual([expected])
     }
+  })
+
+  it('keeps the commands out of the scripts, so that a saved one gets those of later versions', () => {
+    for (const shell of ['bash', 'zsh', 'fish']) {
+      const script = readFileSync(join(folder, shell), 'utf8')
+      expect(script.replace(process.execPath, '').length).toBeLessThan(1_000)
+    }
+  })
+
+  it('offers the present commands to a script of a release, which passes its own', () => {
+    const tree = { name: 'agora', description: '', flags: [], operands: [], commands: [] }
+    const argument = Buffer.from(JSON.stringify(tree)).toString('base64url')
+    const argv = [assetPath('dist/launcher/completion/complete.js'), argument, 'p']
+    const { stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' })
+    expect(stdout.match(/^[\w-]+/gm)).toEqual(['portal', 'payment-key', 'pause'])
   })
 
   it('refuses unknown shells', () => {
