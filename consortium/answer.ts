@@ -72,7 +72,7 @@ async function senderOf({ self, partners, clock }: Home, request: Request): Prom
     throw refusal('The request is not signed as docs/operating/consortium.md says')
   const partner = partners.find(({ name }) => name === claim.name)
   if (partner === undefined || !(await isSignedBy(partner, { request }))) {
-    throw refusal(`${self.name} has no partner ${claim.name} with this key`)
+    throw refusal(`The partners of ${self.name} include no ${claim.name} with this key`)
   }
   if (request.headers['agora-to'] !== self.name)
     throw refusal(`The marketplace at this address is called ${self.name}`)

@@ -97,7 +97,7 @@ function measureChecks(
   gauge('equal_members', 'Members with the rows of the majority', ({ outcome, equal }) =>
     outcome === 'settled' ? equal.length : 0,
   )
-  gauge('differing_members', 'Members with other rows', ({ differing }) => differing.length)
+  gauge('differing_members', 'Members that have diverged', ({ differing }) => differing.length)
   const hashing = new Histogram({
     name: 'agora_replica_state_hash_seconds',
     help: 'Time to hash all rows',

@@ -69,7 +69,7 @@ const stateEveryMs = 250
 /**
  * Yields page after page until `signal` is aborted, at least one every two seconds while the group
  * works. It reads the next one only when asked, so a slow reader fills no queue. Throws an AppError
- * that a retry cannot mend, such as CURSOR_EXPIRED.
+ * that a retry cannot fix, such as CURSOR_EXPIRED.
  */
 export async function* follow(
   feed: Pick<FeedClient, 'read'>,

@@ -51,7 +51,7 @@ function addOpenRefund(api: Api, { groups, sessions, config }: SellerOptions): v
       const sellerId = session.account.id
       const sale = await groups.products.getSale({ context: {}, id, sellerId }, { deadline })
       if (parsePurchaseId(sale.purchaseId) === undefined) {
-        const message = `Sale ${id} is from the order of a partner, which was not paid by card.`
+        const message = `Sale ${id} is from an order at a portal, which was not paid by card.`
         throw new AppError('NOT_REFUNDABLE', { message })
       }
       const idempotency = keyOf(request, session, config)

@@ -101,7 +101,7 @@ function FileChoice() {
         <pre>
           <code>{example}</code>
         </pre>
-        <p>Nothing is put up twice, so you can mend a file and drop it again.</p>
+        <p>Nothing is put up twice, so you can fix a file and drop it again.</p>
         <p class="muted">The categories are {listed(categories.map(categoryName))}.</p>
       </section>
     </>

@@ -46,7 +46,7 @@ or a table in CSV, TSV or xlsx that has at least a name and a price:
 
 It may have ${FILE_BYTES_MAX / 2 ** 20} MiB and ${ROWS_MAX.toLocaleString('en')} rows. - is standard input.
 
-Lines with a problem are named and left out. Mend them and import the file
+Lines with a problem are named and left out. Fix them and import the file
 again, or do so after an interruption. Nothing is put up twice, and a repeat
 brings no sold unit back. More is in docs/using/import.md.`
 

@@ -64,6 +64,6 @@ function* advice(outcome: Outcome, { update, picturesLeft }: Circumstances): Gen
     yield `The file names ${counted(picturesLeft, 'picture')}. To load those that are missing, add --pictures.`
   }
   if (outcome.invalid > 0 || outcome.pictures?.problems.length) {
-    yield 'Mend these lines and import the file again. Nothing is put up twice.'
+    yield 'Fix these lines and import the file again. Nothing is put up twice.'
   }
 }
