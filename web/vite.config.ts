@@ -1,9 +1,48 @@
-/** Builds the five sites into dist/web. platform/http/pages/pages.ts serves them. */
+/** Builds the sites into dist/web. platform/http/pages/pages.ts serves them. */
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Marked } from 'marked'
 import { defineConfig, type Plugin } from 'vite'
 
 const here = (path: string): string => join(import.meta.dirname, path)
+
+/** Each is a folder with a main.tsx. The texts go into site.html as they are. */
+const sites = {
+  shop: { title: 'Agora', description: 'A marketplace that keeps selling when machines die.' },
+  desk: { title: "Seller's desk · Agora", description: 'Your items and sales on Agora.' },
+  cluster: { title: 'Cluster · Agora', description: 'Both database groups of Agora at work.' },
+  till: { title: 'Till · Agora', description: 'The till of a store.' },
+  consortium: {
+    title: 'Partners · Agora',
+    description: 'The marketplaces that trade with this one.',
+  },
+}
+
+/** By the path of a site's index.html, which is no file. */
+const heads = new Map(
+  Object.entries(sites).map(([site, head]) => [here(`${site}/index.html`), head]),
+)
+
+/** Makes each index.html from site.html. So the paths in that are relative to a site's folder. */
+function siteHtml(): Plugin {
+  return {
+    name: 'site.html',
+    resolveId: {
+      filter: { id: /index\.html$/ },
+      handler: (id) => (heads.has(id) ? id : undefined),
+    },
+    load: {
+      filter: { id: /index\.html$/ },
+      handler(id) {
+        const head = heads.get(id)
+        if (head === undefined) return undefined
+        return readFileSync(here('site.html'), 'utf8')
+          .replace('{title}', () => head.title)
+          .replace('{description}', () => head.description)
+      },
+    },
+  }
+}
 
 /** An import of a page in docs/ gives its HTML, with the anchors that it has on GitHub. */
 function markdown(): Plugin {
@@ -41,7 +80,7 @@ function markdown(): Plugin {
 export default defineConfig({
   root: import.meta.dirname,
   logLevel: 'warn',
-  plugins: [markdown()],
+  plugins: [siteHtml(), markdown()],
   resolve: {
     alias: [
       { find: /^.*\/client-runtime\.ts$/, replacement: here('kit/client-runtime.ts') },
@@ -57,10 +96,6 @@ export default defineConfig({
     // The Content-Security-Policy allows nothing inline.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
-    rolldownOptions: {
-      input: ['shop', 'desk', 'cluster', 'till', 'consortium'].map((site) =>
-        here(`${site}/index.html`),
-      ),
-    },
+    rolldownOptions: { input: [...heads.keys()] },
   },
 })

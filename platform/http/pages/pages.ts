@@ -27,10 +27,11 @@ type Build = { readonly html: string; readonly assets: ReadonlyMap<string, Asset
 /**
  * Call this after all other routes. A browser gets the HTML at any path that is left, and the
  * script decides what it shows there. At `sharedPaths`, so do crawlers, which ask for no type.
+ * `site` names a folder of web/.
  */
 export function servePages(
   app: Express,
-  site: 'shop' | 'desk' | 'cluster' | 'till' | 'consortium',
+  site: string,
   pageFor: (request: Request) => Page | Promise<Page>,
   sharedPaths?: RegExp,
 ): void {
