@@ -2,14 +2,17 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
 import { addAccountCommands } from '../roles/cli/accounts.ts'
-import { learnCategories } from '../roles/cli/categories.ts'
+import { addCategoriesCommand, learnCategories } from '../roles/cli/categories.ts'
 import type { CliContext } from '../roles/cli/context.ts'
+import { addNextCommand } from '../roles/cli/lists.ts'
 import { commandsOf } from '../roles/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { type BuyerClient, createBuyerClient } from './api.ts'
 import { addCartCommands, unitsIn } from './cli/cart.ts'
-import { addPurchaseCommands } from './cli/purchases.ts'
-import { addShoppingCommands } from './cli/catalog.ts'
+import { addCatalogCommands } from './cli/catalog.ts'
+import { addPurchaseCommands, printPurchases } from './cli/purchases.ts'
+import { addSearchCommand, printOffers } from './cli/search.ts'
+import { addVoteCommands } from './cli/votes.ts'
 
 /** The prompt shows the number of units in the cart, if it is known within this time. */
 const CART_WITHIN_MS = 500
@@ -38,10 +41,20 @@ export function runCli(words: readonly string[], environment: CliEnvironment): P
 /** For shell completion. */
 export const commands = () => commandsOf(definition)
 
+/** In the order of the help. */
 function addCommands(program: Command, context: () => CliContext<BuyerClient>): void {
   addAccountCommands(program, context)
-  addShoppingCommands(program, context)
+  program.commandsGroup('Shopping:')
+  addSearchCommand(program, context)
+  addNextCommand(program, context, (path) =>
+    path.startsWith('/v1/purchases') ? printPurchases : printOffers,
+  )
+  addCategoriesCommand(program, context)
+  addCatalogCommands(program, context)
+  addVoteCommands(program, context)
+  program.commandsGroup('Cart:')
   addCartCommands(program, context)
+  program.commandsGroup('Buying:')
   addPurchaseCommands(program, context)
 }
 

@@ -9,6 +9,8 @@ export const usualRules = assetPath('buyer/screening/rules.yaml')
 /** What /readyz says, and so `./agora status`. */
 export const invalidRulesNote = 'its screening file is not valid, so the earlier rules stay'
 
+export type BuyerConfig = ReturnType<typeof buyerConfig>
+
 export function buyerConfig(read: ConfigReader) {
   const fallback = '127.0.0.1:5020,127.0.0.1:5025,127.0.0.1:5030,127.0.0.1:5035'
   return {

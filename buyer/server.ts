@@ -8,14 +8,8 @@ import { createPaymentClient } from '../payment-soap/client.ts'
 import { paymentTls } from '../payment-soap/config.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
-import { addAccountOperations } from '../roles/server/accounts/operations.ts'
-import { createPasswords } from '../roles/server/accounts/passwords.ts'
 import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
-import { createSessions } from '../roles/server/sessions.ts'
-import { buyer } from './api/bodies.ts'
-import { addBookstoreCheckout } from './server/bookstore/checkout.ts'
 import { buyerConfig, invalidRulesNote } from './config.ts'
-import { addBuyerOperations, buyerBody } from './server/operations.ts'
 import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
@@ -28,6 +22,7 @@ import { purchaseRecords } from './purchase/services.ts'
 import { ANSWER_WITHIN_MS } from './purchase/timing.ts'
 import { Turns } from './purchase/turns.ts'
 import { createScreen, followRules } from './screening/screen.ts'
+import { addBuyerOperations } from './server/operations.ts'
 
 const PAYMENT_TIMEOUT_MS = 4_000
 /** How long a stopping server waits for its purchases. Another server takes over the rest. */
@@ -37,8 +32,6 @@ const config = loadConfigOrExit(buyerConfig)
 const shop = await openShopProcess('buyer', config.buyerServers, config)
 const { name, groups, logger } = shop
 const requestLog = createRequestLog(logger)
-const sessions = createSessions(groups.customers, 'BUYER')
-const passwords = await createPasswords(config.argon2)
 
 const payments = createPaymentClient({
   url: config.paymentUrl,
@@ -93,14 +86,10 @@ const readiness: typeof shop.readiness = async () => {
   return { ready, checks: { ...checks, ...note } }
 }
 const others = home && { others: routesForPartners(home, config) }
-const app = createShopApp({ ...shop, readiness, ...others }, (api) => {
-  const accounts = { customers: groups.customers, sessions, passwords, config }
-  addAccountOperations(api, { ...accounts, role: 'BUYER', body: buyerBody, schema: buyer })
-  const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
-  const buying = { groups, config, buy, awaitOutcome: createOutcomes(ports) }
-  addBuyerOperations(api, { ...buying, sessions })
-  if (config.hasBookstoreDoor) addBookstoreCheckout(api, { ...buying, passwords })
-})
+const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
+const app = createShopApp({ ...shop, readiness, ...others }, (api) =>
+  addBuyerOperations(api, { ...shop, config, buy, awaitOutcome: createOutcomes(ports) }),
+)
 
 await serveShop(shop, app, async () => {
   stopping.abort()

@@ -1,22 +1,21 @@
 /** The commands of ./agora seller. Those that buyers have, too, are in roles/cli. */
 import type { Command } from 'commander'
-import { formatMoney } from '../common/money.ts'
 import { addAccountCommands } from '../roles/cli/accounts.ts'
-import { learnCategories } from '../roles/cli/categories.ts'
-import { UsageError } from '../roles/cli/failures.ts'
-import { amountFrom } from '../roles/cli/items.ts'
-import { printResult } from '../roles/cli/output.ts'
-import { commandsOf, examples } from '../roles/cli/program.ts'
+import { addCategoriesCommand, learnCategories } from '../roles/cli/categories.ts'
+import { addNextCommand } from '../roles/cli/lists.ts'
+import { commandsOf } from '../roles/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { createSellerClient, type SellerClient } from './api.ts'
 import { addWatchCommand } from './cli/changes.ts'
 import { addEditCommand } from './cli/items/edit.ts'
+import { addExportCommand } from './cli/items/export.ts'
 import type { Context } from './cli/items/flags.ts'
+import { addImportCommand } from './cli/items/import.ts'
 import { addPictureCommands } from './cli/items/pictures.ts'
 import { addPutCommand, addVariantCommand } from './cli/items/put.ts'
-import { addReadingCommands } from './cli/items/show.ts'
-import { addImportCommand } from './cli/catalogue/import.ts'
-import { addRefundCommand } from './cli/refunds.ts'
+import { addShowCommands, printItems } from './cli/items/show.ts'
+import { addStockCommands } from './cli/items/stock.ts'
+import { addRefundCommand, addSalesCommands, printSales } from './cli/sales.ts'
 import { addStoresCommand } from './cli/stores.ts'
 
 const definition: CliDefinition<SellerClient> = {
@@ -39,6 +38,7 @@ export function runCli(words: readonly string[], environment: CliEnvironment): P
 /** For shell completion. */
 export const commands = () => commandsOf(definition)
 
+/** In the order of the help. */
 function addCommands(program: Command, context: () => Context): void {
   addAccountCommands(program, context)
   program.commandsGroup('Selling:')
@@ -47,52 +47,17 @@ function addCommands(program: Command, context: () => Context): void {
   addEditCommand(program, context)
   addStockCommands(program, context)
   addImportCommand(program, context)
+  addExportCommand(program, context)
+  program.commandsGroup('Pictures:')
   addPictureCommands(program, context)
-  addReadingCommands(program, context)
+  program.commandsGroup('Your shop:')
+  addShowCommands(program, context)
+  addCategoriesCommand(program, context)
+  addSalesCommands(program, context)
+  addNextCommand(program, context, (path) =>
+    path.startsWith('/v1/sales') ? printSales : printItems,
+  )
   addRefundCommand(program, context)
   addStoresCommand(program, context)
   addWatchCommand(program, context)
-}
-
-function addStockCommands(program: Command, context: () => Context): void {
-  program
-    .command('price <item> <amount>')
-    .description('change the price of an item')
-    .addHelpText('after', examples('price 2-1 19.99'))
-    .action(async (itemId: string, amount: string) => {
-      const { item } = await context().client.changePrice(itemId, amountFrom(amount, context()))
-      printResult(
-        context(),
-        item,
-        `Item ${item.id} (${item.name}) now costs ${formatMoney(item.price)}.`,
-      )
-    })
-
-  program
-    .command('units <item> <change>')
-    .description('add units, or remove them with a negative number')
-    .addHelpText('after', examples('units 2-1 5', 'units 2-1 -3'))
-    .allowUnknownOption()
-    .action(async (itemId: string, change: string) => {
-      const units = Number(change)
-      if (!Number.isSafeInteger(units) || units === 0) {
-        throw new UsageError('The change must be a whole number other than 0, for example 5 or -3.')
-      }
-      const { item } = await context().client.changeUnits(itemId, units)
-      printResult(
-        context(),
-        item,
-        `Item ${item.id} (${item.name}) now has ${item.quantity} units for sale.`,
-      )
-    })
-
-  program
-    .command('remove <item>')
-    .description('remove an item for good; its sales stay')
-    .addHelpText('after', examples('remove 2-1'))
-    .action(async (itemId: string) => {
-      const { item } = await context().client.getItem(itemId)
-      const removed = await context().client.removeItems([item.id])
-      printResult(context(), { removed }, `Item ${item.id} (${item.name}) is removed.`)
-    })
 }

@@ -3,10 +3,9 @@ import type { Command } from 'commander'
 import { formatMoney } from '../../common/money.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import { wholeNumber } from '../../roles/cli/accounts.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
-import { printTable, say, type ShownColumn } from '../../roles/cli/output.ts'
-import { examples } from '../../roles/cli/program.ts'
+import { printTable, type ShownColumn, say } from '../../roles/cli/output.ts'
+import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { BuyerClient, CartBody, CartLineBody, SeenCart } from '../api.ts'
 
 type Context = CliContext<BuyerClient>
@@ -32,7 +31,6 @@ export function addCartCommands(program: Command, context: () => Context): void 
   const changed = async (change: (client: BuyerClient) => Promise<CartBody>): Promise<void> =>
     printCart(context(), await change(context().client))
 
-  program.commandsGroup('Cart:')
   program
     .command('cart')
     .description('show the cart')

@@ -1,49 +1,16 @@
-/** The commands that find and show items and sellers, and vote. */
+/** The commands that show an item and the rating of a seller. */
 import type { Command } from 'commander'
-import { wholeNumber } from '../../roles/cli/accounts.ts'
-import { addCategoriesCommand } from '../../roles/cli/categories.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { printItem } from '../../roles/cli/item-page.ts'
-import { pagePath, ratingText, votesText } from '../../roles/cli/items.ts'
-import { printPage, printResult } from '../../roles/cli/output.ts'
-import { examples } from '../../roles/cli/program.ts'
-import type { BuyerClient, PurchaseBody } from '../api.ts'
-import type { FoundItemBody } from '../api/bodies.ts'
+import { ratingText } from '../../roles/cli/items.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { examples, wholeNumber } from '../../roles/cli/program.ts'
+import type { BuyerClient } from '../api.ts'
 import { lookUpBoughtTogether } from './cart.ts'
-import { purchaseColumns } from './purchases.ts'
-import { addSearchCommand, offerColumns } from './search.ts'
 
 type Context = CliContext<BuyerClient>
 
-export function addShoppingCommands(program: Command, context: () => Context): void {
-  program.commandsGroup('Shopping:')
-  addSearchCommand(program, context)
-  program
-    .command('next [path]')
-    .description(
-      'show the next page of the last list, or the page at a path that a list has printed',
-    )
-    .action(async (given?: string) => {
-      const path = pagePath(context(), given)
-      const { client } = context()
-      if (path.startsWith('/v1/purchases')) {
-        const page = await client.nextPage<PurchaseBody>(path)
-        printPage(context(), page, purchaseColumns, 'There are no more.')
-      } else {
-        printPage(
-          context(),
-          await client.nextPage<FoundItemBody>(path),
-          offerColumns,
-          'There are no more.',
-        )
-      }
-    })
-
-  addCategoriesCommand(program, context)
-  addLookingCommands(program, context)
-}
-
-function addLookingCommands(program: Command, context: () => Context): void {
+export function addCatalogCommands(program: Command, context: () => Context): void {
   program
     .command('item <item>')
     .description('show an item, with its description and its variants')
@@ -63,16 +30,5 @@ function addLookingCommands(program: Command, context: () => Context): void {
     .action(async (seller: number) => {
       const rating = await context().client.sellerRating(seller)
       printResult(context(), rating, ratingText(rating))
-    })
-
-  program
-    .command('feedback <item>')
-    .addArgument(program.createArgument('<vote>', 'your vote').choices(['up', 'down']))
-    .description('vote on an item that you have bought')
-    .addHelpText('after', examples('feedback 2-1 up'))
-    .action(async (itemId: string, vote: 'up' | 'down') => {
-      const item = await context().client.giveFeedback(itemId, vote)
-      const votes = votesText(item.feedback)
-      printResult(context(), item, `${item.id} ${item.name} now has ${votes}.`)
     })
 }

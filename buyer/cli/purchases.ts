@@ -6,26 +6,27 @@ import { formatMoney } from '../../common/money.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { readSecret, validateWith } from '../../platform/terminal/secrets.ts'
 import { readTextOrInput } from '../../platform/text-file.ts'
-import { wholeNumber } from '../../roles/cli/accounts.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
+import { limitOption } from '../../roles/cli/lists.ts'
 import {
   describeFields,
   printPage,
   printResult,
-  say,
   type ShownColumn,
+  say,
   shownTime,
 } from '../../roles/cli/output.ts'
 import { examples } from '../../roles/cli/program.ts'
-import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from '../api.ts'
 import { needsAccepting, sayBoughtTogether, sayProblems, unitsIn } from './cart.ts'
 import { buyWithProgress, waitingFor } from './waiting.ts'
 
 type Context = CliContext<BuyerClient>
 
-export const purchaseColumns: readonly ShownColumn<PurchaseBody>[] = [
+const purchaseColumns: readonly ShownColumn<PurchaseBody>[] = [
   { title: 'purchase', value: ({ id }) => id, idOf: 'purchase' },
   { title: 'when', value: ({ transitions }) => shownTime(transitions[0]?.at ?? '') },
   { title: 'state', value: ({ state }) => state },
@@ -43,7 +44,6 @@ function refundedText({ lines, total }: PurchaseBody): string {
 const cardFileHelp = 'JSON {name, number, expiration, securityCode}; - is standard input'
 
 export function addPurchaseCommands(program: Command, context: () => Context): void {
-  program.commandsGroup('Buying:')
   program
     .command('buy')
     .description('buy everything in the cart; asks for a card')
@@ -70,10 +70,10 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
   program
     .command('purchases')
     .description('list your purchases, newest first')
-    .option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
+    .addOption(limitOption())
     .action(async ({ limit }) => {
       const page = await context().client.listPurchases({ limit })
-      printPage(context(), page, purchaseColumns, 'You have not bought anything yet.')
+      printPurchases(context(), page, 'You have not bought anything yet.')
     })
 
   program
@@ -84,6 +84,14 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
       context().seen.add('purchase', purchase.id)
       printResult(context(), purchase, describePurchase(purchase))
     })
+}
+
+export function printPurchases(
+  context: Context,
+  page: PageBody<PurchaseBody>,
+  whenEmpty: string,
+): void {
+  printPage(context, page, purchaseColumns, whenEmpty)
 }
 
 /**

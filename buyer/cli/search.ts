@@ -1,14 +1,15 @@
 /** The command that searches, and the table of what it finds. */
 import { type Command, Option } from 'commander'
 import { formatMoney } from '../../common/money.ts'
-import { wholeNumber } from '../../roles/cli/accounts.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
 import { categoryFrom, categoryHelp } from '../../roles/cli/categories.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { amountFrom, itemColumns, sellerText } from '../../roles/cli/items.ts'
+import { limitOption } from '../../roles/cli/lists.ts'
 import { printPage, type ShownColumn, say } from '../../roles/cli/output.ts'
-import { examples } from '../../roles/cli/program.ts'
-import type { BuyerClient, SearchQuery } from '../api.ts'
+import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { FoundItemBody } from '../api/bodies.ts'
+import type { BuyerClient, SearchQuery } from '../api.ts'
 
 type Context = CliContext<BuyerClient>
 
@@ -19,7 +20,7 @@ type SearchFlags = Pick<SearchQuery, 'condition' | 'seller' | 'sort' | 'limit'> 
   readonly groupVariants?: true
 }
 
-// Not those of bodies.ts, whose schemas would slow down the start of every command.
+// Not those of api/bodies.ts, whose schemas would slow down the start of every command.
 const sorts: readonly NonNullable<SearchQuery['sort']>[] = [
   'best',
   'newest',
@@ -41,7 +42,7 @@ function listingCell(title: string, { offered, listing }: FoundItemBody): string
   return cells[title]
 }
 
-export const offerColumns: readonly ShownColumn<FoundItemBody>[] = [
+const offerColumns: readonly ShownColumn<FoundItemBody>[] = [
   ...itemColumns.map((column) => ({
     ...column,
     value: (item: FoundItemBody) => listingCell(column.title, item) ?? column.value(item),
@@ -68,7 +69,7 @@ export function addSearchCommand(program: Command, context: () => Context): void
     .option('--seller <seller>', 'only the items of the seller with this number', wholeNumber(0))
     .addOption(new Option('--sort <order>', 'what comes first').choices(sorts))
     .option('--group-variants', 'show all variants of a listing as one line')
-    .option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
+    .addOption(limitOption())
     .addHelpText(
       'after',
       examples(
@@ -95,7 +96,15 @@ async function search(keywords: string[], flags: SearchFlags, context: Context):
     variants: groupVariants && 'grouped',
     limit,
   })
-  printPage(context, page, offerColumns, 'Nothing was found.')
+  printOffers(context, page, 'Nothing was found.')
   if (page.partial) say('Too many items have these words to look at all. Try fewer words.')
   if (page.incomplete) say('Some items cannot be reached at the moment, and are missing here.')
+}
+
+export function printOffers(
+  context: Context,
+  page: PageBody<FoundItemBody>,
+  whenEmpty: string,
+): void {
+  printPage(context, page, offerColumns, whenEmpty)
 }

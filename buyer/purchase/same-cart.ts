@@ -4,8 +4,13 @@
  */
 import { AppError, type ErrorDetails } from '../../common/errors.ts'
 import { type CartReply__Output, cartVersion } from '../../db-customers/api.ts'
-import { versionOf } from '../server/cart-view.ts'
+import { moneyOf } from '../../roles/server/wire.ts'
 import type { Purchase } from './ports.ts'
+
+/** The version that clients see and send back. */
+export function versionOf({ lines }: Pick<CartReply__Output, 'lines'>): string {
+  return cartVersion(lines.map((line) => ({ ...line, price: moneyOf(line.price) })))
+}
 
 /**
  * For the repeat of a purchase whose cart is neither empty nor locked. After a completed purchase

@@ -1,9 +1,10 @@
 /** The cart as a buyer sees it: its lines, and how the items have changed since. */
 import { formatMoney, type Money } from '../../common/money.ts'
-import { type CartReply__Output, cartVersion } from '../../db-customers/api.ts'
+import { type CartReply__Output } from '../../db-customers/api.ts'
 import type { Item__Output } from '../../db-products/api.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import type { CartBody, CartLineBody, CartProblemCode } from '../api/bodies.ts'
+import { versionOf } from '../purchase/same-cart.ts'
 
 type CartLine = CartReply__Output['lines'][number]
 type CartProblem = CartBody['problems'][number]
@@ -37,11 +38,6 @@ export function cartBody(
     ]),
     purchaseId: locked === '' ? null : locked,
   }
-}
-
-/** The version that clients see and send back. */
-export function versionOf({ lines }: Pick<CartReply__Output, 'lines'>): string {
-  return cartVersion(lines.map((line) => ({ ...line, price: moneyOf(line.price) })))
 }
 
 function lineBody(

@@ -2,9 +2,8 @@
  * REST operations for the cart. The customers group keeps its lines, the products group the names
  * and current prices of the items. The answers combine both.
  */
-import type { Request } from 'express'
 import { z } from 'zod'
-import type { Deadline, RequestDeadline } from '../../common/deadline.ts'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { CartReply__Output } from '../../db-customers/api.ts'
 import type { Item__Output } from '../../db-products/api.ts'
@@ -12,12 +11,13 @@ import type { Api } from '../../platform/http/api.ts'
 import { idempotencyOf } from '../../platform/http/idempotency.ts'
 import type { RouteReply } from '../../platform/http/route.ts'
 import * as field from '../../roles/api/fields.ts'
-import { type WriteContext, writeOnce } from '../../roles/server/groups.ts'
+import { writeOnce } from '../../roles/server/groups.ts'
+import type { Call, SessionWrite } from '../../roles/server/writes.ts'
 import { cart, cartVersion } from '../api/bodies.ts'
+import { usedBefore } from '../purchase/same-cart.ts'
 import { cartBody, termsOf, unreachableMessage } from './cart-view.ts'
 import { itemNotFound } from './catalog.ts'
-import type { BuyerOptions } from './operations.ts'
-import { usedBefore } from '../purchase/same-cart.ts'
+import type { BuyerOptions } from './options.ts'
 
 type Items = ReadonlyMap<string, Item__Output>
 
@@ -186,7 +186,6 @@ function addWholeCartOperations(api: Api, options: BuyerOptions): void {
   )
 }
 
-type CartWrite = { readonly context: WriteContext; readonly tokenHash: Buffer }
 type Changed = {
   readonly cart: CartReply__Output
   /** Those that were already read, so that the answer need not read them again. */
@@ -200,9 +199,9 @@ type Changed = {
 
 /** Changes the cart under the idempotency key of the request, and answers with the new cart. */
 async function changeCart(
-  { request, deadline }: { readonly request: Request; readonly deadline: RequestDeadline },
+  { request, deadline }: Call,
   options: BuyerOptions,
-  change: (write: CartWrite) => Promise<Changed>,
+  change: (write: SessionWrite) => Promise<Changed>,
 ): Promise<RouteReply> {
   const { groups, sessions, config } = options
   const { cart, items } = await sessions.command(request, deadline, async (holder) => {

@@ -1,32 +1,30 @@
-/** All REST operations of the buyer server, except those for accounts and sessions. */
+/** All REST operations for buyers, in the order of the documentation. */
 import type { Account__Output } from '../../db-customers/api.ts'
 import type { Api } from '../../platform/http/api.ts'
+import { addAccountOperations } from '../../roles/server/accounts/operations.ts'
 import { addCategories } from '../../roles/server/categories.ts'
-import type { ShopConfig } from '../../roles/config.ts'
-import type { Groups } from '../../roles/server/groups.ts'
-import type { Sessions } from '../../roles/server/sessions.ts'
 import { accountBody } from '../../roles/server/wire.ts'
-import type { BuyerBody } from '../api/bodies.ts'
+import { type BuyerBody, buyer } from '../api/bodies.ts'
+import { tierOf } from '../purchase/services.ts'
+import { addBookstoreCheckout } from './bookstore/checkout.ts'
 import { addCartOperations } from './cart.ts'
 import { addCatalogOperations } from './catalog.ts'
-import { tierOf } from '../purchase/services.ts'
-import { addPurchaseOperations, type PurchaseOptions } from './purchases.ts'
+import type { BuyerOptions } from './options.ts'
+import { addPurchaseOperations } from './purchases.ts'
+import { addSearch } from './search.ts'
 import { addVoteOperations } from './votes.ts'
 
-export type BuyerOptions = {
-  readonly groups: Groups
-  readonly sessions: Sessions
-  readonly config: Pick<ShopConfig, 'clusterSecret' | 'currency' | 'categoryNames'>
-}
-
-export function addBuyerOperations(api: Api, options: PurchaseOptions): void {
+export function addBuyerOperations(api: Api, options: BuyerOptions): void {
+  addAccountOperations(api, options, { body: buyerBody, schema: buyer })
+  addSearch(api, options)
   addCatalogOperations(api, options)
   addCategories(api, options.config)
   addVoteOperations(api, options)
   addCartOperations(api, options)
   addPurchaseOperations(api, options)
+  if (options.config.hasBookstoreDoor) addBookstoreCheckout(api, options)
 }
 
-export function buyerBody(account: Account__Output): BuyerBody {
+function buyerBody(account: Account__Output): BuyerBody {
   return { ...accountBody(account), itemsPurchased: account.itemsPurchased, tier: tierOf(account) }
 }

@@ -5,35 +5,31 @@ import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import type { Api } from '../../platform/http/api.ts'
-import { type Idempotency, idempotencyOf } from '../../platform/http/idempotency.ts'
+import { type Idempotency } from '../../platform/http/idempotency.ts'
 import { beginWaiting } from '../../platform/http/limits.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import type { RouteReply } from '../../platform/http/route.ts'
 import { page } from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
 import { pageBody, refundBody, timeOf } from '../../roles/server/wire.ts'
+import { keyOf } from '../../roles/server/writes.ts'
 import * as bodies from '../api/bodies.ts'
-import type { BuyerOptions } from './operations.ts'
 import { paymentCard } from '../api/payment-card.ts'
-import type { Buy, Order } from '../purchase/buy.ts'
+import type { Order } from '../purchase/buy.ts'
 import type { CheckoutAnswer } from '../purchase/checkout.ts'
-import type { AwaitOutcome } from '../purchase/outcomes.ts'
 import type { Purchase } from '../purchase/ports.ts'
 import { purchaseIn, purchaseOf, tierOf } from '../purchase/services.ts'
 import { ANSWER_WITHIN_MS } from '../purchase/timing.ts'
+import type { BuyerOptions } from './options.ts'
 
-export type PurchaseOptions = BuyerOptions & {
-  readonly buy: Buy
-  readonly awaitOutcome: AwaitOutcome
-}
-
-export function addPurchaseOperations(api: Api, options: PurchaseOptions): void {
+export function addPurchaseOperations(api: Api, options: BuyerOptions): void {
   addBuy(api, options)
   addHistory(api, options)
   addShowPurchase(api, options)
 }
 
-function addBuy(api: Api, { sessions, config, buy }: PurchaseOptions): void {
+function addBuy(api: Api, options: BuyerOptions): void {
+  const { sessions, buy } = options
   const cartVersion = bodies.cartVersion.optional().meta({
     description:
       'Of the cart that the buyer has seen. If the cart is another one now, nothing is bought ' +
@@ -79,18 +75,17 @@ function addBuy(api: Api, { sessions, config, buy }: PurchaseOptions): void {
     async ({ request, response, body, deadline }) => {
       const { card, cartVersion = '' } = body
       let idempotency: Idempotency | undefined
-      const keyOf = (accountScope: number): Idempotency => {
-        const scope = { role: 'BUYER', accountScope, secret: config.clusterSecret }
-        idempotency ??= idempotencyOf(request, scope)
+      const onlyKey = (accountId: number): Idempotency => {
+        idempotency ??= keyOf(request, accountId, options)
         return idempotency
       }
       const inSession: Order['inSession'] = (open, by) =>
         sessions.command(request, by, ({ accountId, tokenHash }) =>
-          open(tokenHash, keyOf(accountId)),
+          open(tokenHash, onlyKey(accountId)),
         )
       const identify = async () => {
         const { account } = await sessions.glance(request, deadline)
-        return { tier: tierOf(account), idempotency: keyOf(account.id) }
+        return { tier: tierOf(account), idempotency: onlyKey(account.id) }
       }
       const order = { request, response, deadline, card, cartVersion, identify, inSession }
       return replyTo(await buy(order), response)
@@ -114,7 +109,7 @@ function replyTo({ purchase, isRepeat }: CheckoutAnswer, response: Response): Ro
   return { status: isOpen(state) ? 202 : 201, body: purchaseBody(purchase), headers }
 }
 
-function addHistory(api: Api, { groups, sessions }: PurchaseOptions): void {
+function addHistory(api: Api, { groups, sessions }: BuyerOptions): void {
   const { customers } = groups
   api.operation(
     {
@@ -155,7 +150,7 @@ function preferredWaitMs(request: Request): number {
 /** For reading the purchase again after the wait. */
 const READ_WITHIN_MS = 2_000
 
-function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: PurchaseOptions): void {
+function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: BuyerOptions): void {
   api.operation(
     {
       method: 'get',

@@ -2,12 +2,11 @@
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import type { Api } from '../../platform/http/api.ts'
-import { idempotencyOf } from '../../platform/http/idempotency.ts'
 import * as bodies from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
-import { writeContext } from '../../roles/server/groups.ts'
 import { itemBody } from '../../roles/server/wire.ts'
-import type { BuyerOptions } from './operations.ts'
+import { beginWrite } from '../../roles/server/writes.ts'
+import type { BuyerOptions } from './options.ts'
 
 const itemParams = z.strictObject({ id: field.itemId })
 
@@ -16,7 +15,7 @@ export function addVoteOperations(api: Api, options: BuyerOptions): void {
   addOwnVote(api, options)
 }
 
-function addFeedback(api: Api, { groups, sessions, config }: BuyerOptions): void {
+function addFeedback(api: Api, options: BuyerOptions): void {
   api.operation(
     {
       method: 'post',
@@ -33,12 +32,11 @@ function addFeedback(api: Api, { groups, sessions, config }: BuyerOptions): void
       replies: { 201: { description: 'The item, with the vote counted', schema: bodies.item } },
       problems: ['ITEM_NOT_FOUND', 'NOT_PURCHASED', 'ALREADY_VOTED', 'IDEMPOTENCY_MISMATCH'],
     },
-    async ({ request, params, body, deadline }) => {
-      const { account } = await sessions.check(request, deadline)
-      const scope = { role: 'BUYER', accountScope: account.id, secret: config.clusterSecret }
-      const context = writeContext(idempotencyOf(request, scope), 'vote')
-      const vote = { context, buyerId: account.id, itemId: params.id, up: body.vote === 'up' }
-      const { item, replayed } = await groups.products.vote(vote, { deadline })
+    async (call) => {
+      const { params, body, deadline } = call
+      const { accountId: buyerId, context } = await beginWrite(call, options, 'vote')
+      const vote = { context, buyerId, itemId: params.id, up: body.vote === 'up' }
+      const { item, replayed } = await options.groups.products.vote(vote, { deadline })
       assert(item !== null, 'an item that was voted on is returned')
       return { status: 201, body: itemBody(item), replayed }
     },

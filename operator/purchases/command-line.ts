@@ -2,7 +2,7 @@
 import { Argument, type Command } from 'commander'
 import { addClusterCommand } from '../../cluster/flags.ts'
 import { tiers } from '../../common/fair-queue.ts'
-import { wholeNumber } from '../../roles/cli/accounts.ts'
+import { wholeNumber } from '../../roles/cli/program.ts'
 import type { Desk } from './desk.ts'
 
 type Flags = { readonly dataDir?: string; readonly json?: boolean }

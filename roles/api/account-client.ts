@@ -1,6 +1,9 @@
 /** The operations that the clients for sellers and for buyers have in common. */
+
+import { ApiProblem } from './api-problem.ts'
 import type {
   AccountRequest,
+  CategoryBody,
   ListedSessionBody,
   LoginRequest,
   PageBody,
@@ -9,8 +12,7 @@ import type {
   SessionBody,
   SessionsEndedBody,
 } from './bodies.ts'
-import { ApiProblem } from './api-problem.ts'
-import { type ApiClient, pathWithQuery } from './http-client.ts'
+import type { ApiClient } from './http-client.ts'
 
 /** Hashing a password takes time, especially when many people log in at once. */
 const slowPost = { method: 'post', attemptTimeoutMs: 15_000 } as const
@@ -18,84 +20,82 @@ const slowPost = { method: 'post', attemptTimeoutMs: 15_000 } as const
 /** Default: a new key for each call. */
 export type WriteOptions = { readonly idempotencyKey?: string | undefined }
 
-export type AccountClient<Account> = {
-  /**
-   * The session token. login() sets it and logout() removes it. Set it to continue an earlier
-   * session.
-   */
-  token: string | undefined
-  /** The server in use. */
-  readonly server: string
-  /** USERNAME_TAKEN, RATE_LIMITED. */
-  createAccount(request: AccountRequest, options?: WriteOptions): Promise<Account>
-  /** BAD_CREDENTIALS, RATE_LIMITED. */
-  login(request: LoginRequest): Promise<SessionBody>
-  /** Also succeeds when the session has ended already. */
-  logout(): Promise<void>
-  me(): Promise<Account>
-  /** Ends all other sessions. WRONG_PASSWORD, RATE_LIMITED. */
-  changePassword(request: PasswordRequest, options?: WriteOptions): Promise<SessionsEndedBody>
-  /** Newest first. */
-  listSessions(query?: PageQuery): Promise<PageBody<ListedSessionBody>>
-  /** SESSION_NOT_FOUND */
-  endSession(sessionId: string, options?: WriteOptions): Promise<void>
-  endOtherSessions(options?: WriteOptions): Promise<SessionsEndedBody>
-  /** `next` comes from the page before. */
-  nextPage<Entry>(next: string): Promise<PageBody<Entry>>
-  /** Closes idle connections. */
-  close(): void
-}
+export type AccountClient<Account> = ReturnType<typeof createAccountClient<Account>>
 
-export function createAccountClient<Account>(api: ApiClient): AccountClient<Account> {
+export function createAccountClient<Account>(api: ApiClient) {
   return {
-    get token() {
+    /**
+     * The session token. login() sets it and logout() removes it. Set it to continue an earlier
+     * session.
+     */
+    get token(): string | undefined {
       return api.token
     },
-    set token(token) {
+    set token(token: string | undefined) {
       api.token = token
     },
-    get server() {
+    /** The server in use. */
+    get server(): string {
       return api.server
     },
-    async createAccount(body, options) {
-      const request = { ...slowPost, path: '/v1/accounts', body, ...options }
-      return (await api.request<Account>(request)).body
+    /** USERNAME_TAKEN, RATE_LIMITED. */
+    createAccount: (request: AccountRequest, options?: WriteOptions): Promise<Account> =>
+      api.call({ ...slowPost, path: '/v1/accounts', body: request, ...options }),
+    /** BAD_CREDENTIALS, RATE_LIMITED. */
+    async login(request: LoginRequest): Promise<SessionBody> {
+      const path = '/v1/sessions'
+      const session = await api.call<SessionBody>({ ...slowPost, path, body: request })
+      api.token = session.token
+      return session
     },
-    async login(body) {
-      const session = await api.request<SessionBody>({ ...slowPost, path: '/v1/sessions', body })
-      api.token = session.body.token
-      return session.body
-    },
-    async logout() {
+    /** Also succeeds when the session has ended already. */
+    async logout(): Promise<void> {
       try {
-        await api.request({ method: 'delete', path: '/v1/sessions/current' })
+        await api.call({ method: 'delete', path: '/v1/sessions/current' })
       } catch (error) {
         if (!(error instanceof ApiProblem && error.status === 401)) throw error
       }
       api.token = undefined
     },
-    async me() {
-      return (await api.request<Account>({ method: 'get', path: '/v1/me' })).body
-    },
-    async changePassword(body, options) {
-      const request = { ...slowPost, path: '/v1/me/password', body, ...options }
-      return (await api.request<SessionsEndedBody>(request)).body
-    },
-    async listSessions(query = {}) {
-      const path = pathWithQuery('/v1/sessions', query)
-      return (await api.request<PageBody<ListedSessionBody>>({ method: 'get', path })).body
-    },
-    async endSession(sessionId, options) {
+    me: (): Promise<Account> => api.get('/v1/me'),
+    /** Ends all other sessions. WRONG_PASSWORD, RATE_LIMITED. */
+    changePassword: (
+      request: PasswordRequest,
+      options?: WriteOptions,
+    ): Promise<SessionsEndedBody> =>
+      api.call({ ...slowPost, path: '/v1/me/password', body: request, ...options }),
+    /** Newest first. */
+    listSessions: (query?: PageQuery): Promise<PageBody<ListedSessionBody>> =>
+      api.get('/v1/sessions', query),
+    /** SESSION_NOT_FOUND */
+    async endSession(sessionId: string, options?: WriteOptions): Promise<void> {
       const path = `/v1/sessions/${encodeURIComponent(sessionId)}`
-      await api.request({ method: 'delete', path, ...options })
+      await api.call({ method: 'delete', path, ...options })
     },
-    async endOtherSessions(options) {
-      const request = { method: 'delete', path: '/v1/sessions/others', ...options } as const
-      return (await api.request<SessionsEndedBody>(request)).body
-    },
-    async nextPage<Entry>(next: string) {
-      return (await api.request<PageBody<Entry>>({ method: 'get', path: next })).body
-    },
-    close: () => api.close(),
+    endOtherSessions: (options?: WriteOptions): Promise<SessionsEndedBody> =>
+      api.call({ method: 'delete', path: '/v1/sessions/others', ...options }),
+    /** Those that have a name. */
+    categories: async (): Promise<readonly CategoryBody[]> =>
+      (await api.get<PageBody<CategoryBody>>('/v1/categories')).items,
+    /** `next` comes from the page before. */
+    nextPage: <Entry>(next: string): Promise<PageBody<Entry>> => api.get(next),
+    /** Closes idle connections. */
+    close: (): void => api.close(),
   }
+}
+
+/** Joins a page with those after it, until the list ends or `count` entries are there. */
+export async function withNextPages<Entry>(
+  client: Pick<AccountClient<unknown>, 'nextPage'>,
+  first: PageBody<Entry>,
+  count = Number.POSITIVE_INFINITY,
+): Promise<{ readonly items: Entry[]; readonly next: string | null }> {
+  const items = [...first.items]
+  let { next } = first
+  while (next !== null && items.length < count) {
+    const page: PageBody<Entry> = await client.nextPage(next)
+    items.push(...page.items)
+    next = page.next
+  }
+  return { items, next }
 }

@@ -63,9 +63,14 @@ export type ApiAnswer<Body> = {
   readonly attempts: number
 }
 
+type Query = Readonly<Record<string, string | number | readonly string[] | undefined>>
+
 export type ApiClient = {
   /** Rejects with ApiProblem when the final status is not 2xx, or when no server answers. */
   request<Body>(request: ApiRequest): Promise<ApiAnswer<Body>>
+  /** Like `request`, but resolves with only the body. */
+  call<Body>(request: ApiRequest): Promise<Body>
+  get<Body>(path: string, query?: Query): Promise<Body>
   /** Sent with every request. */
   token: string | undefined
   /** The server in use. */
@@ -161,6 +166,8 @@ export function createApiClient(options: ClientOptions): ApiClient {
         ended?.()
       }
     },
+    call: async <Body>(request: ApiRequest) => (await client.request<Body>(request)).body,
+    get: (path, query = {}) => client.call({ method: 'get', path: pathWithQuery(path, query) }),
     close,
   }
   return client
@@ -274,10 +281,7 @@ function problemOf(response: AxiosResponse): ApiProblem {
 }
 
 /** `/v1/items?category=3&keyword=red&keyword=shoe`, without the parameters that are undefined. */
-export function pathWithQuery(
-  path: string,
-  query: Readonly<Record<string, string | number | readonly string[] | undefined>>,
-): string {
+export function pathWithQuery(path: string, query: Query): string {
   const search = new URLSearchParams()
   for (const [name, value] of Object.entries(query)) {
     if (value === undefined) continue

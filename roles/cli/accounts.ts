@@ -1,12 +1,14 @@
 /** The account commands that sellers and buyers have in common. */
-import { type Command, InvalidArgumentError } from 'commander'
+import { type Command } from 'commander'
 import { readNewSecret, readSecret, type SecretSource } from '../../platform/terminal/secrets.ts'
-import type { AccountClient } from '../api/account-client.ts'
-import type { AccountBody, ListedSessionBody, PageBody } from '../api/bodies.ts'
+import { type AccountClient, withNextPages } from '../api/account-client.ts'
+import type { AccountBody, ListedSessionBody } from '../api/bodies.ts'
 import { type CliContext, forgetSession } from './context.ts'
 import { UsageError } from './failures.ts'
 import { describeFields, printResult, printTable, type ShownColumn, shownTime } from './output.ts'
 import { examples } from './program.ts'
+
+type Context = CliContext<AccountClient<AccountBody>>
 
 const passwordFileHelp = 'read the password from the first line of this file (- is standard input)'
 
@@ -21,20 +23,14 @@ const sessionColumns: readonly ShownColumn<ListedSessionBody>[] = [
   { title: 'program', value: ({ program }) => program ?? '', mayCut: true },
 ]
 
-export function addAccountCommands<Client extends AccountClient<AccountBody>>(
-  program: Command,
-  context: () => CliContext<Client>,
-): void {
+export function addAccountCommands(program: Command, context: () => Context): void {
   program.commandsGroup('Account:')
   addLoginCommands(program, context)
   addPasswordCommand(program, context)
   addSessionCommands(program, context)
 }
 
-function addLoginCommands<Client extends AccountClient<AccountBody>>(
-  program: Command,
-  context: () => CliContext<Client>,
-): void {
+function addLoginCommands(program: Command, context: () => Context): void {
   program
     .command('create-account <username>')
     .description('create an account and log in; asks for a password')
@@ -97,10 +93,7 @@ function addLoginCommands<Client extends AccountClient<AccountBody>>(
     })
 }
 
-function addPasswordCommand<Client extends AccountClient<AccountBody>>(
-  program: Command,
-  context: () => CliContext<Client>,
-): void {
+function addPasswordCommand(program: Command, context: () => Context): void {
   program
     .command('change-password')
     .description('change the password, and end all other sessions; asks for both passwords')
@@ -128,15 +121,13 @@ function addPasswordCommand<Client extends AccountClient<AccountBody>>(
     })
 }
 
-function addSessionCommands<Client extends AccountClient<AccountBody>>(
-  program: Command,
-  context: () => CliContext<Client>,
-): void {
+function addSessionCommands(program: Command, context: () => Context): void {
   program
     .command('sessions')
     .description('list where you are logged in, newest first')
     .action(async () => {
-      const items = await allSessions(context().client)
+      const { client } = context()
+      const { items } = await withNextPages(client, await client.listSessions({ limit: 100 }))
       printTable(context(), { items, next: null }, items, sessionColumns, '')
     })
 
@@ -156,16 +147,6 @@ function addSessionCommands<Client extends AccountClient<AccountBody>>(
       const result = await context().client.endOtherSessions()
       printResult(context(), result, endedText(result))
     })
-}
-
-async function allSessions(client: AccountClient<unknown>): Promise<readonly ListedSessionBody[]> {
-  let page: PageBody<ListedSessionBody> = await client.listSessions({ limit: 100 })
-  const items = [...page.items]
-  while (page.next !== null) {
-    page = await client.nextPage(page.next)
-    items.push(...page.items)
-  }
-  return items
 }
 
 function endedText({ sessionsEnded }: { readonly sessionsEnded: number }): string {
@@ -190,11 +171,7 @@ async function readNewPassword(question: string, source: SecretSource): Promise<
   return await readNewSecret(question, { ...source, rule })
 }
 
-async function logIn<Client extends AccountClient<AccountBody>>(
-  context: CliContext<Client>,
-  typed: string,
-  password: string,
-) {
+async function logIn(context: Context, typed: string, password: string) {
   const session = await context.client.login({ username: typed, password })
   // Usernames have many spellings.
   const { username } = session.account
@@ -204,15 +181,4 @@ async function logIn<Client extends AccountClient<AccountBody>>(
   context.currency = session.currency
   context.sessionFile.write({ token: session.token, username, currency: session.currency })
   return session
-}
-
-/** Parses an argument for commander. */
-export function wholeNumber(min: number): (text: string) => number {
-  return (text) => {
-    const value = Number(text)
-    if (text.trim() === '' || !Number.isSafeInteger(value) || value < min) {
-      throw new InvalidArgumentError(`Expected a whole number of at least ${min}.`)
-    }
-    return value
-  }
 }

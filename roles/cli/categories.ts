@@ -11,9 +11,7 @@ import { UsageError } from './failures.ts'
 import { printTable, type ShownColumn } from './output.ts'
 import { slugOf } from './seen-ids.ts'
 
-export type CategoriesContext = CliContext<
-  AccountClient<unknown> & { categories(): Promise<readonly CategoryBody[]> }
->
+type Context = CliContext<AccountClient<unknown>>
 
 /** A prompt does not wait longer for the names that Tab offers. */
 const NAMES_WITHIN_MS = 500
@@ -27,7 +25,7 @@ const columns: readonly ShownColumn<CategoryBody>[] = [
   { title: 'number', value: ({ id }) => String(id), align: 'right' },
 ]
 
-export function addCategoriesCommand(program: Command, context: () => CategoriesContext): void {
+export function addCategoriesCommand(program: Command, context: () => Context): void {
   program
     .command('categories')
     .description('list the categories')
@@ -38,7 +36,7 @@ export function addCategoriesCommand(program: Command, context: () => Categories
 }
 
 /** Reads a name in any case, or a number, which needs no request. Throws UsageError. */
-export async function categoryFrom(typed: string, context: CategoriesContext): Promise<number> {
+export async function categoryFrom(typed: string, context: Context): Promise<number> {
   const number = Number(typed)
   if (typed.trim() !== '' && Number.isSafeInteger(number) && number >= 0) return number
   const all = await namedCategories(context)
@@ -54,22 +52,22 @@ export async function categoryFrom(typed: string, context: CategoriesContext): P
 }
 
 /** Its name, or else its number. The name is an extra, so no command fails for it. */
-export async function categoryText(id: number, context: CategoriesContext): Promise<string> {
+export async function categoryText(id: number, context: Context): Promise<string> {
   const all = await namedCategories(context).catch(() => [])
   return all.find((category) => category.id === id)?.name ?? String(id)
 }
 
-const promptsThatAsked = new WeakSet<CategoriesContext>()
+const promptsThatAsked = new WeakSet<Context>()
 
 /** Asks once for each prompt, so that Tab knows the names before anybody has listed them. */
-export async function learnCategories(context: CategoriesContext): Promise<void> {
+export async function learnCategories(context: Context): Promise<void> {
   if (context.username === undefined || promptsThatAsked.has(context)) return
   promptsThatAsked.add(context)
   await Promise.race([namedCategories(context).catch(() => []), sleep(NAMES_WITHIN_MS)])
 }
 
 /** None if the servers are too old to know names. */
-async function namedCategories(context: CategoriesContext): Promise<readonly CategoryBody[]> {
+async function namedCategories(context: Context): Promise<readonly CategoryBody[]> {
   const all = await context.client.categories().catch((error: unknown) => {
     if (error instanceof ApiProblem && error.code === 'ROUTE_NOT_FOUND') return []
     throw error

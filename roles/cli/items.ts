@@ -1,4 +1,4 @@
-/** Shows items, votes and ratings, reads prices, and finds the next page of a list. */
+/** Shows items, votes and ratings, and reads prices. */
 import { formatMoney, type Money, parseAmount } from '../../common/money.ts'
 import { cutBeforeEnding } from '../../platform/terminal/fit.ts'
 import { ApiProblem } from '../api/api-problem.ts'
@@ -50,24 +50,4 @@ export function amountFrom(text: string, context: KnowsCurrency): Money {
   const amount = parseAmount(text, currency)
   if (amount !== undefined) return { amount, currency }
   throw new UsageError(`${text} is not an amount of ${currency}. Example: 19.99`)
-}
-
-/**
- * The path of the page to show: `given`, or the one after the last page shown. Throws UsageError.
- */
-export function pagePath(
-  context: { readonly nextPage: string | undefined; readonly inPrompt: boolean },
-  given: string | undefined,
-): string {
-  const path = given ?? context.nextPage
-  if (path === undefined) {
-    const message = context.inPrompt
-      ? 'The last list has no further page.'
-      : 'Give the path that the list printed.'
-    throw new UsageError(message)
-  }
-  if (!/^\/v1\/(items|purchases|sales)(\?|$)/.test(path)) {
-    throw new UsageError(`${path} is not the path of a page. Give the path that the list printed.`)
-  }
-  return path
 }

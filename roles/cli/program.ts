@@ -1,5 +1,5 @@
 /** The flags, help and error messages that all commands have in common. */
-import { Command, Help, Option } from 'commander'
+import { Command, Help, InvalidArgumentError, Option } from 'commander'
 import { type CommandNode, commandTree } from '../../platform/terminal/command-tree.ts'
 import { exitCodesHelp } from '../../platform/terminal/exit-codes.ts'
 import { styled, write } from '../../platform/terminal/style.ts'
@@ -84,6 +84,17 @@ export function serverOptions(): Option[] {
       'without --server: the folder of a cluster (default: .agora)',
     ),
   ]
+}
+
+/** Parses an argument for commander. */
+export function wholeNumber(min: number): (text: string) => number {
+  return (text) => {
+    const value = Number(text)
+    if (text.trim() === '' || !Number.isSafeInteger(value) || value < min) {
+      throw new InvalidArgumentError(`Expected a whole number of at least ${min}.`)
+    }
+    return value
+  }
 }
 
 /** commander calls operands `command-argument`. */

@@ -1,4 +1,5 @@
 /** The two database groups as the REST servers use them, with one method for each rpc. */
+import { randomUUID } from 'node:crypto'
 import { AppError, errorTable } from '../../common/errors.ts'
 import type { CustomersClient } from '../../db-customers/api.ts'
 import type { Products } from '../../db-products/api.ts'
@@ -21,6 +22,11 @@ export function writeContext(idempotency: Idempotency, step: string) {
     keepForADay: idempotency.keepForADay,
     formerRequestId: idempotency.former?.requestIdFor(step) ?? '',
   }
+}
+
+/** For a write that takes no idempotency key, because a repeat does no harm. */
+export function unkeyedContext(): Omit<WriteContext, 'formerRequestId'> {
+  return { requestId: randomUUID(), fingerprint: '', keepForADay: false }
 }
 
 /** How many request ids a key can have, and so how often a client can be refused and try again. */

@@ -6,23 +6,25 @@ import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import { PICTURE_MAX_BYTES } from '../../common/pictures.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
 import { connectToProductGroups, type FeedClient } from '../../db-products/api.ts'
-import { type Api, createApi } from '../../platform/http/api.ts'
 import { readCredentials } from '../../platform/config.ts'
+import { type Api, createApi } from '../../platform/http/api.ts'
 import { createHttpApp, type HttpAppOptions } from '../../platform/http/app.ts'
 import { limitKeysPerDay } from '../../platform/http/idempotency.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
 import type { ReadinessReport } from '../../platform/http/probes.ts'
 import { isTrustedProxy } from '../../platform/http/rate-limit.ts'
+import { nextProcess, reportLoaded } from '../../platform/next-process.ts'
 import { createLogger, type Logger } from '../../platform/observability/log.ts'
 import { createMetrics, type Metrics } from '../../platform/observability/metrics.ts'
-import { nextProcess, reportLoaded } from '../../platform/next-process.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
-import { onShutdown } from '../../platform/shutdown.ts'
 import { startTraces } from '../../platform/observability/traces.ts'
+import { onShutdown } from '../../platform/shutdown.ts'
 import { batchLimits } from '../api/batch-limits.ts'
 import type { ShopConfig } from '../config.ts'
+import { createPasswords, type Passwords } from './accounts/passwords.ts'
 import type { Groups, ProductGroup } from './groups.ts'
 import { groupsReadiness } from './readiness.ts'
+import { createSessions, type Sessions } from './sessions.ts'
 import { createSite, type Site, type SiteConfig } from './site/site.ts'
 
 /** How long a stopping server waits for its requests. A purchase takes up to 10 s. */
@@ -52,18 +54,26 @@ const sellersBodies = {
   },
 } as const
 
-export type ShopProcess = ShopAppOptions & {
-  /** `seller-0` */
-  readonly name: string
-  readonly address: HostPort
-  readonly config: ShopConfig
+/** What the operations of both roles work with. */
+export type RoleOptions<Config extends ShopConfig = ShopConfig> = {
   readonly groups: Groups
-  /** Each of the groups that `groups.products` stands for. */
-  readonly productGroups: readonly ProductGroup[]
-  /** Of the products groups. It connects when it is first read. */
-  readonly feed: FeedClient
-  closeGroups(): void
+  readonly sessions: Sessions
+  readonly passwords: Passwords
+  readonly config: Config
 }
+
+export type ShopProcess = ShopAppOptions &
+  Omit<RoleOptions, 'config'> & {
+    /** `seller-0` */
+    readonly name: string
+    readonly address: HostPort
+    readonly config: ShopConfig
+    /** Each of the groups that `groups.products` stands for. */
+    readonly productGroups: readonly ProductGroup[]
+    /** Of the products groups. It connects when it is first read. */
+    readonly feed: FeedClient
+    closeGroups(): void
+  }
 
 export type ShopAppConfig = Pick<
   ShopConfig,
@@ -106,6 +116,8 @@ export async function openShopProcess(
     logger,
     metrics: createMetrics({ process: name }),
     groups: { customers, products },
+    sessions: createSessions(customers, role === 'seller' ? 'SELLER' : 'BUYER'),
+    passwords: await createPasswords(config.argon2),
     productGroups,
     feed,
     site: createSite(role, servers, { config, products }),

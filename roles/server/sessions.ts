@@ -2,14 +2,14 @@
  * Sessions of sellers and buyers. A session token is 256 random bits that only the client keeps.
  * The customers group stores its SHA-256 and decides whether the session has expired.
  */
-import { createHash, randomBytes, randomUUID } from 'node:crypto'
+import { createHash, randomBytes } from 'node:crypto'
 import type { Request } from 'express'
 import { assert } from '../../common/assert.ts'
 import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, errorTable } from '../../common/errors.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import type { Account__Output } from '../../db-customers/api.ts'
-import type { Customers } from './groups.ts'
+import { type Customers, unkeyedContext } from './groups.ts'
 
 export type Role = 'SELLER' | 'BUYER'
 
@@ -28,6 +28,7 @@ export type SessionHolder = { readonly accountId: number; readonly tokenHash: Bu
  * anyway: they save a call.
  */
 export type Sessions = {
+  readonly role: Role
   check(request: Request, deadline: RequestDeadline): Promise<Session>
   /** Cheaper, but it may be a moment out of date. A command must check the session afterwards. */
   glance(request: Request, deadline: RequestDeadline): Promise<Session>
@@ -98,7 +99,7 @@ export function createSessions(customers: Customers, role: Role): Sessions {
   ): Promise<void> {
     if (!needsTouch) return
     const key = keyOf(hash)
-    const context = { requestId: randomUUID(), fingerprint: '', keepForADay: false }
+    const context = unkeyedContext()
     const touching =
       recording.get(key) ?? customers.touchSession({ context, role, tokenHash: hash }, { deadline })
     recording.set(key, touching)
@@ -122,6 +123,7 @@ export function createSessions(customers: Customers, role: Role): Sessions {
   }
   const hashIn = (request: Request): Buffer => tokenHash(bearerToken(request))
   return {
+    role,
     async check(request, deadline) {
       return await lookUp(hashIn(request), deadline)
     },

@@ -1,6 +1,5 @@
 /** The changes of items and sales, as sellers get them. */
 import { z } from 'zod'
-import type { Change } from '../../db-products/api.ts'
 import { item, page } from '../../roles/api/bodies.ts'
 import { sale } from './bodies.ts'
 
@@ -40,12 +39,3 @@ export const changePage = z.object({
 
 export type ChangeBody = z.infer<typeof change>
 export type ChangePageBody = z.infer<typeof changePage>
-
-/** @internal Keeps the types of the databases out of those of the clients. */
-export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): ChangeBody {
-  // The products group writes `data` in this form (db-products/feed.ts), but leaves these out.
-  const { olderOffer: _, ...shown } = JSON.parse(data)
-  const pictures = shown.picture ? { pictures: [shown.picture] } : {}
-  const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : pictures
-  return { kind, op, key, data: { ...known, ...shown } } as ChangeBody
-}

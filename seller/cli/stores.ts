@@ -2,12 +2,13 @@
 import type { Command } from 'commander'
 import { formatMoney } from '../../common/money.ts'
 import type { ReceiptBody, StockBody, StoreBody, StoreOrderBody } from '../../common/stores.ts'
-import type { PageBody } from '../../roles/api/bodies.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
-import { wholeNumber } from '../../roles/cli/accounts.ts'
+import { withNextPages } from '../../roles/api/account-client.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { nameColumn } from '../../roles/cli/items.ts'
+import { limitOption } from '../../roles/cli/lists.ts'
 import {
   printResult,
   printTable,
@@ -15,10 +16,10 @@ import {
   say,
   shownTime,
 } from '../../roles/cli/output.ts'
-import { examples } from '../../roles/cli/program.ts'
-import type { SellerClient } from '../api.ts'
+import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { StoreKeyBody } from '../api/store-bodies.ts'
 import { connectCommand, stateOf, whereIs } from '../api/store-words.ts'
+import type { SellerClient } from '../api.ts'
 
 type Context = CliContext<SellerClient>
 
@@ -221,8 +222,7 @@ function addLists(stores: Command, context: () => Context): void {
     })
 }
 
-const withLimit = (command: Command): Command =>
-  command.option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
+const withLimit = (command: Command): Command => command.addOption(limitOption())
 
 async function showUpTo<Entry>(
   limit: number,
@@ -230,12 +230,8 @@ async function showUpTo<Entry>(
   { client, json }: Context,
   show: (entries: readonly Entry[]) => void,
 ): Promise<void> {
-  let page = await firstPage({ limit: Math.min(limit, 100) })
-  const entries = [...page.items]
-  while (page.next !== null && entries.length < limit) {
-    page = await client.nextPage<Entry>(page.next)
-    entries.push(...page.items)
-  }
-  show(entries.slice(0, limit))
-  if (!json && (page.next !== null || entries.length > limit)) say(`For more: --limit ${5 * limit}`)
+  const first = await firstPage({ limit: Math.min(limit, 100) })
+  const { items, next } = await withNextPages(client, first, limit)
+  show(items.slice(0, limit))
+  if (!json && (next !== null || items.length > limit)) say(`For more: --limit ${5 * limit}`)
 }

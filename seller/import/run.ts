@@ -1,7 +1,8 @@
 /** Carries out the plan of an import, for the command line and for the desk. */
 import type { FieldProblem } from '../../common/errors.ts'
+import { withNextPages } from '../../roles/api/account-client.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../api.ts'
-import type { Difference, NewItem, Plan, Remark } from './plan/plan.ts'
+import type { Difference, NewItem, Plan, Remark } from './plan/types.ts'
 import type { Catalogue, Column, Problem } from './read/catalogue.ts'
 import { sendEdits, sendItems } from './send.ts'
 
@@ -29,13 +30,7 @@ export type Outcome = {
 export async function listOwnItems(
   client: Pick<SellerClient, 'listCatalogue' | 'nextPage'>,
 ): Promise<OwnItem[]> {
-  let page = await client.listCatalogue()
-  const all = [...page.items]
-  while (page.next !== null) {
-    page = await client.nextPage<OwnItem>(page.next)
-    all.push(...page.items)
-  }
-  return all
+  return (await withNextPages(client, await client.listCatalogue())).items
 }
 
 /** One run of a plan. After a failure, `outcome` says how far it has come. */

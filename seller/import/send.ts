@@ -1,9 +1,9 @@
 /** Puts up or edits any number of items, in batches. */
 import { detailNames, detailRules } from '../../common/item-details.ts'
 import { batchLimits } from '../../roles/api/batch-limits.ts'
-import type { ItemRequest, SellerClient } from '../api.ts'
 import type { BatchResult, EditResult } from '../api/bodies.ts'
-import type { PlannedEdit } from './plan/plan.ts'
+import type { ItemRequest, SellerClient } from '../api.ts'
+import type { PlannedEdit } from './plan/types.ts'
 
 type Entry = { readonly item: ItemRequest; readonly reach?: number }
 

@@ -1,6 +1,6 @@
 /** Words the outcome of an import for a shopkeeper. What is alike is grouped and cut short. */
 import { groupBy } from '../../common/group-by.ts'
-import type { Difference, Remark } from './plan/plan.ts'
+import type { Difference, Remark } from './plan/types.ts'
 import type { Problem } from './read/catalogue.ts'
 import { excerpt } from './read/report.ts'
 import type { Outcome } from './run.ts'

@@ -1,23 +1,9 @@
-/** What the operations that put items up or change them have in common. */
-import type { Request } from 'express'
-import { type Idempotency, idempotencyOf } from '../../platform/http/idempotency.ts'
-import type { Groups } from '../../roles/server/groups.ts'
-import type { Session, Sessions } from '../../roles/server/sessions.ts'
+/** What the operations for sellers work with. */
+import type { FeedClient } from '../../db-products/api.ts'
+import type { ProcessConfig } from '../../platform/config.ts'
+import type { RoleOptions } from '../../roles/server/process.ts'
 import type { SellerConfig } from '../config.ts'
 
-export type SellerOptions = {
-  readonly groups: Groups
-  readonly sessions: Sessions
-  readonly config: Pick<
-    SellerConfig,
-    'clusterSecret' | 'currency' | 'categoryNames' | 'itemLimits' | 'itemsMax' | 'picturesMaxBytes'
-  >
-}
-
-export function keyOf(
-  request: Request,
-  { account }: Session,
-  { clusterSecret }: Pick<SellerConfig, 'clusterSecret'>,
-): Idempotency {
-  return idempotencyOf(request, { role: 'SELLER', accountScope: account.id, secret: clusterSecret })
+export type SellerOptions = RoleOptions<ProcessConfig & SellerConfig> & {
+  readonly feed: Pick<FeedClient, 'read'>
 }

@@ -1,7 +1,6 @@
 /** POST /v1/purchases, through the buyer server and the real services of both groups. */
-import { afterEach, describe, expect, it } from 'vitest'
-import { addBuyerOperations } from '../../buyer/server/operations.ts'
-import { createBuy } from '../../buyer/purchase/buy.ts'
+import { describe, expect, it } from 'vitest'
+import { buyerServer as serveBuyers } from '../../buyer/server/testing.ts'
 import { createCheckout } from '../../buyer/purchase/checkout.ts'
 import { createOutcomes } from '../../buyer/purchase/outcomes.ts'
 import { AppError } from '../../common/errors.ts'
@@ -9,54 +8,24 @@ import { purchases } from '../../db-customers/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
 import type { PaymentResult } from '../../payment-soap/client.ts'
 import type { Customers } from '../../roles/server/groups.ts'
-import { createSessions } from '../../roles/server/sessions.ts'
-import { type Served, serve } from '../../roles/testing/serve.ts'
+import { type Served } from '../../roles/testing/serve.ts'
 import { card, openMarket, turnsOf } from './market.ts'
-
-const config = {
-  clusterSecret: 'a secret of the tests',
-  currency: 'USD',
-  categoryNames: {},
-  rateLimits: {
-    accountsPerWindow: 0,
-    failedLoginsPerWindow: 0,
-    failedPurchasesPerWindow: 0,
-    keysPerDay: 0,
-    windowSeconds: 60,
-    perAddressPerSecond: 0,
-  },
-  requestsMax: 2_000,
-}
-const served: Served[] = []
 
 type Market = Awaited<ReturnType<typeof openMarket>>
 
-async function buyerServer(
+function buyerServer(
   { groups, ports }: Pick<Market, 'groups' | 'ports'>,
   failedPurchasesPerWindow = 0,
 ): Promise<Served> {
-  const rateLimits = { ...config.rateLimits, failedPurchasesPerWindow }
   const checkout = createCheckout({
     ports,
     turns: turnsOf(ports),
     report: () => undefined,
     answerWithinMs: 10_000,
   })
-  const sessions = createSessions(groups.customers, 'BUYER')
-  const buy = createBuy({
-    ...{ customers: groups.customers, checkout, serverName: 'buyer-0' },
-    config: { ...config, rateLimits },
-  })
-  const one = await serve('buyer', config, (api) =>
-    addBuyerOperations(api, { groups, sessions, config, buy, awaitOutcome: createOutcomes(ports) }),
-  )
-  served.push(one)
-  return one
+  const variables = { RATE_LIMIT_FAILED_PURCHASES: String(failedPurchasesPerWindow) }
+  return serveBuyers(groups, { checkout, awaitOutcome: createOutcomes(ports), variables })
 }
-
-afterEach(async () => {
-  await Promise.all(served.splice(0).map((one) => one.close()))
-})
 
 describe('buying a cart', () => {
   it('returns 201 with the purchase; the card number may have spaces and hyphens', async () => {

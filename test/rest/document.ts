@@ -14,6 +14,7 @@ export type JsonSchema = {
   readonly maxLength?: number
   readonly maxItems?: number
   readonly pattern?: string
+  readonly default?: unknown
   readonly examples?: readonly unknown[]
 }
 

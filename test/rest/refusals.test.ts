@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { AppError, type ErrorCode, errorTable, isErrorCode } from '../../common/errors.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { type ApiDocument, codesOf, operationsOf, type PlacedOperation } from './document.ts'
-import { exampleCall, openStage, type Stage } from './stage.ts'
+import { exampleCall } from './examples.ts'
 import {
   amongDrivers,
   customersRefusals,
@@ -17,6 +17,7 @@ import {
   productsRefusals,
   purchaseFailures,
 } from './refusals.ts'
+import { openStage, type Stage } from './stage.ts'
 
 const refusals = { ...customersRefusals, ...productsRefusals }
 let stage: Stage

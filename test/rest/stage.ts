@@ -1,28 +1,20 @@
 /** The operations of both roles in one process, with groups that answer as the test wants. */
 import axios from 'axios'
-import { buyer as buyerSchema } from '../../buyer/api/bodies.ts'
-import { addBuyerOperations, buyerBody } from '../../buyer/server/operations.ts'
+import { buyerConfig } from '../../buyer/config.ts'
 import { createBuy } from '../../buyer/purchase/buy.ts'
 import type { Checkout } from '../../buyer/purchase/checkout.ts'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
+import { addBuyerOperations } from '../../buyer/server/operations.ts'
 import type { AppError, ErrorCode } from '../../common/errors.ts'
-import { addChanges } from '../../seller/server/changes/operations.ts'
-import { addSellerOperations } from '../../seller/server/operations.ts'
-import { addAccountOperations } from '../../roles/server/accounts/operations.ts'
-import { account as accountSchema } from '../../roles/api/bodies.ts'
+import { shopConfig } from '../../roles/config.ts'
 import type { Customers, Products } from '../../roles/server/groups.ts'
-import { createSessions } from '../../roles/server/sessions.ts'
 import { account, fakeGroups, item } from '../../roles/testing/fake-groups.ts'
-import { exampleOf, type Schema, serve, TOKEN } from '../../roles/testing/serve.ts'
-import { accountBody } from '../../roles/server/wire.ts'
-import type { ApiDocument, PlacedOperation } from './document.ts'
-
-export type StagedCall = {
-  readonly method: string
-  readonly path: string
-  readonly body: unknown
-  readonly token: string | undefined
-}
+import { roleOptions, testConfig } from '../../roles/testing/role.ts'
+import { serve } from '../../roles/testing/serve.ts'
+import { sellerConfig } from '../../seller/config.ts'
+import { addSellerOperations } from '../../seller/server/operations.ts'
+import type { ApiDocument } from './document.ts'
+import type { ExampleCall } from './examples.ts'
 
 export type Failure = {
   /** The rpc that rejects with `refuses`. */
@@ -40,26 +32,10 @@ type Role = 'seller' | 'buyer'
 
 export type Stage = Awaited<ReturnType<typeof openStage>>
 
-const config = {
-  clusterSecret: 'a secret of the tests',
-  currency: 'USD',
-  categoryNames: { 3: 'Kitchen' },
-  itemLimits: { itemNameMax: 200, keywordsMax: 20, keywordLengthMax: 40 },
-  itemsMax: 100_000,
-  picturesMaxBytes: 0,
-  sessionIdleSeconds: 300,
-  sessionsMax: 100,
-  rateLimits: {
-    accountsPerWindow: 10,
-    failedLoginsPerWindow: 10,
-    failedPurchasesPerWindow: 0,
-    keysPerDay: 0,
-    windowSeconds: 60,
-    perAddressPerSecond: 0,
-  },
-  requestsMax: 2_000,
-  corsOrigins: ['*'],
-  trustedProxies: [],
+const variables = {
+  RATE_LIMIT_FAILED_LOGINS: '10',
+  RATE_LIMIT_FAILED_PURCHASES: '0',
+  CORS_ORIGINS: '*',
 }
 const price = { amount: 100, currency: 'USD' }
 
@@ -71,41 +47,19 @@ export async function openStage() {
       return (await axios.get<ApiDocument>(`${servers[role].url}/openapi.json`)).data
     },
     /** The rpcs that the operation calls when nothing fails. */
-    async rpcsOf(role: Role, call: StagedCall): Promise<readonly string[]> {
+    async rpcsOf(role: Role, call: ExampleCall): Promise<readonly string[]> {
       const { status, text, rpcs } = await servers[role].ask(call, {})
       if (status >= 300) throw new Error(`${call.method} ${call.path}: ${status} ${text}`)
       return rpcs
     },
     /** The error code of the response. Undefined: success. */
-    async codeWhen(role: Role, call: StagedCall, failure: Failure): Promise<string | undefined> {
+    async codeWhen(role: Role, call: ExampleCall, failure: Failure): Promise<string | undefined> {
       const { status, text } = await servers[role].ask(call, failure)
       return status < 400 ? undefined : JSON.parse(text).code
     },
     async close(): Promise<void> {
       await Promise.all([servers.seller.close(), servers.buyer.close()])
     },
-  }
-}
-
-/** The call with the examples of the document, in a valid session. */
-export function exampleCall(placed: PlacedOperation, document: ApiDocument): StagedCall {
-  const { method, path, operation } = placed
-  const schema = operation.requestBody?.content['application/json'].schema as Schema | undefined
-  const schemas = document.components.schemas as Readonly<Record<string, Schema>>
-  const ids = {
-    sales: '7',
-    sellers: '7',
-    stores: '7',
-    'store-orders': '7',
-    purchases: 'pAAAAAAAAAAAAAAAAAAAAAA',
-    sessions: '5f2b9c0de1a47386',
-  }
-  const id = ids[path.split('/')[2] as keyof typeof ids]
-  return {
-    method,
-    path: path.replace('{id}', id ?? '3-1') + (path === '/v1/bought-together' ? '?item=3-1' : ''),
-    body: schema === undefined ? undefined : exampleOf(schema, schemas),
-    token: TOKEN,
   }
 }
 
@@ -131,25 +85,22 @@ async function openRole(role: Role) {
     },
     drain: async () => undefined,
   }
-  const side = role === 'seller' ? 'SELLER' : 'BUYER'
-  const sessions = createSessions(groups.customers, side)
-  const accounts = { role: side, customers: groups.customers, sessions, passwords, config } as const
-  const { url, close } = await serve(role, config, (api) => {
+  const { url, close } = await serve(role, testConfig(shopConfig, variables), (api) => {
     if (role === 'seller') {
-      addAccountOperations(api, { ...accounts, body: accountBody, schema: accountSchema })
-      addSellerOperations(api, { groups, sessions, config })
+      const options = roleOptions('SELLER', groups, testConfig(sellerConfig, variables))
       // Like an rpc of the group, so that it is counted and can fail.
-      addChanges(api, { feed: { read: Reflect.get(groups.products, 'readFeed') }, sessions })
+      const feed = { read: Reflect.get(groups.products, 'readFeed') }
+      addSellerOperations(api, { ...options, passwords, feed })
     } else {
-      addAccountOperations(api, { ...accounts, body: buyerBody, schema: buyerSchema })
-      const buy = createBuy({ ...groups, config, checkout, serverName: 'buyer-0' })
-      addBuyerOperations(api, { groups, sessions, config, buy, awaitOutcome: async () => {} })
+      const options = roleOptions('BUYER', groups, testConfig(buyerConfig, variables))
+      const buy = createBuy({ ...groups, ...options, checkout, serverName: 'buyer-0' })
+      addBuyerOperations(api, { ...options, passwords, buy, awaitOutcome: async () => {} })
     }
   })
   return {
     url,
     close,
-    async ask({ method, path, body, token }: StagedCall, happening: Failure) {
+    async ask({ method, path, body, token }: ExampleCall, happening: Failure) {
       failure = happening
       groups.calls.splice(0)
       const { status, data } = await axios.request<string>({

@@ -18,7 +18,7 @@ async function call<Body>(method: 'get' | 'post', path: string, body?: object): 
     giveUpAfterMs: 30_000,
     attemptsMax: 1,
   })
-  return (await client.request<Body>({ method, path, body, attemptTimeoutMs: 30_000 })).body
+  return await client.call({ method, path, body, attemptTimeoutMs: 30_000 })
 }
 
 export const readNews = (asked: { id: string; from: number }): Promise<News> =>

@@ -9,7 +9,7 @@ const key = keyFromAddress('key of the partners page')
 async function call<Body>(method: 'get' | 'post', path: string): Promise<Body> {
   const options = { servers: [location.origin], token: key.value, attemptsMax: 1 }
   const client = createApiClient({ ...options, giveUpAfterMs: 60_000 })
-  return (await client.request<Body>({ method, path, attemptTimeoutMs: 60_000 })).body
+  return await client.call({ method, path, attemptTimeoutMs: 60_000 })
 }
 
 const pathOf = (name: string): string => `/v1/partners/${encodeURIComponent(name)}`

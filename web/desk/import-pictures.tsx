@@ -1,7 +1,7 @@
 /** The pictures of an import. A page may not load addresses, so the seller chooses the files. */
 import { groupBy } from '../../common/group-by.ts'
 import { countToLoad, type LoadPicture, NoPicture } from '../../seller/import/pictures/send.ts'
-import type { Gallery } from '../../seller/import/plan/plan.ts'
+import type { Gallery } from '../../seller/import/plan/types.ts'
 import { Field } from '../kit/components.tsx'
 import { counted, isolated } from '../kit/words.ts'
 import { shrink } from './pictures.tsx'

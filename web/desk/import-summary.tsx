@@ -1,6 +1,6 @@
 /** What an import will do, or has done, in the words of the command line. */
 import { variantName } from '../../common/listings.ts'
-import type { NewItem } from '../../seller/import/plan/plan.ts'
+import type { NewItem } from '../../seller/import/plan/types.ts'
 import type { Problem } from '../../seller/import/read/catalogue.ts'
 import type { Outcome } from '../../seller/import/run.ts'
 import { type Finding, problemsToShow, sectionsOf } from '../../seller/import/summary.ts'

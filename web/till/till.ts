@@ -16,7 +16,7 @@ export const trouble = signal<string | undefined>(undefined)
 
 async function call<Body>(method: 'get' | 'post', path: string, body?: object): Promise<Body> {
   const client = createApiClient({ servers: [location.origin], token: key.value, attemptsMax: 1 })
-  return (await client.request<Body>({ method, path, body })).body
+  return await client.call({ method, path, body })
 }
 
 export function troubleText(error: unknown): string {

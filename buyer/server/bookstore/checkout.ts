@@ -10,42 +10,22 @@ import type { RequestDeadline } from '../../../common/deadline.ts'
 import { AppError, type ErrorCode } from '../../../common/errors.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import { foldCase } from '../../../common/unicode.ts'
-import { deriveKey, signText } from '../../../platform/secrets/cluster-key.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { type Idempotency, idempotencyOf } from '../../../platform/http/idempotency.ts'
 import { beginWaiting } from '../../../platform/http/limits.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import type { ShopConfig } from '../../../roles/config.ts'
-import { type Groups, writeContext, writeOnce } from '../../../roles/server/groups.ts'
-import type { Passwords } from '../../../roles/server/accounts/passwords.ts'
+import { deriveKey, signText } from '../../../platform/secrets/cluster-key.ts'
+import { writeContext, writeOnce } from '../../../roles/server/groups.ts'
 import { tokenHash } from '../../../roles/server/sessions.ts'
 import { moneyOf } from '../../../roles/server/wire.ts'
-import { termsOf } from '../cart-view.ts'
-import {
-  type Buy,
-  findOpened,
-  type Open,
-  type Opened,
-  purchaseIdFrom,
-  tagOf,
-} from '../../purchase/buy.ts'
-import type { AwaitOutcome } from '../../purchase/outcomes.ts'
+import { findOpened, type Open, type Opened, purchaseIdFrom, tagOf } from '../../purchase/buy.ts'
 import type { Purchase } from '../../purchase/ports.ts'
 import { ANSWER_WITHIN_MS } from '../../purchase/timing.ts'
+import { termsOf } from '../cart-view.ts'
+import type { BuyerOptions } from '../options.ts'
 import { answer, type BookAnswer, type BookOrder, order } from './bodies.ts'
 
-export type BookstoreOptions = {
-  readonly groups: Groups
-  readonly buy: Buy
-  readonly awaitOutcome: AwaitOutcome
-  readonly passwords: Passwords
-  readonly config: Pick<
-    ShopConfig,
-    'clusterSecret' | 'rateLimits' | 'sessionIdleSeconds' | 'sessionsMax'
-  >
-}
-
-type Call = BookstoreOptions & {
+type Call = BuyerOptions & {
   readonly request: Request
   readonly response: Response
   readonly body: BookOrder
@@ -64,7 +44,7 @@ const hasCode = (error: unknown, codes: readonly ErrorCode[]): error is AppError
 /** No token has this hash. */
 const noSession: Buffer = Buffer.alloc(32)
 
-export function addBookstoreCheckout(api: Api, options: BookstoreOptions): void {
+export function addBookstoreCheckout(api: Api, options: BuyerOptions): void {
   api.operation(
     {
       method: 'post',

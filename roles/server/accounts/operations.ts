@@ -1,5 +1,4 @@
 /** Creates accounts, and logs sellers and buyers in and out. */
-import { randomUUID } from 'node:crypto'
 import type { Request, Response } from 'express'
 import { z } from 'zod'
 import { assert } from '../../../common/assert.ts'
@@ -14,8 +13,9 @@ import {
 } from '../../../common/unicode.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
-import { idempotencyOf } from '../../../platform/http/idempotency.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
+import { type AccountBody, type SessionBody, session } from '../../api/bodies.ts'
+import * as field from '../../api/fields.ts'
 import {
   AttemptCounter,
   type Attempts,
@@ -24,27 +24,16 @@ import {
   showLimit,
   tooMany,
 } from '../attempt-limits.ts'
-import { type AccountBody, type SessionBody, session } from '../../api/bodies.ts'
-import type { ShopConfig } from '../../config.ts'
-import * as field from '../../api/fields.ts'
-import { type Customers, writeOnce } from '../groups.ts'
+import { unkeyedContext, writeOnce } from '../groups.ts'
+import type { RoleOptions } from '../process.ts'
+import { bearerToken, newToken, tokenHash } from '../sessions.ts'
+import { keyOf } from '../writes.ts'
 import { type Checked, createPasswordCheck } from './password-check.ts'
-import type { Passwords } from './passwords.ts'
 import { addSessionOperations, tag } from './session-operations.ts'
-import { bearerToken, newToken, type Role, type Sessions, tokenHash } from '../sessions.ts'
 
-export type AccountOptions = {
-  readonly role: Role
-  readonly customers: Customers
-  readonly sessions: Sessions
-  readonly passwords: Passwords
-  readonly config: Pick<
-    ShopConfig,
-    'clusterSecret' | 'currency' | 'rateLimits' | 'sessionIdleSeconds' | 'sessionsMax'
-  >
-  /** The account as this role's responses show it. */
+/** How a role shows its accounts. */
+export type AccountView = {
   readonly body: (account: Account__Output) => AccountBody
-  /** The schema of `body`. */
   readonly schema: z.ZodType<AccountBody>
 }
 
@@ -71,8 +60,11 @@ const loginRequest = z.strictObject({
   password: field.presentPassword,
 })
 
-export function addAccountOperations(api: Api, options: AccountOptions): void {
-  const { role, customers, sessions, body } = options
+export function addAccountOperations(api: Api, options: RoleOptions, view: AccountView): void {
+  const {
+    groups: { customers },
+    sessions,
+  } = options
   const checkPassword = createPasswordCheck(options)
   const { accountsPerWindow, windowSeconds } = options.config.rateLimits
   // Twice as many as accounts, so that there is room for taken names and repeated requests.
@@ -86,14 +78,14 @@ export function addAccountOperations(api: Api, options: AccountOptions): void {
       tag,
       idempotent: true,
       body: accountRequest,
-      replies: { 201: { description: 'The account', schema: options.schema } },
+      replies: { 201: { description: 'The account', schema: view.schema } },
       problems: ['USERNAME_TAKEN', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, response, body: wanted, deadline }) => {
       attempts.count(request)
       const reply = await createAccount(request, response, wanted, deadline, options)
       assert(reply.account !== null, 'the group returns the new account')
-      return { status: 201, body: body(reply.account), replayed: reply.replayed }
+      return { status: 201, body: view.body(reply.account), replayed: reply.replayed }
     },
   )
   api.operation(
@@ -107,7 +99,7 @@ export function addAccountOperations(api: Api, options: AccountOptions): void {
       replies: {
         201: {
           description: 'The session token and the account',
-          schema: session(options.schema),
+          schema: session(view.schema),
         },
       },
       problems: ['BAD_CREDENTIALS'],
@@ -115,7 +107,7 @@ export function addAccountOperations(api: Api, options: AccountOptions): void {
     async ({ request, response, body: wanted, deadline }) => {
       const checked = await checkPassword({ request, response, deadline }, wanted)
       if (checked === undefined) throw new AppError('BAD_CREDENTIALS')
-      return { status: 201, body: await beginSession(request, checked, deadline, options) }
+      return { status: 201, body: await beginSession(request, checked, deadline, options, view) }
     },
   )
   api.operation(
@@ -129,10 +121,10 @@ export function addAccountOperations(api: Api, options: AccountOptions): void {
       replies: { 204: { description: 'The session has ended' } },
     },
     async ({ request, deadline }) => {
-      const ended = { role, tokenHash: tokenHash(bearerToken(request)) }
+      const ended = { role: sessions.role, tokenHash: tokenHash(bearerToken(request)) }
       // Anybody can invent a token. Only a session that exists is worth an ordered write.
       await customers.checkSession({ ...ended, context: {} }, { deadline })
-      await customers.endSession({ ...ended, context: newWrite() }, { deadline })
+      await customers.endSession({ ...ended, context: unkeyedContext() }, { deadline })
       return {}
     },
   )
@@ -144,11 +136,11 @@ export function addAccountOperations(api: Api, options: AccountOptions): void {
       summary: 'The account of the session',
       tag,
       session: true,
-      replies: { 200: { description: 'The account', schema: options.schema } },
+      replies: { 200: { description: 'The account', schema: view.schema } },
     },
     async ({ request, deadline }) => {
       const { account } = await sessions.check(request, deadline)
-      return { body: body(account) }
+      return { body: view.body(account) }
     },
   )
   addSessionOperations(api, { ...options, checkPassword })
@@ -162,11 +154,13 @@ async function createAccount(
   response: Response,
   { username, password, name = username }: z.output<typeof accountRequest>,
   deadline: Deadline,
-  { role, customers, passwords, config }: AccountOptions,
+  options: RoleOptions,
 ) {
+  const { groups, sessions, passwords, config } = options
+  const { customers } = groups
+  const { role } = sessions
   const key = usernameKey(username)
-  const scope = { role, accountScope: key, secret: config.clusterSecret }
-  const idempotency = idempotencyOf(request, scope)
+  const idempotency = keyOf(request, key, options)
   const { accountsPerWindow: limit, windowSeconds } = config.rateLimits
   const address = clientAddressOf(request)
   const requestId = idempotency.requestIdFor('create')
@@ -205,13 +199,15 @@ async function beginSession(
   request: Request,
   { account, checkedHash }: Checked,
   deadline: Deadline,
-  { role, customers, config, body }: AccountOptions,
+  { groups, sessions, config }: RoleOptions,
+  { body }: AccountView,
 ): Promise<SessionBody> {
   const token = newToken()
-  const reply = await customers.createSession(
+  const reply = await groups.customers.createSession(
     {
-      context: newWrite(),
-      role,
+      // A repeated login starts another session, which does no harm.
+      context: unkeyedContext(),
+      role: sessions.role,
       accountId: account.id,
       tokenHash: tokenHash(token),
       idleTimeoutSeconds: config.sessionIdleSeconds,
@@ -236,12 +232,4 @@ const PROGRAM_LENGTH_MAX = 200
 function programOf(request: Request): string {
   const shown = (request.get('User-Agent') ?? '').replace(/[^\x20-\x7e]/g, '?')
   return shown.slice(0, PROGRAM_LENGTH_MAX).trim()
-}
-
-/**
- * Logging in and out takes no idempotency key. A repeated login starts another session, which does
- * no harm.
- */
-function newWrite() {
-  return { requestId: randomUUID(), fingerprint: '', keepForADay: false }
 }

@@ -2,25 +2,15 @@
  * Checks passwords, for logins and for changes of the password. Failures count towards the same
  * limits.
  */
-import { randomUUID } from 'node:crypto'
 import type { Request, Response } from 'express'
 import type { Deadline } from '../../../common/deadline.ts'
 import { usernameKey } from '../../../common/unicode.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { type Attempts, afterAttempt, showLimit, tooMany } from '../attempt-limits.ts'
-import type { ShopConfig } from '../../config.ts'
-import type { Customers } from '../groups.ts'
-import type { Passwords } from './passwords.ts'
-import type { Role } from '../sessions.ts'
+import { unkeyedContext } from '../groups.ts'
+import type { RoleOptions } from '../process.ts'
 import { KeyedQueues } from './task-queue.ts'
-
-export type PasswordCheckOptions = {
-  readonly role: Role
-  readonly customers: Customers
-  readonly passwords: Passwords
-  readonly config: Pick<ShopConfig, 'rateLimits'>
-}
 
 export type Attempt = {
   readonly username: string
@@ -40,7 +30,7 @@ type Call = { readonly request: Request; readonly response: Response; readonly d
 /** Undefined: the username or the password is wrong. RATE_LIMITED. */
 export type PasswordCheck = (call: Call, attempt: Attempt) => Promise<Checked | undefined>
 
-export function createPasswordCheck(options: PasswordCheckOptions): PasswordCheck {
+export function createPasswordCheck(options: RoleOptions): PasswordCheck {
   // One attempt at a time for each username and address. Otherwise a client could try many
   // passwords at once, before the first failure is counted.
   const queues = new KeyedQueues()
@@ -54,7 +44,7 @@ export function createPasswordCheck(options: PasswordCheckOptions): PasswordChec
 async function checkPassword(
   { request, response, deadline }: Call,
   { username, password, requestId = '' }: Attempt,
-  { role, customers, passwords, config }: PasswordCheckOptions,
+  { groups: { customers }, sessions: { role }, passwords, config }: RoleOptions,
 ): Promise<Checked | undefined> {
   const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
   const attempt = { role, usernameKey: usernameKey(username), address: clientAddressOf(request) }
@@ -75,7 +65,7 @@ async function checkPassword(
   }
   show(afterAttempt(known))
   if (limit > 0) {
-    const context = { requestId: randomUUID(), fingerprint: '', keepForADay: false }
+    const context = unkeyedContext()
     await customers.recordFailedLogin({ ...attempt, context, windowSeconds }, { deadline })
   }
   return undefined

@@ -1,49 +1,13 @@
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
-import { addAccountOperations } from './operations.ts'
-import * as bodies from '../../api/bodies.ts'
-import type { Customers } from '../groups.ts'
-import { createPasswords } from './passwords.ts'
-import { createSessions, tokenHash } from '../sessions.ts'
 import { account, type FakeGroups, fakeGroups, goodSession } from '../../testing/fake-groups.ts'
-import { badFields, type Served, serve, TOKEN } from '../../testing/serve.ts'
-import { accountBody } from '../wire.ts'
+import { accountServer, passwords } from '../../testing/role.ts'
+import { badFields, TOKEN } from '../../testing/serve.ts'
+import type { Customers } from '../groups.ts'
+import { tokenHash } from '../sessions.ts'
 
-const config = {
-  clusterSecret: 'a secret of the tests',
-  sessionIdleSeconds: 300,
-  sessionsMax: 100,
-  rateLimits: {
-    accountsPerWindow: 10,
-    failedLoginsPerWindow: 3,
-    failedPurchasesPerWindow: 3,
-    keysPerDay: 0,
-    windowSeconds: 60,
-    perAddressPerSecond: 0,
-  },
-  requestsMax: 2_000,
-  currency: 'USD',
-}
-const passwords = await createPasswords({ memoryKib: 64, iterations: 1 })
 const request = { currentPassword: 'the old password', newPassword: 'the new password' }
 const oldHash = await passwords.hash(request.currentPassword, '')
-let served: Served | undefined
-
-async function serverWith(groups: FakeGroups, hashing = passwords): Promise<Served> {
-  const { customers } = groups
-  const sessions = createSessions(customers, 'SELLER')
-  const shared = { customers, sessions, passwords: hashing, config }
-  const accounts = { role: 'SELLER', ...shared } as const
-  served = await serve('seller', config, (api) =>
-    addAccountOperations(api, { ...accounts, body: accountBody, schema: bodies.account }),
-  )
-  return served
-}
-
-afterEach(async () => {
-  await served?.close()
-  served = undefined
-})
 
 describe('changing the password', () => {
   function accountWith(credentials: object = {}): FakeGroups {
@@ -59,7 +23,7 @@ describe('changing the password', () => {
 
   it('sends the group both hashes, never a password', async () => {
     const groups = accountWith()
-    const { http } = await serverWith(groups)
+    const { http } = await accountServer(groups)
     const answer = await http.post('/v1/me/password', request)
     expect([answer.status, answer.data]).toEqual([200, { sessionsEnded: 2 }])
     const [sent] = groups.requestsOf('changePassword')
@@ -72,7 +36,7 @@ describe('changing the password', () => {
 
   it('refuses and counts a wrong current password', async () => {
     const groups = accountWith()
-    const { http } = await serverWith(groups)
+    const { http } = await accountServer(groups)
     const answer = await http.post('/v1/me/password', { ...request, currentPassword: 'a guess' })
     expect([answer.status, answer.data.code]).toEqual([403, 'WRONG_PASSWORD'])
     expect(answer.headers.ratelimit).toBe('"failed-logins";r=2;t=60')
@@ -82,7 +46,7 @@ describe('changing the password', () => {
 
   it('checks the limit of failed logins first', async () => {
     const groups = accountWith({ attemptsLeft: 0, retryAfterMs: 4_200 })
-    const { http } = await serverWith(groups)
+    const { http } = await accountServer(groups)
     const answer = await http.post('/v1/me/password', request)
     expect([answer.status, groups.requestsOf('changePassword')]).toEqual([429, []])
   })
@@ -90,7 +54,7 @@ describe('changing the password', () => {
   it('is not checked again for a repeat, which the group answers', async () => {
     const passwordHash = await passwords.hash(request.newPassword, '')
     const groups = accountWith({ passwordHash, answered: true, retryAfterMs: 4_200 })
-    const { http } = await serverWith(groups)
+    const { http } = await accountServer(groups)
     const headers = { 'Idempotency-Key': 'k' }
     expect((await http.post('/v1/me/password', request, { headers })).status).toBe(200)
     const [asked] = groups.requestsOf('getCredentials')
@@ -104,7 +68,7 @@ describe('changing the password', () => {
     ['a short one', { newPassword: 'seven77' }],
     ['the current one', { newPassword: request.currentPassword }],
   ])('refuses %s', async (_, change) => {
-    const { http } = await serverWith(accountWith())
+    const { http } = await accountServer(accountWith())
     const answer = await http.post('/v1/me/password', { ...request, ...change })
     expect([answer.status, badFields(answer.data)]).toEqual([400, ['newPassword']])
   })
@@ -123,7 +87,7 @@ describe('strangers cause no ordered write and no hash', () => {
       }),
       createAccount: async () => ({ account: account(), replayed: true }),
     })
-    const { http } = await serverWith(groups, counted)
+    const { http } = await accountServer(groups, counted)
     hashes.length = 0
     return { groups, create: () => http.post('/v1/accounts', wanted) }
   }
@@ -132,7 +96,7 @@ describe('strangers cause no ordered write and no hash', () => {
     const groups = fakeGroups({
       checkSession: () => Promise.reject(new AppError('UNAUTHENTICATED')),
     })
-    const { http } = await serverWith(groups)
+    const { http } = await accountServer(groups)
     expect((await http.delete('/v1/sessions/current')).status).toBe(401)
     expect(groups.calls.map(({ method }) => method)).toEqual(['checkSession'])
   })
@@ -165,7 +129,7 @@ describe('the list of sessions', () => {
     const id = '5f2b9c0de1a47386'
     const old = { id, current: true, startedAtMs: 0, lastActivityMs: 0, address: '', program: '' }
     const listSessions = async () => ({ sessions: [old], nextCursor: `0-${id}` })
-    const { http } = await serverWith(fakeGroups({ ...goodSession(), listSessions }))
+    const { http } = await accountServer(fakeGroups({ ...goodSession(), listSessions }))
     const { data } = await http.get('/v1/sessions?limit=1')
     const unknown = { startedAt: null, address: null, program: null }
     expect(data.items).toEqual([
@@ -177,7 +141,7 @@ describe('the list of sessions', () => {
 
 describe('a login', () => {
   it('needs a username that can be seen', async () => {
-    const { http } = await serverWith(fakeGroups({}))
+    const { http } = await accountServer(fakeGroups({}))
     const answer = await http.post('/v1/sessions', { username: '\u200b', password: 'secret 1' })
     expect([answer.status, badFields(answer.data)]).toEqual([400, ['username']])
   })
@@ -188,7 +152,7 @@ describe('a login', () => {
       getCredentials: async () => ({ ...credentials, attemptsLeft: 3, retryAfterMs: 0 }),
       createSession: goodSession().checkSession as never,
     })
-    const { http } = await serverWith(groups)
+    const { http } = await accountServer(groups)
     const headers = { 'User-Agent': `caf\u00e9\u0085 ${'x'.repeat(300)}` }
     const login = { username: 'ada', password: request.currentPassword }
     expect((await http.post('/v1/sessions', login, { headers })).status).toBe(201)

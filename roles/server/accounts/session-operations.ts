@@ -2,19 +2,19 @@
 import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
 import type { Api } from '../../../platform/http/api.ts'
-import { idempotencyOf } from '../../../platform/http/idempotency.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import type { AccountOptions } from './operations.ts'
 import { listedSession, page, sessionsEnded } from '../../api/bodies.ts'
 import * as field from '../../api/fields.ts'
 import { writeOnce } from '../groups.ts'
-import type { PasswordCheck } from './password-check.ts'
+import type { RoleOptions } from '../process.ts'
 import { bearerToken, tokenHash } from '../sessions.ts'
 import { listedSessionBody, pageBody } from '../wire.ts'
+import { keyOf, writeInSession } from '../writes.ts'
+import type { PasswordCheck } from './password-check.ts'
 
 export const tag = 'Accounts and sessions'
 
-type SessionOptions = AccountOptions & { readonly checkPassword: PasswordCheck }
+type SessionOptions = RoleOptions & { readonly checkPassword: PasswordCheck }
 
 const passwordRequest = z
   .strictObject({
@@ -33,7 +33,7 @@ export function addSessionOperations(api: Api, options: SessionOptions): void {
 }
 
 function addChangePassword(api: Api, options: SessionOptions): void {
-  const { role, customers, sessions, passwords, checkPassword, config } = options
+  const { groups, sessions, passwords, checkPassword } = options
   api.operation(
     {
       method: 'post',
@@ -49,8 +49,7 @@ function addChangePassword(api: Api, options: SessionOptions): void {
     },
     async ({ request, response, body, deadline }) => {
       const { account, tokenHash: ownHash } = await sessions.check(request, deadline)
-      const scope = { role, accountScope: account.id, secret: config.clusterSecret }
-      const idempotency = idempotencyOf(request, scope)
+      const idempotency = keyOf(request, account.id, options)
       const checked = await checkPassword(
         { request, response, deadline },
         {
@@ -63,8 +62,8 @@ function addChangePassword(api: Api, options: SessionOptions): void {
       const { checkedHash } = checked
       const passwordHash = await passwords.hash(body.newPassword, clientAddressOf(request))
       const { ended, replayed } = await writeOnce(idempotency, 'password', (context) =>
-        customers.changePassword(
-          { context, role, tokenHash: ownHash, checkedHash, passwordHash },
+        groups.customers.changePassword(
+          { context, role: sessions.role, tokenHash: ownHash, checkedHash, passwordHash },
           { deadline },
         ),
       )
@@ -73,7 +72,7 @@ function addChangePassword(api: Api, options: SessionOptions): void {
   )
 }
 
-function addListSessions(api: Api, { role, customers, sessions }: SessionOptions): void {
+function addListSessions(api: Api, { groups, sessions }: SessionOptions): void {
   api.operation(
     {
       method: 'get',
@@ -89,8 +88,8 @@ function addListSessions(api: Api, { role, customers, sessions }: SessionOptions
       const { cursor = '', limit } = query
       const mine = tokenHash(bearerToken(request))
       const found = await sessions.checkAndRead(request, deadline, (accountId) =>
-        customers.listSessions(
-          { context: {}, role, accountId, tokenHash: mine, cursor, limit },
+        groups.customers.listSessions(
+          { context: {}, role: sessions.role, accountId, tokenHash: mine, cursor, limit },
           { deadline },
         ),
       )
@@ -99,13 +98,10 @@ function addListSessions(api: Api, { role, customers, sessions }: SessionOptions
   )
 }
 
-function addEndSessions(api: Api, { role, customers, sessions, config }: SessionOptions): void {
+function addEndSessions(api: Api, options: SessionOptions): void {
+  const { customers } = options.groups
+  const { role } = options.sessions
   const shared = { method: 'delete', tag, session: true, idempotent: true } as const
-  const scopeOf = (accountId: number) => ({
-    role,
-    accountScope: accountId,
-    secret: config.clusterSecret,
-  })
   api.operation(
     {
       ...shared,
@@ -115,10 +111,11 @@ function addEndSessions(api: Api, { role, customers, sessions, config }: Session
       replies: { 200: { description: 'They have ended', schema: sessionsEnded } },
     },
     async ({ request, deadline }) => {
-      const { ended, replayed } = await sessions.command(request, deadline, (holder) =>
-        writeOnce(idempotencyOf(request, scopeOf(holder.accountId)), 'end', (context) =>
-          customers.endOtherSessions({ context, role, tokenHash: holder.tokenHash }, { deadline }),
-        ),
+      const { ended, replayed } = await writeInSession(
+        { request, deadline },
+        options,
+        'end',
+        (write) => customers.endOtherSessions({ ...write, role }, { deadline }),
       )
       return { body: { sessionsEnded: ended }, replayed }
     },
@@ -134,13 +131,8 @@ function addEndSessions(api: Api, { role, customers, sessions, config }: Session
       problems: ['SESSION_NOT_FOUND'],
     },
     async ({ request, params, deadline }) => {
-      const { replayed } = await sessions.command(request, deadline, (holder) =>
-        writeOnce(idempotencyOf(request, scopeOf(holder.accountId)), 'end', (context) =>
-          customers.endSessionById(
-            { context, role, tokenHash: holder.tokenHash, sessionId: params.id },
-            { deadline },
-          ),
-        ),
+      const { replayed } = await writeInSession({ request, deadline }, options, 'end', (write) =>
+        customers.endSessionById({ ...write, role, sessionId: params.id }, { deadline }),
       )
       return { replayed }
     },

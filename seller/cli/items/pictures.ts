@@ -4,10 +4,9 @@ import type { Command } from 'commander'
 import { PICTURES_MAX } from '../../../common/listings.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
-import { wholeNumber } from '../../../roles/cli/accounts.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult, say } from '../../../roles/cli/output.ts'
-import { examples } from '../../../roles/cli/program.ts'
+import { examples, wholeNumber } from '../../../roles/cli/program.ts'
 import type { Context } from './flags.ts'
 
 type Picture = { readonly file: string; readonly base64: string }
@@ -15,7 +14,6 @@ type Picture = { readonly file: string; readonly base64: string }
 const placeHelp = 'the number that "item" shows'
 
 export function addPictureCommands(program: Command, context: () => Context): void {
-  program.commandsGroup('Pictures:')
   addUploads(program, context)
   addArranging(program, context)
 }

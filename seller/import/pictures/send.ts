@@ -5,7 +5,7 @@ import { PICTURES_MAX } from '../../../common/listings.ts'
 import { picturePath } from '../../../common/pictures.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../../api.ts'
-import type { Gallery } from '../plan/plan.ts'
+import type { Gallery } from '../plan/types.ts'
 import type { ImportRun } from '../run.ts'
 import { counted } from '../summary.ts'
 

@@ -5,8 +5,8 @@ import type { CatalogueItem as Line } from '../read/catalogue.ts'
 import { excerpt } from '../read/report.ts'
 import { type Change, ignoresListing, listingNameOf, ownChanges, sharedChanges } from './compare.ts'
 import { derivedHandle, folded, lacksIdentity, type Matches } from './match.ts'
-import type { NewItem, Plan, PlannedEdit, PlanOptions } from './plan.ts'
 import { recountOf } from './stock.ts'
+import type { NewItem, Plan, PlannedEdit, PlanOptions } from './types.ts'
 
 type Context = Matches & {
   readonly lineOf: ReadonlyMap<OwnItem, Line>

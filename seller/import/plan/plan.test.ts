@@ -5,7 +5,8 @@ import { exportParts } from '../export.ts'
 import { readCatalogue } from '../read/read.ts'
 import { ImportRun } from '../run.ts'
 import { problemsToShow, sectionsOf } from '../summary.ts'
-import { type PlanOptions, planImport } from './plan.ts'
+import { planImport } from './plan.ts'
+import type { PlanOptions } from './types.ts'
 
 const market = { currency: 'USD', categoryNames: { 0: 'Other', 3: 'Kitchen', 5: 'Garden' } }
 const usd = (amount: number) => ({ amount, currency: 'USD' })

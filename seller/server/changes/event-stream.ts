@@ -2,9 +2,9 @@
 import { once } from 'node:events'
 import type { Response } from 'express'
 import { AppError } from '../../../common/errors.ts'
-import { type FeedClient, follow, type Page } from '../../../db-products/api.ts'
+import { type Change, type FeedClient, follow, type Page } from '../../../db-products/api.ts'
 import { publicMessage } from '../../../platform/http/problem.ts'
-import { changeBody } from '../../api/change-bodies.ts'
+import type { ChangeBody } from '../../api/change-bodies.ts'
 
 export const eventStreamType = 'text/event-stream'
 
@@ -65,6 +65,14 @@ export async function sendEvents(
 function eventsOf({ changes, cursor }: Page): string {
   const events = changes.map((change) => `data: ${JSON.stringify(changeBody(change))}\n`)
   return `${events.join('\n')}id: ${cursor}\n\n`
+}
+
+export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): ChangeBody {
+  // The products group writes `data` in this form (db-products/feed.ts), but leaves these out.
+  const { olderOffer: _, ...shown } = JSON.parse(data)
+  const pictures = shown.picture ? { pictures: [shown.picture] } : {}
+  const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : pictures
+  return { kind, op, key, data: { ...known, ...shown } } as ChangeBody
 }
 
 async function write(response: Response, text: string): Promise<void> {

@@ -2,19 +2,14 @@
 import type { Request } from 'express'
 import { z } from 'zod'
 import { AppError } from '../../../common/errors.ts'
-import type { FeedClient, Page } from '../../../db-products/api.ts'
+import type { Page } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import * as field from '../../../roles/api/fields.ts'
-import type { Sessions } from '../../../roles/server/sessions.ts'
 import { pageBody } from '../../../roles/server/wire.ts'
-import { changeBody, changePage } from '../../api/change-bodies.ts'
-import { eventStreamType, sendEvents } from './event-stream.ts'
+import { changePage } from '../../api/change-bodies.ts'
+import type { SellerOptions } from '../options.ts'
+import { changeBody, eventStreamType, sendEvents } from './event-stream.ts'
 import { Watchers } from './watchers.ts'
-
-export type ChangesOptions = {
-  readonly feed: Pick<FeedClient, 'read'>
-  readonly sessions: Sessions
-}
 
 const path = '/v1/changes'
 
@@ -42,7 +37,7 @@ const headers = z.object({
   'Last-Event-ID': z.string().meta({ description: 'Counts instead of `cursor`.' }).optional(),
 })
 
-export function addChanges(api: Api, { feed, sessions }: ChangesOptions): void {
+export function addChanges(api: Api, { feed, sessions }: SellerOptions): void {
   const watchers = new Watchers()
   api.operation(
     {

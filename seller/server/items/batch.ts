@@ -6,11 +6,11 @@ import type { Api } from '../../../platform/http/api.ts'
 import { givenFields, parse } from '../../../platform/http/route.ts'
 import { batchLimits } from '../../../roles/api/batch-limits.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { writeContext } from '../../../roles/server/groups.ts'
+import { beginWrite } from '../../../roles/server/writes.ts'
 import { type BatchResult, batchResult, type EditResult, editResult } from '../../api/bodies.ts'
-import { keyOf, type SellerOptions } from '../options.ts'
-import { editMessage, newItemMessage } from './messages.ts'
 import { itemEdit, itemRequest } from '../../api/item-requests.ts'
+import type { SellerOptions } from '../options.ts'
+import { editMessage, newItemMessage } from './messages.ts'
 
 /** How many problems of one entry the answer names. */
 const PROBLEMS_MAX = 10
@@ -62,7 +62,8 @@ function checkEach<Entry>(rules: z.ZodType<Entry>, given: readonly unknown[]) {
   }
 }
 
-function addCreation(api: Api, { groups: { products }, sessions, config }: SellerOptions): void {
+function addCreation(api: Api, options: SellerOptions): void {
+  const { groups, config } = options
   const rules = itemRequest(config)
   const price = { amount: 1999, currency: config.currency }
   const example = { name: 'Red shoe', category: 3, keywords: [], condition: 'new', price }
@@ -89,15 +90,16 @@ function addCreation(api: Api, { groups: { products }, sessions, config }: Selle
       },
       problems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
     },
-    async ({ request, body, deadline }) => {
-      const session = await sessions.check(request, deadline)
-      const context = writeContext(keyOf(request, session, config), 'create')
+    async (call) => {
+      const { body, deadline } = call
+      const { accountId: sellerId, context } = await beginWrite(call, options, 'create')
       const { valid, resultsOf } = checkEach(rules, body.items)
       const limits = { itemsMax: config.itemsMax, nameMax: config.itemLimits.itemNameMax }
       const items = valid.map(newItemMessage)
       const create = items.every(fitsVersion9) ? 'createItems' : 'createDetailedItems'
-      const asked = { context, sellerId: session.account.id, ...limits, items }
-      const reply = items.length > 0 ? await products[create](asked, { deadline }) : undefined
+      const asked = { context, sellerId, ...limits, items }
+      const reply =
+        items.length > 0 ? await groups.products[create](asked, { deadline }) : undefined
       const existing = new Set(reply?.existing)
       const results: BatchResult[] = resultsOf(reply?.refused ?? [], (place) => ({
         status: existing.has(place) ? 'existing' : 'created',
@@ -108,7 +110,8 @@ function addCreation(api: Api, { groups: { products }, sessions, config }: Selle
   )
 }
 
-function addEditing(api: Api, { groups: { products }, sessions, config }: SellerOptions): void {
+function addEditing(api: Api, options: SellerOptions): void {
+  const { groups, config } = options
   const rules = itemEdit(config).extend({ id: field.itemId })
   const edits = unchecked('edit').meta({
     description: 'Each is like the body of PATCH /v1/items/{id}, with the `id` of the item.',
@@ -133,17 +136,19 @@ function addEditing(api: Api, { groups: { products }, sessions, config }: Seller
       },
       problems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
     },
-    async ({ request, body, deadline }) => {
-      const session = await sessions.check(request, deadline)
+    async (call) => {
+      const { body, deadline } = call
+      const { accountId: sellerId, context } = await beginWrite(call, options, 'edit')
       const { valid, resultsOf } = checkEach(rules, body.edits)
       const asked = {
-        context: writeContext(keyOf(request, session, config), 'edit'),
-        sellerId: session.account.id,
+        context,
+        sellerId,
         nameMax: config.itemLimits.itemNameMax,
         picturesMaxBytes: config.picturesMaxBytes,
         edits: valid.map(({ id, ...edit }) => editMessage(id, edit)),
       }
-      const reply = valid.length > 0 ? await products.editItems(asked, { deadline }) : undefined
+      const reply =
+        valid.length > 0 ? await groups.products.editItems(asked, { deadline }) : undefined
       const results: EditResult[] = resultsOf(reply?.refused ?? [], () => ({ status: 'edited' }))
       return { body: { results }, replayed: reply?.replayed ?? false }
     },
@@ -153,7 +158,8 @@ function addEditing(api: Api, { groups: { products }, sessions, config }: Seller
 const aboutRemoval = `Buyers no longer find them, and their SKUs are free again. Their sales stay, \
 and purchases that are under way go on. Ids that are not among your items are left out.`
 
-function addRemoval(api: Api, { groups, sessions, config }: SellerOptions): void {
+function addRemoval(api: Api, options: SellerOptions): void {
+  const { groups } = options
   const ids = unchecked('id')
     .pipe(z.array(field.itemId))
     .meta({ examples: [['3-1042']] })
@@ -175,10 +181,10 @@ function addRemoval(api: Api, { groups, sessions, config }: SellerOptions): void
       replies: { 200: { description: 'How many were removed', schema: z.object({ removed }) } },
       problems: ['STILL_IN_STORES', 'IDEMPOTENCY_MISMATCH'],
     },
-    async ({ request, body, deadline }) => {
-      const session = await sessions.check(request, deadline)
-      const context = writeContext(keyOf(request, session, config), 'remove')
-      const asked = { context, sellerId: session.account.id, itemIds: body.ids }
+    async (call) => {
+      const { body, deadline } = call
+      const { accountId: sellerId, context } = await beginWrite(call, options, 'remove')
+      const asked = { context, sellerId, itemIds: body.ids }
       const { removed, replayed } = await groups.products.removeItems(asked, { deadline })
       return { body: { removed }, replayed }
     },

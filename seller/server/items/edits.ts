@@ -1,7 +1,6 @@
 /** The REST operations that change an item: its fields, its units and its pictures. */
 import type { Request } from 'express'
 import { z } from 'zod'
-import type { RequestDeadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { PICTURES_MAX } from '../../../common/listings.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
@@ -10,12 +9,13 @@ import type { Api } from '../../../platform/http/api.ts'
 import { formerFingerprintOf } from '../../../platform/http/idempotency.ts'
 import * as bodies from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { type WriteContext, writeContext } from '../../../roles/server/groups.ts'
+import type { WriteContext } from '../../../roles/server/groups.ts'
 import { etagHeader, ifMatchHeader, ifMatchVersions } from '../../../roles/server/wire.ts'
-import { keyOf, type SellerOptions } from '../options.ts'
-import { editMessage, itemReply, refuseField } from './messages.ts'
-import { readPicture } from '../../pictures/read.ts'
+import { beginWrite, type Call } from '../../../roles/server/writes.ts'
 import { itemEdit } from '../../api/item-requests.ts'
+import { readPicture } from '../../pictures/read.ts'
+import type { SellerOptions } from '../options.ts'
+import { editMessage, itemReply, refuseField } from './messages.ts'
 
 export const itemParams = z.strictObject({ id: field.itemId })
 
@@ -178,25 +178,20 @@ function addPictures(api: Api, options: SellerOptions): void {
   )
 }
 
-type EditInput = {
-  readonly request: Request
-  readonly params: { readonly id: string }
-  readonly deadline: RequestDeadline
-}
-
 /** Checks the session. Returns the fields that all edits have. */
 async function editOf(
-  { request, params: { id: itemId }, deadline }: EditInput,
-  { groups: { products }, sessions, config }: SellerOptions,
+  call: Call & { readonly params: { readonly id: string } },
+  options: SellerOptions,
 ) {
+  const { request, params, deadline } = call
   const versions = ifMatchVersions(request)
-  const session = await sessions.check(request, deadline)
-  const context = writeContext(keyOf(request, session, config), 'change')
-  const sellerId = session.account.id
+  const { accountId: sellerId, context } = await beginWrite(call, options, 'change')
+  const edit = { context, sellerId, itemId: params.id }
   const [first = 0, ...others] = versions
-  if (others.length === 0) return { context, sellerId, itemId, ifVersion: first }
+  if (others.length === 0) return { ...edit, ifVersion: first }
   // The group takes one version: the current one, if it is in the list.
-  const { items } = await products.getItems({ context: {}, ids: [itemId], sellerId }, { deadline })
+  const wanted = { context: {}, ids: [params.id], sellerId }
+  const { items } = await options.groups.products.getItems(wanted, { deadline })
   const current = versions.find((version) => version === items[0]?.version)
-  return { context, sellerId, itemId, ifVersion: current ?? first }
+  return { ...edit, ifVersion: current ?? first }
 }

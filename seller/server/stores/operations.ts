@@ -1,17 +1,15 @@
 /** The REST operations of sellers for their stores. That of the tills is in reports.ts. */
-import type { Request } from 'express'
 import { type ZodType, z } from 'zod'
-import type { RequestDeadline } from '../../../common/deadline.ts'
 import { storeLimits } from '../../../common/stores.ts'
 import type { JsonList__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { page } from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
-import { writeContext } from '../../../roles/server/groups.ts'
 import { tokenHash } from '../../../roles/server/sessions.ts'
 import { pageBody } from '../../../roles/server/wire.ts'
-import { keyOf, type SellerOptions } from '../options.ts'
+import { beginWrite, type Call } from '../../../roles/server/writes.ts'
 import * as bodies from '../../api/store-bodies.ts'
+import type { SellerOptions } from '../options.ts'
 import { addReports } from './reports.ts'
 
 export function addStores(api: Api, options: SellerOptions): void {
@@ -26,13 +24,11 @@ const write = { tag: 'Stores', session: true, idempotent: true } as const
 const params = z.strictObject({ id: field.storeId })
 
 /** Checks the session. Returns what each write begins with, and a key in case it needs one. */
-async function begin(request: Request, deadline: RequestDeadline, options: SellerOptions) {
-  const session = await options.sessions.check(request, deadline)
-  const idempotency = keyOf(request, session, options.config)
+async function begin(call: Call, options: SellerOptions) {
+  const { accountId: sellerId, context, idempotency } = await beginWrite(call, options, 'store')
   // Derived, so that a repeat gets the same key although the group has only its hash.
   const key = idempotency.requestIdFor('key of the till')
-  const seller = { context: writeContext(idempotency, 'store'), sellerId: session.account.id }
-  return { seller, key, keyHash: tokenHash(key).toString('hex') }
+  return { seller: { context, sellerId }, key, keyHash: tokenHash(key).toString('hex') }
 }
 
 function addOpening(api: Api, options: SellerOptions): void {
@@ -49,7 +45,7 @@ function addOpening(api: Api, options: SellerOptions): void {
       problems: ['QUANTITY_LIMIT', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, body, deadline }) => {
-      const { seller, key, keyHash } = await begin(request, deadline, options)
+      const { seller, key, keyHash } = await begin({ request, deadline }, options)
       const {
         name,
         answerWithinSeconds = storeLimits.answerWithinSeconds.usual,
@@ -72,7 +68,7 @@ function addOpening(api: Api, options: SellerOptions): void {
       problems: ['STORE_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, params: { id }, deadline }) => {
-      const { seller, key, keyHash } = await begin(request, deadline, options)
+      const { seller, key, keyHash } = await begin({ request, deadline }, options)
       const change = { ...seller, storeId: id, keyHash }
       const { replayed } = await products.changeStore(change, { deadline })
       return { body: { id, key }, replayed }
@@ -101,7 +97,7 @@ function addChanges(api: Api, options: SellerOptions): void {
       problems: ['STORE_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, params: { id: storeId }, body, deadline }) => {
-      const { seller } = await begin(request, deadline, options)
+      const { seller } = await begin({ request, deadline }, options)
       const change = { ...seller, storeId, ...given(body) }
       return { replayed: (await products.changeStore(change, { deadline })).replayed }
     },
@@ -132,7 +128,7 @@ function addChanges(api: Api, options: SellerOptions): void {
       ],
     },
     async ({ request, params: { id: storeId }, body, deadline }) => {
-      const { seller } = await begin(request, deadline, options)
+      const { seller } = await begin({ request, deadline }, options)
       const units = { ...seller, storeId, ...given(body) }
       const { json, replayed } = await products.setStock(units, { deadline })
       return { body: JSON.parse(json), replayed }
@@ -157,7 +153,7 @@ function addEnding(api: Api, options: SellerOptions): void {
       problems: ['ORDER_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, params: { id }, body, deadline }) => {
-      const { seller } = await begin(request, deadline, options)
+      const { seller } = await begin({ request, deadline }, options)
       const { replayed } = await options.groups.products.endOrder(
         { ...seller, ...body, id },
         { deadline },
@@ -172,7 +168,7 @@ const pageOf = (entry: ZodType) => ({ 200: { description: 'A page', schema: page
 
 function addLists(api: Api, { groups: { products }, sessions }: SellerOptions): void {
   const list = async (
-    { request, deadline }: { readonly request: Request; readonly deadline: RequestDeadline },
+    { request, deadline }: Call,
     ask: (sellerId: number) => Promise<JsonList__Output>,
   ) => {
     const { json, nextCursor } = await sessions.checkAndRead(request, deadline, ask)

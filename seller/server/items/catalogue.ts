@@ -1,13 +1,13 @@
 /** The REST operations that import and export need: all items in full, and the limits of new ones. */
 import { z } from 'zod'
-import type { Item__Output } from '../../db-products/api.ts'
-import type { Api } from '../../platform/http/api.ts'
-import { clientAddressOf } from '../../platform/http/rate-limit.ts'
-import { page } from '../../roles/api/bodies.ts'
-import * as field from '../../roles/api/fields.ts'
-import { ownItemBody, pageBody } from '../../roles/server/wire.ts'
-import { type CatalogueItem, catalogueItem } from '../api/bodies.ts'
-import type { SellerOptions } from './options.ts'
+import type { Item__Output } from '../../../db-products/api.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
+import { page } from '../../../roles/api/bodies.ts'
+import * as field from '../../../roles/api/fields.ts'
+import { ownItemBody, pageBody } from '../../../roles/server/wire.ts'
+import { type CatalogueItem, catalogueItem } from '../../api/bodies.ts'
+import type { SellerOptions } from '../options.ts'
 
 export function addCatalogue(api: Api, { groups, sessions, config }: SellerOptions): void {
   api.operation(

@@ -8,12 +8,11 @@ import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
 import type { CatalogueItem as OwnItem, SellerClient } from '../../api.ts'
-import { addExportCommand, marketOf } from './export.ts'
 import { createPictureLoader } from '../../import/pictures/load.ts'
 import { countToLoad, sendPictures } from '../../import/pictures/send.ts'
 import type { Market } from '../../import/plan/compare.ts'
-import { type Plan, planImport } from '../../import/plan/plan.ts'
-import { printOutcome, sayProblems } from './print.ts'
+import { planImport } from '../../import/plan/plan.ts'
+import type { Plan } from '../../import/plan/types.ts'
 import {
   type Catalogue,
   type CatalogueFile,
@@ -27,6 +26,8 @@ import {
 import { readCatalogue } from '../../import/read/read.ts'
 import { categoryFinder } from '../../import/read/values/lists.ts'
 import { ImportRun, listOwnItems } from '../../import/run.ts'
+import { marketOf } from './export.ts'
+import { printOutcome, sayProblems } from './import-outcome.ts'
 
 type Context = CliContext<SellerClient>
 type Flags = Pick<ReadOptions, 'map' | 'decimalMark' | 'sheet'> & {
@@ -76,7 +77,6 @@ export function addImportCommand(program: Command, context: () => Context): void
       ),
     )
     .action((file: string, flags: Flags) => importFile(file, flags, context()))
-  addExportCommand(program, context)
 }
 
 function addMapping(text: string, earlier: Flags['map']): Flags['map'] {

@@ -1,24 +1,84 @@
 /**
- * The REST operations for refunds. A seller server only opens a refund. The buyer servers drive it,
- * because only they can call the payment service.
+ * The REST operations for sales, their refunds, and the seller's rating. A seller server only opens
+ * a refund. The buyer servers drive it, because only they can call the payment service.
  */
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { parsePurchaseId } from '../../common/ids.ts'
+import type { Sale__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import * as bodies from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
 import { writeContext } from '../../roles/server/groups.ts'
-import { refundBody } from '../../roles/server/wire.ts'
-import { keyOf, type SellerOptions } from './options.ts'
+import { moneyOf, pageBody, ratingBody, refundBody, timeOf } from '../../roles/server/wire.ts'
+import { keyOf } from '../../roles/server/writes.ts'
+import { type SaleBody, sale } from '../api/bodies.ts'
+import type { SellerOptions } from './options.ts'
+
+export function addSales(api: Api, { groups: { products }, sessions }: SellerOptions): void {
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/sales',
+      id: 'listSales',
+      tag: 'Sales',
+      summary: 'List your sales, newest first',
+      session: true,
+      query: z.strictObject(field.page),
+      replies: { 200: { description: 'A page of sales', schema: bodies.page(sale) } },
+    },
+    async ({ request, query, deadline }) => {
+      const { limit, cursor = '' } = query
+      const { sales, nextCursor } = await sessions.checkAndRead(request, deadline, (sellerId) =>
+        products.listSales({ context: {}, sellerId, cursor, limit }, { deadline }),
+      )
+      return { body: pageBody(request, sales.map(saleBody), nextCursor) }
+    },
+  )
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/me/rating',
+      id: 'showRating',
+      tag: 'Sales',
+      summary: 'Get your votes and the number of units you have sold',
+      session: true,
+      replies: { 200: { description: 'The rating', schema: bodies.rating } },
+    },
+    async ({ request, deadline }) => {
+      const rating = await sessions.checkAndRead(request, deadline, (sellerId) =>
+        products.getSellerRating({ context: {}, sellerId }, { deadline }),
+      )
+      return { body: ratingBody(rating) }
+    },
+  )
+}
+
+function saleBody(sale: Sale__Output): SaleBody {
+  const { purchaseId, itemId, name, quantity, refunded, returned } = sale
+  const price = moneyOf(sale.price)
+  const soldAt = timeOf(sale.soldAtMs)
+  return {
+    id: String(sale.id),
+    purchaseId,
+    itemId,
+    name,
+    quantity,
+    price,
+    soldAt,
+    refunded,
+    returned,
+  }
+}
 
 export function addRefunds(api: Api, options: SellerOptions): void {
   addOpenRefund(api, options)
   addShowRefund(api, options)
 }
 
-function addOpenRefund(api: Api, { groups, sessions, config }: SellerOptions): void {
+function addOpenRefund(api: Api, options: SellerOptions): void {
+  const { groups, sessions } = options
   api.operation(
     {
       method: 'post',
@@ -47,14 +107,13 @@ function addOpenRefund(api: Api, { groups, sessions, config }: SellerOptions): v
       problems: ['SALE_NOT_FOUND', 'NOT_REFUNDABLE', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, params: { id }, body: { quantity, restock }, deadline }) => {
-      const session = await sessions.check(request, deadline)
-      const sellerId = session.account.id
+      const sellerId = (await sessions.check(request, deadline)).account.id
       const sale = await groups.products.getSale({ context: {}, id, sellerId }, { deadline })
       if (parsePurchaseId(sale.purchaseId) === undefined) {
         const message = `Sale ${id} is from an order at a portal, which was not paid by card.`
         throw new AppError('NOT_REFUNDABLE', { message })
       }
-      const idempotency = keyOf(request, session, config)
+      const idempotency = keyOf(request, sellerId, options)
       const { refund, replayed } = await groups.customers.openRefund(
         {
           context: writeContext(idempotency, 'open'),

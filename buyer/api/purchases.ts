@@ -1,0 +1,92 @@
+/** The methods of a buyer's client that buy the cart and show purchases. */
+import type { Card } from '../../common/card.ts'
+import { errorTable, isErrorCode } from '../../common/errors.ts'
+import { isOpen } from '../../common/purchase-states.ts'
+import type { WriteOptions } from '../../roles/api/account-client.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
+import type { PageBody, PageQuery } from '../../roles/api/bodies.ts'
+import { sleep } from '../../roles/api/client-runtime.ts'
+import type { ApiClient } from '../../roles/api/http-client.ts'
+import { LINE_WAIT_MAX_MS } from '../purchase/timing.ts'
+import type { PurchaseBody } from './bodies.ts'
+import type { SeenCart } from './cart.ts'
+
+/** After the line, servers answer a purchase within 10 s, whether it is settled or not. */
+const PURCHASE_TIMEOUT_MS = 15_000
+/** How long `buy` waits for a purchase that is not in the queue. Servers settle it within 30 s. */
+const SETTLED_WITHIN_MS = 45_000
+/** The server answers as soon as the purchase has ended. The pause is for one that doesn't. */
+const WAIT = { prefer: 'wait=10' }
+const POLL_MS = 300
+
+/** `onQueued` is called if the purchase has to wait in the queue. */
+type BuyOptions = WriteOptions & { readonly onQueued?: (purchase: PurchaseBody) => void }
+
+export function purchaseMethods(api: ApiClient) {
+  return {
+    /**
+     * Buys the whole cart and waits for the outcome. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED,
+     * CART_EMPTY, CART_CHANGED (it is not the seen one any more), PURCHASE_REFUSED,
+     * PURCHASE_ABANDONED. PURCHASE_IN_PROGRESS also during a review, which may take hours.
+     */
+    async buy(seen: SeenCart, card: Card, options?: BuyOptions): Promise<PurchaseBody> {
+      const started = await startPurchase(api, seen, card, options)
+      if (started.state === 'queued') options?.onQueued?.(started)
+      return settledPurchase(api, started)
+    },
+    /** Like `buy`, but returns as soon as the purchase has to wait in the queue or for a review. */
+    startPurchase: (seen: SeenCart, card: Card, options?: WriteOptions): Promise<PurchaseBody> =>
+      startPurchase(api, seen, card, options),
+    /** Newest first. */
+    listPurchases: (query?: PageQuery): Promise<PageBody<PurchaseBody>> =>
+      api.get('/v1/purchases', query),
+    /** PURCHASE_NOT_FOUND */
+    getPurchase: (purchaseId: string): Promise<PurchaseBody> =>
+      api.get(`/v1/purchases/${encodeURIComponent(purchaseId)}`),
+  }
+}
+
+async function startPurchase(
+  api: ApiClient,
+  { version: cartVersion }: SeenCart,
+  card: Card,
+  options: WriteOptions = {},
+): Promise<PurchaseBody> {
+  return await api.call({
+    method: 'post',
+    path: '/v1/purchases',
+    body: { card, cartVersion },
+    attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
+    lineMs: LINE_WAIT_MAX_MS,
+    idempotencyKey: options.idempotencyKey,
+  })
+}
+
+/** Polls a purchase until it is settled. If it fails, throws the problem that says why. */
+async function settledPurchase(api: ApiClient, started: PurchaseBody): Promise<PurchaseBody> {
+  const { id: purchaseId } = started
+  const path = `/v1/purchases/${purchaseId}`
+  const request = { path, headers: WAIT, attemptTimeoutMs: PURCHASE_TIMEOUT_MS, isPatient: true }
+  let giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
+  let purchase = started
+  while (isOpen(purchase.state)) {
+    if (purchase.state === 'review') {
+      const detail =
+        `We have to check purchase ${purchaseId} first. Its items are set aside for you, ` +
+        'and you pay only if it goes through.'
+      throw new ApiProblem(409, { code: 'PURCHASE_IN_PROGRESS', detail, purchaseId })
+    }
+    if (purchase.state === 'queued') giveUpAtMs = Date.now() + SETTLED_WITHIN_MS
+    if (Date.now() >= giveUpAtMs) {
+      const detail = `Purchase ${purchaseId} is still ${purchase.state}. Look it up again later.`
+      throw new ApiProblem(504, { code: 'DEADLINE_EXCEEDED', detail, purchaseId })
+    }
+    if (purchase !== started) await sleep(POLL_MS)
+    purchase = await api.call<PurchaseBody>({ method: 'get', ...request })
+  }
+  const { failure } = purchase
+  if (failure === null) return purchase
+  const status = isErrorCode(failure.code) ? errorTable[failure.code].http : 409
+  const { code, message: detail } = failure
+  throw new ApiProblem(status, { code, detail, purchaseId: purchase.id })
+}

@@ -1,0 +1,125 @@
+import { describe, expect, it } from 'vitest'
+import { AppError } from '../../common/errors.ts'
+import type { CartReply__Output } from '../../db-customers/api.ts'
+import type { Customers, WriteContext } from '../../roles/server/groups.ts'
+import { fakeGroups, item } from '../../roles/testing/fake-groups.ts'
+import { badFields } from '../../roles/testing/serve.ts'
+import { buyerServer, session } from './testing.ts'
+
+describe('the cart', () => {
+  const line = (itemId: string, quantity: number, amount: number) => ({
+    itemId,
+    quantity,
+    renames: 0,
+    price: { amount, currency: 'USD' },
+  })
+  const cart = (lines: CartReply__Output['lines']): CartReply__Output => ({
+    lines,
+    saved: false,
+    lockedByPurchase: '',
+    replayed: false,
+    needsTouch: false,
+  })
+
+  it('shows names, the total, and what has changed', async () => {
+    const lines = [
+      line('3-1', 2, 1999),
+      line('3-2', 2, 1999),
+      line('3-3', 2, 2500),
+      line('3-4', 1, 5),
+    ]
+    const items = [
+      item({ id: '3-1', quantity: 0 }),
+      item({ id: '3-2', quantity: 1, name: 'Blue shoe' }),
+      item({ id: '3-3' }),
+      item({ id: '3-4' }),
+    ]
+    const getItems = async () => ({ items, nextCursor: '', counts: [] })
+    const groups = fakeGroups({ ...session, getCart: async () => cart(lines) }, { getItems })
+    const { http } = await buyerServer(groups)
+    const { data } = await http.get('/v1/cart')
+    expect(data.total).toEqual({ amount: 2 * 1999 + 2 * 1999 + 2 * 2500 + 5, currency: 'USD' })
+    expect(data.lines[1]).toMatchObject({ name: 'Blue shoe', quantity: 2, available: 1 })
+    expect(data.problems).toMatchObject([
+      { itemId: '3-1', code: 'SOLD_OUT' },
+      { itemId: '3-2', code: 'TOO_FEW' },
+      { itemId: '3-3', code: 'PRICE_FELL' },
+      { itemId: '3-4', code: 'PRICE_ROSE' },
+    ])
+  })
+
+  it.each([
+    ['get', '/v1/cart'],
+    ['post', '/v1/cart/prices'],
+  ])('returns 401 for %s %s without a token, and keeps running', async (method, url) => {
+    const groups = fakeGroups()
+    const { http } = await buyerServer(groups)
+    const authorization = ''
+    // An unhandled rejection of the first request would end the process before the second.
+    for (const _ of [1, 2]) {
+      const answer = await http.request({ method, url, headers: { authorization } })
+      expect([answer.status, answer.data.code]).toEqual([401, 'UNAUTHENTICATED'])
+    }
+    expect(groups.calls).toEqual([])
+  })
+
+  it('needs no items for an empty cart', async () => {
+    const groups = fakeGroups({ ...session, getCart: async () => cart([]) })
+    const { http } = await buyerServer(groups)
+    const { data } = await http.get('/v1/cart')
+    expect(data).toEqual({
+      version: expect.any(String),
+      pricesVersion: expect.any(String),
+      lines: [],
+      total: { amount: 0, currency: 'USD' },
+      saved: false,
+      problems: [],
+      purchaseId: null,
+    })
+  })
+
+  it('adds an item at its current price', async () => {
+    const addToCart = async () => cart([line('3-1', 2, 1999)])
+    const getItems = async () => ({ items: [item()], nextCursor: '', counts: [] })
+    const groups = fakeGroups({ ...session, addToCart }, { getItems })
+    const { http } = await buyerServer(groups)
+    const answer = await http.post('/v1/cart/items', { itemId: '3-1', quantity: 2 })
+    expect(answer.status).toBe(200)
+    expect(groups.requestsOf('addToCart')).toMatchObject([
+      { itemId: '3-1', quantity: 2, available: 5, price: { amount: 1999, currency: 'USD' } },
+    ])
+    expect(groups.requestsOf('getItems')).toHaveLength(1)
+  })
+
+  it.each([[{ itemId: '3-1', quantity: 0 }], [{ itemId: '3-1', quantity: 1.5 }]])(
+    'refuses %j',
+    async (body) => {
+      const { http } = await buyerServer(fakeGroups(session))
+      const answer = await http.post('/v1/cart/items', body)
+      expect([answer.status, badFields(answer.data)]).toEqual([400, ['quantity']])
+    },
+  )
+
+  it('its changes have the same key in another session, but are other requests [K4]', async () => {
+    const saveCart = async () => ({ ...cart([]), saved: true })
+    const groups = fakeGroups({ ...session, saveCart })
+    const { http } = await buyerServer(groups)
+    const save = (token: string) =>
+      http.post('/v1/cart/save', undefined, {
+        headers: { authorization: `Bearer ${token.repeat(43)}`, 'idempotency-key': 'k' },
+      })
+    for (const token of ['A', 'A', 'B']) expect((await save(token)).status).toBe(200)
+    const sent = groups.requestsOf('saveCart').map(({ context }) => context as WriteContext)
+    expect(new Set(sent.map(({ requestId }) => requestId)).size).toBe(2)
+  })
+
+  it('finds a session that one replica does not know yet', async () => {
+    const checkSession: Customers['checkSession'] = async (request, options) => {
+      if (request.context?.local === true) throw new AppError('UNAUTHENTICATED')
+      return session.checkSession(request, options)
+    }
+    const clearCart = async () => cart([])
+    const { http } = await buyerServer(fakeGroups({ checkSession, clearCart }))
+    expect((await http.delete('/v1/cart')).status).toBe(200)
+  })
+})

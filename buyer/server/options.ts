@@ -1,0 +1,11 @@
+/** What the operations for buyers work with. */
+import type { ProcessConfig } from '../../platform/config.ts'
+import type { RoleOptions } from '../../roles/server/process.ts'
+import type { BuyerConfig } from '../config.ts'
+import type { Buy } from '../purchase/buy.ts'
+import type { AwaitOutcome } from '../purchase/outcomes.ts'
+
+export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
+  readonly buy: Buy
+  readonly awaitOutcome: AwaitOutcome
+}

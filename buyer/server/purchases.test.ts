@@ -1,0 +1,62 @@
+import { describe, expect, it } from 'vitest'
+import { AppError } from '../../common/errors.ts'
+import { fakeGroups } from '../../roles/testing/fake-groups.ts'
+import { badFields } from '../../roles/testing/serve.ts'
+import type { Checkout } from '../purchase/checkout.ts'
+import { buyerServer, onlyOpening, session } from './testing.ts'
+
+const card = {
+  name: 'Ada',
+  number: '4242424242424242',
+  expiration: '12/99',
+  securityCode: '123',
+}
+
+// Purchases that run through all services are in test/purchases/buying.test.ts.
+describe('buying', () => {
+  it.each(['CART_EMPTY', 'PURCHASE_IN_PROGRESS'] as const)('returns %s as 409', async (code) => {
+    const openPurchase = () => Promise.reject(new AppError(code))
+    const { http } = await buyerServer(fakeGroups({ ...session, openPurchase }))
+    const answer = await http.post('/v1/purchases', { card })
+    expect([answer.status, answer.data.code]).toEqual([409, code])
+  })
+
+  it.each<[string, object, string]>([
+    ['a wrong digit', { number: '4242424242424241' }, 'card.number'],
+    ['letters', { number: '4242x' }, 'card.number'],
+    ['month 13', { expiration: '13/30' }, 'card.expiration'],
+    ['January or the 13th month', { expiration: '139' }, 'card.expiration'],
+    ['a card that has expired', { expiration: '01/20' }, 'card.expiration'],
+    ['a code of 2 digits', { securityCode: '12' }, 'card.securityCode'],
+    ['no name', { name: ' ' }, 'card.name'],
+    ['an unknown field', { pin: '1' }, 'card.pin'],
+  ])('refuses a card with %s, without repeating the number', async (_, change, path) => {
+    const groups = fakeGroups(session)
+    const { http } = await buyerServer(groups)
+    const answer = await http.post('/v1/purchases', { card: { ...card, ...change } })
+    expect([answer.status, badFields(answer.data)]).toEqual([400, [path]])
+    expect(JSON.stringify(answer.data)).not.toContain('4242')
+    expect(groups.requestsOf('openPurchase')).toEqual([])
+  })
+
+  it('reads a card as people and browsers write it', async () => {
+    const cards: unknown[] = []
+    const noting: Checkout = {
+      ...onlyOpening,
+      run: async (request) => {
+        cards.push(request.card)
+        throw new AppError('OVERLOADED')
+      },
+    }
+    const { http } = await buyerServer(fakeGroups(session), { checkout: noting })
+    const written = [
+      { name: ' Ada\u00a0 Lovelace ', number: '4242 4242\u00a04242\u202f4242' },
+      { expiration: '12 / 2099', securityCode: '\uff11\uff12\uff13' },
+      { expiration: '2099-12', securityCode: ' 1 23 ' },
+    ]
+    for (const change of written) {
+      await http.post('/v1/purchases', { card: { ...card, name: 'Ada Lovelace', ...change } })
+    }
+    expect(cards).toEqual(written.map(() => ({ ...card, name: 'Ada Lovelace' })))
+  })
+})

@@ -1,0 +1,33 @@
+/** Test support: a server with all operations for buyers, until the test ends. */
+import type { Groups } from '../../roles/server/groups.ts'
+import { account, goodSession } from '../../roles/testing/fake-groups.ts'
+import { roleOptions, serveInTest, testConfig } from '../../roles/testing/role.ts'
+import type { Served } from '../../roles/testing/serve.ts'
+import { buyerConfig } from '../config.ts'
+import { createBuy } from '../purchase/buy.ts'
+import type { Checkout } from '../purchase/checkout.ts'
+import type { AwaitOutcome } from '../purchase/outcomes.ts'
+import { addBuyerOperations } from './operations.ts'
+
+export const session = goodSession(account({ role: 'BUYER' }))
+
+/** Answers with the purchase as it was opened. */
+export const onlyOpening: Checkout = {
+  run: async ({ open }) => ({ ...(await open()), isRepeat: false }),
+  drain: async () => undefined,
+}
+
+type Parts = {
+  readonly checkout?: Checkout
+  readonly awaitOutcome?: AwaitOutcome
+  readonly variables?: Readonly<Record<string, string>>
+}
+
+export function buyerServer(groups: Groups, parts: Parts = {}): Promise<Served> {
+  const { checkout = onlyOpening, awaitOutcome = async () => {}, variables } = parts
+  const config = testConfig(buyerConfig, variables)
+  const buy = createBuy({ customers: groups.customers, config, checkout, serverName: 'buyer-0' })
+  return serveInTest('buyer', config, (api) =>
+    addBuyerOperations(api, { ...roleOptions('BUYER', groups, config), buy, awaitOutcome }),
+  )
+}

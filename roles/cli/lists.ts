@@ -1,0 +1,51 @@
+/** Lists that come in pages: `--limit`, and the command `next`. */
+import { type Command, Option } from 'commander'
+import type { AccountClient } from '../api/account-client.ts'
+import type { PageBody } from '../api/bodies.ts'
+import type { CliContext } from './context.ts'
+import { UsageError } from './failures.ts'
+import { wholeNumber } from './program.ts'
+
+export function limitOption(): Option {
+  return new Option('--limit <n>', 'how many to show at most').argParser(wholeNumber(1)).default(20)
+}
+
+/** With `never`, a function for entries of any type will do. */
+type PrintPage<Context> = (context: Context, page: PageBody<never>, whenEmpty: string) => void
+
+/** `printerOf`: how to show the list at a path. */
+export function addNextCommand<Context extends CliContext<AccountClient<unknown>>>(
+  program: Command,
+  context: () => Context,
+  printerOf: (path: string) => PrintPage<Context>,
+): void {
+  program
+    .command('next [path]')
+    .description(
+      'show the next page of the last list, or the page at a path that a list has printed',
+    )
+    .action(async (given?: string) => {
+      const path = pagePath(context(), given)
+      printerOf(path)(context(), await context().client.nextPage(path), 'There are no more.')
+    })
+}
+
+/**
+ * The path of the page to show: `given`, or the one after the last page shown. Throws UsageError.
+ */
+export function pagePath(
+  context: { readonly nextPage: string | undefined; readonly inPrompt: boolean },
+  given: string | undefined,
+): string {
+  const path = given ?? context.nextPage
+  if (path === undefined) {
+    const message = context.inPrompt
+      ? 'The last list has no further page.'
+      : 'Give the path that the list printed.'
+    throw new UsageError(message)
+  }
+  if (!/^\/v1\/(items|purchases|sales)(\?|$)/.test(path)) {
+    throw new UsageError(`${path} is not the path of a page. Give the path that the list printed.`)
+  }
+  return path
+}

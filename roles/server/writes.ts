@@ -1,0 +1,56 @@
+/**
+ * What every write of a seller or buyer needs: a valid session, and request ids from the
+ * idempotency key. Use beginWrite() for the products group, writeInSession() for the customers.
+ */
+import type { Request } from 'express'
+import type { RequestDeadline } from '../../common/deadline.ts'
+import { type Idempotency, idempotencyOf } from '../../platform/http/idempotency.ts'
+import { type WriteContext, writeContext, writeOnce } from './groups.ts'
+import type { RoleOptions } from './process.ts'
+
+/** The input of any operation will do. */
+export type Call = { readonly request: Request; readonly deadline: RequestDeadline }
+
+/** Each account has keys of its own. Call it once for a request, because it counts the key. */
+export function keyOf(
+  request: Request,
+  accountScope: number | string,
+  { sessions, config }: RoleOptions,
+): Idempotency {
+  return idempotencyOf(request, { role: sessions.role, accountScope, secret: config.clusterSecret })
+}
+
+export type BegunWrite = {
+  readonly accountId: number
+  readonly context: WriteContext
+  /** For anything else that a repeat must get again, such as a new id. */
+  readonly idempotency: Idempotency
+}
+
+/**
+ * Checks the session first, because the group that gets the write cannot. `step` is part of the
+ * request id, so it must never change: a repeat after an upgrade would have a second effect.
+ */
+export async function beginWrite(
+  { request, deadline }: Call,
+  options: RoleOptions,
+  step: string,
+): Promise<BegunWrite> {
+  const { account } = await options.sessions.check(request, deadline)
+  const idempotency = keyOf(request, account.id, options)
+  return { accountId: account.id, context: writeContext(idempotency, step), idempotency }
+}
+
+export type SessionWrite = { readonly context: WriteContext; readonly tokenHash: Buffer }
+
+/** For a command of the customers group that checks the session itself. `step`: as above. */
+export function writeInSession<Reply extends { readonly replayed: boolean }>(
+  { request, deadline }: Call,
+  options: RoleOptions,
+  step: string,
+  write: (fields: SessionWrite) => Promise<Reply>,
+): Promise<Reply> {
+  return options.sessions.command(request, deadline, ({ accountId, tokenHash }) =>
+    writeOnce(keyOf(request, accountId, options), step, (context) => write({ context, tokenHash })),
+  )
+}

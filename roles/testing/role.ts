@@ -1,0 +1,56 @@
+/** Test support: the settings and options with which tests run the operations of a role. */
+import { onTestFinished } from 'vitest'
+import { loadConfig, type ProcessConfig } from '../../platform/config.ts'
+import type { ConfigReader } from '../../platform/config-reader.ts'
+import { account } from '../api/bodies.ts'
+import { type ShopConfig, shopConfig } from '../config.ts'
+import { addAccountOperations } from '../server/accounts/operations.ts'
+import { createPasswords } from '../server/accounts/passwords.ts'
+import type { Groups } from '../server/groups.ts'
+import type { RoleOptions } from '../server/process.ts'
+import { createSessions, type Role } from '../server/sessions.ts'
+import { accountBody } from '../server/wire.ts'
+import { type Served, serve } from './serve.ts'
+
+/** Cheap to hash. */
+export const passwords = await createPasswords({ memoryKib: 64, iterations: 1 })
+
+/** The defaults, but with limits that a test reaches soon, or never. */
+export function testConfig<Own extends object>(
+  declare: (read: ConfigReader) => Own,
+  variables: Readonly<Record<string, string>> = {},
+): Own & ProcessConfig {
+  return loadConfig(declare, {
+    CLUSTER_SECRET: 'a secret that only the tests know, and nobody else',
+    RATE_LIMIT_ACCOUNTS: '10',
+    RATE_LIMIT_FAILED_LOGINS: '3',
+    RATE_LIMIT_FAILED_PURCHASES: '3',
+    RATE_LIMIT_WINDOW_SECONDS: '60',
+    RATE_LIMIT_PER_SECOND: '0',
+    IDEMPOTENCY_KEYS_PER_DAY: '0',
+    ...variables,
+  })
+}
+
+export function roleOptions<Config extends ShopConfig>(
+  role: Role,
+  groups: Groups,
+  config: Config,
+): RoleOptions<Config> {
+  return { groups, config, passwords, sessions: createSessions(groups.customers, role) }
+}
+
+/** Like serve(), until the test ends. */
+export async function serveInTest(...given: Parameters<typeof serve>): Promise<Served> {
+  const served = await serve(...given)
+  onTestFinished(() => served.close())
+  return served
+}
+
+/** Has only the operations for accounts and sessions. */
+export function accountServer(groups: Groups, hashing = passwords): Promise<Served> {
+  const options = { ...roleOptions('SELLER', groups, testConfig(shopConfig)), passwords: hashing }
+  return serveInTest('seller', options.config, (api) =>
+    addAccountOperations(api, options, { body: accountBody, schema: account }),
+  )
+}

@@ -1,0 +1,63 @@
+/** The commands that show sales and the seller's rating, and refund units of a sale. */
+import type { Command } from 'commander'
+import { formatMoney } from '../../common/money.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
+import { followRefund, refundText } from '../../roles/api/refunds.ts'
+import type { CliContext } from '../../roles/cli/context.ts'
+import { nameColumn, ratingText } from '../../roles/cli/items.ts'
+import { limitOption } from '../../roles/cli/lists.ts'
+import { printPage, printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
+import { examples, wholeNumber } from '../../roles/cli/program.ts'
+import type { SaleBody, SellerClient } from '../api.ts'
+
+type Context = CliContext<SellerClient>
+
+const saleColumns: readonly ShownColumn<SaleBody>[] = [
+  { title: 'sale', value: ({ id }) => id, align: 'right' },
+  { title: 'sold at', value: ({ soldAt }) => shownTime(soldAt) },
+  { title: 'item', value: ({ itemId }) => itemId, idOf: 'item' },
+  nameColumn,
+  { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
+  { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
+  { title: 'refunded', value: ({ refunded }) => String(refunded || ''), align: 'right' },
+  { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
+]
+
+export function printSales(context: Context, page: PageBody<SaleBody>, whenEmpty: string): void {
+  printPage(context, page, saleColumns, whenEmpty)
+}
+
+export function addSalesCommands(program: Command, context: () => Context): void {
+  program
+    .command('sales')
+    .description('list your sales, newest first')
+    .addOption(limitOption())
+    .action(async ({ limit }) => {
+      const page = await context().client.listSales({ limit })
+      printSales(context(), page, 'You have not sold anything yet.')
+    })
+
+  program
+    .command('rating')
+    .description('show your votes and how many units you have sold')
+    .action(async () => {
+      const rating = await context().client.rating()
+      printResult(context(), rating, ratingText(rating))
+    })
+}
+
+export function addRefundCommand(program: Command, context: () => Context): void {
+  program
+    .command('refund')
+    .argument('<sale>', 'the number that "sales" shows', wholeNumber(1))
+    .argument('<units>', 'how many of its units', wholeNumber(1))
+    .description('give the buyer back what was paid for units of a sale')
+    .option('--restock', 'put the units back on sale')
+    .addHelpText('after', examples('refund 17 1', 'refund 17 2 --restock'))
+    .action(async (sale: number, quantity: number, { restock = false }) => {
+      const { client } = context()
+      const opened = await client.refund(String(sale), { quantity, restock })
+      const refund = await followRefund(opened, (id) => client.getRefund(id))
+      printResult(context(), refund, refundText(refund))
+    })
+}

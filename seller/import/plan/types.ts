@@ -1,0 +1,59 @@
+/** The plan of an import: what it puts up and edits, and what it has to say about the file. */
+import type { BatchEdit, ItemRequest, CatalogueItem as OwnItem } from '../../api.ts'
+import type { Note, Problem } from '../read/catalogue.ts'
+import type { Market } from './compare.ts'
+
+export type PlanOptions = Market & {
+  /** Whether items that the seller has take what the file says. */
+  readonly update: boolean
+  /** For new items whose line names none. */
+  readonly defaultCategory?: number | undefined
+}
+
+/** What `update` changes, or would change. Values are written for people. */
+export type Difference = {
+  readonly line: number
+  readonly id: string
+  readonly name: string
+  readonly field: string
+  readonly inShop: string
+  readonly inFile: string
+}
+
+/** `kept`: something of the seller's stays, although the file suggests otherwise. */
+export type Remark = Omit<Note, 'kind'> & { readonly kind: Note['kind'] | 'kept' }
+
+export type NewItem = {
+  readonly line: number
+  readonly item: ItemRequest
+  /** How many items the servers read for it. The first of a listing counts the existing ones, too. */
+  readonly reach: number
+}
+export type PlannedEdit = {
+  readonly line: number
+  readonly edit: BatchEdit
+  /** How many items it concerns at most, with the other variants of its listing. */
+  readonly reach: number
+}
+
+/** The pictures that the file gives a listing. */
+export type Gallery = {
+  readonly line: number
+  readonly name: string
+  /** Paths or addresses. */
+  readonly sources: readonly string[]
+  /** An item of the listing that the seller has, or else those that the import puts up. */
+  readonly owner: OwnItem | readonly NewItem[]
+}
+
+export type Plan = {
+  readonly newItems: NewItem[]
+  /** Empty without `update`. */
+  readonly edits: PlannedEdit[]
+  /** Of the items that lines of the file mean. */
+  readonly knownIds: string[]
+  readonly galleries: Gallery[]
+  readonly differences: Difference[]
+  readonly problems: Problem[]
+  readonly notes: Remark[]
+}

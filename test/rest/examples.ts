@@ -1,0 +1,49 @@
+/** Makes a call of any operation from the examples in its OpenAPI document. */
+import { TOKEN } from '../../roles/testing/serve.ts'
+import type { ApiDocument, JsonSchema, PlacedOperation } from './document.ts'
+
+export type ExampleCall = {
+  readonly method: string
+  /** With its query. */
+  readonly path: string
+  readonly body: unknown
+  readonly token: string | undefined
+}
+
+/** It has the required parameters, all fields of the body, and a well-formed token. */
+export function exampleCall(placed: PlacedOperation, { components }: ApiDocument): ExampleCall {
+  const { parameters = [], requestBody } = placed.operation
+  let { path } = placed
+  const query = new URLSearchParams()
+  for (const { name, in: place, schema } of parameters.filter(({ required }) => required)) {
+    const value = String(exampleOf(schema, components.schemas))
+    if (place === 'path') path = path.replace(`{${name}}`, value)
+    if (place === 'query') query.set(name, value)
+  }
+  const schema = requestBody?.content['application/json'].schema
+  return {
+    method: placed.method,
+    path: query.size === 0 ? path : `${path}?${query}`,
+    body: schema && exampleOf(schema, components.schemas),
+    token: TOKEN,
+  }
+}
+
+/** A value that matches the schema, made from the examples of its fields. */
+function exampleOf(schema: JsonSchema, schemas: ApiDocument['components']['schemas']): unknown {
+  const { $ref, allOf, examples, properties, items, enum: values } = schema
+  if (examples !== undefined) return examples[0]
+  if (values !== undefined) return values[0]
+  if (schema.default !== undefined) return schema.default
+  if ($ref !== undefined) return exampleOf(schemas[$ref.split('/').at(-1) ?? ''] ?? {}, schemas)
+  if (allOf !== undefined) {
+    return Object.assign({}, ...allOf.map((part) => exampleOf(part, schemas)))
+  }
+  if (properties !== undefined) {
+    const fields = Object.entries(properties)
+    return Object.fromEntries(fields.map(([name, field]) => [name, exampleOf(field, schemas)]))
+  }
+  if (items !== undefined) return [exampleOf(items, schemas)]
+  if (schema.type === 'integer') return schema.minimum ?? 1
+  return schema.type === 'boolean' ? false : '…'
+}
