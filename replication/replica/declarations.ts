@@ -43,7 +43,7 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = {
     tables: TableSession,
     groupTimeMs: number,
   ) => Promise<Outcome<Value>>
-  readonly reply: (value: NoInfer<Value>, replayed: boolean, context: Context) => Reply
+  readonly reply: (value: Value, replayed: boolean, context: Context) => Reply
 }
 
 /** A read. Any replica answers it, after a barrier. */
