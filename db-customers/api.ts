@@ -11,7 +11,7 @@ import {
 } from '../replication/replica/group-client.ts'
 import type { CustomersDefinition } from './gen/index.ts'
 
-export { cartVersion } from './cart-version.ts'
+export { cartVersion } from './carts/version.ts'
 export type * from './gen/index.ts'
 
 export const customersProto = 'db-customers/customers.proto'

@@ -3,14 +3,9 @@
  * sessions, carts and cards are not for them. docs/integrating/feed.md describes it.
  */
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
-import {
-  type AccountRow,
-  accounts,
-  type PurchaseRow,
-  purchases,
-  type RefundRow,
-  refunds,
-} from './tables.ts'
+import { type AccountRow, accounts } from './accounts/tables.ts'
+import { type PurchaseRow, purchases } from './purchases/tables.ts'
+import { type RefundRow, refunds } from './refunds/tables.ts'
 
 export const customersFeed: Feed = {
   kinds: [

@@ -7,7 +7,7 @@ import type { SequencerMessage } from '../replication/sequencer/wire/message.ts'
 import { openSequencer } from '../replication/transport/udp-sequencer.ts'
 import { customersProto } from './api.ts'
 import { customersApplication } from './application.ts'
-import type { CustomersCommand } from './commands/command.ts'
+import type { CustomersCommand } from './calls.ts'
 import type { CustomersReplicaConfig } from './config.ts'
 import { customersService } from './service.ts'
 

@@ -1,7 +1,7 @@
 -- The state of the customers group. Runs at every start and creates what is missing.
 --
--- Commands (apply/) read and write rows by primary key. The other indexes are for queries.ts and
--- for apply/sweep.ts. Columns have no defaults and no sequences, because they could differ between
+-- Commands read and write rows by primary key. The other indexes are for queries and
+-- for sweep.ts. Columns have no defaults and no sequences, because they could differ between
 -- replicas. Times are group time in Unix milliseconds. Money is {amount: minor units, currency}.
 
 CREATE SCHEMA IF NOT EXISTS state;
@@ -79,7 +79,8 @@ CREATE TABLE IF NOT EXISTS state.saved_carts (
 );
 
 -- lines: [{itemId, sellerId, quantity, ceiling, price, name}], transitions: [{state, atMs}].
--- serial: the order in which purchases were opened. tables.ts describes the last four columns.
+-- serial: the order in which purchases were opened.
+-- purchases/tables.ts describes the last four columns.
 CREATE TABLE IF NOT EXISTS state.purchases (
   id                  text   COLLATE "C" PRIMARY KEY,
   serial              bigint NOT NULL,

@@ -3,7 +3,7 @@
  * "Change what is stored" in CONTRIBUTING.md.
  */
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
-import type { CustomersCommand } from './commands/command.ts'
+import type { CustomersCommand } from './calls.ts'
 
 export const migrations: readonly Migration[] = [
   {
@@ -40,6 +40,7 @@ export const migrations: readonly Migration[] = [
   },
 ]
 
+/** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */
 export const translations: readonly Translation<CustomersCommand>[] = [
   {
     from: 9,

@@ -1,31 +1,90 @@
-/** Queries on purchases, their queue and their refunds. */
-import type { Pool } from 'pg'
-import {
-  emptyQueue,
-  type FairQueue,
-  type Lengths,
-  lengthsOf,
-  placeOf,
-} from '../../common/fair-queue.ts'
+/** Queries on purchases, for buyers and for the operator. */
+import { z } from 'zod'
+import { AppError } from '../../common/errors.ts'
+import { emptyQueue, lengthsOf, placeOf } from '../../common/fair-queue.ts'
 import {
   cutPage,
   findRows,
   type ReadSource,
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
-import type { PurchaseView } from '../apply/outcomes.ts'
-import { type PurchaseRow, purchases, queues, type RefundRow, refunds } from '../tables.ts'
-import { theQueue } from './queue.ts'
+import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { OpenPurchases__Output, PurchaseList__Output } from '../gen/index.ts'
+import { findQueue } from '../queue/rows.ts'
+import { type RefundRow } from '../refunds/tables.ts'
+import {
+  countFitting,
+  MESSAGE_LINES_MAX,
+  purchaseList,
+  purchaseReply,
+  type ShownPurchase,
+} from './messages.ts'
+import { type PurchaseRow, purchases } from './tables.ts'
 
-/** With its latest refunds, oldest first. */
-export type ShownPurchase = PurchaseView & { readonly refunds?: readonly RefundRow[] }
+/** The serial of a purchase; empty for the first page. */
+const cursor = z
+  .string()
+  .regex(/^(|[1-9]\d{0,14})$/, { error: 'must be empty or a cursor from an earlier page' })
+  .transform((value) => (value === '' ? Number.MAX_SAFE_INTEGER : Number(value)))
+
+const buyerPage = z.object({ buyerId: field.accountId, cursor, limit: pageLimit })
+
+const operatorPage = z.object({
+  which: z.enum(['ALL', 'SCREENED', 'UNDER_REVIEW']),
+  cursor: field.ascii(0, 64),
+  limit: pageLimit,
+})
+type OperatorPage = z.output<typeof operatorPage>
+
+export const purchaseQueries = {
+  /** buyerId 0 means any buyer. */
+  getPurchase: query({
+    callers: ['sellers', 'buyers'],
+    shape: z.object({ purchaseId: field.purchaseId, buyerId: integer(0, Number.MAX_SAFE_INTEGER) }),
+    async answer({ purchaseId, buyerId }, source) {
+      const [row] = await findRows(source, purchases, [{ id: purchaseId }])
+      const isVisible = row !== undefined && (buyerId === 0 || row.buyer_id === buyerId)
+      const [purchase] = isVisible ? await shown(source, [row]) : []
+      if (purchase === undefined) throw new AppError('PURCHASE_NOT_FOUND')
+      return purchaseReply(purchase)
+    },
+  }),
+
+  listPurchases: query({
+    callers: ['sellers', 'buyers'],
+    shape: buyerPage,
+    answer: listPurchases,
+  }),
+
+  listEndedPurchases: query({
+    callers: ['buyers'],
+    shape: z.object({ ids: z.array(field.purchaseId).max(10_000) }),
+    async answer({ ids }, { pool }) {
+      const text = `
+        SELECT id FROM state.purchases
+        WHERE id = ANY($1::text[]) AND state IN ('completed', 'failed')`
+      const ended = await selectRows<{ id: string }>(pool, 'ended', text, [ids])
+      return { ids: ended.map(({ id }) => id) }
+    },
+  }),
+
+  browsePurchases: query({
+    callers: [],
+    shape: operatorPage,
+    answer: browsePurchases,
+  }),
+
+  countOpenPurchases: query({
+    callers: ['monitoring', 'sellers', 'buyers'],
+    shape: z.object({}),
+    answer: (_, source) => countOpenPurchases(source),
+  }),
+}
 
 /** For each purchase. Its lines count the units of all of them. */
 const REFUNDS_SHOWN_MAX = 20
-
-async function findQueue(source: ReadSource): Promise<FairQueue> {
-  return (await findRows(source, queues, [theQueue]))[0]?.lanes ?? emptyQueue
-}
 
 /** Adds the place in the queue and the refunds. Few purchases have either. */
 async function shown(source: ReadSource, rows: readonly PurchaseRow[]): Promise<ShownPurchase[]> {
@@ -44,41 +103,14 @@ async function shown(source: ReadSource, rows: readonly PurchaseRow[]): Promise<
   }))
 }
 
-export async function findPurchase(
-  source: ReadSource,
-  id: string,
-): Promise<ShownPurchase | undefined> {
-  const [purchase] = await findRows(source, purchases, [{ id }])
-  return purchase && (await shown(source, [purchase]))[0]
-}
-
-export async function listEnded(pool: Pool, ids: readonly string[]): Promise<string[]> {
-  const text = `
-    SELECT id FROM state.purchases WHERE id = ANY($1::text[]) AND state IN ('completed', 'failed')`
-  return (await selectRows<{ id: string }>(pool, 'ended', text, [ids])).map(({ id }) => id)
-}
-
-export async function findRefund(source: ReadSource, id: string): Promise<RefundRow | undefined> {
-  return (await findRows(source, refunds, [{ id }]))[0]
-}
-
-export type PurchasePage = {
-  readonly purchases: readonly ShownPurchase[]
-  /** Empty on the last page. */
-  readonly nextCursor: string
-}
-
 /** A usual page has fewer. Without a limit, a page could keep this replica busy for 0.1 s. */
 const PAGE_LINES_MAX = 300
 
-/**
- * Newest first. `before` is the serial of the last purchase on the previous page. A page of large
- * purchases has fewer than `limit`.
- */
-export async function listPurchases(
+/** Newest first. A page of large purchases has fewer than `limit`. */
+async function listPurchases(
+  { buyerId, cursor: before, limit }: z.output<typeof buyerPage>,
   source: ReadSource,
-  request: { readonly buyerId: number; readonly before: number; readonly limit: number },
-): Promise<PurchasePage> {
+): Promise<PurchaseList__Output> {
   // Rows that do not fit are not even read. The first of them shows that there is a next page.
   const text = `
     SELECT * FROM (
@@ -88,24 +120,17 @@ export async function listPurchases(
     ) AS newest
     WHERE lines_so_far - jsonb_array_length(lines) <= $4
     ORDER BY serial DESC`
-  const { buyerId, before, limit } = request
   const values = [buyerId, before, limit + 1, PAGE_LINES_MAX]
   const found = await selectRows<PurchaseRow>(source.pool, 'purchases', text, values)
   const { page, last } = cutPage(found, Math.min(limit, countFitting(found, PAGE_LINES_MAX)))
-  return { purchases: await shown(source, page), nextCursor: last ? String(last.serial) : '' }
-}
-
-export type Browse = {
-  readonly which: 'ALL' | 'SCREENED' | 'UNDER_REVIEW'
-  readonly cursor: string
-  readonly limit: number
+  return purchaseList(await shown(source, page), last ? String(last.serial) : '')
 }
 
 const screenedSql = (condition: string): string => `
   SELECT * FROM state.purchases
   WHERE screening IS NOT NULL AND ${condition} AND serial < $1 ORDER BY serial DESC LIMIT $2`
 
-const browseSql: Readonly<Record<Browse['which'], string>> = {
+const browseSql: Readonly<Record<OperatorPage['which'], string>> = {
   ALL: 'SELECT * FROM state.purchases WHERE id > $1 ORDER BY id LIMIT $2',
   SCREENED: screenedSql('true'),
   UNDER_REVIEW: screenedSql("state = 'review'"),
@@ -115,50 +140,18 @@ const browseSql: Readonly<Record<Browse['which'], string>> = {
  * The purchases of all buyers, newest first. ALL comes in the order of the ids instead, which needs
  * no further index. Ids are random, so any number of its pages is a fair sample.
  */
-export async function browsePurchases(
-  pool: Pool,
-  { which, cursor, limit }: Browse,
-): Promise<PurchasePage> {
+async function browsePurchases(
+  { which, cursor, limit }: OperatorPage,
+  { pool }: ReadSource,
+): Promise<PurchaseList__Output> {
   const values = [which === 'ALL' ? cursor : Number(cursor) || Number.MAX_SAFE_INTEGER, limit + 1]
   const found = await selectRows<PurchaseRow>(pool, `browse ${which}`, browseSql[which], values)
   const { page, last } = cutPage(found, Math.min(limit, countFitting(found, MESSAGE_LINES_MAX)))
-  return { purchases: page, nextCursor: String((which === 'ALL' ? last?.id : last?.serial) ?? '') }
-}
-
-/** What waits for a buyer server. `queued`: how many purchases are in the queue. */
-export type Unattended = {
-  readonly purchases: readonly PurchaseRow[]
-  readonly refunds: readonly RefundRow[]
-  readonly queued: Lengths
-}
-
-/**
- * Open purchases whose claim has expired, the longest idle first. A server that has one gets
- * `idleMs` for its next step. And the open refunds, oldest first.
- */
-export async function listUnattended(
-  source: ReadSource,
-  { idleMs, limit }: { readonly idleMs: number; readonly limit: number },
-  groupTimeMs: number,
-): Promise<Unattended> {
-  const stalledSql = `
-    SELECT * FROM state.purchases
-    WHERE state NOT IN ('completed', 'failed') AND state <> 'queued'
-      AND (stepped_at_ms < $1 OR claimed_by = '') AND claim_expires_at_ms <= $2
-    ORDER BY stepped_at_ms, serial LIMIT $3`
-  const refundsSql = `
-    SELECT * FROM state.refunds WHERE state IN ('pending', 'repaid') ORDER BY serial LIMIT $1`
-  const values = [groupTimeMs - idleMs, groupTimeMs, limit]
-  const stalled = await selectRows<PurchaseRow>(source.pool, 'stalled', stalledSql, values)
-  return {
-    purchases: stalled.slice(0, countFitting(stalled, MESSAGE_LINES_MAX)),
-    refunds: await selectRows<RefundRow>(source.pool, 'open refunds', refundsSql, [limit]),
-    queued: lengthsOf(await findQueue(source)),
-  }
+  return purchaseList(page, String((which === 'ALL' ? last?.id : last?.serial) ?? ''))
 }
 
 /** How many purchases each server drives, and how many wait for what. */
-export async function countOpenPurchases(source: ReadSource) {
+async function countOpenPurchases(source: ReadSource): Promise<OpenPurchases__Output> {
   // The name of a server is what comes before the slash in its claims.
   const text = `
     SELECT split_part(claimed_by, '/', 1) AS server, count(*) AS purchases,
@@ -174,17 +167,4 @@ export async function countOpenPurchases(source: ReadSource) {
     reviews: counted.reduce((sum, { reviews }) => sum + reviews, 0),
     refunds: open?.count ?? 0,
   }
-}
-
-/** With the longest names, this many lines of purchases are 3 MB. A message may have 4 MiB. */
-const MESSAGE_LINES_MAX = 3_000
-
-/** How many of the purchases have at most `linesMax` lines together. */
-function countFitting(found: readonly PurchaseRow[], linesMax: number): number {
-  let lines = 0
-  const end = found.findIndex((purchase) => {
-    lines += purchase.lines.length
-    return lines > linesMax
-  })
-  return end === -1 ? found.length : end
 }

@@ -1,7 +1,8 @@
 /** What the SQL of the groups finds, for tables that are in memory. */
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { openOrderStates } from '../../common/stores.ts'
-import { purchases, refunds } from '../../db-customers/tables.ts'
+import { purchases } from '../../db-customers/purchases/tables.ts'
+import { refunds } from '../../db-customers/refunds/tables.ts'
 import { salesOfPurchaseSql } from '../../db-products/sales/refunds.ts'
 import { staleOffersSql } from '../../db-products/consortium/catalogue.ts'
 import { heldTradesSql } from '../../db-products/consortium/selling.ts'

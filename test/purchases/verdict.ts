@@ -1,7 +1,9 @@
 /** Checks the rules of docs/using/rules.md at the end of a run. Each violation is a sentence. */
 import type { ErrorCode } from '../../common/errors.ts'
 import { isLegalTransition, isOpen, isRefundOpen } from '../../common/purchase-states.ts'
-import { accounts, type PurchaseRow, purchases, refunds } from '../../db-customers/tables.ts'
+import { accounts } from '../../db-customers/accounts/tables.ts'
+import { type PurchaseRow, purchases } from '../../db-customers/purchases/tables.ts'
+import { refunds } from '../../db-customers/refunds/tables.ts'
 import { bought, items, reservations, sales, sellers } from '../../db-products/items/tables.ts'
 import { cartOf, reviewSeconds } from './scenario.ts'
 import { checkStores } from './stores/verdict.ts'

@@ -1,8 +1,10 @@
 /** More planted bugs: in two-step payments, screening, the queue and refunds. See bugs.ts. */
 import type { Ports } from '../../buyer/purchase/ports.ts'
 import { noneQueued, waitingIn } from '../../common/fair-queue.ts'
-import { theQueue } from '../../db-customers/purchases/queue.ts'
-import { accounts, purchases, queues, refunds, tickets } from '../../db-customers/tables.ts'
+import { accounts } from '../../db-customers/accounts/tables.ts'
+import { purchases } from '../../db-customers/purchases/tables.ts'
+import { queues, theQueue, tickets } from '../../db-customers/queue/tables.ts'
+import { refunds } from '../../db-customers/refunds/tables.ts'
 import { refunds as counted } from '../../db-products/items/tables.ts'
 import { type PlantedBug, replacing } from './bugs.ts'
 

@@ -5,14 +5,9 @@
 import type { Outcome } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { isOpen } from '../../common/purchase-states.ts'
-import type { CustomersCommand } from '../../db-customers/commands/command.ts'
-import {
-  type CartLine,
-  carts,
-  type PurchaseRow,
-  purchases,
-  savedCarts,
-} from '../../db-customers/tables.ts'
+import type { CustomersCommand } from '../../db-customers/calls.ts'
+import { type CartLine, carts, savedCarts } from '../../db-customers/carts/tables.ts'
+import { type PurchaseRow, purchases } from '../../db-customers/purchases/tables.ts'
 import type { ProductsCommand, Reserve } from '../../db-products/calls.ts'
 import { shelves } from '../../db-products/stores/tables.ts'
 import { items, reservations, sales } from '../../db-products/items/tables.ts'

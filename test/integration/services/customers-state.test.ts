@@ -8,9 +8,9 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { type Random, seededRandom } from '../../../common/random.ts'
 import { customersApplication } from '../../../db-customers/application.ts'
-import { sessionExpiresAtMs } from '../../../db-customers/apply/sessions.ts'
-import { EXPIRED_KEPT_MS, SWEEP_ROWS_MAX } from '../../../db-customers/apply/sweep.ts'
-import type { AdvancePurchase, CustomersCommand } from '../../../db-customers/commands/command.ts'
+import { sessionExpiresAtMs } from '../../../db-customers/sessions/idle.ts'
+import { EXPIRED_KEPT_MS, SWEEP_ROWS_MAX } from '../../../db-customers/sweep.ts'
+import type { CustomersCommand } from '../../../db-customers/calls.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { LogIndex, Ordered } from '../../../replication/replicated-log.ts'
 import type { AppliedResult, Command } from '../../../replication/state-machine/application.ts'
@@ -18,6 +18,8 @@ import { type ClockBody, clockCommand } from '../../../replication/state-machine
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { emptiedDatabase, Places } from '../postgres/postgres-fixture.ts'
+
+type AdvancePurchase = Extract<CustomersCommand, { type: 'advancePurchase' }>
 
 const startMs = 1_700_000_000_000
 const self = memberId(0)

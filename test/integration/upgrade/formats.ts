@@ -12,6 +12,7 @@ import { sessionFileVersion } from '../../../platform/terminal/session-file.ts'
 import { feedSchemaSql } from '../../../replication/feed/feed.ts'
 import * as raft from '../../../replication/raft/hard-state.ts'
 import { asDisk, asTerm } from '../../../replication/raft/types.ts'
+import { type Calls, shapeOf } from '../../../replication/replica/declarations.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import * as sequencer from '../../../replication/sequencer/log/disk-format.ts'
 import type { Incarnation } from '../../../replication/sequencer/view.ts'
@@ -81,12 +82,19 @@ async function shapeOfDatabases(): Promise<string[]> {
   const modules = await Promise.all(
     named(/\/commands(\/\w+)?\.ts$/).map((path) => import(assetPath(path))),
   )
+  const groups = await Promise.all(
+    named(/^db-\w+\/calls\.ts$/).map((path) => import(assetPath(path))),
+  )
   return [
     ...sql.map((text) => text.replace(/--.*|\s/g, '')),
-    ...named(/\/(tables|outcomes)\.ts$/).flatMap((path) => typesIn(path)),
+    // Sorted, so that a type may move to another capability.
+    ...named(/\/(tables|outcomes)\.ts$/)
+      .flatMap((path) => typesIn(path))
+      .sort(),
     ...typesIn('replication/state-machine/group-commands.ts', /Body$/),
     ...typesIn('replication/state-machine/application.ts', /^RequestContext$/),
     ...modules.flatMap((module) => commandsIn(module)),
+    ...groups.flatMap((group) => Object.values<Calls>(group).flatMap(declaredIn)).sort(),
     ...detailNames,
   ]
 }
@@ -102,6 +110,15 @@ function commandsIn(exported: object): string[] {
       return fieldsIn(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }), name)
     })
     .sort()
+}
+
+/** As `addToCart.quantity`. */
+function declaredIn(calls: Calls): string[] {
+  return Object.values(calls).flatMap((call) => {
+    if (!('type' in call)) return []
+    const shape = shapeOf(call, { currency: 'USD' } as never)
+    return fieldsIn(z.toJSONSchema(shape, { io: 'input', unrepresentable: 'any' }), call.type)
+  })
 }
 
 function fieldsIn(schema: unknown, path: string): string[] {

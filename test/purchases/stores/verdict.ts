@@ -1,6 +1,6 @@
 /** Checks the rules about stores at the end of a run. */
 import { refundIdOf } from '../../../common/stores.ts'
-import { refunds } from '../../../db-customers/tables.ts'
+import { refunds } from '../../../db-customers/refunds/tables.ts'
 import { reports, shelves, storeOrders, stores } from '../../../db-products/stores/tables.ts'
 import { items, sales } from '../../../db-products/items/tables.ts'
 import { idOf, unitsOf } from '../watch.ts'

@@ -1,6 +1,6 @@
 /** Reads backups, and checks that their parts are of the same moment. */
 import type { PurchaseState } from '../../../common/purchase-states.ts'
-import type { PurchaseRow } from '../../../db-customers/tables.ts'
+import type { PurchaseRow } from '../../../db-customers/purchases/tables.ts'
 import type { ReservationRow } from '../../../db-products/items/tables.ts'
 import { readBackup } from '../../../operator/backup/file.ts'
 import type { Row } from '../../../operator/backup/lines.ts'

@@ -1,0 +1,25 @@
+/**
+ * What commands return of an account. Results are stored with the request id, so they are JSON,
+ * list their columns, and contain no password hash.
+ */
+import { columnsOf } from '../../replication/state-machine/results.ts'
+import type { AccountRow } from './tables.ts'
+
+const accountColumns = [
+  'role',
+  'id',
+  'username',
+  'username_key',
+  'name',
+  'items_purchased',
+  'created_at_ms',
+] as const
+
+/** Without the tier if it is `standard`. During an upgrade, all replicas must store the same. */
+export type AccountView = Pick<AccountRow, (typeof accountColumns)[number]> &
+  Partial<Pick<AccountRow, 'tier'>>
+
+export function accountView(account: AccountRow): AccountView {
+  const { tier } = account
+  return { ...columnsOf(account, accountColumns), ...(tier !== 'standard' && { tier }) }
+}

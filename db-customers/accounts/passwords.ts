@@ -1,0 +1,122 @@
+/** Passwords. The servers hash and check them; this group keeps the hashes and counts failures. */
+import type { Pool } from 'pg'
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { REQUEST_ID_LENGTH_MAX } from '../../common/ids.ts'
+import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { command, type Context, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { Credentials } from '../gen/index.ts'
+import { recordActivity } from '../sessions/idle.ts'
+import type { SessionsEnded } from '../sessions/outcomes.ts'
+import {
+  accountOf,
+  liveSession,
+  prefetchHolder,
+  prefetchSession,
+  removeOtherSessions,
+} from '../sessions/rows.ts'
+import { countAttempt, failedLoginKeys, findAllowance } from './attempts.ts'
+import { accountMessage } from './messages.ts'
+import { type AccountRow, accounts, attempts } from './tables.ts'
+
+const login = z.object({
+  role: field.role,
+  usernameKey: field.usernameKey,
+  address: field.clientAddress,
+})
+
+const passwordCheck = login.extend({
+  /** Failed logins allowed in a window; 0: no limit. */
+  limit: field.attemptLimit,
+  /** Of the change of password that the check is for. Empty: for a login. */
+  requestId: field.ascii(0, REQUEST_ID_LENGTH_MAX),
+})
+
+const newPassword = z.object({
+  role: field.role,
+  tokenHash: field.tokenHash,
+  /** What the current password was checked against. Empty if the request was answered before. */
+  checkedHash: field.ascii(0, 512),
+  passwordHash: field.passwordHash,
+})
+
+export const passwordCalls = {
+  getCredentials: query({
+    callers: ['sellers', 'buyers'],
+    shape: passwordCheck,
+    answer: getCredentials,
+  }),
+
+  recordFailedLogin: command('recordFailedLogin', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: login.extend({ windowSeconds: field.windowSeconds }),
+    prefetch: (body, keys) => keys.add(attempts, ...failedLoginKeys(body)),
+    async apply(body, tables, groupTimeMs) {
+      for (const key of failedLoginKeys(body)) {
+        await countAttempt(key, body.windowSeconds, tables, groupTimeMs)
+      }
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  changePassword: command('changePassword', {
+    since: 2,
+    callers: ['sellers', 'buyers'],
+    shape: newPassword,
+    prefetch: prefetchSession,
+    prefetchFound: prefetchHolder,
+    apply: changePassword,
+    reply: ({ ended }, replayed) => ({ ended, replayed }),
+  }),
+}
+
+async function getCredentials(
+  asked: z.output<typeof passwordCheck>,
+  { pool }: ReadSource,
+  { groupTimeMs }: Context,
+): Promise<Credentials> {
+  const { role, usernameKey, limit, requestId } = asked
+  const text = `
+    SELECT accounts.* FROM state.usernames
+    JOIN state.accounts ON accounts.role = usernames.role AND accounts.id = usernames.account_id
+    WHERE usernames.role = $1 AND usernames.username_key = $2`
+  const [account] = await selectRows<AccountRow>(pool, 'credentials', text, [role, usernameKey])
+  const allowance = await findAllowance(pool, failedLoginKeys(asked), limit, groupTimeMs())
+  // Last, because a change of password that is applied meanwhile also changes the account.
+  const answered = requestId !== '' && (await isAnswered(pool, requestId))
+  if (!account) return { found: false, ...allowance, answered }
+  const { password_hash: passwordHash } = account
+  return { found: true, account: accountMessage(account), passwordHash, ...allowance, answered }
+}
+
+/** Refusals that do not answer a repeat (writeOnce in roles/server/groups.ts) do not count. */
+async function isAnswered(pool: Pool, requestId: string): Promise<boolean> {
+  const text = `
+    SELECT FROM state.results WHERE request_id = $1 AND coalesce(outcome->>'code', '')
+      NOT IN ('RATE_LIMITED', 'UNAUTHENTICATED', 'SESSION_EXPIRED', 'WRONG_PASSWORD')`
+  const answers = await selectRows(pool, 'answered', text, [requestId])
+  return answers.length > 0
+}
+
+/**
+ * Ends all other sessions. UNAUTHENTICATED, SESSION_EXPIRED. WRONG_PASSWORD when the password has
+ * changed since it was checked.
+ */
+async function changePassword(
+  body: z.output<typeof newPassword>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<SessionsEnded>> {
+  const found = await liveSession(body, tables, groupTimeMs)
+  if (!found.ok) return found
+  const account = await accountOf(found.value, tables)
+  if (account.password_hash !== body.checkedHash) return refuse('WRONG_PASSWORD')
+  const ended = await removeOtherSessions(found.value, tables, groupTimeMs)
+  recordActivity(found.value, tables, groupTimeMs)
+  tables.put(accounts, { ...account, password_hash: body.passwordHash })
+  return succeed({ ended })
+}

@@ -1,0 +1,65 @@
+/** The tables of accounts, of their usernames, and of the attempts that rate limits count. */
+import type { Tier } from '../../common/fair-queue.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+
+export type Role = 'seller' | 'buyer'
+
+export type AccountRow = {
+  role: Role
+  id: number
+  username: string
+  username_key: string
+  name: string
+  password_hash: string
+  /** Units, without those that were refunded. */
+  items_purchased: number
+  created_at_ms: number
+  tier: Tier
+}
+
+export const accounts = defineTable<AccountRow>()({
+  name: 'state.accounts',
+  key: ['role', 'id'],
+  columns: {
+    role: 'text',
+    id: 'bigint',
+    username: 'text',
+    username_key: 'text',
+    name: 'text',
+    password_hash: 'text',
+    items_purchased: 'bigint',
+    created_at_ms: 'bigint',
+    tier: 'text',
+  },
+})
+
+export type UsernameRow = { role: Role; username_key: string; account_id: number }
+
+export const usernames = defineTable<UsernameRow>()({
+  name: 'state.usernames',
+  key: ['role', 'username_key'],
+  columns: { role: 'text', username_key: 'text', account_id: 'bigint' },
+})
+
+export type AttemptRow = {
+  kind: 'account_created' | 'login_failed_at_address' | 'login_failed_for_username'
+  address: string
+  /** Empty, as username_key is, in counts per address. */
+  role: Role | ''
+  username_key: string
+  count: number
+  window_ends_at_ms: number
+}
+
+export const attempts = defineTable<AttemptRow>()({
+  name: 'state.attempts',
+  key: ['kind', 'address', 'role', 'username_key'],
+  columns: {
+    kind: 'text',
+    address: 'text',
+    role: 'text',
+    username_key: 'text',
+    count: 'bigint',
+    window_ends_at_ms: 'bigint',
+  },
+})

@@ -1,0 +1,181 @@
+/**
+ * Carts. Each belongs to the session of a buyer, who can also save a copy for later sessions.
+ * While a purchase of the cart is open, the cart is locked: it can be neither changed nor saved.
+ */
+import { z } from 'zod'
+import { AppError, type Outcome, succeed } from '../../common/errors.ts'
+import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { CartReply__Output } from '../gen/index.ts'
+import { needsTouch, recordActivity, type RecordedActivity } from '../sessions/idle.ts'
+import { liveSession, prefetchHolder, prefetchSession } from '../sessions/rows.ts'
+import { sessions } from '../sessions/tables.ts'
+import { acceptPrices, addUnits, type Lines, removeUnits, sameLines } from './lines.ts'
+import { type CartOutcome, cartOutcome } from './outcomes.ts'
+import { getSavedLines, putCart, putSavedLines, unlockedCart } from './rows.ts'
+import { type CartRow, carts, type SavedCartRow, savedCarts } from './tables.ts'
+
+const ownCart = z.object({ tokenHash: field.tokenHash })
+
+export const cartCalls = {
+  addToCart: command('addToCart', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: ownCart.extend({
+      itemId: field.itemId,
+      quantity: field.quantity,
+      /** The current price, and the units that are for sale. */
+      price: field.money,
+      renames: field.renames,
+      available: integer(0, Number.MAX_SAFE_INTEGER),
+    }),
+    prefetch: prefetchSession,
+    prefetchFound: prefetchHolder,
+    apply({ tokenHash, itemId, quantity, price, renames, available }, tables, groupTimeMs) {
+      const added = { itemId, quantity, price, ...(renames && { renames }) }
+      return changeCart(tokenHash, tables, groupTimeMs, (lines) =>
+        addUnits(lines, added, available),
+      )
+    },
+    reply: cartReply,
+  }),
+
+  removeFromCart: command('removeFromCart', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: ownCart.extend({
+      itemId: field.itemId,
+      /** 0 removes the whole line. */
+      quantity: z.union([z.literal(0), field.quantity], { error: 'must be 0 to 10^6' }),
+    }),
+    prefetch: prefetchSession,
+    prefetchFound: prefetchHolder,
+    apply: ({ tokenHash, ...units }, tables, groupTimeMs) =>
+      changeCart(tokenHash, tables, groupTimeMs, (lines) => removeUnits(lines, units)),
+    reply: cartReply,
+  }),
+
+  clearCart: command('clearCart', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: ownCart,
+    prefetch: prefetchSession,
+    prefetchFound: prefetchHolder,
+    apply: ({ tokenHash }, tables, groupTimeMs) =>
+      changeCart(tokenHash, tables, groupTimeMs, () => succeed([])),
+    reply: cartReply,
+  }),
+
+  saveCart: command('saveCart', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: ownCart,
+    prefetch: prefetchSession,
+    prefetchFound: prefetchHolder,
+    apply: ({ tokenHash }, tables, groupTimeMs) =>
+      changeCart(tokenHash, tables, groupTimeMs, (lines, buyerId) => {
+        putSavedLines(buyerId, lines, tables)
+        return succeed(lines)
+      }),
+    reply: cartReply,
+  }),
+
+  acceptCartPrices: command('acceptCartPrices', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: ownCart.extend({
+      prices: z
+        .array(z.object({ itemId: field.itemId, price: field.money, renames: field.renames }))
+        .max(field.CART_LINES_MAX, { error: `must have at most ${field.CART_LINES_MAX} entries` }),
+      cartVersion: field.cartVersion,
+    }),
+    prefetch: prefetchSession,
+    prefetchFound: prefetchHolder,
+    apply: ({ tokenHash, prices, cartVersion: seen }, tables, groupTimeMs) =>
+      changeCart(tokenHash, tables, groupTimeMs, (lines) => acceptPrices(lines, prices, seen)),
+    reply: cartReply,
+  }),
+
+  getCart: query({
+    callers: ['sellers', 'buyers'],
+    shape: ownCart,
+    async answer({ tokenHash }, source, { groupTimeMs }) {
+      const found = await findCart(source, tokenHash)
+      if (found === undefined) throw new AppError('UNAUTHENTICATED')
+      return { ...cartReply(found), needsTouch: needsTouch(found.session, groupTimeMs()) }
+    },
+  }),
+}
+
+/**
+ * UNAUTHENTICATED, SESSION_EXPIRED, PURCHASE_IN_PROGRESS (details: purchaseId), and the refusals
+ * of `change`.
+ */
+async function changeCart(
+  tokenHash: string,
+  tables: TableSession,
+  groupTimeMs: number,
+  change: (lines: Lines, buyerId: number) => Outcome<Lines>,
+): Promise<Outcome<CartOutcome>> {
+  const found = await liveSession({ role: 'buyer', tokenHash }, tables, groupTimeMs)
+  if (!found.ok) return found
+  const buyerId = found.value.account_id
+  const cart = await unlockedCart(tokenHash, tables)
+  if (!cart.ok) return cart
+  const changed = change(cart.value.lines, buyerId)
+  if (!changed.ok) return changed
+
+  const lines = changed.value
+  recordActivity(found.value, tables, groupTimeMs)
+  putCart({ ...cart.value, lines }, tables)
+  const saved = sameLines(lines, await getSavedLines(buyerId, tables))
+  return succeed({ lines, saved, lockedBy: null })
+}
+
+type CartFound = CartOutcome & { readonly session: RecordedActivity }
+
+/** Undefined when no buyer has this session. Only touchSession decides whether it has expired. */
+async function findCart(
+  { pool, rows }: ReadSource,
+  tokenHash: string,
+): Promise<CartFound | undefined> {
+  const session = rows.find(sessions, { token_hash: tokenHash })?.row
+  const cart = rows.find(carts, { token_hash: tokenHash })
+  if (session && cart !== undefined) {
+    if (session.role !== 'buyer') return undefined
+    const saved = rows.find(savedCarts, { buyer_id: session.account_id })
+    if (saved !== undefined) return { ...cartOutcome(cart.row, saved.row), session }
+  }
+  const text = `
+    SELECT carts.lines, carts.locked_by, saved_carts.lines AS saved,
+      sessions.last_activity_ms, sessions.idle_timeout_seconds
+    FROM state.sessions
+    LEFT JOIN state.carts ON carts.token_hash = sessions.token_hash
+    LEFT JOIN state.saved_carts ON saved_carts.buyer_id = sessions.account_id
+    WHERE sessions.token_hash = $1 AND sessions.role = 'buyer'`
+  type Found = RecordedActivity & {
+    lines: CartRow['lines'] | null
+    locked_by: string | null
+    saved: SavedCartRow['lines'] | null
+  }
+  const [found] = await selectRows<Found>(pool, 'cart', text, [tokenHash])
+  if (!found) return undefined
+  const { lines, locked_by, saved } = found
+  const cartRow = { lines: lines ?? [], locked_by }
+  return { ...cartOutcome(cartRow, { lines: saved ?? [] }), session: found }
+}
+
+function cartReply(cart: CartOutcome, replayed = false): CartReply__Output {
+  const lines = cart.lines.map(({ itemId, quantity, price, renames = 0 }) => ({
+    itemId,
+    quantity,
+    price,
+    renames,
+  }))
+  const lockedByPurchase = cart.lockedBy ?? ''
+  // A change of the cart has recorded the activity itself.
+  return { lines, saved: cart.saved, lockedByPurchase, replayed, needsTouch: false }
+}

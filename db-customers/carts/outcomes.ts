@@ -1,0 +1,18 @@
+/** What commands return of a cart. Results are stored with the request id. */
+import { sameLines } from './lines.ts'
+import type { CartLine, CartRow, SavedCartRow } from './tables.ts'
+
+export type CartOutcome = {
+  readonly lines: readonly CartLine[]
+  /** True when the cart equals the buyer's saved cart; also when both are empty. */
+  readonly saved: boolean
+  readonly lockedBy: string | null
+}
+
+export function cartOutcome(
+  cart: Pick<CartRow, 'lines' | 'locked_by'> | undefined,
+  saved: Pick<SavedCartRow, 'lines'> | undefined,
+): CartOutcome {
+  const lines = cart?.lines ?? []
+  return { lines, saved: sameLines(lines, saved?.lines ?? []), lockedBy: cart?.locked_by ?? null }
+}

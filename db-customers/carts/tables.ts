@@ -1,0 +1,36 @@
+/** The tables of carts: one for each session of a buyer, and a saved one for each buyer. */
+import type { Money } from '../../common/money.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+
+/**
+ * `price`: when the item was added or prices were last accepted. It is the most that will be paid.
+ */
+export type CartLine = {
+  readonly itemId: string
+  readonly quantity: number
+  readonly price: Money
+  /** How often the item had been renamed when the buyer saw that price. Undefined: never. */
+  readonly renames?: number | undefined
+}
+
+export type CartRow = {
+  token_hash: string
+  /** In the order in which they were added. */
+  lines: readonly CartLine[]
+  /** The open purchase of this cart. Until it ends, the lines do not change. */
+  locked_by: string | null
+}
+
+export const carts = defineTable<CartRow>()({
+  name: 'state.carts',
+  key: ['token_hash'],
+  columns: { token_hash: 'text', lines: 'jsonb', locked_by: 'text' },
+})
+
+export type SavedCartRow = { buyer_id: number; lines: readonly CartLine[] }
+
+export const savedCarts = defineTable<SavedCartRow>()({
+  name: 'state.saved_carts',
+  key: ['buyer_id'],
+  columns: { buyer_id: 'bigint', lines: 'jsonb' },
+})

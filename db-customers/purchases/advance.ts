@@ -1,0 +1,257 @@
+/**
+ * Records the steps of a purchase. This code decides which steps are legal, and which server may
+ * take them: the one that holds the current claim.
+ */
+import { z } from 'zod'
+import { assert, unreachable } from '../../common/assert.ts'
+import { type ErrorCode, isErrorCode, type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { placeOf } from '../../common/fair-queue.ts'
+import { HOUSE_SELLER } from '../../common/ids.ts'
+import { type Money, totalOf } from '../../common/money.ts'
+import { isLegalTransition, isOpen, isWaiting } from '../../common/purchase-states.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { accounts } from '../accounts/tables.ts'
+import { withoutUnits } from '../carts/lines.ts'
+import { getSavedLines, putCart, putSavedLines } from '../carts/rows.ts'
+import { carts } from '../carts/tables.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { getQueue, joinQueue } from '../queue/rows.ts'
+import { countDecline } from '../screening/activity.ts'
+import { prefetchAccount } from '../sessions/rows.ts'
+import { purchaseReply } from './messages.ts'
+import { purchaseView, type PurchaseView } from './outcomes.ts'
+import { inState, prefetchPurchase, staleClaim } from './rows.ts'
+import { type PurchaseLine, type PurchaseRow, purchases } from './tables.ts'
+
+/** A line as the products group reserved it. `price` is what the buyer will pay. */
+const reservedLine = z.object({
+  itemId: field.itemId,
+  sellerId: z.union([field.accountId, z.literal(HOUSE_SELLER)]),
+  price: field.money,
+  name: field.itemName,
+  soldBy: unlessEmpty(field.ascii(1, 32)),
+})
+
+/** Other commands lead to `pending` and `admitted`. */
+const nextStates = [
+  'QUEUED',
+  'RESERVED',
+  'REVIEW',
+  'APPROVED',
+  'PAID',
+  'COMPLETED',
+  'RELEASING',
+  'FAILED',
+] as const
+
+const nextState = z
+  .enum(nextStates, { error: `must be one of ${nextStates.join(', ')}` })
+  .transform((wire) => wire.toLowerCase() as Lowercase<typeof wire>)
+
+const screening = z.object({
+  verdict: z.enum(['allow', 'decline', 'review']),
+  rule: field.message,
+  lackedFacts: z.boolean(),
+  approvesAtLimit: z.boolean(),
+  decidedBy: field.message,
+  note: field.message,
+})
+
+const suggestion = z.object({ itemId: field.itemId, name: field.itemName })
+
+const failureCode = z
+  .string()
+  .refine((code) => code === '' || isErrorCode(code), { error: 'must be an error code or empty' })
+  .transform((code) => code as ErrorCode | '')
+
+const purchaseStep = z
+  .object({
+    purchaseId: field.purchaseId,
+    claim: integer(1, Number.MAX_SAFE_INTEGER),
+    to: nextState,
+    lines: z.array(reservedLine).max(field.CART_LINES_MAX),
+    authorizationId: field.ascii(0, 128),
+    failureCode,
+    failureMessage: field.message,
+    claimSeconds: field.claimSeconds,
+    queueMax: unlessEmpty(integer(1, 1_000_000)),
+    screening: unlessEmpty(screening),
+    boughtTogether: unlessEmpty(z.array(suggestion).max(3)),
+  })
+  .superRefine(({ to, lines, authorizationId, queueMax, screening }, context) => {
+    const problem = (path: string, message: string) =>
+      context.addIssue({ code: 'custom', path: [path], message })
+    if (to === 'reserved' && lines.length === 0) problem('lines', 'are required for RESERVED')
+    if (to !== 'reserved' && lines.length > 0) problem('lines', 'are only allowed for RESERVED')
+    if (['queued', 'review', 'paid'].includes(to) && authorizationId === '')
+      problem('authorizationId', `is required for ${to.toUpperCase()}`)
+    if (to === 'queued' && !queueMax) problem('queueMax', 'is required for QUEUED')
+    if (to === 'review' && !screening) problem('screening', 'is required for REVIEW')
+  })
+type Step = z.output<typeof purchaseStep>
+
+export const advanceCalls = {
+  advancePurchase: command('advancePurchase', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: purchaseStep,
+    prefetch: prefetchPurchase,
+    async prefetchFound({ purchaseId }, keys, tables) {
+      const purchase = await tables.get(purchases, { id: purchaseId })
+      if (purchase === undefined) return
+      prefetchAccount('buyer', purchase.buyer_id, keys)
+      keys.add(carts, { token_hash: purchase.token_hash })
+    },
+    apply: advancePurchase,
+    reply: purchaseReply,
+  }),
+}
+
+/**
+ * Records one transition. Repeating the step that led to the current state only renews the claim.
+ * The claim is checked first, so that a server that has lost it always finds out.
+ * PURCHASE_NOT_FOUND, STALE_CLAIM, ILLEGAL_TRANSITION, and the refusals of the step itself.
+ */
+async function advancePurchase(
+  body: Step,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<PurchaseView>> {
+  const purchase = await tables.get(purchases, { id: body.purchaseId })
+  if (!purchase) return refuse('PURCHASE_NOT_FOUND')
+  if (body.claim !== purchase.claim) return staleClaim(purchase)
+  // For a review this is its time limit: until then, no server can claim the purchase.
+  const claim = { claim_expires_at_ms: groupTimeMs + body.claimSeconds * 1000 }
+  if (body.to === purchase.state) {
+    if (!isOpen(body.to) || isWaiting(body.to)) return succeed(await afterStep(purchase, tables))
+    const renewed = { ...purchase, ...claim }
+    tables.put(purchases, renewed)
+    return succeed(await afterStep(renewed, tables))
+  }
+  if (!isLegalTransition(purchase.state, body.to)) {
+    return refuse('ILLEGAL_TRANSITION', {
+      message: `Purchase ${purchase.id} is ${purchase.state}; it cannot become ${body.to}`,
+      details: { from: purchase.state, to: body.to },
+    })
+  }
+  const recorded = recordedWith(body, purchase)
+  if (!recorded.ok) return recorded
+  const joined = body.to === 'queued' ? await joinQueue(purchase, body, tables) : succeed(null)
+  if (!joined.ok) return joined
+
+  const stepped: PurchaseRow = {
+    ...inState(purchase, body.to, groupTimeMs),
+    ...claim,
+    ...recorded.value,
+    ticket: joined.value,
+    claimed_by: isWaiting(body.to) ? '' : purchase.claimed_by,
+  }
+  tables.put(purchases, stepped)
+  if (stepped.state === 'releasing' && stepped.failure_code === 'PAYMENT_DECLINED') {
+    await countDecline(stepped, tables, groupTimeMs)
+  }
+  if (stepped.state === 'completed') await recordBoughtUnits(stepped, tables)
+  if (!isOpen(stepped.state)) await unlockCart(stepped, tables)
+  return succeed(await afterStep(stepped, tables))
+}
+
+/** What a step returns. Results are stored, so it leaves out the facts, which the caller has. */
+async function afterStep(purchase: PurchaseRow, tables: TableSession): Promise<PurchaseView> {
+  const { ticket } = purchase
+  const view = purchaseView({ ...purchase, facts: null })
+  return ticket === null ? view : { ...view, place: placeOf(await getQueue(tables), ticket) }
+}
+
+type Recorded = Partial<PurchaseRow>
+
+/** What a step records besides the state. INVALID_ARGUMENT or PRICE_CHANGED if it does not fit. */
+function recordedWith(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
+  const recorded = ownPartOf(step, purchase)
+  const { screening } = step
+  return recorded.ok && screening ? succeed({ ...recorded.value, screening }) : recorded
+}
+
+function ownPartOf(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
+  switch (step.to) {
+    case 'reserved':
+      return reservedAt(step.lines, purchase)
+    case 'queued':
+    case 'review':
+    case 'paid':
+      return succeed({ authorization_id: step.authorizationId })
+    case 'approved':
+      return succeed({})
+    case 'completed':
+      return succeed({ bought_together: step.boughtTogether ?? null })
+    case 'releasing':
+    case 'failed':
+      return failedBecause(step, purchase)
+    default:
+      return unreachable(step.to)
+  }
+}
+
+/** The reserved lines must be exactly the purchase's items, none of them above its ceiling. */
+function reservedAt(reserved: Step['lines'], purchase: PurchaseRow): Outcome<Recorded> {
+  const reservedOf = new Map(reserved.map((line) => [line.itemId as string, line]))
+  if (reserved.length !== purchase.lines.length || reservedOf.size !== purchase.lines.length) {
+    return refuse('INVALID_ARGUMENT', { message: 'These are not the lines of the purchase' })
+  }
+  const lines: (PurchaseLine & { readonly price: Money })[] = []
+  for (const line of purchase.lines) {
+    const match = reservedOf.get(line.itemId)
+    if (!match || match.price.currency !== line.ceiling.currency) {
+      return refuse('INVALID_ARGUMENT', {
+        message: `Item ${line.itemId} of the purchase is missing or has another currency`,
+      })
+    }
+    if (match.price.amount > line.ceiling.amount) {
+      return refuse('PRICE_CHANGED', {
+        message: `The price of item ${line.itemId} is above what was seen in the cart`,
+        details: { itemId: line.itemId, price: match.price, ceiling: line.ceiling },
+      })
+    }
+    const { sellerId, price, name, soldBy } = match
+    lines.push({ ...line, sellerId, price, name, ...(soldBy && { soldBy }) })
+  }
+  const total = totalOf(lines, purchase.total.currency)
+  assert(
+    total !== undefined,
+    'prices up to the ceilings have a total, because the ceilings have one',
+  )
+  return succeed({ lines, total })
+}
+
+/** A purchase that is being released already has its reason, and keeps it. */
+function failedBecause(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
+  if (purchase.failure_code !== null) return succeed({})
+  if (step.failureCode === '') {
+    return refuse('INVALID_ARGUMENT', { message: `A reason is needed for ${step.to}` })
+  }
+  const message = step.failureMessage === '' ? null : step.failureMessage
+  return succeed({ failure_code: step.failureCode, failure_message: message })
+}
+
+/** Counts the units for the buyer, and takes them out of the cart and of the saved cart. */
+async function recordBoughtUnits(purchase: PurchaseRow, tables: TableSession): Promise<void> {
+  const key = { role: 'buyer', id: purchase.buyer_id } as const
+  const buyer = await tables.get(accounts, key)
+  assert(buyer !== undefined, 'accounts are never removed, so a purchase has a buyer')
+  const units = purchase.lines.reduce((sum, { quantity }) => sum + quantity, 0)
+  tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased + units })
+
+  const saved = await getSavedLines(purchase.buyer_id, tables)
+  if (saved.length > 0)
+    putSavedLines(purchase.buyer_id, withoutUnits(saved, purchase.lines), tables)
+  const cart = await tables.get(carts, { token_hash: purchase.token_hash })
+  if (cart?.locked_by !== purchase.id) return
+  const lines = withoutUnits(cart.lines, purchase.lines)
+  putCart({ ...cart, lines, locked_by: null }, tables)
+}
+
+async function unlockCart(purchase: PurchaseRow, tables: TableSession): Promise<void> {
+  const cart = await tables.get(carts, { token_hash: purchase.token_hash })
+  if (cart?.locked_by === purchase.id) putCart({ ...cart, locked_by: null }, tables)
+}

@@ -1,0 +1,120 @@
+/**
+ * Opens the record of a purchase. The buyer servers drive the purchase itself (buyer/purchase/), and
+ * record each step here (advance.ts).
+ */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
+import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
+import { totalOfLines } from '../carts/lines.ts'
+import { putCart, unlockedCart } from '../carts/rows.ts'
+import { cartVersion } from '../carts/version.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { accountKey, addressKey, countPurchase } from '../screening/activity.ts'
+import { activity } from '../screening/tables.ts'
+import { recordActivity } from '../sessions/idle.ts'
+import { liveSession, prefetchAccount, prefetchSession } from '../sessions/rows.ts'
+import { sessions } from '../sessions/tables.ts'
+import { purchaseReply } from './messages.ts'
+import { type PurchaseView, purchaseView } from './outcomes.ts'
+import { prefetchPurchase } from './rows.ts'
+import { type PurchaseRow, purchases } from './tables.ts'
+
+const newPurchase = z.object({
+  tokenHash: field.tokenHash,
+  purchaseId: field.purchaseId,
+  cardLast4: z.string().regex(/^\d{4}$/, { error: 'must be 4 digits' }),
+  claimedBy: field.processName,
+  claimSeconds: field.claimSeconds,
+  cartVersion: field.cartVersion,
+  cardTag: unlessEmpty(field.ascii(1, 16)),
+  address: unlessEmpty(field.clientAddress),
+})
+
+export const openCalls = {
+  openPurchase: command('openPurchase', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: newPurchase,
+    prefetch(body, keys) {
+      prefetchSession(body, keys)
+      prefetchPurchase(body, keys)
+      keys.add(counters, { name: 'purchase' })
+      if (body.address) keys.add(activity, addressKey(body.address))
+    },
+    async prefetchFound({ tokenHash }, keys, tables) {
+      const session = await tables.get(sessions, { token_hash: tokenHash })
+      if (session === undefined) return
+      prefetchAccount(session.role, session.account_id, keys)
+      keys.add(activity, accountKey(session.account_id))
+    },
+    apply: openPurchase,
+    reply: purchaseReply,
+  }),
+}
+
+/**
+ * Copies the cart's lines, with their prices as ceilings, and locks the cart. The caller gets
+ * claim 1. UNAUTHENTICATED, SESSION_EXPIRED, PURCHASE_IN_PROGRESS, CART_EMPTY, CART_CHANGED.
+ */
+async function openPurchase(
+  body: z.output<typeof newPurchase>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<PurchaseView>> {
+  const { tokenHash, purchaseId } = body
+  const found = await liveSession({ role: 'buyer', tokenHash }, tables, groupTimeMs)
+  if (!found.ok) return found
+  const cart = await unlockedCart(tokenHash, tables)
+  if (!cart.ok) return cart
+  const { lines } = cart.value
+  if (lines.length === 0) return refuse('CART_EMPTY')
+  if (body.cartVersion !== undefined && body.cartVersion !== cartVersion(lines)) {
+    return refuse('CART_CHANGED', {
+      message: 'The cart has changed since you saw it. Nothing was bought. Look at it again first',
+    })
+  }
+  if (await tables.get(purchases, { id: purchaseId })) {
+    return refuse('INVALID_ARGUMENT', {
+      message: 'This purchase id is in use; generate another one',
+    })
+  }
+
+  const opened: PurchaseRow = {
+    id: purchaseId,
+    serial: await nextNumber('purchase', tables),
+    buyer_id: found.value.account_id,
+    token_hash: tokenHash,
+    state: 'pending',
+    lines: lines.map(({ itemId, quantity, price, renames }) => ({
+      itemId,
+      quantity,
+      ceiling: price,
+      ...(renames && { renames }),
+      sellerId: null,
+      price: null,
+      name: null,
+    })),
+    total: totalOfLines(lines),
+    card_last4: body.cardLast4,
+    authorization_id: null,
+    failure_code: null,
+    failure_message: null,
+    transitions: [{ state: 'pending', atMs: groupTimeMs }],
+    stepped_at_ms: groupTimeMs,
+    claim: 1,
+    claimed_by: body.claimedBy,
+    claim_expires_at_ms: groupTimeMs + body.claimSeconds * 1000,
+    facts: null,
+    screening: null,
+    ticket: null,
+    bought_together: null,
+  }
+  const purchase = { ...opened, facts: await countPurchase(opened, body, tables, groupTimeMs) }
+  recordActivity(found.value, tables, groupTimeMs)
+  tables.put(purchases, purchase)
+  putCart({ ...cart.value, locked_by: purchaseId }, tables)
+  return succeed(purchaseView(purchase))
+}

@@ -1,0 +1,88 @@
+/** The table of purchases, and the values in its JSON columns. */
+import type { ErrorCode } from '../../common/errors.ts'
+import type { Ticket } from '../../common/fair-queue.ts'
+import type { Money } from '../../common/money.ts'
+import type { PurchaseState } from '../../common/purchase-states.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import type { Screening } from '../screening/tables.ts'
+
+/** Seller, price and name are null until the purchase is `reserved`. */
+export type PurchaseLine = {
+  readonly itemId: string
+  readonly quantity: number
+  readonly ceiling: Money
+  /** As in the cart. */
+  readonly renames?: number | undefined
+  readonly sellerId: number | null
+  readonly price: Money | null
+  readonly name: string | null
+  /** Only for the item of another marketplace: its name. */
+  readonly soldBy?: string
+  /** Units in refunds that have not failed. Missing until the first refund. */
+  readonly refunded?: number
+}
+
+export type PurchaseTransition = { readonly state: PurchaseState; readonly atMs: number }
+
+export type Suggestion = { readonly itemId: string; readonly name: string }
+
+/** The columns that version 6 did not have. Each is null until there is something to say. */
+export type PurchaseExtras = {
+  /** BuyerFacts as JSON; text is cheaper to write at each step. Null if version 6 has opened it. */
+  facts: string | null
+  screening: Screening | null
+  /** While it is `queued`. */
+  ticket: Ticket | null
+  bought_together: readonly Suggestion[] | null
+}
+
+export type PurchaseRow = PurchaseExtras & {
+  id: string
+  serial: number
+  buyer_id: number
+  /** The session whose cart is bought. It may have ended since. */
+  token_hash: string
+  state: PurchaseState
+  lines: readonly PurchaseLine[]
+  /** Of the ceilings until `reserved`, then of the prices. */
+  total: Money
+  card_last4: string
+  authorization_id: string | null
+  failure_code: ErrorCode | null
+  failure_message: string | null
+  transitions: readonly PurchaseTransition[]
+  /** When it reached its current state. */
+  stepped_at_ms: number
+  claim: number
+  /** Empty while no server drives it. */
+  claimed_by: string
+  /** Under review, this is the time limit: then a server claims it and decides. */
+  claim_expires_at_ms: number
+}
+
+export const purchases = defineTable<PurchaseRow>()({
+  name: 'state.purchases',
+  key: ['id'],
+  columns: {
+    id: 'text',
+    serial: 'bigint',
+    buyer_id: 'bigint',
+    token_hash: 'text',
+    state: 'text',
+    lines: 'jsonb',
+    total: 'jsonb',
+    card_last4: 'text',
+    authorization_id: 'text',
+    failure_code: 'text',
+    failure_message: 'text',
+    transitions: 'jsonb',
+    stepped_at_ms: 'bigint',
+    claim: 'bigint',
+    claimed_by: 'text',
+    claim_expires_at_ms: 'bigint',
+    facts: 'text',
+    screening: 'jsonb',
+    ticket: 'jsonb',
+    bought_together: 'jsonb',
+  },
+})

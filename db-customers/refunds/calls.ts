@@ -1,0 +1,178 @@
+/**
+ * The records of refunds. Opening one sets its units aside in the purchase, so no unit is refunded
+ * twice. The buyer servers do the rest (buyer/purchase/refund.ts).
+ */
+import { z } from 'zod'
+import { assert } from '../../common/assert.ts'
+import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { refundTransitions } from '../../common/purchase-states.ts'
+import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { accounts } from '../accounts/tables.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import { prefetchPurchase } from '../purchases/rows.ts'
+import { type PurchaseLine, type PurchaseRow, purchases } from '../purchases/tables.ts'
+import { refundReply } from './messages.ts'
+import { refundView, type RefundView } from './outcomes.ts'
+import { type RefundRow, refunds } from './tables.ts'
+
+/** Without lines: all that is left of the purchase. sellerId 0: the operator. */
+const newRefund = z
+  .object({
+    refundId: field.purchaseId,
+    purchaseId: field.purchaseId,
+    sellerId: integer(0, Number.MAX_SAFE_INTEGER),
+    lines: z
+      .array(z.object({ itemId: field.itemId, quantity: field.quantity }))
+      .max(field.CART_LINES_MAX),
+    restock: z.boolean(),
+    reason: unlessEmpty(field.message),
+  })
+  .refine(({ lines, reason }) => lines.length <= 1 || reason !== undefined, {
+    path: ['lines'],
+    error: 'must be at most one without a reason',
+  })
+  .refine(({ sellerId, lines }) => sellerId === 0 || lines.length > 0, {
+    path: ['lines'],
+    error: 'are required for a seller',
+  })
+type NewRefund = z.output<typeof newRefund>
+
+const refundStep = z.object({
+  refundId: field.purchaseId,
+  to: z.enum(['repaid', 'completed', 'failed']),
+})
+
+export const refundCalls = {
+  openRefund: command('openRefund', {
+    since: 7,
+    callers: ['sellers', 'buyers'],
+    shape: newRefund,
+    prefetch: prefetchPurchase,
+    apply: openRefund,
+    reply: refundReply,
+  }),
+
+  advanceRefund: command('advanceRefund', {
+    since: 7,
+    callers: ['buyers'],
+    shape: refundStep,
+    apply: advanceRefund,
+    reply: refundReply,
+  }),
+
+  /** sellerId 0 means that of anybody. */
+  getRefund: query({
+    callers: ['sellers', 'buyers'],
+    shape: z.object({ refundId: field.purchaseId, sellerId: integer(0, Number.MAX_SAFE_INTEGER) }),
+    async answer({ refundId, sellerId }, source) {
+      const [refund] = await findRows(source, refunds, [{ id: refundId }])
+      if (refund && (sellerId === 0 || refund.seller_id === sellerId)) return refundReply(refund)
+      throw new AppError('REFUND_NOT_FOUND')
+    },
+  }),
+}
+
+/** PURCHASE_NOT_FOUND, NOT_REFUNDABLE. */
+async function openRefund(
+  body: NewRefund,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<RefundView>> {
+  const { refundId: id, purchaseId, sellerId, restock } = body
+  // The stored result of the first request is kept for a day only.
+  const earlier = await tables.get(refunds, { id })
+  if (earlier !== undefined) return succeed(refundView(earlier))
+  const purchase = await tables.get(purchases, { id: purchaseId })
+  if (!purchase) {
+    return refuse('PURCHASE_NOT_FOUND', { message: `There is no purchase ${purchaseId}` })
+  }
+  const asked = linesToRefund(body, purchase)
+  if (!asked.ok) return asked
+  const lines = asked.value
+  const amount = purchase.lines.reduce(
+    (sum, { itemId, price }) => sum + (price?.amount ?? 0) * unitsOf(itemId, lines),
+    0,
+  )
+  const refund: RefundRow = {
+    id,
+    serial: await nextNumber('refund', tables),
+    purchase_id: purchaseId,
+    seller_id: sellerId === 0 ? null : sellerId,
+    state: 'pending',
+    lines,
+    total: { amount, currency: purchase.total.currency },
+    restock,
+    opened_at_ms: groupTimeMs,
+    reason: body.reason ?? null,
+  }
+  tables.put(refunds, refund)
+  tables.put(purchases, withRefunded(purchase, lines, 1))
+  return succeed(refundView(refund))
+}
+
+const leftOf = ({ quantity, refunded = 0 }: PurchaseLine): number => quantity - refunded
+
+function linesToRefund(
+  { lines: named, sellerId, reason }: NewRefund,
+  { id, state, lines }: PurchaseRow,
+): Outcome<RefundRow['lines']> {
+  const no = (message: string) => refuse('NOT_REFUNDABLE', { message })
+  if (state !== 'completed') return no(`Purchase ${id} is not completed. Its state is: ${state}`)
+  const [asked] = named
+  // A seller may have refunded an order before it turned out that nobody can deliver it.
+  if (asked === undefined || reason !== undefined) {
+    const mostOf = (itemId: string) => (asked === undefined ? Infinity : unitsOf(itemId, named))
+    const rest = lines
+      .map((line) => ({
+        itemId: line.itemId,
+        quantity: Math.min(leftOf(line), mostOf(line.itemId)),
+      }))
+      .filter(({ quantity }) => quantity > 0)
+    return rest.length > 0 ? succeed(rest) : no(`All of purchase ${id} is refunded already`)
+  }
+  const line = lines.find(({ itemId }) => itemId === asked.itemId)
+  if (line === undefined || (sellerId !== 0 && line.sellerId !== sellerId)) {
+    return no(`You have not sold item ${asked.itemId} in purchase ${id}`)
+  }
+  const left = leftOf(line)
+  if (left === 0) return no('All units of this sale are refunded already')
+  if (left < asked.quantity) return no(`Only ${left} of the units of this sale can be refunded`)
+  return succeed([asked])
+}
+
+/** A step that was taken before changes nothing. REFUND_NOT_FOUND. */
+async function advanceRefund(
+  { refundId: id, to }: z.output<typeof refundStep>,
+  tables: TableSession,
+): Promise<Outcome<RefundView>> {
+  const refund = await tables.get(refunds, { id })
+  if (!refund) return refuse('REFUND_NOT_FOUND')
+  if (!refundTransitions[refund.state].includes(to)) return succeed(refundView(refund))
+  const purchase = await tables.get(purchases, { id: refund.purchase_id })
+  assert(purchase !== undefined, 'purchases are never removed')
+  if (to === 'failed') tables.put(purchases, withRefunded(purchase, refund.lines, -1))
+  if (to === 'completed') {
+    const buyer = await tables.get(accounts, { role: 'buyer', id: purchase.buyer_id })
+    assert(buyer !== undefined, 'accounts are never removed')
+    const units = refund.lines.reduce((sum, { quantity }) => sum + quantity, 0)
+    tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased - units })
+  }
+  tables.put(refunds, { ...refund, state: to })
+  return succeed(refundView({ ...refund, state: to }))
+}
+
+function withRefunded(purchase: PurchaseRow, given: RefundRow['lines'], sign: 1 | -1): PurchaseRow {
+  const lines = purchase.lines.map((line) => ({
+    ...line,
+    refunded: (line.refunded ?? 0) + sign * unitsOf(line.itemId, given),
+  }))
+  return { ...purchase, lines }
+}
+
+function unitsOf(itemId: string, lines: RefundRow['lines']): number {
+  return lines.find((line) => line.itemId === itemId)?.quantity ?? 0
+}

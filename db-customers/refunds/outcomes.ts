@@ -1,0 +1,24 @@
+/** What commands return of a refund. Results are stored, so they list their columns. */
+import { columnsOf } from '../../replication/state-machine/results.ts'
+import type { RefundRow } from './tables.ts'
+
+const refundColumns = [
+  'id',
+  'serial',
+  'purchase_id',
+  'seller_id',
+  'state',
+  'lines',
+  'total',
+  'restock',
+  'opened_at_ms',
+] as const
+
+export type RefundView = Pick<RefundRow, (typeof refundColumns)[number]> &
+  Partial<Pick<RefundRow, 'reason'>>
+
+/** Replicas of a version without reasons must store the same result. */
+export const refundView = (refund: RefundRow): RefundView => ({
+  ...columnsOf(refund, refundColumns),
+  ...(refund.reason !== null && { reason: refund.reason }),
+})

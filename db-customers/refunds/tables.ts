@@ -1,0 +1,37 @@
+/** The table of refunds. */
+import type { Money } from '../../common/money.ts'
+import type { RefundState } from '../../common/purchase-states.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+
+export type RefundRow = {
+  id: string
+  serial: number
+  purchase_id: string
+  /** Null unless a seller has asked for it. */
+  seller_id: number | null
+  state: RefundState
+  lines: readonly { readonly itemId: string; readonly quantity: number }[]
+  total: Money
+  /** The units go back on sale. */
+  restock: boolean
+  opened_at_ms: number
+  /** Why nobody can deliver its units. Null if somebody has asked for it. */
+  reason: string | null
+}
+
+export const refunds = defineTable<RefundRow>()({
+  name: 'state.refunds',
+  key: ['id'],
+  columns: {
+    id: 'text',
+    serial: 'bigint',
+    purchase_id: 'text',
+    seller_id: 'bigint',
+    state: 'text',
+    lines: 'jsonb',
+    total: 'jsonb',
+    restock: 'boolean',
+    opened_at_ms: 'bigint',
+    reason: 'text',
+  },
+})

@@ -1,0 +1,125 @@
+/**
+ * Counts what each account and address has tried to buy within the last hour, for screening.
+ * Opening a purchase counts it and copies the facts into it. So they cost no further call, and
+ * purchases that are sent at the same moment still see each other.
+ */
+import { assert } from '../../common/assert.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { PurchaseView } from '../purchases/outcomes.ts'
+import { accounts } from '../accounts/tables.ts'
+import type { PurchaseRow } from '../purchases/tables.ts'
+import { type Activity, activity, type ActivityRow, type BuyerFacts } from './tables.ts'
+
+const HOUR_MS = 3_600_000
+/** Counts leave the hour a whole period at a time. So it has 55 to 60 minutes. */
+const PERIOD_MS = 300_000
+const CARDS_MAX = 20
+
+export const accountKey = (id: number) => ({ subject: `account ${id}` })
+export const addressKey = (address: string) => ({ subject: `address ${address}` })
+
+/** What the command that opens a purchase says about it. */
+type Attempt = { readonly cardTag?: string | undefined; readonly address?: string | undefined }
+
+type Key = Pick<ActivityRow, 'subject'>
+
+/** Both lists have the oldest first. */
+type Recent = {
+  /** Those in which something has happened. */
+  readonly periods: readonly { startMs: number; purchases: number; declines: number }[]
+  /** Each with its latest purchase, and its smallest total. */
+  readonly cards: readonly {
+    tag: string
+    serial: number
+    total: number
+    atMs: number
+    declined: boolean
+  }[]
+}
+
+export function factsOf({ facts }: Pick<PurchaseView, 'facts'>): BuyerFacts | null {
+  return facts ? JSON.parse(facts) : null
+}
+
+/** Null for a command of version 6, which says nothing about the card. */
+export async function countPurchase(
+  { buyer_id, serial, total }: PurchaseRow,
+  { cardTag: tag, address = '' }: Attempt,
+  tables: TableSession,
+  nowMs: number,
+): Promise<PurchaseRow['facts']> {
+  if (tag === undefined) return null
+  const buyer = await tables.get(accounts, { role: 'buyer', id: buyer_id })
+  assert(buyer !== undefined, 'accounts are never removed, so a purchase has a buyer')
+  const count = async (key: Key): Promise<Activity> => {
+    const row = await counted(key, 'purchases', tables, nowMs)
+    const known = row.cards.find((card) => card.tag === tag)
+    // A large purchase that is made to fail must not hide a small one.
+    const smallest = Math.min(total.amount, known?.total ?? Infinity)
+    const card = { tag, serial, total: smallest, atMs: nowMs, declined: known?.declined ?? false }
+    const cards = [...row.cards.filter((other) => other.tag !== tag), card].slice(-CARDS_MAX)
+    store(key, { ...row, cards }, tables, nowMs)
+    return summaryOf({ ...row, cards })
+  }
+  const facts: BuyerFacts = {
+    tier: buyer.tier,
+    accountAgeSeconds: Math.floor((nowMs - buyer.created_at_ms) / 1_000),
+    ofAccount: await count(accountKey(buyer_id)),
+    address,
+    ofAddress: address === '' ? null : await count(addressKey(address)),
+  }
+  return JSON.stringify(facts)
+}
+
+/** The payment service has declined the card of this purchase. */
+export async function countDecline(
+  purchase: PurchaseRow,
+  tables: TableSession,
+  nowMs: number,
+): Promise<void> {
+  const { buyer_id, serial } = purchase
+  const facts = factsOf(purchase)
+  if (facts === null) return
+  const keys = [accountKey(buyer_id), ...(facts.address === '' ? [] : [addressKey(facts.address)])]
+  for (const key of keys) {
+    const row = await counted(key, 'declines', tables, nowMs)
+    const cards = row.cards.map((card) =>
+      card.serial === serial ? { ...card, declined: true } : card,
+    )
+    store(key, { ...row, cards }, tables, nowMs)
+  }
+}
+
+/** With one more of these, and without what is older than an hour. */
+async function counted(
+  key: Key,
+  what: 'purchases' | 'declines',
+  tables: TableSession,
+  nowMs: number,
+): Promise<Recent> {
+  const row = await tables.get(activity, key)
+  const { periods, cards }: Recent = row ? JSON.parse(row.recent) : { periods: [], cards: [] }
+  const startMs = nowMs - (nowMs % PERIOD_MS)
+  const present = periods.find((period) => period.startMs === startMs)
+  const period = present ?? { startMs, purchases: 0, declines: 0 }
+  const earlier = periods.filter((one) => one !== present && one.startMs > nowMs - HOUR_MS)
+  return {
+    periods: [...earlier, { ...period, [what]: period[what] + 1 }],
+    cards: cards.filter(({ atMs }) => atMs > nowMs - HOUR_MS),
+  }
+}
+
+function store(key: Key, recent: Recent, tables: TableSession, nowMs: number): void {
+  // It changes once in a period, so most updates leave its index alone.
+  const expires_at_ms = nowMs - (nowMs % PERIOD_MS) + PERIOD_MS + HOUR_MS
+  tables.put(activity, { ...key, recent: JSON.stringify(recent), expires_at_ms })
+}
+
+function summaryOf({ periods, cards }: Recent): Activity {
+  return {
+    purchases: periods.reduce((sum, { purchases }) => sum + purchases, 0),
+    declines: periods.reduce((sum, { declines }) => sum + declines, 0),
+    declinedCards: cards.filter(({ declined }) => declined).length,
+    cardTotals: cards.map(({ total }) => total),
+  }
+}

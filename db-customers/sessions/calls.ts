@@ -1,0 +1,201 @@
+/**
+ * Sessions last from login to logout, or until they have been idle for their timeout, on group
+ * time. A buyer's session has a cart, which ends with it.
+ */
+import { z } from 'zod'
+import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { accountView } from '../accounts/outcomes.ts'
+import { accounts } from '../accounts/tables.ts'
+import { getSavedLines } from '../carts/rows.ts'
+import { carts } from '../carts/tables.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { isExpired, recordActivity, sessionExpiresAtMs } from './idle.ts'
+import { sessionReply } from './messages.ts'
+import {
+  type SessionOutcome,
+  type SessionsEnded,
+  sessionView,
+  type TouchOutcome,
+} from './outcomes.ts'
+import {
+  accountOf,
+  findSession,
+  liveSession,
+  prefetchAccount,
+  prefetchHolder,
+  prefetchSession,
+  removeOtherSessions,
+  removeSession,
+  sessionsOfAccount,
+} from './rows.ts'
+import { type SessionRow, sessions } from './tables.ts'
+
+/** Commands of older versions lack the optional fields. */
+const newSession = z.object({
+  role: field.role,
+  accountId: field.accountId,
+  tokenHash: field.tokenHash,
+  idleTimeoutSeconds: integer(1, 86_400),
+  /** What the password was checked against. Servers of version 1 do not say. */
+  checkedHash: field.ascii(0, 512).optional(),
+  address: field.clientAddress.optional(),
+  program: field.program.optional(),
+  /** How many sessions the account may have. 0: any number. */
+  sessionsMax: integer(0, 1_000_000).optional(),
+})
+
+const ownSession = z.object({ role: field.role, tokenHash: field.tokenHash })
+
+export const sessionCalls = {
+  createSession: command('createSession', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: newSession,
+    prefetch(body, keys) {
+      prefetchSession(body, keys)
+      prefetchAccount(body.role, body.accountId, keys)
+    },
+    apply: createSession,
+    reply: sessionReply,
+  }),
+
+  touchSession: command('touchSession', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: ownSession,
+    prefetch: prefetchSession,
+    prefetchFound: prefetchHolder,
+    apply: touchSession,
+    reply(touched, replayed, context) {
+      if (!('expired' in touched)) return sessionReply(touched, replayed, context)
+      throw new AppError('SESSION_EXPIRED', { details: replayed ? { replayed } : {} })
+    },
+  }),
+
+  /** UNAUTHENTICATED. An open purchase of the session's cart goes on without the session. */
+  endSession: command('endSession', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    shape: ownSession,
+    prefetch: prefetchSession,
+    async apply(body, tables) {
+      const session = await findSession(body, tables)
+      if (!session) return refuse('UNAUTHENTICATED')
+      removeSession(session, tables)
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  /** Ends any session of the account. UNAUTHENTICATED, SESSION_EXPIRED, SESSION_NOT_FOUND. */
+  endSessionById: command('endSessionById', {
+    since: 2,
+    callers: ['sellers', 'buyers'],
+    shape: ownSession.extend({
+      sessionId: z.string().regex(/^[0-9a-f]{16}$/, { error: 'must be a session id' }),
+    }),
+    prefetch: prefetchSession,
+    async apply(body, tables, groupTimeMs) {
+      const found = await liveSession(body, tables, groupTimeMs)
+      if (!found.ok) return found
+      const all = await sessionsOfAccount(found.value, tables)
+      const named = all.find(({ id }) => id === body.sessionId)
+      if (named === undefined) return refuse('SESSION_NOT_FOUND')
+      recordActivity(found.value, tables, groupTimeMs)
+      removeSession(named, tables)
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  /** UNAUTHENTICATED, SESSION_EXPIRED. */
+  endOtherSessions: command('endOtherSessions', {
+    since: 2,
+    callers: ['sellers', 'buyers'],
+    shape: ownSession,
+    prefetch: prefetchSession,
+    async apply(body, tables, groupTimeMs): Promise<Outcome<SessionsEnded>> {
+      const found = await liveSession(body, tables, groupTimeMs)
+      if (!found.ok) return found
+      const ended = await removeOtherSessions(found.value, tables, groupTimeMs)
+      recordActivity(found.value, tables, groupTimeMs)
+      return succeed({ ended })
+    },
+    reply: ({ ended }, replayed) => ({ ended, replayed }),
+  }),
+}
+
+/**
+ * If the account has too many sessions, those that have been idle longest end. A buyer's cart begins
+ * as a copy of the saved cart. ACCOUNT_NOT_FOUND. BAD_CREDENTIALS when the password has changed since
+ * it was checked: a new password ends all sessions of the old one, also those that are about to
+ * begin.
+ */
+async function createSession(
+  body: z.output<typeof newSession>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<SessionOutcome>> {
+  const { role, accountId, tokenHash, idleTimeoutSeconds, checkedHash = '', address } = body
+  const account = await tables.get(accounts, { role, id: accountId })
+  if (!account) {
+    return refuse('ACCOUNT_NOT_FOUND', { message: `There is no ${role} ${accountId}` })
+  }
+  if (checkedHash !== '' && checkedHash !== account.password_hash) return refuse('BAD_CREDENTIALS')
+  if (await tables.get(sessions, { token_hash: tokenHash })) {
+    return refuse('INVALID_ARGUMENT', { message: 'This token is in use; generate another one' })
+  }
+  const session: SessionRow = {
+    token_hash: tokenHash,
+    role,
+    account_id: accountId,
+    idle_timeout_seconds: idleTimeoutSeconds,
+    last_activity_ms: groupTimeMs,
+    expires_at_ms: sessionExpiresAtMs(groupTimeMs, idleTimeoutSeconds),
+    // A command of version 1 gives the same row as the migration, which does not know the start.
+    started_at_ms: address === undefined ? 0 : groupTimeMs,
+    address: address ?? '',
+    program: body.program ?? '',
+  }
+  const { sessionsMax = 0 } = body
+  if (sessionsMax > 0) await makeRoom(session, sessionsMax, tables)
+  tables.put(sessions, session)
+  if (role === 'buyer') {
+    const lines = await getSavedLines(accountId, tables)
+    if (lines.length > 0) tables.put(carts, { token_hash: tokenHash, lines, locked_by: null })
+  }
+  return succeed({ session: sessionView(session), account: accountView(account) })
+}
+
+/** Reads at most `sessionsMax` rows, because it runs at each login. */
+async function makeRoom(
+  session: SessionRow,
+  sessionsMax: number,
+  tables: TableSession,
+): Promise<void> {
+  const all = await sessionsOfAccount(session, tables)
+  const tooMany = all.length + 1 - sessionsMax
+  if (tooMany <= 0) return
+  const idleFirst = all.sort((a, b) => a.expires_at_ms - b.expires_at_ms)
+  for (const idle of idleFirst.slice(0, tooMany)) removeSession(idle, tables)
+}
+
+/** UNAUTHENTICATED. Records the activity, or removes the session if it has expired. */
+async function touchSession(
+  body: z.output<typeof ownSession>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<TouchOutcome>> {
+  const session = await findSession(body, tables)
+  if (!session) return refuse('UNAUTHENTICATED')
+  if (isExpired(session, groupTimeMs)) {
+    removeSession(session, tables)
+    return succeed({ expired: true })
+  }
+  const touched = recordActivity(session, tables, groupTimeMs)
+  const account = await accountOf(session, tables)
+  return succeed({ session: sessionView(touched), account: accountView(account) })
+}

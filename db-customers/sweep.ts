@@ -1,0 +1,68 @@
+/**
+ * What happens when group time moves on, or is corrected.
+ *
+ * sweep() removes what has expired: old sessions with their carts, ended attempt windows and old
+ * activity. It removes a limited number of rows at a time, oldest first, so that all replicas
+ * remove the same rows at the same position in the log.
+ */
+import type { TableSession } from '../platform/postgres/tables/tables.ts'
+import { attempts } from './accounts/tables.ts'
+import { carts } from './carts/tables.ts'
+import { purchases } from './purchases/tables.ts'
+import { activity } from './screening/tables.ts'
+import { type SessionRow, sessions } from './sessions/tables.ts'
+import type { AttemptKey } from './accounts/attempts.ts'
+
+/** Rows of each kind that one run removes. The rest waits for the next run. */
+export const SWEEP_ROWS_MAX = 200
+/** How long to keep expired sessions, so that a user who comes back is told SESSION_EXPIRED. */
+export const EXPIRED_KEPT_MS = 30_000
+
+const expiredSessionsSql = `
+  SELECT token_hash FROM state.sessions
+  WHERE expires_at_ms < $1
+  ORDER BY expires_at_ms, token_hash
+  LIMIT ${SWEEP_ROWS_MAX}`
+
+const endedAttemptsSql = `
+  SELECT kind, address, role, username_key FROM state.attempts
+  WHERE window_ends_at_ms <= $1
+  ORDER BY window_ends_at_ms, kind, address, role, username_key
+  LIMIT ${SWEEP_ROWS_MAX}`
+
+const oldActivitySql = `
+  SELECT subject FROM state.activity
+  WHERE expires_at_ms <= $1
+  ORDER BY expires_at_ms, subject
+  LIMIT ${SWEEP_ROWS_MAX}`
+
+/** Usually there is nothing to remove, so it looks first. Reading needs no transaction. */
+export async function sweep(tables: TableSession, groupTimeMs: number): Promise<'more' | 'done'> {
+  const expired = await tables.select(expiredSessionsSql, [groupTimeMs - EXPIRED_KEPT_MS])
+  const ended = await tables.select(endedAttemptsSql, [groupTimeMs])
+  const old = await tables.select(oldActivitySql, [groupTimeMs])
+  for (const { token_hash } of expired.rows as Pick<SessionRow, 'token_hash'>[]) {
+    tables.remove(sessions, { token_hash })
+    // An open purchase does not need its session or cart: its own row has all that it uses.
+    tables.remove(carts, { token_hash })
+  }
+  for (const key of ended.rows as AttemptKey[]) tables.remove(attempts, key)
+  for (const key of old.rows as { subject: string }[]) tables.remove(activity, key)
+  return [expired, ended, old].some(({ rows }) => rows.length === SWEEP_ROWS_MAX) ? 'more' : 'done'
+}
+
+const postponeSql = [
+  `UPDATE state.sessions
+   SET last_activity_ms = last_activity_ms + $1, expires_at_ms = expires_at_ms + $1`,
+  'UPDATE state.attempts SET window_ends_at_ms = window_ends_at_ms + $1',
+  `UPDATE state.purchases
+   SET stepped_at_ms = stepped_at_ms + $1, claim_expires_at_ms = claim_expires_at_ms + $1
+   WHERE state NOT IN ('completed', 'failed')`,
+]
+
+/** Lets everything that waits for a group time end `byMs` later. */
+export async function postpone(tables: TableSession, byMs: number): Promise<void> {
+  for (const sql of postponeSql) {
+    await tables.execute(sql, [byMs], [sessions, attempts, purchases])
+  }
+}
