@@ -33,13 +33,6 @@ export function parseItemId(
   return { id: text as ItemId, category: Number(match[1]), serial: Number(match[2]) }
 }
 
-/** Undefined: `text` is not a number from 1 to 2^53 − 1, without leading zeros. */
-export function parseAccountId(text: string): AccountId | undefined {
-  if (!/^[1-9]\d{0,15}$/.test(text)) return undefined
-  const value = Number(text)
-  return Number.isSafeInteger(value) ? (value as AccountId) : undefined
-}
-
 /**
  * Undefined: `text` does not have 1 to 64 characters that are safe in URLs, logs and file names.
  */

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatHostPort, type HostPort, isLoopback, parseHostPort } from './host-port.ts'
-import { isRequestId, itemId, parseAccountId, parseItemId, parsePurchaseId } from './ids.ts'
+import { isRequestId, itemId, parseItemId, parsePurchaseId } from './ids.ts'
 import { AMOUNT_MAX, formatMoney, isAmount, isQuantity, parseAmount, totalOf } from './money.ts'
 import { codePointLength, isPlainText, usernameKey } from './unicode.ts'
 
@@ -23,13 +23,6 @@ describe('ids', () => {
       `3-1${'0'.repeat(15)}`,
     ]) {
       expect(parseItemId(bad)).toBeUndefined()
-    }
-  })
-
-  it('of accounts are positive and safe', () => {
-    expect(parseAccountId('7')).toBe(7)
-    for (const bad of ['', '0', '01', '-1', '1.5', '1e3', '9007199254740993']) {
-      expect(parseAccountId(bad)).toBeUndefined()
     }
   })
 

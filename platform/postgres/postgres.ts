@@ -23,7 +23,6 @@ import {
 import { postgresLogPath } from './embedded/postmaster.ts'
 import { AlreadyRunning, type ReplicaLock, takeReplicaLock } from './replica-lock.ts'
 
-export { AlreadyRunning } from './replica-lock.ts'
 export type { ConnectOptions } from './connections.ts'
 
 export type PostgresOptions = {

@@ -43,7 +43,8 @@ const raftDetails = {
   transferring: optional(z.union([id, z.boolean()])),
 }
 
-const transition = z.object({
+/** Numbered from 1. A protocol keeps only the last ones. */
+export const transition = z.object({
   number: z.number(),
   msAgo: z.number(),
   from: z.string(),

@@ -54,7 +54,7 @@ export async function audit(
   for (const { login, client } of market.shoppers) {
     purchases.push(...(await purchasesOf(client, login, counts)))
   }
-  const orders = await readOrders(trade.partners)
+  const orders = await readOrders(trade.businesses)
   const books = { offers: market.offers, purchases, delivered: orders.lines }
   const [units, sales] = [await unitsAddUp(books), await salesAgree(books)]
   const writes = await writesAreThere(books, trade.refunds)
@@ -83,7 +83,7 @@ export async function audit(
     purchases: completed.length,
     'failed purchases': all.length - completed.length,
     refunds: completed.flatMap(({ refunds }) => refunds).length,
-    'orders of partners': trade.partners.reduce((sum, one) => sum + one.delivered.size, 0),
+    'orders of partners': trade.businesses.reduce((sum, one) => sum + one.delivered.size, 0),
     'purchases across marketplaces': [...imports, ...exports].filter(isCompleted).length,
     ...stores.figures,
   }

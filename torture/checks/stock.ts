@@ -1,11 +1,11 @@
-/** The books of each item and each seller, over purchases, stores, partners' orders and refunds. */
+/** The books of each item and each seller, over purchases, stores, the portals and refunds. */
 import { isDeepStrictEqual } from 'node:util'
 import type { PurchaseBody } from '../../buyer/api.ts'
 import type { SaleBody } from '../../seller/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { allPages } from '../../common/pages.ts'
 import type { Offer } from '../clients/people.ts'
-import type { Partner } from '../clients/trade.ts'
+import type { Business } from '../clients/trade.ts'
 import { amountOf, expectEqual, isCompleted, unitsOf } from './agreement.ts'
 
 type Line = {
@@ -17,7 +17,7 @@ type Line = {
 export type Books = {
   readonly offers: readonly Offer[]
   readonly purchases: readonly PurchaseBody[]
-  /** Of the orders of partners. */
+  /** Of the orders of businesses. */
   readonly delivered: readonly Line[]
 }
 
@@ -39,7 +39,7 @@ export async function unitsAddUp({ offers, purchases, delivered }: Books): Promi
     const parts = {
       'for sale': (await seller.getItem(id)).item.quantity,
       bought: own(bought),
-      'delivered to partners': own(delivered),
+      'delivered to businesses': own(delivered),
       // A cashier who insists may sell a unit that was never put up.
       'in stores or sold there': shelves.reduce(
         (n, one) => n + one.own + one.sold - one.corrected,
@@ -57,7 +57,7 @@ export async function unitsAddUp({ offers, purchases, delivered }: Books): Promi
   return wrong
 }
 
-/** I7, P15, R4: what sellers see of their sales is what buyers and partners see. */
+/** I7, P15, R4: what sellers see of their sales is what buyers and businesses see. */
 export async function salesAgree({ offers, purchases, delivered }: Books): Promise<string[]> {
   const wrong: string[] = []
   const bought = purchases.filter(isCompleted).flatMap(({ lines }) => lines)
@@ -108,9 +108,9 @@ export async function writesAreThere(
 /**
  * The lines of the orders that the portals have, and how these differ from the acknowledged ones.
  */
-export async function readOrders(partners: readonly Partner[]) {
+export async function readOrders(businesses: readonly Business[]) {
   const [wrong, lines]: [string[], Line[]] = [[], []]
-  for (const { id, portal, delivered } of partners) {
+  for (const { id, portal, delivered } of businesses) {
     const orders = await portal.ordersOf(id)
     expectEqual(wrong, `orders of ${id}`, orders.length, delivered.size)
     for (const { OID, data } of orders) {

@@ -29,7 +29,7 @@ export function stillMissing({ market, trade, consortium }: Everybody): string[]
     'a refund': trade.refunds.length > 0,
     'more than 10 receipts': stores.flatMap(({ receipts }) => receipts).length > 10,
     'a delivery by a store': stores.some(({ handedOver }) => handedOver.length > 0),
-    'an order of a partner': trade.partners.some(({ delivered }) => delivered.size > 0),
+    'an order of a business': trade.businesses.some(({ delivered }) => delivered.size > 0),
     'a purchase across marketplaces': consortium.sides.some(({ attempts }) =>
       attempts.some(isBought),
     ),

@@ -1,16 +1,16 @@
-/** Those who move the market's units in other ways: a seller who refunds, and business partners. */
+/** Those who move the market's units in other ways: a seller who refunds, and businesses. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { pick } from '../../common/random.ts'
 import { PortalClient } from '../../portals/client.ts'
 import type { SellerClient } from '../../seller/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
-import { partnerKey } from '../cluster/settings.ts'
+import { portalKey } from '../cluster/settings.ts'
 import { type Offer, type Round, type Stage, withOwnRandom } from './people.ts'
 
 /** Units by item. */
 type Lines = Readonly<Record<string, number>>
 
-export type Partner = {
+export type Business = {
   readonly id: string
   readonly portal: PortalClient
   /** By the id of the order. All other orders were deleted. */
@@ -19,33 +19,33 @@ export type Partner = {
 
 export type Trade = {
   readonly rounds: readonly Round[]
-  readonly partners: readonly Partner[]
+  readonly businesses: readonly Business[]
   /** As they were acknowledged. */
   readonly refunds: readonly RefundBody[]
 }
 
 /** `offers`: of one seller, who has no stores. */
 export async function openTrade(offers: readonly Offer[], stage: Stage): Promise<Trade> {
-  const partners = ['corner-shop', 'kiosk'].map((id): Partner => {
-    const options = { portals: stage.report.orderPortals, key: partnerKey, giveUpAfterMs: 600_000 }
+  const businesses = ['corner-shop', 'kiosk'].map((id): Business => {
+    const options = { portals: stage.report.orderPortals, key: portalKey, giveUpAfterMs: 600_000 }
     return { id, portal: new PortalClient(options), delivered: new Map() }
   })
-  for (const { id, portal } of partners) {
+  for (const { id, portal } of businesses) {
     await portal.call('CreateClient', { CID: id, data: JSON.stringify({ name: id }) })
   }
   const refunds: RefundBody[] = []
   const refunder = withOwnRandom(stage)
-  const rounds = partners.map((partner) => {
+  const rounds = businesses.map((business) => {
     const person = withOwnRandom(stage)
-    return () => orderOnce(partner, offers, person)
+    return () => orderOnce(business, offers, person)
   })
   rounds.push(() => refundOnce((offers[0] as Offer).seller, refunds, refunder))
-  return { rounds, partners, refunds }
+  return { rounds, businesses, refunds }
 }
 
 /** Places an order, may change it, and then has it delivered or deletes it. */
-async function orderOnce(partner: Partner, offers: readonly Offer[], { random, history }: Stage) {
-  const { id: CID, portal, delivered } = partner
+async function orderOnce(business: Business, offers: readonly Offer[], { random, history }: Stage) {
+  const { id: CID, portal, delivered } = business
   await sleep(random.integer(300, 1_500))
   const OID = `${CID}-${random.integer(0, 2 ** 40)}`
   let lines: Lines = {}

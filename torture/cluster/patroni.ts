@@ -11,10 +11,12 @@ import {
   openSync,
   readdirSync,
   readFileSync,
+  rmSync,
+  writeFileSync,
 } from 'node:fs'
-import { rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { createHttpClient } from '../../platform/http/client.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { until } from '../../platform/until.ts'
 
@@ -132,8 +134,10 @@ export class Patroni {
 
   async #members(): Promise<readonly { name: string; role: string; state: string }[]> {
     for (const { port } of this.#servers) {
-      const answer = await fetch(`http://127.0.0.1:${port - 5}/cluster`).catch(() => undefined)
-      if (answer?.ok) return ((await answer.json()) as { members: [] }).members
+      const { http, close } = createHttpClient()
+      const asked = http.get<{ members: [] }>(`http://127.0.0.1:${port - 5}/cluster`)
+      const answer = await asked.catch(() => undefined).finally(close)
+      if (answer !== undefined) return answer.data.members
     }
     return []
   }

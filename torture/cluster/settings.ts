@@ -8,7 +8,7 @@ import { readText } from '../../platform/text-file.ts'
 
 export type Settings = Readonly<Record<string, string>>
 
-export const partnerKey = 'the-key-of-all-partners'
+export const portalKey = 'the-key-of-all-businesses'
 
 export const tortureSettings: Settings = {
   ...generousLimits,
@@ -18,7 +18,7 @@ export const tortureSettings: Settings = {
   // So that purchases wait in the queue, too.
   PURCHASES_AT_ONCE: '2',
   GROUP_CHECK_INTERVAL_MS: '60000',
-  PORTAL_KEYS: partnerKey,
+  PORTAL_KEYS: portalKey,
 }
 
 /**

@@ -8,19 +8,12 @@
  */
 import { z } from 'zod'
 import type { Logger } from '../../../platform/observability/log.ts'
+import { transition } from '../../operator/report.ts'
 import type { Clock } from '../../ports.ts'
 import type { GroupStatus } from '../../replicated-log.ts'
 
 const pollMs = 1_000
 
-/** Numbered from 1. A protocol keeps only the last ones. */
-const transition = z.object({
-  number: z.number(),
-  msAgo: z.number(),
-  from: z.string(),
-  to: z.string(),
-  reason: z.string(),
-})
 const transitions = z.array(transition).default([])
 
 type Transition = z.infer<typeof transition>

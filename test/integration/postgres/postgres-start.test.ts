@@ -18,7 +18,8 @@ import {
   stopPostgresIn,
 } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { isAlive, isZombie } from '../../../platform/postgres/processes.ts'
-import { AlreadyRunning, startPostgres } from '../../../platform/postgres/postgres.ts'
+import { AlreadyRunning } from '../../../platform/postgres/replica-lock.ts'
+import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { linux, needs, root } from '../../needs.ts'
 import { until } from '../../../platform/until.ts'

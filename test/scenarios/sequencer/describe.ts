@@ -1,8 +1,10 @@
 /**
- * Describes messages for the traces of scenarios, one line each. An incarnation is shown as the
- * number of its start.
+ * Describes messages and writes for the traces of scenarios, one line each. An incarnation is
+ * shown as the number of its start.
  */
 import { unreachable } from '../../../common/assert.ts'
+import type { LogWrite } from '../../../replication/protocol.ts'
+import { decodeHardState } from '../../../replication/sequencer/log/disk-format.ts'
 import { isMembershipPart } from '../../../replication/sequencer/wire/membership-codec.ts'
 import type {
   JoinRecord,
@@ -133,4 +135,33 @@ function range(first: number, count: number): string {
 /** See ScenarioGroup.start(). */
 export function startOf(incarnation: number): number {
   return Math.floor(incarnation / 1_024 / 1_000)
+}
+
+export function describeWrite({ entries, meta, truncateFrom }: LogWrite): string {
+  const parts = entries.length === 0 ? [] : [entries.map(({ index }) => index - 1).join(' ')]
+  if (truncateFrom !== undefined) parts.push(`nothing from ${truncateFrom - 1} on`)
+  if (meta !== undefined) parts.push(describeHardState(meta))
+  return parts.join(', with ')
+}
+
+function describeHardState(meta: Uint8Array): string {
+  const { promised, installed, isRecovering, fenced } = decodeHardState(meta)
+  const parts = [
+    ...(promised === undefined ? [] : [`promised ${viewName(promised)}`]),
+    ...(installed === undefined
+      ? []
+      : [`installed ${viewName(installed.id)} from ${installed.firstGlobal}`]),
+    ...(isRecovering ? ['recovering'] : []),
+    ...[...fenced].map(([member, incarnation]) => `fenced below ${member}.${startOf(incarnation)}`),
+  ]
+  return `hard state (${parts.length === 0 ? 'empty' : parts.join(', ')})`
+}
+
+/** Shows the incarnations in view ids as numbers of starts. */
+export function withStarts(reason: string): string {
+  return reason.replaceAll(/(\d+\.\d+)\.\d{7,}/g, '$1')
+}
+
+export function shortText(payload: Uint8Array): string {
+  return payload.length > 40 ? `${payload.length} bytes` : Buffer.from(payload).toString()
 }

@@ -4,24 +4,17 @@
  */
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
-import type {
-  BarrierId,
-  LogWrite,
-  Outgoing,
-  ProposalId,
-  Ready,
-} from '../../../replication/protocol.ts'
+import type { BarrierId, Outgoing, ProposalId, Ready } from '../../../replication/protocol.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import { sequencerCodec } from '../../../replication/sequencer/wire/codec.ts'
-import type { SequencerConfig } from '../../../replication/sequencer/config.ts'
+import { clusterIdOf, type SequencerConfig } from '../../../replication/sequencer/config.ts'
 import { SequencerCore } from '../../../replication/sequencer/core.ts'
 import { decodeHardState } from '../../../replication/sequencer/log/disk-format.ts'
 import type { Transition } from '../../../replication/sequencer/membership/states.ts'
 import type { SequencerMessage } from '../../../replication/sequencer/wire/message.ts'
-import { clusterIdOf } from '../../../replication/sequencer/config.ts'
 import { SimulatedDisk } from '../../simulation/member/disk.ts'
 import type { AppliedEntry } from '../../simulation/types.ts'
-import { describeMessage, startOf, viewName } from './describe.ts'
+import { describeMessage, describeWrite, shortText, startOf, withStarts } from './describe.ts'
 
 type Message = SequencerMessage
 type Packet = { readonly from: MemberId; readonly to: MemberId; readonly bytes: Uint8Array }
@@ -380,33 +373,4 @@ function requireDurable({ id, disk }: Member, { header }: Message): void {
 
 function heldNote({ isDiskHeld }: Member): string {
   return isDiskHeld ? ' (held)' : ''
-}
-
-function describeWrite({ entries, meta, truncateFrom }: LogWrite): string {
-  const parts = entries.length === 0 ? [] : [entries.map(({ index }) => index - 1).join(' ')]
-  if (truncateFrom !== undefined) parts.push(`nothing from ${truncateFrom - 1} on`)
-  if (meta !== undefined) parts.push(describeHardState(meta))
-  return parts.join(', with ')
-}
-
-function describeHardState(meta: Uint8Array): string {
-  const { promised, installed, isRecovering, fenced } = decodeHardState(meta)
-  const parts = [
-    ...(promised === undefined ? [] : [`promised ${viewName(promised)}`]),
-    ...(installed === undefined
-      ? []
-      : [`installed ${viewName(installed.id)} from ${installed.firstGlobal}`]),
-    ...(isRecovering ? ['recovering'] : []),
-    ...[...fenced].map(([member, incarnation]) => `fenced below ${member}.${startOf(incarnation)}`),
-  ]
-  return `hard state (${parts.length === 0 ? 'empty' : parts.join(', ')})`
-}
-
-/** Shows the incarnations in view ids as numbers of starts. */
-function withStarts(reason: string): string {
-  return reason.replaceAll(/(\d+\.\d+)\.\d{7,}/g, '$1')
-}
-
-function shortText(payload: Uint8Array): string {
-  return payload.length > 40 ? `${payload.length} bytes` : Buffer.from(payload).toString()
 }
