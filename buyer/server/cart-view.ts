@@ -1,6 +1,6 @@
 /** The cart as a buyer sees it: its lines, and how the items have changed since. */
 import { formatMoney, type Money } from '../../common/money.ts'
-import { type CartReply__Output } from '../../db-customers/api.ts'
+import type { CartReply__Output } from '../../db-customers/api.ts'
 import type { Item__Output } from '../../db-products/api.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import type { CartBody, CartLineBody, CartProblemCode } from '../api/bodies.ts'

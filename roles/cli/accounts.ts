@@ -1,5 +1,5 @@
 /** The account commands that sellers and buyers have in common. */
-import { type Command } from 'commander'
+import type { Command } from 'commander'
 import { readNewSecret, readSecret, type SecretSource } from '../../platform/terminal/secrets.ts'
 import { type AccountClient, withNextPages } from '../api/account-client.ts'
 import type { AccountBody, ListedSessionBody } from '../api/bodies.ts'

@@ -8,7 +8,7 @@ import { purchases } from '../../db-customers/purchases/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
 import type { PaymentResult } from '../../payment-soap/client.ts'
 import type { Customers } from '../../roles/server/groups.ts'
-import { type Served } from '../../roles/testing/serve.ts'
+import type { Served } from '../../roles/testing/serve.ts'
 import { card, openMarket, turnsOf } from './market.ts'
 
 type Market = Awaited<ReturnType<typeof openMarket>>
