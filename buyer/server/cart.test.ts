@@ -4,7 +4,7 @@ import type { CartReply__Output } from '../../db-customers/api.ts'
 import type { Customers, WriteContext } from '../../roles/server/groups.ts'
 import { fakeGroups, item } from '../../roles/testing/fake-groups.ts'
 import { badFields } from '../../roles/testing/serve.ts'
-import { buyerServer, session } from './testing.ts'
+import { buyerServer, session } from '../testing/serve.ts'
 
 describe('the cart', () => {
   const line = (itemId: string, quantity: number, amount: number) => ({

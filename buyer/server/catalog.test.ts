@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { account, fakeGroups } from '../../roles/testing/fake-groups.ts'
-import { buyerServer, session } from './testing.ts'
+import { buyerServer, session } from '../testing/serve.ts'
 
 describe('sellers and items', () => {
   const zeros = { sellerId: 9, up: 0, down: 0, itemsSold: 0 }

@@ -3,7 +3,7 @@ import { AppError } from '../../common/errors.ts'
 import { fakeGroups } from '../../roles/testing/fake-groups.ts'
 import { badFields } from '../../roles/testing/serve.ts'
 import type { Checkout } from '../purchase/checkout.ts'
-import { buyerServer, onlyOpening, session } from './testing.ts'
+import { buyerServer, onlyOpening, session } from '../testing/serve.ts'
 
 const card = {
   name: 'Ada',

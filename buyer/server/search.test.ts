@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { fakeGroups, item } from '../../roles/testing/fake-groups.ts'
 import { badFields, TOKEN } from '../../roles/testing/serve.ts'
-import { buyerServer, session } from './testing.ts'
+import { buyerServer, session } from '../testing/serve.ts'
 
 const unmerged = { ranks: [], knownTerms: 0, lacksGroups: false }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { fakeGroups } from '../../roles/testing/fake-groups.ts'
-import { buyerServer, session } from './testing.ts'
+import { buyerServer, session } from '../testing/serve.ts'
 
 it.each([
   ['NOT_PURCHASED', 403],

@@ -1,8 +1,8 @@
 /** POST /v1/purchases, through the buyer server and the real services of both groups. */
 import { describe, expect, it } from 'vitest'
-import { buyerServer as serveBuyers } from '../../buyer/server/testing.ts'
 import { createCheckout } from '../../buyer/purchase/checkout.ts'
 import { createOutcomes } from '../../buyer/purchase/outcomes.ts'
+import { buyerServer as serveBuyers } from '../../buyer/testing/serve.ts'
 import { AppError } from '../../common/errors.ts'
 import { purchases } from '../../db-customers/purchases/tables.ts'
 import { items } from '../../db-products/items/tables.ts'

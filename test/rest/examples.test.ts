@@ -1,8 +1,8 @@
 /** The documents have the operations of the record in test/surface, with valid examples. */
 import { describe, expect, it } from 'vitest'
-import { buyerServer } from '../../buyer/server/testing.ts'
+import { buyerServer } from '../../buyer/testing/serve.ts'
 import { goneGroups } from '../../roles/testing/fake-groups.ts'
-import { sellerServer } from '../../seller/server/testing.ts'
+import { sellerServer } from '../../seller/testing/serve.ts'
 import { advice, recorded } from '../surface/record.ts'
 import { type ApiDocument, operationsOf } from './document.ts'
 import { exampleCall } from './examples.ts'

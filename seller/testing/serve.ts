@@ -3,7 +3,7 @@ import type { Groups } from '../../roles/server/groups.ts'
 import { roleOptions, serveInTest, testConfig } from '../../roles/testing/role.ts'
 import type { Served } from '../../roles/testing/serve.ts'
 import { sellerConfig } from '../config.ts'
-import { addSellerOperations } from './operations.ts'
+import { addSellerOperations } from '../server/operations.ts'
 
 const lowestLimits = { ITEM_NAME_MAX: '32', KEYWORDS_MAX: '5', KEYWORD_LENGTH_MAX: '8' }
 

@@ -7,7 +7,7 @@ import { buyerConfig } from '../config.ts'
 import { createBuy } from '../purchase/buy.ts'
 import type { Checkout } from '../purchase/checkout.ts'
 import type { AwaitOutcome } from '../purchase/outcomes.ts'
-import { addBuyerOperations } from './operations.ts'
+import { addBuyerOperations } from '../server/operations.ts'
 
 export const session = goodSession(account({ role: 'BUYER' }))
 
