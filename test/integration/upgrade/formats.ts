@@ -47,7 +47,13 @@ export const formats: Readonly<Record<string, Format>> = {
   Raft: binary(samples.raft, typesIn('replication/raft/hard-state.ts')),
   sequencer: binary(samples.sequencer, typesIn('replication/sequencer/log/disk-format.ts')),
   log: binary(samples.log, []),
-  backup: { version: backupVersion, shape: typesIn('operator/backup/file.ts') },
+  backup: {
+    version: backupVersion,
+    shape: [
+      ...typesIn('operator/backup/file.ts'),
+      ...typesIn('operator/backup/lines.ts', /^Row$/),
+    ].sort(),
+  },
   ledger: { version: ledgerVersion, shape: typesIn('payment-soap/records.ts', /^Line|Record$/) },
   till: {
     version: journalVersion,
