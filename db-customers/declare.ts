@@ -1,4 +1,7 @@
-/** How the customers group declares its calls. replication/replica/declarations.ts has the parts. */
+/**
+ * How the customers group declares its calls. replication/replica/declarations.ts has the parts,
+ * and screening/calls.ts is a short example.
+ */
 import type { CommandDeclaration, QueryDeclaration } from '../replication/replica/declarations.ts'
 
 export type Context = {

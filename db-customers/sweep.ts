@@ -6,12 +6,12 @@
  * remove the same rows at the same position in the log.
  */
 import type { TableSession } from '../platform/postgres/tables/tables.ts'
+import type { AttemptKey } from './accounts/attempts.ts'
 import { attempts } from './accounts/tables.ts'
 import { carts } from './carts/tables.ts'
 import { purchases } from './purchases/tables.ts'
 import { activity } from './screening/tables.ts'
 import { type SessionRow, sessions } from './sessions/tables.ts'
-import type { AttemptKey } from './accounts/attempts.ts'
 
 /** Rows of each kind that one run removes. The rest waits for the next run. */
 export const SWEEP_ROWS_MAX = 200

@@ -12,7 +12,7 @@ import * as field from '../fields.ts'
 import type { Unattended__Output } from '../gen/index.ts'
 import { findQueue } from '../queue/rows.ts'
 import { refundMessage } from '../refunds/messages.ts'
-import { type RefundRow } from '../refunds/tables.ts'
+import type { RefundRow } from '../refunds/tables.ts'
 import {
   countFitting,
   MESSAGE_LINES_MAX,

@@ -11,11 +11,11 @@ import type {
   PurchaseReply__Output,
 } from '../gen/index.ts'
 import { refundMessage } from '../refunds/messages.ts'
-import { type RefundRow } from '../refunds/tables.ts'
+import type { RefundRow } from '../refunds/tables.ts'
 import { factsOf } from '../screening/activity.ts'
-import { type Activity } from '../screening/tables.ts'
+import type { Activity } from '../screening/tables.ts'
 import type { PurchaseView } from './outcomes.ts'
-import { type PurchaseLine, type PurchaseRow } from './tables.ts'
+import type { PurchaseLine, PurchaseRow } from './tables.ts'
 
 /** With its latest refunds, oldest first. */
 export type ShownPurchase = PurchaseView & { readonly refunds?: readonly RefundRow[] }

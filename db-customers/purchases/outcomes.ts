@@ -1,7 +1,7 @@
 /** What commands return of a purchase. Results are stored, so they list their columns. */
 import type { Lengths } from '../../common/fair-queue.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
-import { type PurchaseExtras, type PurchaseRow } from './tables.ts'
+import type { PurchaseExtras, PurchaseRow } from './tables.ts'
 
 const purchaseColumns = [
   'id',

@@ -13,7 +13,7 @@ import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { OpenPurchases__Output, PurchaseList__Output } from '../gen/index.ts'
 import { findQueue } from '../queue/rows.ts'
-import { type RefundRow } from '../refunds/tables.ts'
+import type { RefundRow } from '../refunds/tables.ts'
 import {
   countFitting,
   MESSAGE_LINES_MAX,

@@ -129,10 +129,10 @@ export const sessionCalls = {
 }
 
 /**
- * If the account has too many sessions, those that have been idle longest end. A buyer's cart begins
- * as a copy of the saved cart. ACCOUNT_NOT_FOUND. BAD_CREDENTIALS when the password has changed since
- * it was checked: a new password ends all sessions of the old one, also those that are about to
- * begin.
+ * If the account has too many sessions, those that have been idle longest end. A buyer's cart
+ * begins as a copy of the saved cart. ACCOUNT_NOT_FOUND. BAD_CREDENTIALS when the password has
+ * changed since it was checked: a new password ends all sessions of the old one, also those that
+ * are about to begin.
  */
 async function createSession(
   body: z.output<typeof newSession>,
