@@ -8,7 +8,7 @@
 import { AppError } from '../common/errors.ts'
 import {
   type CatalogueRow,
-  type CommandOf,
+  type CommandNamed,
   type OfferChange,
   tradeShapes,
 } from '../db-products/api.ts'
@@ -29,7 +29,7 @@ const STEP_LENGTH_MAX = 80_000
 type Progress = Pick<CatalogueRow, 'step' | 'cursor' | 'problem'> &
   Partial<Pick<CatalogueRow, 'details'>>
 
-type Step = Pick<CommandOf<'takeOffers'>, 'changes' | 'startsOver' | 'reached' | 'problem'>
+type Step = Pick<CommandNamed<'takeOffers'>, 'changes' | 'startsOver' | 'reached' | 'problem'>
 
 export class Follower {
   /** Whether this server is the follower, as far as it knows. */

@@ -12,7 +12,9 @@ import {
 import { booksOver, consortiumDefinition } from './consortium/books.ts'
 import type { ProductsDefinition } from './gen/index.ts'
 import { mergedFeed } from './groups/feed.ts'
-import { findingHomes, type HomeOf, routeProducts } from './groups/router.ts'
+import { findingHomes, type HomeOf } from './groups/homes.ts'
+import type { ProductGroup } from './groups/route.ts'
+import { routeProducts } from './groups/router.ts'
 import type { PartnersDefinition } from './portals/gen/index.ts'
 
 export {
@@ -24,14 +26,17 @@ export {
   notACursor,
   type Page,
 } from '../replication/feed/client.ts'
-export { fitsVersion9 } from './commands/items.ts'
+export type { CommandNamed } from './calls.ts'
 export type { Books } from './consortium/books.ts'
-export { type CommandOf, type OfferChange, tradeShapes } from './consortium/fields.ts'
+export { type OfferChange, tradeShapes } from './consortium/fields.ts'
 export { olderOfferOf } from './consortium/older-offer.ts'
 export type { CatalogueRow, DueRefund, TradeKey } from './consortium/tables.ts'
 export { deliveredOf, type Trade } from './consortium/trades.ts'
 export type { ShownClient, ShownItem, ShownOrder } from './feed.ts'
 export type * from './gen/index.ts'
+export type { ProductGroup } from './groups/route.ts'
+export type { Products } from './groups/router.ts'
+export { fitsVersion9 } from './items/new-item.ts'
 
 export const productsProto = 'db-products/products.proto'
 
@@ -44,22 +49,6 @@ export function createProductsClient(options: GroupClientOptions): ProductsClien
 export function productsDefinition(): ProductsDefinition {
   return loadService<ProductsDefinition>(productsProto, 'agora.products.v1.Products')
 }
-
-/** One group. */
-export type ProductGroup = Omit<ProductsClient, 'close'>
-
-/** All groups as one. It lacks the calls for which the caller has to choose the groups. */
-export type Products = Omit<
-  ProductGroup,
-  | 'reserve'
-  | 'confirm'
-  | 'release'
-  | 'countRefund'
-  | 'listOrdersToRefund'
-  | 'closeStoreOrder'
-  | 'knowsSeller'
-  | 'getStatus'
->
 
 export type GroupsOptions = Omit<GroupClientOptions, 'members'> & {
   /** The members of each group. */

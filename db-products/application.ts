@@ -1,87 +1,20 @@
-/** The products group as an Application: its schema, and how each command is applied. */
+/** The products group as an Application: its schema, its commands, and what time does to it. */
 import { readFileSync } from 'node:fs'
 import { slotStart } from '../common/product-groups.ts'
 import { assetPath } from '../platform/assets.ts'
-import {
-  type Application,
-  applyWith,
-  type Handlers,
-  type ValueFrom,
-} from '../replication/state-machine/application.ts'
+import { dispatchTo } from '../replication/replica/declarations.ts'
+import type { Application } from '../replication/state-machine/application.ts'
 import { lastNumber, nextNumber } from '../replication/state-machine/counters.ts'
-import {
-  addPicture,
-  changePrice,
-  changeUnits,
-  editItem,
-  editItems,
-  removePicture,
-  setPicture,
-} from './items/edit.ts'
-import { removeItems } from './items/rows.ts'
-import { createItem, createItems } from './items/new-item.ts'
-import { prefetch } from './apply/prefetch.ts'
-import { countRefund } from './sales/refunds.ts'
-import { confirm, release, reserve } from './reservations/holds.ts'
-import { vote } from './votes/calls.ts'
-import type { ProductsCommand } from './calls.ts'
-import { noteDelivery, noteHold, noteRefund } from './consortium/buying.ts'
-import { takeOffers } from './consortium/catalogue.ts'
-import { holdUnits, revoke, settleHold } from './consortium/selling.ts'
+import { prefetchWith } from '../replication/state-machine/prefetch.ts'
+import { consortiumCalls, portalCalls, productsCalls, type ProductsCommand } from './calls.ts'
 import { productsFeed } from './feed.ts'
-import { putBookmark } from './portals/bookmarks.ts'
-import { deleteClient, putClient } from './portals/clients.ts'
-import { deleteOrder, putOrder } from './portals/orders.ts'
-import { deleteProduct, putProduct } from './portals/products.ts'
 import { keepCounterInMemory } from './search/follower.ts'
-import { closeStoreOrder, endOrder } from './stores/endings.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
-import { takeReports } from './stores/reports.ts'
-import { changeStore, openStore, setStock } from './stores/stores.ts'
 import { migrations, translations } from './upgrade.ts'
 
-const handlers = {
-  createItem,
-  createItems,
-  editItem,
-  editItems,
-  changePrice,
-  changeUnits,
-  setPicture,
-  addPicture,
-  removePicture,
-  removeItems,
-  vote,
-  reserve,
-  confirm,
-  release,
-  countRefund,
-  putClient,
-  deleteClient,
-  putProduct,
-  deleteProduct,
-  putOrder,
-  deleteOrder,
-  putBookmark,
-  openStore,
-  changeStore,
-  setStock,
-  takeReports,
-  endOrder,
-  closeStoreOrder,
-  takeOffers,
-  noteHold,
-  noteDelivery,
-  noteRefund,
-  holdUnits,
-  settleHold,
-  revoke,
-} satisfies Handlers<ProductsCommand>
+const commands = dispatchTo<ProductsCommand>(productsCalls, portalCalls, consortiumCalls)
 
-/** The value that a command returns when it succeeds. */
-export type ValueOf<Command extends ProductsCommand> = ValueFrom<(typeof handlers)[Command['type']]>
-
-export const apply = applyWith<ProductsCommand>(handlers)
+export const { apply } = commands
 
 /** Numbers that are seen outside their group, so no other group may give them out. */
 const uniqueNumbers = ['item_serial', 'sale_serial', 'store', 'store_order']
@@ -104,8 +37,8 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     migrations,
     formerSchemaSql: (version) =>
       readFileSync(assetPath(`db-products/schemas/${version}.sql`), 'utf8'),
-    translations,
-    prefetch,
+    translations: [...commands.gate, ...translations],
+    prefetch: prefetchWith(commands),
     apply: applyInGroup(group),
     // Only offers to stores expire. Reservations wait for a confirm or a release.
     async groupTimeMoved(tables, groupTimeMs) {

@@ -1,46 +1,74 @@
-/** Every command of the products group. Commands are sent and stored as JSON. */
-import type { z } from 'zod'
-import type { ConsortiumCommand } from './consortium/fields.ts'
-import type { PartnerCommand } from './portals/commands.ts'
-import type { StoreCommand } from './stores/commands.ts'
-import type * as items from './commands/items.ts'
-import type * as purchases from './reservations/calls.ts'
+/**
+ * All calls of the group's three services. Each is declared in the folder of its capability. The
+ * services, the dispatch of commands, the router and the upgrade gate follow from these tables.
+ */
+import type { CommandOf } from '../replication/replica/declarations.ts'
+import { buyingCalls } from './consortium/buying.ts'
+import { offerCalls } from './consortium/offers.ts'
+import { consortiumQueries } from './consortium/queries.ts'
+import { sellingCalls } from './consortium/selling.ts'
+import type { Routes, Unrouted } from './groups/route.ts'
+import { creationCalls } from './items/create.ts'
+import { editCalls } from './items/edit.ts'
+import { itemQueries } from './items/queries.ts'
+import { pictureCalls } from './pictures/calls.ts'
+import { bookmarkCalls } from './portals/bookmarks.ts'
+import { clientCalls } from './portals/clients.ts'
+import { orderCalls } from './portals/orders.ts'
+import { productCalls } from './portals/products.ts'
+import { reservationCalls } from './reservations/calls.ts'
+import { saleQueries } from './sales/queries.ts'
+import { rankingQueries } from './sales/rankings.ts'
+import { refundCalls } from './sales/refunds.ts'
+import { searchCalls } from './search/calls.ts'
+import { sellerCalls } from './sellers/calls.ts'
+import { endingCalls } from './stores/endings.ts'
+import { storeQueries } from './stores/queries.ts'
+import { reportCalls } from './stores/reports.ts'
+import { storeCalls } from './stores/stores.ts'
+import { voteCalls } from './votes/calls.ts'
 
-export type CreateItem = z.output<ReturnType<typeof items.createItem>>
-export type CreateItems = z.output<ReturnType<typeof items.createItems>>
-export type NewItem = Omit<CreateItem, 'type' | 'sellerId' | 'itemsMax' | 'nameMax'>
-export type EditItem = z.output<ReturnType<typeof items.editItem>>
-export type EditItems = z.output<ReturnType<typeof items.editItems>>
-export type Edit = EditItem['edit']
-export type ChangePrice = z.output<ReturnType<typeof items.changePrice>>
-export type ChangeUnits = z.output<typeof items.changeUnits>
-export type SetPicture = z.output<typeof items.setPicture>
-export type AddPicture = z.output<typeof items.addPicture>
-export type RemovePicture = z.output<typeof items.removePicture>
-export type RemoveItems = z.output<typeof items.removeItems>
-export type Vote = z.output<typeof items.vote>
-export type Reserve = z.output<ReturnType<typeof purchases.reserve>>
-export type ReserveLine = Reserve['lines'][number]
-export type Confirm = z.output<typeof purchases.confirm>
-export type Release = z.output<typeof purchases.release>
-export type CountRefund = z.output<typeof purchases.countRefund>
+/** products.proto */
+export const productsCalls = {
+  ...creationCalls,
+  ...editCalls,
+  ...itemQueries,
+  ...pictureCalls,
+  ...searchCalls,
+  ...reservationCalls,
+  ...saleQueries,
+  ...rankingQueries,
+  ...refundCalls,
+  ...voteCalls,
+  ...sellerCalls,
+  ...storeCalls,
+  ...reportCalls,
+  ...endingCalls,
+  ...storeQueries,
+} satisfies Routes
 
-export type ProductsCommand =
-  | CreateItem
-  | CreateItems
-  | EditItem
-  | EditItems
-  | ChangePrice
-  | ChangeUnits
-  | SetPicture
-  | AddPicture
-  | RemovePicture
-  | RemoveItems
-  | Vote
-  | Reserve
-  | Confirm
-  | Release
-  | CountRefund
-  | PartnerCommand
-  | StoreCommand
-  | ConsortiumCommand
+/** portals/partners.proto. The portals call the first group. */
+export const portalCalls = {
+  ...clientCalls,
+  ...productCalls,
+  ...orderCalls,
+  ...bookmarkCalls,
+} satisfies Unrouted
+
+/** consortium/consortium.proto. Its callers have a client for each group. */
+export const consortiumCalls = {
+  ...offerCalls,
+  ...buyingCalls,
+  ...sellingCalls,
+  ...consortiumQueries,
+} satisfies Unrouted
+
+type AllCalls = typeof productsCalls & typeof portalCalls & typeof consortiumCalls
+
+/** Every command of the group, as it stands in the log. */
+export type ProductsCommand = CommandOf<AllCalls[keyof AllCalls]>
+
+export type CommandNamed<Type extends ProductsCommand['type']> = Extract<
+  ProductsCommand,
+  { readonly type: Type }
+>

@@ -28,6 +28,14 @@ export function decodeCursor<Position extends readonly unknown[]>(
   return parsed.data
 }
 
+export const serialPosition = z.tuple([z.int()])
+
+/** Where the next page begins, in a list that is ordered by a number, highest first. */
+export function serialBefore(cursor: string, filters: object): number {
+  const [serial] = decodeCursor(cursor, filters, serialPosition) ?? []
+  return serial ?? Number.MAX_SAFE_INTEGER
+}
+
 const NO_MORE = '-'
 
 /** The cursors of several groups as one. Null: a group that has no more. */

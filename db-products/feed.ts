@@ -7,9 +7,9 @@ import { detailsIn } from '../common/item-details.ts'
 import { picturePath } from '../common/pictures.ts'
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
 import { type OfferRow, offers } from './consortium/tables.ts'
-import { totalOfOrder } from './portals/orders.ts'
-import { type ClientRow, clients, type OrderRow, orders } from './portals/tables.ts'
-import { type ItemRow, items, type SaleRow, sales } from './items/tables.ts'
+import { type ItemRow, items } from './items/tables.ts'
+import { type ClientRow, clients, type OrderRow, orders, totalOfOrder } from './portals/tables.ts'
+import { type SaleRow, sales } from './sales/tables.ts'
 
 export function productsFeed(currency: string): Feed {
   const kinds = [

@@ -1,6 +1,6 @@
 /**
  * Fields that several commands and queries share. Values that are never valid are refused here,
- * before the command is ordered. What depends on the state is decided in apply/.
+ * before the command is ordered. What depends on the state is decided when it is applied.
  */
 import { z } from 'zod'
 import { CATEGORY_MAX, parseItemId, parsePurchaseId, skuPattern } from '../common/ids.ts'
@@ -12,10 +12,10 @@ import {
   OPTIONS_MAX,
   PICTURES_MAX,
 } from '../common/listings.ts'
-import { isPictureHash } from '../common/pictures.ts'
 import { AMOUNT_MAX, isAmount, isQuantity, QUANTITY_MAX } from '../common/money.ts'
+import { isPictureHash } from '../common/pictures.ts'
 import { foldCase, nfc, textProblem } from '../common/unicode.ts'
-import { integer, problem } from '../replication/replica/requests.ts'
+import { integer, problem, unlessEmpty } from '../replication/replica/requests.ts'
 import type { ItemCondition } from './items/tables.ts'
 
 /**
@@ -66,6 +66,7 @@ export const details = z.strictObject(detailFields)
 export const sku = z
   .string()
   .refine((value) => value === '' || skuPattern.test(value), 'must be an SKU')
+
 export const handle = z.union([z.literal(''), text(HANDLE_LENGTH_MAX)])
 export const countId = z.string().regex(skuPattern)
 
@@ -128,6 +129,7 @@ export const itemReference = z
     const { category, serial } = parseItemId(value) ?? { category: 0, serial: 0 }
     return { category, serial }
   })
+
 export type ItemReference = z.output<typeof itemReference>
 
 export const purchaseId = z
@@ -136,3 +138,22 @@ export const purchaseId = z
 
 /** The version of the item that the seller has seen; 0: any. */
 export const ifVersion = integer(0, Number.MAX_SAFE_INTEGER)
+
+/** How a seller names an item to change it. */
+export const ownItem = { sellerId: accountId, itemId: itemReference, ifVersion }
+
+/** For transform(). Most commands store the `itemId` of a request as `item`, and first. */
+export function withItem<Fields extends { readonly itemId: ItemReference }>({
+  itemId,
+  ...others
+}: Fields): { item: ItemReference } & Omit<Fields, 'itemId'> {
+  return { item: itemId, ...others }
+}
+
+/** The longest name of a variant, with its options. Undefined: as long as the group allows. */
+export const nameMax = unlessEmpty(integer(1, itemLimits.itemNameMax))
+/** For all pictures of the seller. 0: no limit. */
+export const picturesMaxBytes = integer(0, Number.MAX_SAFE_INTEGER)
+
+/** More lines than a cart holds. It bounds what one command can change. */
+export const LINES_MAX = 1000

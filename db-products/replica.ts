@@ -9,8 +9,17 @@ import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './calls.ts'
 import type { ProductsReplicaConfig } from './config.ts'
 import { consortiumProto } from './consortium/books.ts'
-import { readSettings } from './items/queries.ts'
 import { productsService } from './service.ts'
+
+/**
+ * Settings of the read connections. Each query has one index that suits it, whatever it asks for. The
+ * timeout keeps a slow one from holding up others.
+ */
+const readSettings = {
+  enable_seqscan: 'off',
+  random_page_cost: '1.1',
+  statement_timeout: '1s',
+} as const
 
 export function productsReplica(
   config: ProductsReplicaConfig,

@@ -1,6 +1,6 @@
 -- The state of the products group. Runs at every start and creates what is missing.
 --
--- Commands (apply/) read and write rows by primary key. The other indexes are for queries.ts.
+-- Commands read and write rows by primary key. The other indexes are for queries.
 -- Columns have no defaults and no sequences, because they could differ between
 -- replicas. Times are group time in Unix milliseconds. Prices are minor units of the deployment's
 -- currency.
@@ -13,8 +13,8 @@ CREATE TABLE IF NOT EXISTS state.counters (
   value bigint NOT NULL
 );
 
--- tables.ts explains the columns. A removed item keeps its row, because carts, orders and sales
--- refer to it.
+-- items/tables.ts explains the columns. A removed item keeps its row, because carts, orders and
+-- sales refer to it.
 CREATE TABLE IF NOT EXISTS state.items (
   serial           bigint PRIMARY KEY,
   category         integer NOT NULL,
@@ -134,7 +134,7 @@ CREATE TABLE IF NOT EXISTS state.bought (
   PRIMARY KEY (buyer_id, serial)
 );
 
--- The clients of partners. fields: a JSON object.
+-- The clients of businesses. fields: a JSON object.
 CREATE TABLE IF NOT EXISTS state.clients (
   id     text COLLATE "C" PRIMARY KEY,
   fields text COLLATE "C" NOT NULL

@@ -1,13 +1,16 @@
 /** What a group of data version 9 gets of the commands of this version. */
 import { expect, it } from 'vitest'
 import { inGroupVersion } from '../replication/state-machine/versions.ts'
-import type { ProductsCommand } from './calls.ts'
-import { createItem, createItems, editItem } from './commands/items.ts'
-import { translations } from './upgrade.ts'
+import { productsApplication } from './application.ts'
+import { parse } from './calls.fixture.ts'
+import { type ProductsCommand, productsCalls } from './calls.ts'
+
+const application = productsApplication('USD')
+const { createItem, createItems, editItem } = productsCalls
 
 function inVersion9(body: ProductsCommand): unknown {
   const request = { requestId: 'a', fingerprint: '', retention: 'day', submittedAtMs: 1 } as const
-  return JSON.parse(JSON.stringify(inGroupVersion({ request, body }, 9, { translations }).body))
+  return JSON.parse(JSON.stringify(inGroupVersion({ request, body }, 9, application).body))
 }
 
 const fields = { name: 'Lamp', category: 4, keywords: ['desk'], quantity: 5 }
@@ -19,9 +22,9 @@ const message = {
 const seller = { sellerId: 1, itemsMax: 0, nameMax: 200 }
 
 it('an item without new fields is put up exactly as version 9 does it', () => {
-  const one = createItem('USD').parse({ ...seller, ...message })
+  const one = parse(createItem, { ...seller, ...message })
   expect(inVersion9(one)).toEqual({ type: 'createItem', sellerId: 1, itemsMax: 0, ...stored })
-  const batch = createItems('USD').parse({ ...seller, items: [{ ...message, sku: 'A' }] })
+  const batch = parse(createItems, { ...seller, items: [{ ...message, sku: 'A' }] })
   expect(inVersion9(batch)).toEqual({
     ...{ type: 'createItems', sellerId: 1, itemsMax: 0 },
     items: [{ ...stored, sku: 'A' }],
@@ -34,12 +37,12 @@ it.each([
   { handle: 'lamp' },
   { keywords: ['waterproof'] },
 ])('an item with %o waits for the upgrade, so that nothing is dropped', (more) => {
-  const command = createItem('USD').parse({ ...seller, ...message, ...more })
+  const command = parse(createItem, { ...seller, ...message, ...more })
   expect(() => inVersion9(command)).toThrow('as soon as all replicas run the new version')
 })
 
 it('so does an edit', () => {
   const edit = { itemId: '4-1', name: 'Lantern' }
-  const command = editItem('USD').parse({ ...seller, picturesMaxBytes: 0, ifVersion: 0, edit })
+  const command = parse(editItem, { ...seller, picturesMaxBytes: 0, ifVersion: 0, edit })
   expect(() => inVersion9(command)).toThrow('as soon as all replicas run the new version')
 })

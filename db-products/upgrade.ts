@@ -1,12 +1,7 @@
-/**
- * What each data version has changed in the products group. How to add to it:
- * "Change what is stored" in CONTRIBUTING.md.
- */
-import { type DetailName, type Details, detailNames, detailRules } from '../common/item-details.ts'
+import { type DetailName, detailNames, detailRules, type Details } from '../common/item-details.ts'
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { ProductsCommand } from './calls.ts'
-import { fitsVersion9 } from './commands/items.ts'
-import { consortiumCommands } from './consortium/fields.ts'
+import { fitsVersion9 } from './items/new-item.ts'
 
 export const migrations: readonly Migration[] = [
   {
@@ -137,10 +132,6 @@ export const migrations: readonly Migration[] = [
 ]
 
 export const translations: readonly Translation<ProductsCommand>[] = [
-  {
-    from: 9,
-    back: (command) => (Object.hasOwn(consortiumCommands, command.type) ? undefined : command),
-  },
   { from: 10, back: inVersion9 },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
@@ -160,10 +151,6 @@ function inVersion9(command: ProductsCommand): ProductsCommand | undefined {
       const items = command.items.map(({ details: __, ...item }) => item)
       return command.items.every(fitsVersion9) ? { ...older, items } : undefined
     }
-    case 'editItem':
-    case 'editItems':
-    case 'addPicture':
-      return undefined
     case 'putProduct':
       return { ...command, countsRename: undefined }
     case 'takeOffers': {

@@ -2,11 +2,11 @@
 import { randomUUID } from 'node:crypto'
 import type { Deadline } from '../../common/deadline.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
+import type { ValueOf } from '../../replication/replica/declarations.ts'
 import type { GroupClient } from '../../replication/replica/group-client.ts'
-import type { ValueOf } from '../application.ts'
-import type { CommandName, CommandOf } from './fields.ts'
+import { consortiumCalls } from '../calls.ts'
 import type { ConsortiumDefinition } from './gen/index.ts'
-import type { consortiumQueries } from './queries.ts'
+import type { Json } from './messages.ts'
 
 export const consortiumProto = 'db-products/consortium/consortium.proto'
 
@@ -14,23 +14,30 @@ export function consortiumDefinition(): ConsortiumDefinition {
   return loadService<ConsortiumDefinition>(consortiumProto, 'agora.products.v1.Consortium')
 }
 
-export const rpcNameOf = (name: string): string => name.charAt(0).toUpperCase() + name.slice(1)
+type Calls = typeof consortiumCalls
 
-type Queries = typeof consortiumQueries
+/** The names of the calls of this kind. */
+type NameOf<Kind> = { [Name in keyof Calls]: Calls[Name] extends Kind ? Name : never }[keyof Calls]
+type JsonCommand = { readonly reply: (...given: never[]) => Json<unknown> }
+type JsonQuery = { readonly answer: (...given: never[]) => Promise<Json<unknown>> }
+type FoundBy<Query> = Query extends { answer(...given: never[]): Promise<Json<infer Found>> }
+  ? Found
+  : never
 
+/** These two make the calls that are JSON. A call with typed messages gets a method of its own. */
 export type Books = {
-  write<Name extends CommandName>(
+  write<Name extends NameOf<JsonCommand>>(
     name: Name,
-    fields: Omit<CommandOf<Name>, 'type'>,
+    fields: Parameters<Calls[Name]['apply']>[0],
     deadline: Deadline,
-  ): Promise<ValueOf<CommandOf<Name>>>
+  ): Promise<ValueOf<Calls[Name]>>
   /** `local`: it may be out of date. */
-  read<Name extends keyof Queries>(
+  read<Name extends NameOf<JsonQuery>>(
     name: Name,
-    asked: Parameters<Queries[Name]['answer']>[1],
+    asked: Parameters<Calls[Name]['answer']>[0],
     deadline: Deadline,
     context?: { readonly local: boolean },
-  ): Promise<Awaited<ReturnType<Queries[Name]['answer']>>>
+  ): Promise<FoundBy<Calls[Name]>>
 }
 
 export function booksOver(client: Omit<GroupClient<ConsortiumDefinition>, 'close'>): Books {

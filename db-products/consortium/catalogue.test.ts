@@ -2,8 +2,9 @@
 import { expect, it } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../application.ts'
+import type { CommandNamed } from '../calls.ts'
 import { items } from '../items/tables.ts'
-import type { CommandOf, Offer, OfferedItem } from './fields.ts'
+import type { Offer, OfferedItem } from './fields.ts'
 import { catalogues, offers } from './tables.ts'
 
 const camera: Offer = { name: 'Camera', keywords: [], condition: 'new', price: 900, quantity: 3 }
@@ -12,7 +13,7 @@ function follow() {
   const tables: MemoryTables = new MemoryTables((_sql, [, load]) => ({
     rows: tables.all(offers).filter((row) => (row.load ?? Infinity) < Number(load)),
   }))
-  const step = (more: Partial<CommandOf<'takeOffers'>>) => {
+  const step = (more: Partial<CommandNamed<'takeOffers'>>) => {
     const known = { partner: 'nord', follower: 'buyer-0', copiesMax: 5, changes: [] }
     return apply(
       { type: 'takeOffers', step: tables.all(catalogues)[0]?.step ?? 0, ...known, ...more },
@@ -108,7 +109,7 @@ it('a step of the first shape of version 9, which names no limit, makes its copi
   const { tables, copies } = follow()
   const changes = [{ itemId: '3-1', offer: camera }]
   const step = { type: 'takeOffers', partner: 'nord', follower: 'buyer-0', step: 0, isNew: true }
-  await apply({ ...step, changes } as unknown as CommandOf<'takeOffers'>, tables, 1)
+  await apply({ ...step, changes } as unknown as CommandNamed<'takeOffers'>, tables, 1)
   expect(copies()).toEqual(['3 Camera 900'])
   expect(tables.all(catalogues)).toMatchObject([{ load: 1 }])
 })

@@ -1,11 +1,11 @@
-/** The commands about partners. Each can be repeated for ever, under any request id. */
+/** Fields that the calls about partners share. */
 import { z } from 'zod'
 import { parseItemId } from '../../common/ids.ts'
 import { itemLimits, variantName } from '../../common/listings.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import { isPictureHash } from '../../common/pictures.ts'
 import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
-import { command, integer } from '../../replication/replica/requests.ts'
+import { integer } from '../../replication/replica/requests.ts'
 import * as field from '../fields.ts'
 import { olderLimits } from './older-offer.ts'
 
@@ -13,14 +13,16 @@ export const partner = z.string().regex(marketplaceNamePattern)
 export const month = z.string().regex(monthPattern)
 const itemId = z.string().refine((id) => parseItemId(id) !== undefined, 'must be the id of an item')
 const price = integer(1, AMOUNT_MAX)
-const count = integer(0, Number.MAX_SAFE_INTEGER)
-const ascii = (lengthMax: number) =>
+export const count = integer(0, Number.MAX_SAFE_INTEGER)
+
+export const ascii = (lengthMax: number) =>
   z
     .string()
     .max(lengthMax)
     .regex(/^[\x20-\x7e]*$/)
+
 /** JSON. It has escapes for all that PostgreSQL cannot store. */
-const evidence = z.string().refine((text) => !/[\0\p{Surrogate}]/u.test(text))
+export const evidence = z.string().refine((text) => !/[\0\p{Surrogate}]/u.test(text))
 
 /** As many as a cart has. */
 const linesOf = <Line extends { itemId: string }>(line: z.ZodType<Line>) =>
@@ -88,7 +90,7 @@ export const tradeShapes = {
 }
 
 /** With neither an item nor an offer, it is not for sale. */
-const offerChange = z.object({
+export const offerChange = z.object({
   itemId,
   item: tradeShapes.item.optional(),
   offer: tradeShapes.offer.optional(),
@@ -98,61 +100,5 @@ export type OfferChange = z.output<typeof offerChange>
 export type OfferedItem = z.output<typeof tradeShapes.item>
 export type Offer = z.output<typeof tradeShapes.offer>
 
-const ofTrade = { partner, purchaseId: field.purchaseId }
-
-export const consortiumCommands = {
-  takeOffers: command(
-    'takeOffers',
-    z.object({
-      partner,
-      follower: ascii(64),
-      step: count,
-      /** Further items are left out. */
-      copiesMax: count,
-      /** The whole catalogue begins with these. */
-      startsOver: z.boolean().optional(),
-      changes: z.array(offerChange).max(1_000),
-      /** Missing before version 10. Then only offers count, and other words make another copy. */
-      editsCopies: z.literal(true).optional(),
-      /** With the last changes of a page. */
-      reached: z
-        .object({ cursor: tradeShapes.cursor, phase: z.enum(['STATE', 'BEHIND', 'CAUGHT_UP']) })
-        .optional(),
-      problem: ascii(300).optional(),
-    }),
-  ),
-
-  // At the buyer's marketplace.
-  noteHold: command(
-    'noteHold',
-    z.object({ ...ofTrade, evidence, held: tradeShapes.held.optional() }),
-  ),
-  noteDelivery: command(
-    'noteDelivery',
-    /** `isAnswer`: to the outcome. Then it names all that the owner delivers. */
-    z.object({ ...ofTrade, evidence, delivers: tradeShapes.delivered, isAnswer: z.boolean() }),
-  ),
-  noteRefund: command('noteRefund', z.object({ ...ofTrade, refundId: field.purchaseId })),
-
-  // At the owner.
-  holdUnits: command(
-    'holdUnits',
-    z.object({ ...ofTrade, evidence, month, lines: tradeShapes.wanted, unitsMax: count }),
-  ),
-  settleHold: command(
-    'settleHold',
-    z.object({
-      ...ofTrade,
-      evidence,
-      outcome: z.enum(['sold', 'released']),
-      /** How many cancelled units the partner knows of. */
-      toldUnits: count.optional(),
-    }),
-  ),
-  /** `withdraws`: its items, too. */
-  revoke: command('revoke', z.object({ partner, withdraws: z.boolean() })),
-}
-
-export type CommandName = keyof typeof consortiumCommands
-export type CommandOf<Name extends CommandName> = z.output<(typeof consortiumCommands)[Name]>
-export type ConsortiumCommand = CommandOf<CommandName>
+/** Names a trade. Each command about one can be repeated for ever, under any request id. */
+export const ofTrade = z.object({ partner, purchaseId: field.purchaseId })

@@ -3,6 +3,7 @@
  * reservation. The first message about a purchase decides whether they are held, and the first
  * outcome what becomes of them. Later messages only get the same answer.
  */
+import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId as idOf, parseItemId } from '../../common/ids.ts'
@@ -14,7 +15,9 @@ import {
 } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
+import { command } from '../declare.ts'
 import { findItem } from '../items/rows.ts'
+import { type ItemRow, items } from '../items/tables.ts'
 import {
   confirm,
   hold,
@@ -23,22 +26,67 @@ import {
   shortfallOf,
   type Wanted,
 } from '../reservations/holds.ts'
-import type { ItemRow } from '../items/tables.ts'
+import { reservations } from '../reservations/tables.ts'
 import { withdrawOffers } from './catalogue.ts'
-import type { CommandOf } from './fields.ts'
+import { count, evidence, month, ofTrade, partner, tradeShapes } from './fields.ts'
+import { asJson, fromJson } from './messages.ts'
 import { olderOfferOf } from './older-offer.ts'
 import { type TradeKey, type TradeRow, trades } from './tables.ts'
-import { newTrade, putTrade, type Trade, tradeView, unitsIn } from './trades.ts'
+import { heldBy, newTrade, putTrade, type Trade, tradeView, unitsIn } from './trades.ts'
 import { wordsHashOf } from './words-hash.ts'
+
+const holdRequest = ofTrade.extend({ evidence, month, lines: tradeShapes.wanted, unitsMax: count })
+
+const settlement = ofTrade.extend({
+  evidence,
+  outcome: z.enum(['sold', 'released']),
+  /** How many cancelled units the partner knows of. */
+  toldUnits: count.optional(),
+})
+
+/** `withdraws`: its items, too. */
+const revocation = z.object({ partner, withdraws: z.boolean() })
+
+export const sellingCalls = {
+  holdUnits: command('holdUnits', {
+    since: 9,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: fromJson(holdRequest),
+    prefetch({ partner, purchaseId, lines }, keys) {
+      keys.add(trades, keyOf(partner, purchaseId))
+      keys.add(reservations, { purchase_id: reservationIdOf(partner, purchaseId) })
+      keys.add(items, ...lines.map(({ itemId }) => ({ serial: parseItemId(itemId)?.serial ?? 0 })))
+    },
+    apply: holdUnits,
+    reply: asJson,
+  }),
+
+  settleHold: command('settleHold', {
+    since: 9,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: fromJson(settlement),
+    apply: settleHold,
+    reply: asJson,
+  }),
+
+  revoke: command('revoke', {
+    since: 9,
+    // Only the operator.
+    callers: [],
+    route: 'chosen',
+    shape: fromJson(revocation),
+    apply: revoke,
+    reply: asJson,
+  }),
+}
 
 const REVOKED_AT_ONCE = 20
 
 export const heldTradesSql = `
   SELECT * FROM state.trades WHERE partner = $1 AND is_due AND side = 'selling' AND state = 'held'
   ORDER BY purchase_id LIMIT ${REVOKED_AT_ONCE}`
-
-/** The counter of the units that a partner holds in this group. */
-export const heldBy = (partner: string): string => `held by ${partner}`
 
 const keyOf = (partner: string, purchase_id: string): TradeKey => ({
   partner,
@@ -47,8 +95,8 @@ const keyOf = (partner: string, purchase_id: string): TradeKey => ({
 })
 
 /** A refusal is stored, too. Otherwise a late copy of the request could hold units after all. */
-export async function holdUnits(
-  command: CommandOf<'holdUnits'>,
+async function holdUnits(
+  command: z.output<typeof holdRequest>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<Trade>> {
@@ -72,7 +120,7 @@ export async function holdUnits(
 }
 
 async function findWanted(
-  { partner, lines, unitsMax }: CommandOf<'holdUnits'>,
+  { partner, lines, unitsMax }: z.output<typeof holdRequest>,
   tables: TableSession,
 ): Promise<Wanted[] | HoldRefusal> {
   const wanted: Wanted[] = []
@@ -102,8 +150,8 @@ function isAsSeen(item: ItemRow, wordsHash: string | undefined): boolean {
 }
 
 /** Null: this group has never heard of the purchase, so it sells nothing. */
-export async function settleHold(
-  { partner, purchaseId, outcome, toldUnits, evidence }: CommandOf<'settleHold'>,
+async function settleHold(
+  { partner, purchaseId, outcome, toldUnits, evidence }: z.output<typeof settlement>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<Trade | null>> {
@@ -142,7 +190,7 @@ async function end(
   return tradeView(ended)
 }
 
-export type Revoked = {
+type Revoked = {
   readonly purchases: number
   readonly units: number
   readonly isDone: boolean
@@ -152,8 +200,8 @@ export type Revoked = {
  * Frees some of what a partner holds. If it comes back and says that it has sold these units, it
  * learns that they are not delivered, and refunds its buyer.
  */
-export async function revoke(
-  { partner, withdraws }: CommandOf<'revoke'>,
+async function revoke(
+  { partner, withdraws }: z.output<typeof revocation>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<Revoked>> {

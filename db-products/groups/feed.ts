@@ -12,8 +12,8 @@ import {
   pageChangesMax,
 } from '../../replication/feed/client.ts'
 import { isWithinState } from '../../replication/feed/cursor.ts'
-import { thoseThatAnswer } from './search.ts'
-import type { HomeOf } from './router.ts'
+import { thoseThatAnswer } from './ask.ts'
+import type { HomeOf } from './homes.ts'
 
 const separator = '~'
 

@@ -1,67 +1,17 @@
-/** Merges what several products groups have found into one list. */
+/** Searches all products groups, and merges their pages into one. */
 import type { Deadline } from '../../common/deadline.ts'
-import { AppError, isRetryable } from '../../common/errors.ts'
-import type { ProductGroup } from '../api.ts'
 import { cursorRefusal, decodeCursors, encodeCursors } from '../cursor.ts'
-import type { ItemList__Output, SearchReply__Output, SearchRequest } from '../gen/index.ts'
-import { type Weighing, weigh, weighingFromText, weighingText } from '../search/weighing.ts'
-
-/** Longer than an election takes. Then buyers get what the other groups have. */
-const PATIENCE_MS = 2_000
-
-/** Undefined for each group that does not answer in time. Rejects if none does. */
-export async function thoseThatAnswer<Group, Reply>(
-  groups: readonly Group[],
-  given: Deadline,
-  ask: (group: Group, options: { readonly deadline: Deadline }) => Promise<Reply>,
-): Promise<(Reply | undefined)[]> {
-  const patienceMs = groups.length > 1 ? PATIENCE_MS : Infinity
-  const deadline = { ...given, atUnixMs: Math.min(given.atUnixMs, Date.now() + patienceMs) }
-  let silent = 0
-  return await Promise.all(
-    groups.map((group) =>
-      ask(group, { deadline }).catch((error: unknown) => {
-        silent += 1
-        if (error instanceof AppError && isRetryable(error) && silent < groups.length)
-          return undefined
-        throw error
-      }),
-    ),
-  )
-}
-
-/** Undefined if the group does not answer in time. */
-export function orNothing<Reply>(
-  given: Deadline,
-  ask: (options: { readonly deadline: Deadline }) => Promise<Reply>,
-): Promise<Reply | undefined> {
-  const deadline = { ...given, atUnixMs: Math.min(given.atUnixMs, Date.now() + PATIENCE_MS) }
-  return ask({ deadline }).catch((error: unknown) => {
-    if (error instanceof AppError && isRetryable(error)) return undefined
-    throw error
-  })
-}
-
-export function mostCounted(
-  lists: readonly (ItemList__Output | undefined)[],
-  limit: number,
-): ItemList__Output {
-  const best = lists
-    .flatMap((list) => list?.items.map((item, n) => ({ item, count: list.counts[n] ?? 0 })) ?? [])
-    .sort((a, b) => b.count - a.count)
-    .slice(0, limit)
-  return {
-    items: best.map(({ item }) => item),
-    counts: best.map(({ count }) => count),
-    nextCursor: '',
-  }
-}
+import type { SearchReply__Output, SearchRequest } from '../gen/index.ts'
+import { weigh, type Weighing, weighingFromText, weighingText } from '../search/weighing.ts'
+import { orNothing, thoseThatAnswer } from './ask.ts'
+import type { ProductGroup } from './route.ts'
 
 /** Where a search is in one group. Null: that group has no more. */
 type Place = { readonly group: ProductGroup; cursor: string | null }
 
 type Replies = readonly (SearchReply__Output | undefined)[]
 type Weighed = { readonly replies: Replies; readonly weighing: Weighing }
+
 type Ask = (
   place: Place,
   weighing: Weighing | undefined,

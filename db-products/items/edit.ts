@@ -1,39 +1,111 @@
-/** The commands with which sellers change their items. revise.ts applies an edit of many fields. */
+/** The commands with which sellers change and remove their items. */
+import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { PICTURES_MAX } from '../../common/listings.ts'
+import { itemId } from '../../common/ids.ts'
+import { QUANTITY_MAX } from '../../common/money.ts'
+import { unitsOn } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type {
-  AddPicture,
-  ChangePrice,
-  ChangeUnits,
-  EditItem,
-  EditItems,
-  RemovePicture,
-  SetPicture,
-} from '../calls.ts'
-import { tellTills, withUnits } from '../stores/units.ts'
-import { type ItemRow, items } from './tables.ts'
-import { belongsTo, findItem, itemNotFound } from './rows.ts'
-import { itemsOfListing, LISTED_MAX, serialsOfListings } from './listings.ts'
-import { type ItemView, itemView, type Refused, refusedAt } from './outcomes.ts'
-import { exchangePictures, storePicture } from '../pictures/uses.ts'
-import { concernsListing, revise } from './revise.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
+import { command, type Context } from '../declare.ts'
+import * as field from '../fields.ts'
+import { clearShelves, shelvesOf, tellTills, withUnits } from '../stores/units.ts'
+import { LISTED_MAX, serialsOfListings } from './listings.ts'
+import { itemReply } from './messages.ts'
+import { type Refused, refusedAt } from './outcomes.ts'
+import { concernsListing, editingSeller, itemEdit, revise } from './revise.ts'
+import { belongsTo, edited, findItem, prefetchItem, removeItem } from './rows.ts'
+import { items, listings, skus } from './tables.ts'
 
-/** ITEM_NOT_FOUND, VERSION_MISMATCH, and the refusals of revise(). */
-export async function editItem(
-  command: EditItem,
-  tables: TableSession,
-): Promise<Outcome<ItemView>> {
-  const { edit } = command
-  return edited({ ...command, item: edit.item }, tables, async (item) => {
-    const revised = await revise(item, edit, command, tables)
-    return revised.ok ? succeed(revised.value.item) : revised
-  })
+const edits = ({ currency }: Context) =>
+  editingSeller.extend({ edits: z.array(itemEdit(currency)).min(1) })
+
+const removal = z
+  .object({ sellerId: field.accountId, itemIds: z.array(field.itemReference).min(1) })
+  .transform(({ sellerId, itemIds }) => ({ sellerId, items: itemIds }))
+
+type Edits = z.output<ReturnType<typeof edits>>
+
+export const editCalls = {
+  /** ITEM_NOT_FOUND, VERSION_MISMATCH. */
+  changePrice: command('changePrice', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    route: 'item',
+    shape: ({ currency }) =>
+      z.object({ ...field.ownItem, price: field.price(currency) }).transform(field.withItem),
+    prefetch: prefetchItem,
+    apply: (command, tables) =>
+      edited(command, tables, async (item) => {
+        await tellTills(item, tables)
+        return succeed({ ...item, price: command.price })
+      }),
+    reply: itemReply,
+  }),
+
+  /** ITEM_NOT_FOUND, VERSION_MISMATCH, TOO_FEW_UNITS, QUANTITY_LIMIT. */
+  changeUnits: command('changeUnits', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    route: 'item',
+    shape: z
+      .object({
+        ...field.ownItem,
+        /** Units to add, or to take away when negative. */
+        change: integer(-QUANTITY_MAX, QUANTITY_MAX).refine((change) => change !== 0, {
+          error: 'must not be 0',
+        }),
+      })
+      .transform(field.withItem),
+    prefetch: prefetchItem,
+    apply: (command, tables) =>
+      edited(command, tables, (item) => withUnits(item, item.quantity + command.change)),
+    reply: itemReply,
+  }),
+
+  /** ITEM_NOT_FOUND, VERSION_MISMATCH, and the refusals of revise(). */
+  editItem: command('editItem', {
+    since: 10,
+    callers: ['sellers'],
+    route: 'seller',
+    shape: ({ currency }) =>
+      editingSeller.extend({ edit: itemEdit(currency), ifVersion: field.ifVersion }),
+    apply: (command, tables) =>
+      edited({ ...command, item: command.edit.item }, tables, async (item) => {
+        const revised = await revise(item, command.edit, command, tables)
+        return revised.ok ? succeed(revised.value.item) : revised
+      }),
+    reply: itemReply,
+  }),
+
+  editItems: command('editItems', {
+    since: 10,
+    callers: ['sellers'],
+    route: 'seller',
+    shape: edits,
+    prefetch(command, keys) {
+      for (const edit of command.edits) prefetchItem(edit, keys)
+    },
+    prefetchFound: prefetchListingsAndSkus,
+    apply: editItems,
+    reply: ({ refused }, replayed) => ({ refused, replayed }),
+  }),
+
+  removeItems: command('removeItems', {
+    since: 6,
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: removal,
+    prefetch: (command, keys) =>
+      keys.add(items, ...command.items.map(({ serial }) => ({ serial }))),
+    apply: removeItems,
+    reply: ({ removed }, replayed) => ({ removed, replayed }),
+  }),
 }
 
 /** An edit that is refused is left out. QUANTITY_LIMIT when they change too many items together. */
-export async function editItems(
-  command: EditItems,
+async function editItems(
+  command: Edits,
   tables: TableSession,
 ): Promise<Outcome<{ refused: Refused[] }>> {
   const listed = await serialsOfListings(command.sellerId, await handlesIn(command, tables), tables)
@@ -59,109 +131,45 @@ export async function editItems(
 }
 
 /** Of the listings whose items these edits have to read. */
-async function handlesIn(
-  { edits }: EditItems,
-  tables: TableSession,
-): Promise<(string | undefined)[]> {
+async function handlesIn(command: Edits, tables: TableSession): Promise<(string | undefined)[]> {
   const handles: (string | undefined)[] = []
-  for (const { item, handle } of edits.filter(concernsListing)) {
+  for (const { item, handle } of command.edits.filter(concernsListing)) {
     handles.push(handle, (await findItem(item, tables))?.listing?.handle)
   }
   return handles
 }
 
-/** ITEM_NOT_FOUND, VERSION_MISMATCH. */
-export async function changePrice(
-  command: ChangePrice,
+async function prefetchListingsAndSkus(
+  command: Edits,
+  keys: RowKeys,
   tables: TableSession,
-): Promise<Outcome<ItemView>> {
-  return edited(command, tables, async (item) => {
-    await tellTills(item, tables)
-    return succeed({ ...item, price: command.price })
-  })
+): Promise<void> {
+  const { sellerId: seller_id } = command
+  for (const { item, handle, sku } of command.edits) {
+    const { listing } = (await tables.get(items, { serial: item.serial })) ?? {}
+    if (listing) keys.add(listings, { seller_id, handle: listing.handle })
+    if (handle) keys.add(listings, { seller_id, handle })
+    if (sku) keys.add(skus, { seller_id, sku })
+  }
 }
 
-/** ITEM_NOT_FOUND, VERSION_MISMATCH, TOO_FEW_UNITS, QUANTITY_LIMIT. */
-export async function changeUnits(
-  command: ChangeUnits,
+/** Leaves out items that the seller does not have, or has removed before. STILL_IN_STORES. */
+async function removeItems(
+  command: z.output<typeof removal>,
   tables: TableSession,
-): Promise<Outcome<ItemView>> {
-  return edited(command, tables, (item) => withUnits(item, item.quantity + command.change))
-}
-
-/** Replaces the first picture. ITEM_NOT_FOUND, VERSION_MISMATCH, QUANTITY_LIMIT. */
-export async function setPicture(
-  command: SetPicture,
-  tables: TableSession,
-): Promise<Outcome<ItemView>> {
-  return edited(command, tables, async (item) => {
-    await storePicture(command.picture, tables)
-    return withPictures(item, [command.picture.hash, ...item.pictures.slice(1)], command, tables)
-  })
-}
-
-/** Adds it after the others, unless it is one of them. The refusals are those of setPicture(). */
-export async function addPicture(
-  command: AddPicture,
-  tables: TableSession,
-): Promise<Outcome<ItemView>> {
-  return edited(command, tables, async (item) => {
-    const { hash } = command.picture
-    if (item.pictures.length >= PICTURES_MAX && !item.pictures.includes(hash)) {
-      const message = `An item can have at most ${PICTURES_MAX} pictures`
-      return refuse('QUANTITY_LIMIT', { message })
+): Promise<Outcome<{ removed: number }>> {
+  let removed = 0
+  for (const reference of command.items) {
+    const item = await findItem(reference, tables)
+    if (!belongsTo(item, command.sellerId)) continue
+    if ((await shelvesOf(item, tables)).some((shelf) => unitsOn(shelf) > 0)) {
+      const id = itemId(item.category, item.serial)
+      const message = `Units of item ${id} lie in stores. Take them back first`
+      return refuse('STILL_IN_STORES', { message })
     }
-    await storePicture(command.picture, tables)
-    const detailed = { ...item, details: item.details ?? {} }
-    return withPictures(detailed, [...item.pictures, hash], command, tables)
-  })
-}
-
-/** Removes all of them. ITEM_NOT_FOUND, VERSION_MISMATCH. */
-export async function removePicture(
-  command: RemovePicture,
-  tables: TableSession,
-): Promise<Outcome<ItemView>> {
-  const seller = { sellerId: command.sellerId, picturesMaxBytes: 0 }
-  return edited(command, tables, (item) => withPictures(item, [], seller, tables))
-}
-
-/** The other items of its listing get them, too. */
-async function withPictures(
-  item: ItemRow,
-  hashes: readonly string[],
-  seller: Pick<SetPicture, 'sellerId' | 'picturesMaxBytes'>,
-  tables: TableSession,
-): Promise<Outcome<ItemRow>> {
-  const pictures = [...new Set(hashes)]
-  const refusal = await exchangePictures(
-    { released: item.pictures, taken: pictures },
-    seller,
-    tables,
-  )
-  if (refusal !== undefined) return refusal
-  const key = { seller_id: item.seller_id, handle: item.listing?.handle ?? '' }
-  for (const other of await itemsOfListing(key, tables)) {
-    if (other.serial === item.serial) continue
-    tables.put(items, { ...other, pictures, version: other.version + 1 })
+    await clearShelves(item, tables)
+    await removeItem(item, tables)
+    removed += 1
   }
-  return succeed({ ...item, pictures })
-}
-
-/** Every edit increments the version, even one that changes nothing. */
-async function edited(
-  command: Pick<RemovePicture, 'item' | 'sellerId' | 'ifVersion'>,
-  tables: TableSession,
-  change: (item: ItemRow) => Outcome<ItemRow> | Promise<Outcome<ItemRow>>,
-): Promise<Outcome<ItemView>> {
-  const item = await findItem(command.item, tables)
-  if (!belongsTo(item, command.sellerId)) return itemNotFound(command.item)
-  if (command.ifVersion !== 0 && command.ifVersion !== item.version) {
-    return refuse('VERSION_MISMATCH', { details: { version: item.version } })
-  }
-  const changed = await change(item)
-  if (!changed.ok) return changed
-  const next = { ...changed.value, version: item.version + 1 }
-  tables.put(items, next)
-  return succeed(itemView(next))
+  return succeed({ removed })
 }

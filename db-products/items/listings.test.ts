@@ -5,11 +5,15 @@ import { itemId } from '../../common/ids.ts'
 import { optionsText, variantName } from '../../common/listings.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../application.ts'
-import type { Edit, NewItem, ProductsCommand } from '../calls.ts'
+import type { ProductsCommand } from '../calls.ts'
 import { olderOfferOf } from '../consortium/older-offer.ts'
 import { wordsHashOf } from '../consortium/words-hash.ts'
-import { type ItemRow, items, listings, pictures, pictureUses, sellers, skus } from './tables.ts'
+import { pictures, pictureUses } from '../pictures/tables.ts'
+import { sellers } from '../sellers/tables.ts'
 import { sharedBy } from './listings.ts'
+import type { NewItem } from './new-item.ts'
+import type { Edit } from './revise.ts'
+import { type ItemRow, items, listings, skus } from './tables.ts'
 
 const seller = { sellerId: 1, picturesMaxBytes: 0 }
 const size = (value: string) => [{ name: 'Size', value }]

@@ -1,79 +1,63 @@
-/** Puts items up for sale, one at a time or in a batch. */
+/** A new item: its fields and its row. Sellers, the portals and the consortium all add items. */
+import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
-import { withDetails } from '../../common/item-details.ts'
-import { haveSameValues } from '../../common/listings.ts'
+import { type Details, withDetails } from '../../common/item-details.ts'
+import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import type { CreateItem, CreateItems, NewItem } from '../calls.ts'
-import { type ItemRow, items, skus } from './tables.ts'
-import { findBySku } from './rows.ts'
+import { olderKeywords } from '../consortium/older-offer.ts'
+import * as field from '../fields.ts'
+import { countForSeller, findSeller } from '../sellers/counts.ts'
 import {
   itemsOfListing,
   joinListing,
   nameProblem,
   placeAmong,
-  serialsOfListings,
   sharedBy,
   withShared,
 } from './listings.ts'
-import { type CreatedItems, type ItemView, itemView, type Refused, refusedAt } from './outcomes.ts'
-import { countForSeller, findSeller } from '../sellers/counts.ts'
+import { type ItemRow, items, skus } from './tables.ts'
 
-type Seller = Pick<CreateItem, 'sellerId' | 'itemsMax' | 'nameMax'>
+export const newItem = (currency: string) =>
+  z.object({
+    name: field.itemName,
+    category: field.category,
+    keywords: field.keywords,
+    condition: field.condition,
+    price: field.price(currency),
+    quantity: integer(0, QUANTITY_MAX),
+    /** Undefined in commands of versions before 10, and so are the next three. */
+    details: field.details.optional(),
+    handle: unlessEmpty(field.handle),
+    options: unlessEmpty(field.options),
+    countId: unlessEmpty(field.countId),
+    sku: unlessEmpty(field.sku),
+  })
 
-/** ID_TAKEN, and the refusals of addItem(). */
-export async function createItem(
-  command: CreateItem,
-  tables: TableSession,
-  groupTimeMs: number,
-): Promise<Outcome<ItemView>> {
-  const known = await findSame(command, command.sellerId, tables)
-  if (known !== undefined) {
-    const what = known.sku === command.sku ? 'this SKU' : 'this handle and these options'
-    const message = `Item ${itemId(known.category, known.serial)} has ${what} already`
-    return refuse('ID_TAKEN', { message })
-  }
-  const added = await addItem(command, command, tables, groupTimeMs)
-  return added.ok ? succeed(itemView(added.value)) : added
+export type NewItem = z.output<ReturnType<typeof newItem>>
+
+/** Who adds items, and their limits. */
+export const creator = z.object({
+  sellerId: field.accountId,
+  /** How many items the seller may have. 0, or undefined in older commands: any number. */
+  itemsMax: integer(0, Number.MAX_SAFE_INTEGER).optional(),
+  nameMax: field.nameMax,
+})
+
+type Described = {
+  readonly keywords: readonly string[]
+  readonly details?: Details | undefined
+  readonly handle?: string | undefined
+  readonly options?: readonly unknown[] | undefined
+  readonly countId?: string | undefined
 }
 
-/**
- * Puts up the items that the seller does not have yet. One that does not fit into its listing is
- * left out. QUANTITY_LIMIT when the seller would have too many, or these listings have.
- */
-export async function createItems(
-  command: CreateItems,
-  tables: TableSession,
-  groupTimeMs: number,
-): Promise<Outcome<CreatedItems>> {
-  const handles = command.items.map(({ handle }) => handle)
-  const listed = await serialsOfListings(command.sellerId, handles, tables)
-  if (!listed.ok) return listed
-  const ids: string[] = []
-  const existing: number[] = []
-  const refused: Refused[] = []
-  for (const [place, given] of command.items.entries()) {
-    const known = await findSame(given, command.sellerId, tables)
-    if (known !== undefined) existing.push(place)
-    const found = known ? succeed(known) : await addItem(given, command, tables, groupTimeMs)
-    if (!found.ok && found.code === 'QUANTITY_LIMIT') return found
-    if (!found.ok) refused.push(refusedAt(place, found))
-    ids.push(found.ok ? itemId(found.value.category, found.value.serial) : '')
-  }
-  return succeed({ ids, existing, ...(refused.length > 0 && { refused }) })
-}
-
-/** The item with this SKU, or else the one with this handle and these options. */
-async function findSame(
-  { sku, handle, options = [] }: NewItem,
-  seller_id: number,
-  tables: TableSession,
-): Promise<ItemRow | undefined> {
-  const bySku = sku ? await findBySku({ seller_id, sku }, tables) : undefined
-  if (bySku !== undefined || !handle) return bySku
-  const listed = await itemsOfListing({ seller_id, handle }, tables)
-  return listed.find(({ listing }) => haveSameValues(listing?.options ?? [], options))
+/** Whether replicas of data version 9 can store all of this new item. */
+export function fitsVersion9({ keywords, details, handle, options, countId }: Described): boolean {
+  if (handle || options?.length || countId || Object.keys(details ?? {}).length > 0) return false
+  return olderKeywords(keywords).length === keywords.length
 }
 
 /**
@@ -82,7 +66,7 @@ async function findSame(
  */
 export async function addItem(
   given: NewItem,
-  { sellerId, itemsMax = 0, nameMax }: Seller,
+  { sellerId, itemsMax = 0, nameMax }: z.output<typeof creator>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ItemRow>> {

@@ -1,7 +1,7 @@
-/** The values that commands return. They are stored, so each view lists its columns. */
+/** The values that commands about items return. They are stored, so a view lists its columns. */
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
-import type { ItemRow, ReservationRow } from './tables.ts'
+import type { ItemRow } from './tables.ts'
 
 const itemColumns = [
   'serial',
@@ -17,6 +17,7 @@ const itemColumns = [
   'version',
   'created_at_ms',
 ] as const
+
 const sinceVersion10 = [
   'details',
   'current_category',
@@ -37,9 +38,6 @@ export function itemView(item: ItemRow) {
     ...(details !== null && columnsOf(item, sinceVersion10)),
   }
 }
-
-/** `month`: only with the items of partners. While it is held, that of its trades. */
-export type ReservationView = Pick<ReservationRow, 'state' | 'lines'> & { readonly month?: string }
 
 /**
  * An id for each item of a batch. `existing`: the places of those that were there before.

@@ -1,62 +1,123 @@
-/**
- * Queries on the state of the products group; search has a file of its own. They use rows that are
- * in memory, and otherwise SQL on a read connection. Statements are named, so that each connection
- * plans them once.
- */
+/** The queries for items: by their ids, and those of a seller. */
 import type { Pool } from 'pg'
+import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
-import { isTimeout } from '../../platform/postgres/errors.ts'
+import { parseItemId } from '../../common/ids.ts'
 import {
   cutPage,
   findRows,
+  isTimeout,
   type ReadSource,
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
-import { counters } from '../../replication/state-machine/counters.ts'
+import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { findUnreachable } from '../consortium/catalogue.ts'
+import { decodeCursor, encodeCursor, serialBefore, serialPosition } from '../cursor.ts'
+import { query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { GetItemsRequest, ItemList__Output } from '../gen/index.ts'
+import { orNothing, splitByGroup } from '../groups/ask.ts'
+import type { ProductGroup } from '../groups/route.ts'
+import { catalogueList, itemList, type ItemPage, variantMessage } from './messages.ts'
 import { belongsTo } from './rows.ts'
-import { newSeller } from '../sellers/counts.ts'
-import { encodeCursor } from '../cursor.ts'
-import type {
-  BoughtTogether,
-  GetItems,
-  GetSale,
-  GetVote,
-  ListCatalogue,
-  ListSales,
-  ListSellerItems,
-} from '../read-requests.ts'
-import {
-  type BoughtRow,
-  bought,
-  type ItemRow,
-  items as itemsTable,
-  listings,
-  type PictureRow,
-  pictures,
-  type SaleRow,
-  sales as salesTable,
-  type SellerRow,
-  sellers,
-} from './tables.ts'
+import { type ItemRow, items, listings } from './tables.ts'
 
-/**
- * Settings of the read connections. Each query has one index that suits it, whatever it asks for. The
- * timeout keeps a slow one from holding up others.
- */
-export const readSettings = {
-  enable_seqscan: 'off',
-  random_page_cost: '1.1',
-  statement_timeout: '1s',
-} as const
+const IDS_MAX = 1000
 
-export type ItemPage = {
-  readonly items: readonly ItemRow[]
-  /** Empty on the last page. */
-  readonly nextCursor: string
+/** Invalid ids are left out, as unknown ones are later. sellerId 0 means any seller. */
+const byIds = z
+  .object({
+    ids: z.array(z.string()).max(IDS_MAX, { error: `must have at most ${IDS_MAX} entries` }),
+    sellerId: integer(0, Number.MAX_SAFE_INTEGER),
+    inFull: z.boolean().optional(),
+  })
+  .refine(({ ids, inFull }) => !inFull || ids.length === 1, {
+    path: ['inFull'],
+    error: 'is for a single item',
+  })
+  .transform(({ ids, ...rest }) => ({
+    items: ids.map(parseItemId).filter((id) => id !== undefined),
+    ...rest,
+  }))
+
+const pageOfSeller = z
+  .object({
+    sellerId: field.accountId,
+    availability: z.enum(['ALL', 'ON_SALE', 'SOLD_OUT'], {
+      error: 'must be ALL, ON_SALE or SOLD_OUT',
+    }),
+    cursor: z.string(),
+    limit: pageLimit,
+  })
+  .transform(({ cursor, limit, ...filters }) => {
+    return { filters, before: serialBefore(cursor, filters), limit }
+  })
+
+const pageOfCatalogue = z
+  .object({ sellerId: field.accountId, cursor: z.string() })
+  .transform(({ sellerId, cursor }) => {
+    const filters = { catalogueOf: sellerId }
+    const [after = 0] = decodeCursor(cursor, filters, serialPosition) ?? []
+    return { filters, after }
+  })
+
+export const itemQueries = {
+  getItems: query({
+    callers: ['sellers', 'buyers'],
+    route: getFromEachGroup,
+    shape: byIds,
+    async answer(asked, source, { currency, groupTimeMs }) {
+      const found = await findItems(source, asked)
+      const unreachable = await findUnreachable(source, found, groupTimeMs())
+      const shown = { isWhole: asked.inFull, unreachable }
+      const list = itemList({ items: found, nextCursor: '' }, currency, shown)
+      if (!asked.inFull || found[0] === undefined) return list
+      const rows = await findVariants(source, found[0])
+      const variants = rows.map((row) => variantMessage(row, currency))
+      return { ...list, items: list.items.map((item) => ({ ...item, variants })) }
+    },
+  }),
+
+  listSellerItems: query({
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: pageOfSeller,
+    // Those that are sold out may be few among many.
+    isCostly: true,
+    answer: async (asked, { pool }, { currency }) =>
+      itemList(await listSellerItems(pool, asked), currency),
+  }),
+
+  listCatalogue: query({
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: pageOfCatalogue,
+    isCostly: true,
+    answer: async (asked, { pool }, { currency }) =>
+      catalogueList(await listCatalogue(pool, asked), currency),
+  }),
+}
+
+/** With `mayLack`, the items of a group that is down are left out. */
+async function getFromEachGroup(
+  groups: readonly ProductGroup[],
+  request: GetItemsRequest,
+  deadline: Deadline,
+): Promise<ItemList__Output> {
+  const wanted = [...new Set(request.ids)]
+  const lists = await Promise.all(
+    splitByGroup(groups, wanted).map(({ group, ids }) => {
+      const ask = (by: { readonly deadline: Deadline }) => group.getItems({ ...request, ids }, by)
+      return request.mayLack ? orNothing(deadline, ask) : ask({ deadline })
+    }),
+  )
+  const found = new Map(lists.flatMap((list) => list?.items ?? []).map((item) => [item.id, item]))
+  return { items: wanted.flatMap((id) => found.get(id) ?? []), nextCursor: '', counts: [] }
 }
 
 /** In the order of the ids, each item once. Unknown ids and other sellers' items are left out. */
-export async function findItems(source: ReadSource, request: GetItems): Promise<ItemRow[]> {
+async function findItems(source: ReadSource, request: z.output<typeof byIds>): Promise<ItemRow[]> {
   const wanted = new Map(
     request.items.map(({ id, serial, category }) => [id, { serial, category }]),
   )
@@ -75,7 +136,7 @@ export async function findItems(source: ReadSource, request: GetItems): Promise<
 function knownItems({ rows }: ReadSource, serials: readonly number[]): ItemRow[] | undefined {
   const found: ItemRow[] = []
   for (const serial of serials) {
-    const known = rows.find(itemsTable, { serial })
+    const known = rows.find(items, { serial })
     if (known === undefined) return undefined
     if (known.row !== undefined) found.push(known.row)
   }
@@ -88,42 +149,19 @@ function selectItems({ pool }: ReadSource, serials: readonly number[]): Promise<
 }
 
 /** The items of its listing, with itself. None if it is no variant. */
-export async function findVariants(source: ReadSource, item: ItemRow): Promise<ItemRow[]> {
+async function findVariants(source: ReadSource, item: ItemRow): Promise<ItemRow[]> {
   if (item.listing === null) return []
   const key = { seller_id: item.seller_id, handle: item.listing.handle }
   const [listing] = await findRows(source, listings, [key])
   const keys = listing?.serials.map((serial) => ({ serial })) ?? []
   if (keys.length < 2 && item.listing.options.length === 0) return []
-  return (await findRows(source, itemsTable, keys)).filter((variant) => variant !== undefined)
-}
-
-const cataloguePageRows = 250
-/** In UTF-16 units, which take up to three bytes each. A gRPC message has at most 4 MiB. */
-const cataloguePageLengthMax = 1_000_000
-
-/** Oldest first. A page with long texts has fewer items. */
-export async function listCatalogue(
-  pool: Pool,
-  { filters, after }: ListCatalogue,
-): Promise<ItemPage> {
-  const text = `
-    SELECT * FROM state.items WHERE seller_id = $1 AND serial > $2 AND NOT is_removed
-    ORDER BY serial LIMIT $3`
-  const values = [filters.catalogueOf, after, cataloguePageRows + 1]
-  const found = await selectRows<ItemRow>(pool, 'catalogue', text, values).catch(refuseTooBroad)
-  let length = 0
-  const fitting = found.filter((item) => {
-    length += JSON.stringify(item).length
-    return length <= cataloguePageLengthMax
-  })
-  const { page: items, last } = cutPage(found, Math.min(cataloguePageRows, fitting.length))
-  return { items, nextCursor: last ? encodeCursor(filters, [last.serial]) : '' }
+  return (await findRows(source, items, keys)).filter((variant) => variant !== undefined)
 }
 
 /** Newest first, sold out or not. */
-export async function listSellerItems(
+async function listSellerItems(
   pool: Pool,
-  { filters, before, limit }: ListSellerItems,
+  { filters, before, limit }: z.output<typeof pageOfSeller>,
 ): Promise<ItemPage> {
   const available = {
     ALL: 'true',
@@ -141,124 +179,35 @@ export async function listSellerItems(
     text,
     values,
   ).catch(refuseTooBroad)
-  const { page: items, last } = cutPage(found, limit)
-  return { items, nextCursor: last ? encodeCursor(filters, [last.serial]) : '' }
+  const { page, last } = cutPage(found, limit)
+  return { items: page, nextCursor: last ? encodeCursor(filters, [last.serial]) : '' }
+}
+
+const cataloguePageRows = 250
+/** In UTF-16 units, which take up to three bytes each. A gRPC message has at most 4 MiB. */
+const cataloguePageLengthMax = 1_000_000
+
+/** Oldest first. A page with long texts has fewer items. */
+async function listCatalogue(
+  pool: Pool,
+  { filters, after }: z.output<typeof pageOfCatalogue>,
+): Promise<ItemPage> {
+  const text = `
+    SELECT * FROM state.items WHERE seller_id = $1 AND serial > $2 AND NOT is_removed
+    ORDER BY serial LIMIT $3`
+  const values = [filters.catalogueOf, after, cataloguePageRows + 1]
+  const found = await selectRows<ItemRow>(pool, 'catalogue', text, values).catch(refuseTooBroad)
+  let length = 0
+  const fitting = found.filter((item) => {
+    length += JSON.stringify(item).length
+    return length <= cataloguePageLengthMax
+  })
+  const { page, last } = cutPage(found, Math.min(cataloguePageRows, fitting.length))
+  return { items: page, nextCursor: last ? encodeCursor(filters, [last.serial]) : '' }
 }
 
 /** It would take as long at every replica, so no other one is asked. */
 function refuseTooBroad(cause: unknown): never {
   const message = 'Finding this takes too long. Ask for something more specific'
   throw isTimeout(cause) ? new AppError('TOO_BROAD', { message, cause }) : cause
-}
-
-export type SalePage = { readonly sales: readonly SaleRow[]; readonly nextCursor: string }
-
-/** Newest first. */
-export async function listSales(
-  pool: Pool,
-  { filters, before, limit }: ListSales,
-): Promise<SalePage> {
-  const text = `
-    SELECT * FROM state.sales
-    WHERE seller_id = $1 AND sale_serial < $2
-    ORDER BY sale_serial DESC LIMIT $3`
-  const found = await selectRows<SaleRow>(pool, 'sales', text, [filters.salesOf, before, limit + 1])
-  const { page: sales, last } = cutPage(found, limit)
-  return { sales, nextCursor: last ? encodeCursor(filters, [last.sale_serial]) : '' }
-}
-
-/** Throws SALE_NOT_FOUND, also for that of another seller. */
-export async function findSale(source: ReadSource, { id, sellerId }: GetSale): Promise<SaleRow> {
-  const [sale] = await findRows(source, salesTable, [{ sale_serial: id }])
-  if (sale?.seller_id === sellerId) return sale
-  throw new AppError('SALE_NOT_FOUND', { message: `You have no sale ${id}.` })
-}
-
-/** Zeros for a seller without votes and sales. */
-export async function findSeller({ pool, rows }: ReadSource, sellerId: number): Promise<SellerRow> {
-  const none = newSeller(sellerId)
-  const known = rows.find(sellers, { seller_id: sellerId })
-  if (known !== undefined) return known.row ?? none
-  const text = 'SELECT * FROM state.sellers WHERE seller_id = $1'
-  const [seller] = await selectRows<SellerRow>(pool, 'seller', text, [sellerId])
-  return seller ?? none
-}
-
-export async function knowsSeller(source: ReadSource, sellerId: number): Promise<boolean> {
-  if ((await findSeller(source, sellerId)).items > 0) return true
-  const [stores] = await findRows(source, counters, [{ name: `stores of ${sellerId}` }])
-  return stores !== undefined
-}
-
-/** An item, and the count by which it is ranked. */
-export type Counted = ItemRow & { readonly count: number }
-
-/** So the list follows what sells now, and costs the same however much was ever sold. */
-const salesCounted = 1_000
-
-/** The items with the most units among the latest sales, if they are still for sale. */
-export function listBestsellers(pool: Pool, limit: number): Promise<Counted[]> {
-  const text = `
-    SELECT items.*, sold::bigint AS count
-    FROM (
-      SELECT serial, sum(quantity - refunded) AS sold, max(sale_serial) AS latest
-      FROM (SELECT * FROM state.sales ORDER BY sale_serial DESC LIMIT ${salesCounted}) AS sales
-      GROUP BY serial
-    ) AS counted
-    -- OFFSET 0 makes PostgreSQL look each item up, instead of walking through all of them.
-    CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
-    WHERE items.quantity > 0 AND sold > 0
-    ORDER BY sold DESC, latest DESC LIMIT $1`
-  return selectRows<Counted>(pool, 'bestsellers', text, [limit])
-}
-
-/** The items that are asked about share them. So a long cart costs no more than one item. */
-const salesCompared = 200
-
-/**
- * Up to three other items for sale that were in the same purchases as the latest sales of these.
- * It counts buyers, so nobody can lift an item by buying it again and again.
- */
-export function listBoughtTogether(pool: Pool, { items }: BoughtTogether): Promise<Counted[]> {
-  const text = `
-    SELECT items.*, buyers AS count
-    FROM (
-      SELECT other.serial, count(DISTINCT other.buyer_id) AS buyers, max(other.sale_serial) AS latest
-      FROM unnest($1::bigint[]) AS asked (serial)
-      CROSS JOIN LATERAL (
-        SELECT purchase_id FROM state.sales WHERE serial = asked.serial
-        ORDER BY sale_serial DESC LIMIT $2
-      ) AS own
-      CROSS JOIN LATERAL (
-        SELECT * FROM state.sales WHERE purchase_id = own.purchase_id OFFSET 0
-      ) AS other
-      WHERE other.serial <> ALL ($1) AND other.buyer_id IS NOT NULL
-        AND other.refunded < other.quantity
-      GROUP BY other.serial
-      ORDER BY buyers DESC, latest DESC LIMIT 50
-    ) AS counted
-    CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
-    WHERE items.quantity > 0
-    ORDER BY buyers DESC, latest DESC LIMIT 3`
-  const serials = [...new Set(items.map(({ serial }) => serial))]
-  const each = Math.ceil(salesCompared / serials.length)
-  return selectRows<Counted>(pool, 'bought together', text, [serials, each])
-}
-
-export async function findPicture(
-  source: ReadSource,
-  hash: string,
-): Promise<PictureRow | undefined> {
-  return (await findRows(source, pictures, [{ hash }]))[0]
-}
-
-/** Null until the buyer has voted. Throws NOT_PURCHASED. */
-export async function findVote(
-  source: ReadSource,
-  { buyerId, itemId: { serial, category } }: GetVote,
-): Promise<BoughtRow['vote']> {
-  const [item] = await findRows(source, itemsTable, [{ serial }])
-  const [purchase] = await findRows(source, bought, [{ buyer_id: buyerId, serial }])
-  if (item?.category !== category || purchase === undefined) throw new AppError('NOT_PURCHASED')
-  return purchase.vote
 }

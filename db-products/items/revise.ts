@@ -2,15 +2,17 @@
  * Applies an edit of any fields to an item, and to the other items of its listing. It checks
  * everything before it writes anything, so a batch can go on after an edit that is refused.
  */
+import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
 import { detailsIn, withDetails } from '../../common/item-details.ts'
 import { type Option, optionsText } from '../../common/listings.ts'
+import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { Edit, EditItem } from '../calls.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import * as field from '../fields.ts'
+import { exchangePictures } from '../pictures/uses.ts'
 import { tellTills, warehouseOf, withUnits } from '../stores/units.ts'
-import { type ItemRow, items, skus } from './tables.ts'
-import { findBySku } from './rows.ts'
 import {
   itemsOfListing,
   joinListing,
@@ -21,9 +23,43 @@ import {
   sharedBy,
   withShared,
 } from './listings.ts'
-import { exchangePictures } from '../pictures/uses.ts'
+import { findBySku } from './rows.ts'
+import { type ItemRow, items, skus } from './tables.ts'
 
-type Editor = Pick<EditItem, 'sellerId' | 'nameMax' | 'picturesMaxBytes'>
+/** A message that is not set is null, and a list that may be unset lies inside a message. */
+const listOf = <Values>(values: z.ZodType<Values>) =>
+  unlessEmpty(z.object({ values }).transform((list) => list.values))
+
+/** What is undefined stays as it is. An empty text removes a detail, the SKU or the handle. */
+export const itemEdit = (currency: string) =>
+  z
+    .object({
+      itemId: field.itemReference,
+      name: field.itemName.optional(),
+      category: field.category.optional(),
+      keywords: listOf(field.keywords),
+      condition: field.conditionIfSet.optional(),
+      price: unlessEmpty(field.price(currency)),
+      details: field.details.optional(),
+      sku: field.sku.optional(),
+      handle: field.handle.optional(),
+      options: listOf(field.options),
+      pictures: listOf(field.pictureHashes),
+      /** Of the warehouse. Without units, the item only remembers the id. */
+      count: unlessEmpty(
+        z.object({ id: field.countId, units: integer(0, QUANTITY_MAX).optional() }),
+      ),
+    })
+    .transform(field.withItem)
+
+export type Edit = z.output<ReturnType<typeof itemEdit>>
+
+/** Who edits, and their limits. */
+export const editingSeller = z.object({
+  sellerId: field.accountId,
+  nameMax: field.nameMax,
+  picturesMaxBytes: field.picturesMaxBytes,
+})
 
 /** Where an item will be after the edit, and with whom. */
 type Destination = {
@@ -40,7 +76,7 @@ type Destination = {
 export async function revise(
   item: ItemRow,
   edit: Edit,
-  editor: Editor,
+  editor: z.output<typeof editingSeller>,
   tables: TableSession,
 ): Promise<Outcome<{ item: ItemRow; othersChanged: number }>> {
   const counted = afterCount(item, edit.count)

@@ -1,14 +1,13 @@
-/** Finds items, and removes them. new-items.ts puts them up, and edits.ts changes them. */
+/** Finds the row of an item, changes it for its seller, and removes it. */
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { itemId, parseItemId } from '../../common/ids.ts'
-import { unitsOn } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { RemoveItems } from '../calls.ts'
+import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { ItemReference } from '../fields.ts'
-import { clearShelves, shelvesOf } from '../stores/units.ts'
-import { type ItemRow, items, skus } from './tables.ts'
-import { leaveListing } from './listings.ts'
 import { releasePictures } from '../pictures/uses.ts'
+import { leaveListing } from './listings.ts'
+import { type ItemView, itemView } from './outcomes.ts'
+import { type ItemRow, items, skus } from './tables.ts'
 
 /** Undefined also when the item has another category in its id. */
 export async function findItem(
@@ -39,25 +38,36 @@ export function belongsTo(item: ItemRow | undefined, sellerId: number): item is 
   return item?.seller_id === sellerId && !item.is_removed
 }
 
-/** Leaves out items that the seller does not have, or has removed before. STILL_IN_STORES. */
-export async function removeItems(
-  command: RemoveItems,
+export function prefetchItem({ item }: { readonly item: ItemReference }, keys: RowKeys): void {
+  keys.add(items, { serial: item.serial })
+}
+
+/** `ifVersion`: the version that the seller has seen; 0: any. */
+type OwnItem = {
+  readonly item: ItemReference
+  readonly sellerId: number
+  readonly ifVersion: number
+}
+
+/**
+ * Stores what `change` makes of the item. Every edit increments the version, even one that changes
+ * nothing. ITEM_NOT_FOUND, VERSION_MISMATCH.
+ */
+export async function edited(
+  command: OwnItem,
   tables: TableSession,
-): Promise<Outcome<{ removed: number }>> {
-  let removed = 0
-  for (const reference of command.items) {
-    const item = await findItem(reference, tables)
-    if (!belongsTo(item, command.sellerId)) continue
-    if ((await shelvesOf(item, tables)).some((shelf) => unitsOn(shelf) > 0)) {
-      const id = itemId(item.category, item.serial)
-      const message = `Units of item ${id} lie in stores. Take them back first`
-      return refuse('STILL_IN_STORES', { message })
-    }
-    await clearShelves(item, tables)
-    await removeItem(item, tables)
-    removed += 1
+  change: (item: ItemRow) => Outcome<ItemRow> | Promise<Outcome<ItemRow>>,
+): Promise<Outcome<ItemView>> {
+  const item = await findItem(command.item, tables)
+  if (!belongsTo(item, command.sellerId)) return itemNotFound(command.item)
+  if (command.ifVersion !== 0 && command.ifVersion !== item.version) {
+    return refuse('VERSION_MISMATCH', { details: { version: item.version } })
   }
-  return succeed({ removed })
+  const changed = await change(item)
+  if (!changed.ok) return changed
+  const next = { ...changed.value, version: item.version + 1 }
+  tables.put(items, next)
+  return succeed(itemView(next))
 }
 
 /** Units that are held stay so: an open purchase or order can still get them. */

@@ -1,7 +1,6 @@
-/** The tables of schema.sql, for code that reads and writes rows by primary key. */
+/** The tables of schema.sql for items, their SKUs and their listings. */
 import type { Details } from '../../common/item-details.ts'
 import type { Option } from '../../common/listings.ts'
-import type { PictureType } from '../../common/pictures.ts'
 import { defineTable } from '../../platform/postgres/tables/tables.ts'
 
 export type ItemCondition = 'new' | 'used'
@@ -81,7 +80,7 @@ export type InStores = {
   readonly short: number
 }
 
-/** `id`: as the partner has chosen it. `fields`: a JSON object, as text. */
+/** `id`: as the business has chosen it. `fields`: a JSON object, as text. */
 export type Product = { readonly id: string; readonly fields: string }
 
 export const items = defineTable<ItemRow>()({
@@ -135,133 +134,4 @@ export const listings = defineTable<ListingRow>()({
   name: 'state.listings',
   key: ['seller_id', 'handle'],
   columns: { seller_id: 'bigint', handle: 'text', id: 'bigint', serials: 'jsonb' },
-})
-
-export type PictureRow = { hash: string; type: PictureType; bytes: Uint8Array }
-
-export const pictures = defineTable<PictureRow>()({
-  name: 'state.pictures',
-  key: ['hash'],
-  columns: { hash: 'text', type: 'text', bytes: 'bytea' },
-  isReadOnce: true,
-})
-
-export const pictureUses = defineTable<{ hash: string; size_bytes: number; items: number }>()({
-  name: 'state.picture_uses',
-  key: ['hash'],
-  columns: { hash: 'text', size_bytes: 'integer', items: 'bigint' },
-})
-
-export type SellerRow = {
-  seller_id: number
-  up: number
-  down: number
-  /** Units, without those that were refunded. */
-  items_sold: number
-  /** Put up so far, with those that were removed. */
-  items: number
-  /** The sum over its items, even if they share a picture. A listing counts as one item. */
-  picture_bytes: number
-}
-
-export const sellers = defineTable<SellerRow>()({
-  name: 'state.sellers',
-  key: ['seller_id'],
-  columns: {
-    seller_id: 'bigint',
-    up: 'bigint',
-    down: 'bigint',
-    items_sold: 'bigint',
-    items: 'bigint',
-    picture_bytes: 'bigint',
-  },
-})
-
-export type ReservationLine = {
-  readonly serial: number
-  readonly category: number
-  readonly sellerId: number
-  readonly name: string
-  readonly quantity: number
-  /** Per unit. */
-  readonly price: number
-  /** For the item of a partner. Then the partner holds the units, and decides the price. */
-  readonly origin?: Origin
-  /** Of the copy's name and condition, which the partner checks. Copies of version 9 have none. */
-  readonly wordsHash?: string
-}
-
-export type ReservationRow = {
-  purchase_id: string
-  state: 'held' | 'confirmed' | 'released'
-  /** Null for the order of a partner, and when it was released before anything was reserved. */
-  buyer_id: number | null
-  /** Those of a purchase are sorted by serial. */
-  lines: readonly ReservationLine[]
-  changed_at_ms: number
-}
-
-export const reservations = defineTable<ReservationRow>()({
-  name: 'state.reservations',
-  key: ['purchase_id'],
-  columns: {
-    purchase_id: 'text',
-    state: 'text',
-    buyer_id: 'bigint',
-    lines: 'jsonb',
-    changed_at_ms: 'bigint',
-  },
-})
-
-export type SaleRow = {
-  /** Numbers the sales in their order. */
-  sale_serial: number
-  purchase_id: string
-  serial: number
-  category: number
-  seller_id: number
-  /** Null for the order of a partner. */
-  buyer_id: number | null
-  name: string
-  quantity: number
-  /** Per unit, as paid. */
-  price: number
-  sold_at_ms: number
-  /** Units whose money the buyer has got back. */
-  refunded: number
-  /** Units that went back on sale: by a refund, or because no store could deliver them. */
-  returned: number
-}
-
-export const sales = defineTable<SaleRow>()({
-  name: 'state.sales',
-  key: ['sale_serial'],
-  columns: {
-    sale_serial: 'bigint',
-    purchase_id: 'text',
-    serial: 'bigint',
-    category: 'integer',
-    seller_id: 'bigint',
-    buyer_id: 'bigint',
-    name: 'text',
-    quantity: 'bigint',
-    price: 'bigint',
-    sold_at_ms: 'bigint',
-    refunded: 'bigint',
-    returned: 'bigint',
-  },
-})
-
-export const refunds = defineTable<{ refund_id: string }>()({
-  name: 'state.refunds',
-  key: ['refund_id'],
-  columns: { refund_id: 'text' },
-})
-
-export type BoughtRow = { buyer_id: number; serial: number; vote: 'up' | 'down' | null }
-
-export const bought = defineTable<BoughtRow>()({
-  name: 'state.bought',
-  key: ['buyer_id', 'serial'],
-  columns: { buyer_id: 'bigint', serial: 'bigint', vote: 'text' },
 })

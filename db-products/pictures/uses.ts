@@ -4,15 +4,25 @@
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse } from '../../common/errors.ts'
+import type { PictureType } from '../../common/pictures.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { SetPicture } from '../calls.ts'
-import { pictures, pictureUses } from '../items/tables.ts'
 import { refuseField } from '../items/outcomes.ts'
 import { countForSeller, findSeller } from '../sellers/counts.ts'
+import { pictures, pictureUses } from './tables.ts'
+
+/** A picture as a command has it. */
+export type NewPicture = {
+  readonly hash: string
+  readonly type: PictureType
+  readonly base64: string
+}
+
+/** `picturesMaxBytes`: for all pictures of the seller. 0: no limit. */
+export type Uploader = { readonly sellerId: number; readonly picturesMaxBytes: number }
 
 /** Without a user yet. The same command must give it one, or be refused. */
 export async function storePicture(
-  { hash, type, base64 }: SetPicture['picture'],
+  { hash, type, base64 }: NewPicture,
   tables: TableSession,
 ): Promise<void> {
   if ((await tables.get(pictureUses, { hash })) !== undefined) return
@@ -29,7 +39,7 @@ type Exchange = { readonly released: readonly string[]; readonly taken: readonly
  */
 export async function exchangePictures(
   { released, taken }: Exchange,
-  { sellerId, picturesMaxBytes }: Pick<SetPicture, 'sellerId' | 'picturesMaxBytes'>,
+  { sellerId, picturesMaxBytes }: Uploader,
   tables: TableSession,
 ): Promise<Outcome<never> | undefined> {
   const added = taken.filter((hash) => !released.includes(hash))

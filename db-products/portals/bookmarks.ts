@@ -2,26 +2,56 @@
  * Bookmarks: how far the feed has been passed on to somebody who keeps no cursor, such as a
  * webhook. They are in the group, so that any portal can go on where another one has died.
  */
-import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { PutBookmark } from './commands.ts'
+import { z } from 'zod'
+import { refuse, succeed } from '../../common/errors.ts'
+import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { command, query } from '../declare.ts'
+import { label } from './fields.ts'
 import { bookmarks } from './tables.ts'
 
 const unusedKeptMs = 30 * 24 * 3_600_000
 const deleteUnusedSql = 'DELETE FROM state.bookmarks WHERE claimed_until_ms < $1'
 
-/** Stores the cursor, and takes or renews the claim. STALE_CLAIM while another holder has one. */
-export async function putBookmark(
-  { name, holder, claimMs, takesOver, ...given }: PutBookmark,
-  tables: TableSession,
-  groupTimeMs: number,
-): Promise<Outcome<{ readonly cursor: string }>> {
-  const before = await tables.get(bookmarks, { name })
-  if (!takesOver && before && before.holder !== holder && before.claimed_until_ms > groupTimeMs) {
-    return refuse('STALE_CLAIM', { message: `${before.holder} holds the claim` })
-  }
-  if (!before) await tables.execute(deleteUnusedSql, [groupTimeMs - unusedKeptMs], [bookmarks])
-  const cursor = given.cursor ?? before?.cursor ?? ''
-  tables.put(bookmarks, { name, cursor, holder, claimed_until_ms: groupTimeMs + claimMs })
-  return succeed({ cursor })
+export const bookmarkCalls = {
+  /** Stores the cursor, and takes or renews the claim. STALE_CLAIM while another holder has one. */
+  putBookmark: command('putBookmark', {
+    since: 5,
+    callers: ['partners'],
+    route: 'chosen',
+    shape: z.object({
+      name: label,
+      cursor: label.optional(),
+      holder: label,
+      claimMs: integer(0, 2 ** 32),
+      takesOver: z.boolean(),
+    }),
+    async apply({ name, holder, claimMs, takesOver, ...given }, tables, groupTimeMs) {
+      const before = await tables.get(bookmarks, { name })
+      if (
+        !takesOver &&
+        before &&
+        before.holder !== holder &&
+        before.claimed_until_ms > groupTimeMs
+      ) {
+        return refuse('STALE_CLAIM', { message: `${before.holder} holds the claim` })
+      }
+      if (!before) await tables.execute(deleteUnusedSql, [groupTimeMs - unusedKeptMs], [bookmarks])
+      const cursor = given.cursor ?? before?.cursor ?? ''
+      tables.put(bookmarks, { name, cursor, holder, claimed_until_ms: groupTimeMs + claimMs })
+      return succeed({ cursor })
+    },
+    reply: ({ cursor }) => ({ cursor }),
+  }),
+
+  getBookmarks: query({
+    callers: ['partners'],
+    route: 'chosen',
+    shape: z.object({ names: z.array(label).max(100) }),
+    async answer({ names }, source) {
+      const keys = names.map((name) => ({ name }))
+      const found = await findRows(source, bookmarks, keys)
+      return { cursors: found.map((row) => row?.cursor ?? '') }
+    },
+  }),
 }

@@ -6,8 +6,10 @@ import { expect, test } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../application.ts'
 import type { ProductsCommand } from '../calls.ts'
-import { items, reservations, sales } from '../items/tables.ts'
-import { putClient } from './commands.ts'
+import { items } from '../items/tables.ts'
+import { reservations } from '../reservations/tables.ts'
+import { sales } from '../sales/tables.ts'
+import { putFields } from './fields.ts'
 import { orders } from './tables.ts'
 
 const unitsPutUp = 6
@@ -89,7 +91,7 @@ test.each([
   ['with half a surrogate pair', '{"a":"\ud800"}'],
   ['nested deeply', `{"a":${'['.repeat(2_000)}${']'.repeat(2_000)}}`],
 ])('fields that are %s never reach the log, where they could stop every replica', (_, fields) => {
-  expect(putClient.safeParse({ id: 'c', isNew: true, fields }).success).toBe(false)
+  expect(putFields.safeParse({ id: 'c', isNew: true, fields }).success).toBe(false)
 })
 
 test('a bookmark has one holder at a time, and keeps its cursor for the next', async () => {

@@ -2,23 +2,89 @@
  * Orders on account. An order has a reservation, like a purchase: it holds the units while the
  * order is open, delivery confirms it, and deleting the order releases it.
  */
+import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { AMOUNT_MAX } from '../../common/money.ts'
+import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
+import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { command, query } from '../declare.ts'
+import { showOrder } from '../feed.ts'
 import { findItem } from '../items/rows.ts'
+import { skus } from '../items/tables.ts'
 import { confirm, hold, release, reservedLine } from '../reservations/holds.ts'
-import { clientNotFound } from './clients.ts'
-import { type DeleteOrder, ORDER_LINES_MAX, type PutOrder } from './commands.ts'
-import { findProduct, productNotFound } from './products.ts'
-import { clients, type OrderLine, type OrderRow, orders } from './tables.ts'
+import { chosenId, freeFields, label, putFields } from './fields.ts'
+import { clientNotFound, findProduct, productNotFound, queryById, skuOf } from './find.ts'
+import { clients, type OrderLine, type OrderRow, orders, totalOfOrder } from './tables.ts'
+
+const ORDER_LINES_MAX = 100
+
+/** An order has up to 100 lines, and a gRPC message at most 4 MiB. */
+const ordersSql = 'SELECT * FROM state.orders WHERE client_id = $1 AND id > $2 ORDER BY id LIMIT 25'
+
+const givenOrder = putFields.extend({
+  fields: freeFields.optional(),
+  clientId: z.union([z.literal(''), chosenId]),
+  lines: z
+    .array(z.object({ productId: chosenId, quantity: integer(0, QUANTITY_MAX) }))
+    .max(2 * ORDER_LINES_MAX, { error: `must be at most ${2 * ORDER_LINES_MAX}` }),
+  deliver: z.boolean(),
+})
+
+type PutOrder = z.output<typeof givenOrder>
+
+export const orderCalls = {
+  putOrder: command('putOrder', {
+    since: 5,
+    callers: ['partners'],
+    route: 'chosen',
+    shape: givenOrder,
+    prefetch({ id, clientId, lines }, keys) {
+      keys.add(orders, { id })
+      keys.add(clients, { id: clientId })
+      keys.add(skus, ...lines.map(({ productId }) => skuOf(productId)))
+    },
+    apply: putOrder,
+    reply: () => ({}),
+  }),
+
+  /** Cancels it: its units are for sale again. ORDER_NOT_FOUND, ILLEGAL_TRANSITION. */
+  deleteOrder: command('deleteOrder', {
+    since: 5,
+    callers: ['partners'],
+    route: 'chosen',
+    shape: z.object({ id: chosenId }),
+    async apply({ id }, tables, groupTimeMs) {
+      const order = await findOpenOrder({ id, clientId: '' }, tables)
+      if (!order.ok) return order
+      const released = await release({ purchaseId: order.value.purchase_id }, tables, groupTimeMs)
+      assert(released.ok, 'the reservation of an open order is held')
+      tables.remove(orders, { id })
+      return succeed({})
+    },
+    reply: () => ({}),
+  }),
+
+  getOrder: queryById((id, rows) => rows.get(orders, { id }), showOrder),
+
+  listOrders: query({
+    callers: ['partners'],
+    route: 'chosen',
+    shape: z.object({ clientId: chosenId, afterId: label }),
+    async answer({ clientId, afterId }, { pool }, { currency }) {
+      const found = await selectRows<OrderRow>(pool, 'orders', ordersSql, [clientId, afterId])
+      return { json: found.map((order) => JSON.stringify(showOrder(order, currency))) }
+    },
+  }),
+}
 
 /**
  * Changes all lines that the command names, or none. ID_TAKEN, ORDER_NOT_FOUND, CLIENT_NOT_FOUND,
  * ITEM_NOT_FOUND, OUT_OF_STOCK, QUANTITY_LIMIT, ILLEGAL_TRANSITION.
  */
-export async function putOrder(
+async function putOrder(
   command: PutOrder,
   tables: TableSession,
   groupTimeMs: number,
@@ -53,20 +119,6 @@ export async function putOrder(
     lines: lines.value,
     fields: command.fields ?? order.fields,
   })
-  return succeed({})
-}
-
-/** Cancels it: its units are for sale again. ORDER_NOT_FOUND, ILLEGAL_TRANSITION. */
-export async function deleteOrder(
-  { id }: DeleteOrder,
-  tables: TableSession,
-  groupTimeMs: number,
-): Promise<Outcome<object>> {
-  const order = await findOpenOrder({ id, clientId: '' }, tables)
-  if (!order.ok) return order
-  const released = await release({ purchaseId: order.value.purchase_id }, tables, groupTimeMs)
-  assert(released.ok, 'the reservation of an open order is held')
-  tables.remove(orders, { id })
   return succeed({})
 }
 
@@ -150,9 +202,4 @@ async function resizeLine(
   if (quantity <= available) return succeed({ ...reservedLine(item, quantity), productId })
   const message = `The stock of ${productId} is enough for ${available} units, not for ${quantity}`
   return refuse('OUT_OF_STOCK', { message })
-}
-
-/** In minor units. */
-export function totalOfOrder(lines: readonly OrderLine[]): number {
-  return lines.reduce((sum, { price, quantity }) => sum + price * quantity, 0)
 }

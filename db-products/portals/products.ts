@@ -1,34 +1,74 @@
 /**
  * The products of the portals. Each is an ordinary item that the marketplace sells itself. The id
- * that a partner has chosen for it is its SKU.
+ * that a business has chosen for it is its SKU.
  */
+import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { HOUSE_SELLER, ITEM_PREFIX, parseItemId } from '../../common/ids.ts'
+import { CATEGORY_MAX, HOUSE_SELLER, ITEM_PREFIX } from '../../common/ids.ts'
+import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { findBySku, findItem, removeItem } from '../items/rows.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { command } from '../declare.ts'
+import { showItem } from '../feed.ts'
+import * as field from '../fields.ts'
 import { withWords } from '../items/listings.ts'
 import { addItem } from '../items/new-item.ts'
+import { removeItem } from '../items/rows.ts'
+import { items, skus } from '../items/tables.ts'
 import { withUnits } from '../stores/units.ts'
-import { type ItemRow, items, skus } from '../items/tables.ts'
-import type { DeleteProduct, PutProduct } from './commands.ts'
+import { chosenId, putFields } from './fields.ts'
+import { findProduct, productNotFound, queryById, skuOf } from './find.ts'
 
-export const skuOf = (productId: string) => ({ seller_id: HOUSE_SELLER, sku: productId })
+const ownProductId = chosenId.refine((id) => !id.startsWith(ITEM_PREFIX), {
+  error: `must not begin with ${ITEM_PREFIX} here: only its seller can change such an item`,
+})
 
-/** `id`: that of a product, or the item of a seller, as in `item:3-1042`. */
-export async function findProduct(
-  id: string,
-  tables: Pick<TableSession, 'get'>,
-): Promise<ItemRow | undefined> {
-  if (!id.startsWith(ITEM_PREFIX)) return await findBySku(skuOf(id), tables)
-  const reference = parseItemId(id.slice(ITEM_PREFIX.length))
-  const item = reference && (await findItem(reference, tables))
-  // A product has only its own id, so that an order cannot have it in two lines.
-  return item?.product === null && item.origin === null ? item : undefined
+const givenProduct = putFields
+  .extend({
+    id: ownProductId,
+    name: field.itemName,
+    price: integer(1, AMOUNT_MAX),
+    quantity: integer(0, QUANTITY_MAX).optional(),
+    category: integer(0, CATEGORY_MAX),
+  })
+  .transform((fields): typeof fields & { countsRename?: true | undefined } => ({
+    ...fields,
+    // Carts notice a new name. Commands of versions before 10 lack this.
+    countsRename: true,
+  }))
+
+export const productCalls = {
+  putProduct: command('putProduct', {
+    since: 5,
+    callers: ['partners'],
+    route: 'chosen',
+    shape: givenProduct,
+    apply: putProduct,
+    reply: () => ({}),
+  }),
+
+  /** Its id is free again. ITEM_NOT_FOUND. */
+  deleteProduct: command('deleteProduct', {
+    since: 5,
+    callers: ['partners'],
+    route: 'chosen',
+    shape: z.object({ id: ownProductId }),
+    async apply({ id }, tables) {
+      const item = await findProduct(id, tables)
+      if (item === undefined) return productNotFound(id)
+      await removeItem({ ...item, product: { id, fields: '{}' } }, tables)
+      tables.remove(skus, skuOf(id))
+      return succeed({})
+    },
+    reply: () => ({}),
+  }),
+
+  getProduct: queryById(findProduct, showItem),
 }
 
 /** ID_TAKEN, ITEM_NOT_FOUND, QUANTITY_LIMIT. */
-export async function putProduct(
-  command: PutProduct,
+async function putProduct(
+  command: z.output<typeof givenProduct>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<object>> {
@@ -57,21 +97,4 @@ export async function putProduct(
     : { ...changed.value, name }
   tables.put(items, { ...named, price, product, version: item.version + 1 })
   return succeed({})
-}
-
-/** Its id is free again. ITEM_NOT_FOUND. */
-export async function deleteProduct(
-  { id }: DeleteProduct,
-  tables: TableSession,
-): Promise<Outcome<object>> {
-  const item = await findProduct(id, tables)
-  if (item === undefined) return productNotFound(id)
-  await removeItem({ ...item, product: { id, fields: '{}' } }, tables)
-  tables.remove(skus, skuOf(id))
-  return succeed({})
-}
-
-export function productNotFound(id: string): Outcome<never> {
-  const hint = parseItemId(id) ? `. The item of a seller would be ${ITEM_PREFIX}${id}` : ''
-  return refuse('ITEM_NOT_FOUND', { message: `There is no product ${id}${hint}` })
 }

@@ -1,6 +1,6 @@
 /** The tables of schema.sql that only the portals use. Their products are rows of `items`. */
 import { defineTable } from '../../platform/postgres/tables/tables.ts'
-import type { ReservationLine } from '../items/tables.ts'
+import type { ReservationLine } from '../reservations/tables.ts'
 
 /** `fields`: a JSON object, as text. */
 export type ClientRow = { id: string; fields: string }
@@ -12,6 +12,11 @@ export const clients = defineTable<ClientRow>()({
 })
 
 export type OrderLine = ReservationLine & { readonly productId: string }
+
+/** In minor units. */
+export function totalOfOrder(lines: readonly OrderLine[]): number {
+  return lines.reduce((sum, { price, quantity }) => sum + price * quantity, 0)
+}
 
 export type OrderRow = {
   id: string

@@ -1,40 +1,24 @@
-/** Commands about the units of a purchase: reserve them, then confirm the sale or release them. */
+/** The commands about the units of a purchase: reserve them, then confirm the sale or release them. */
 import { z } from 'zod'
-import { totalOf } from '../../common/money.ts'
-import { command, integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { type ItemId, itemId } from '../../common/ids.ts'
+import { type Money, totalOf } from '../../common/money.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
+import { counters } from '../../replication/state-machine/counters.ts'
+import { openTrades } from '../consortium/trades.ts'
+import { command, type Context } from '../declare.ts'
 import * as field from '../fields.ts'
+import type { ReservationReply__Output } from '../gen/index.ts'
+import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
+import { items } from '../items/tables.ts'
+import { sellers } from '../sellers/tables.ts'
+import { bought } from '../votes/tables.ts'
+import { confirm, hold, release, reservedLine, shortfallOf, viewOf, type Wanted } from './holds.ts'
+import { type ReservationRow, reservations, type ReservationView } from './tables.ts'
 
-/** More than a cart holds. It bounds what one command can change. */
-const LINES_MAX = 1000
-
-/**
- * Lines are sorted by serial, so that the same purchase is the same command whichever server sends
- * it. `currency` is that of all prices. Refusals need it, because they contain prices.
- */
-export const reserve = (currency: string) =>
-  command(
-    'reserve',
-    z
-      .object({
-        purchaseId: field.purchaseId,
-        buyerId: field.accountId,
-        lines: z
-          .array(line(currency))
-          .min(1, { error: 'must not be empty' })
-          .max(LINES_MAX, { error: `must have at most ${LINES_MAX} entries` })
-          // A transform runs only if all lines are valid by themselves.
-          .transform((lines) => [...lines].sort((a, b) => a.item.serial - b.item.serial))
-          .refine(namesEachItemOnce, { error: 'must name each item once' })
-          // Nobody pays more than the ceilings, so no later total can be too large.
-          .refine((lines) => hasTotal(lines, currency), {
-            error: 'have a total that is too large',
-          }),
-      })
-      .transform((fields) => ({ currency, ...fields })),
-  )
-
-function line(currency: string) {
-  return z
+const line = (currency: string) =>
+  z
     .object({
       itemId: field.itemReference,
       quantity: field.lineQuantity,
@@ -43,7 +27,81 @@ function line(currency: string) {
       /** How often the item had been renamed when the buyer agreed. Undefined: never. */
       renames: unlessEmpty(integer(1, Number.MAX_SAFE_INTEGER)),
     })
-    .transform(({ itemId, ...fields }) => ({ item: itemId, ...fields }))
+    .transform(field.withItem)
+
+/**
+ * Lines are sorted by serial, so that the same purchase is the same command whichever server sends
+ * it. `currency` is that of all prices. Refusals need it, because they contain prices.
+ */
+const purchase = ({ currency }: Context) =>
+  z
+    .object({
+      purchaseId: field.purchaseId,
+      buyerId: field.accountId,
+      lines: z
+        .array(line(currency))
+        .min(1, { error: 'must not be empty' })
+        .max(field.LINES_MAX, { error: `must have at most ${field.LINES_MAX} entries` })
+        // A transform runs only if all lines are valid by themselves.
+        .transform((lines) => [...lines].sort((a, b) => a.item.serial - b.item.serial))
+        .refine(namesEachItemOnce, { error: 'must name each item once' })
+        // Nobody pays more than the ceilings, so no later total can be too large.
+        .refine((lines) => hasTotal(lines, currency), { error: 'have a total that is too large' }),
+    })
+    .transform((fields) => ({ currency, ...fields }))
+
+const byPurchaseId = z.object({ purchaseId: field.purchaseId })
+
+export const reservationCalls = {
+  reserve: command('reserve', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    route: 'chosen',
+    shape: purchase,
+    prefetch({ purchaseId, lines }, keys) {
+      keys.add(reservations, { purchase_id: purchaseId })
+      for (const one of lines) prefetchItem(one, keys)
+    },
+    apply: reserve,
+    reply: reservationReply,
+  }),
+
+  confirm: command('confirm', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    route: 'chosen',
+    shape: byPurchaseId,
+    prefetch({ purchaseId }, keys) {
+      keys.add(reservations, { purchase_id: purchaseId })
+      keys.add(counters, { name: 'sale_serial' })
+    },
+    async prefetchFound({ purchaseId }, keys, tables) {
+      const held = await tables.get(reservations, { purchase_id: purchaseId })
+      if (held?.state !== 'held') return
+      for (const { serial, sellerId } of held.lines) {
+        keys.add(items, { serial })
+        if (held.buyer_id === null) continue
+        keys.add(sellers, { seller_id: sellerId })
+        keys.add(bought, { buyer_id: held.buyer_id, serial })
+      }
+    },
+    apply: confirm,
+    reply: reservationReply,
+  }),
+
+  release: command('release', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    route: 'chosen',
+    shape: byPurchaseId,
+    prefetch: ({ purchaseId }, keys) => keys.add(reservations, { purchase_id: purchaseId }),
+    async prefetchFound({ purchaseId }, keys, tables) {
+      const held = await tables.get(reservations, { purchase_id: purchaseId })
+      if (held?.state === 'held') keys.add(items, ...held.lines.map(({ serial }) => ({ serial })))
+    },
+    apply: release,
+    reply: reservationReply,
+  }),
 }
 
 type Lines = readonly z.output<ReturnType<typeof line>>[]
@@ -60,22 +118,79 @@ function hasTotal(lines: Lines, currency: string): boolean {
   return totalOf(costs, currency) !== undefined
 }
 
-const settled = z.object({ purchaseId: field.purchaseId })
+/**
+ * Reserves all lines or none. A repeat returns the reservation that the first request made, as it
+ * is now. OUT_OF_STOCK, PRICE_CHANGED, ITEM_NOT_FOUND, PARTNER_UNAVAILABLE; PURCHASE_ABANDONED
+ * after a release.
+ */
+async function reserve(
+  command: z.output<ReturnType<typeof purchase>>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<ReservationView>> {
+  const earlier = await tables.get(reservations, { purchase_id: command.purchaseId })
+  if (earlier?.state === 'released') return refuse('PURCHASE_ABANDONED')
+  if (earlier !== undefined) return succeed(viewOf(earlier))
 
-export const confirm = command('confirm', settled)
-export const release = command('release', settled)
+  const wanted: Wanted[] = []
+  for (const line of command.lines) {
+    const item = await findItem(line.item, tables)
+    if (item === undefined) return itemNotFound(line.item)
+    wanted.push({ line, item, isRenamed: (item.renamed?.count ?? 0) > (line.renames ?? 0) })
+  }
+  const refusal = refusalOf(wanted, command.currency)
+  if (refusal !== undefined) return refusal
 
-export const countRefund = command(
-  'countRefund',
-  z.object({
-    refundId: field.purchaseId,
-    purchaseId: field.purchaseId,
-    lines: z
-      .array(z.object({ itemId: field.itemReference, quantity: field.lineQuantity }))
-      .max(LINES_MAX)
-      .refine((lines) => new Set(lines.map(({ itemId }) => itemId.serial)).size === lines.length, {
-        error: 'must name each item once',
+  const lines = wanted.map(({ line, item }) => reservedLine(item, line.quantity))
+  const reservation = { purchase_id: command.purchaseId, buyer_id: command.buyerId, lines }
+  const unreachable = await openTrades(reservation, tables, groupTimeMs)
+  if (unreachable !== undefined) return unreachable
+  await hold(reservation, tables, groupTimeMs)
+  return succeed(viewOf({ ...reservation, state: 'held', changed_at_ms: groupTimeMs }))
+}
+
+function refusalOf(wanted: readonly Wanted[], currency: string): Outcome<never> | undefined {
+  const shortfall = shortfallOf(wanted)
+  const lines = shortfall?.lines.map((one) => currentOffer(one, currency))
+  return shortfall && refuse(shortfall.code, { details: { lines } })
+}
+
+type CurrentOffer = {
+  readonly itemId: ItemId
+  readonly available: number
+  readonly price: Money
+  readonly renamed?: true
+}
+
+function currentOffer({ item, isRenamed }: Wanted, currency: string): CurrentOffer {
+  return {
+    itemId: itemId(item.category, item.serial),
+    available: item.quantity,
+    price: { amount: item.price, currency },
+    ...(isRenamed && { renamed: true }),
+  }
+}
+
+function reservationReply(
+  { state, lines, month = '' }: ReservationView,
+  replayed: boolean,
+  { currency }: Context,
+): ReservationReply__Output {
+  return {
+    state: state.toUpperCase() as Uppercase<ReservationRow['state']>,
+    lines: lines.map(
+      ({ category, serial, sellerId, name, quantity, price, origin, wordsHash }) => ({
+        itemId: itemId(category, serial),
+        sellerId,
+        name,
+        quantity,
+        price: { amount: price, currency },
+        soldBy: origin?.partner ?? '',
+        idAtPartner: origin?.itemId ?? '',
+        wordsHash: wordsHash ?? '',
       }),
-    restock: z.boolean(),
-  }),
-)
+    ),
+    month,
+    replayed,
+  }
+}

@@ -5,8 +5,12 @@ import { assert } from '../../common/assert.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import { apply } from '../application.ts'
 import type { ProductsCommand } from '../calls.ts'
-import { bought, items, reservations, sales, sellers } from '../items/tables.ts'
 import type { ItemView } from '../items/outcomes.ts'
+import { items } from '../items/tables.ts'
+import { sales } from '../sales/tables.ts'
+import { sellers } from '../sellers/tables.ts'
+import { bought } from '../votes/tables.ts'
+import { reservations } from './tables.ts'
 
 const itemCount = 3
 const item = fc.integer({ min: 1, max: itemCount }).map((serial) => ({ category: 0, serial }))

@@ -1,79 +1,42 @@
 /**
- * The units of a purchase or of a partner's order: held, then confirmed or released. Every step is
- * idempotent by purchase id. Holding takes the units out of `quantity`, so none is promised twice.
- * Reservations do not expire: only confirm or release ends them.
+ * The units of a purchase, of a trade or of an order at a portal: held, then confirmed or released.
+ * Every step is idempotent by purchase id. Holding takes the units out of `quantity`, so none is
+ * promised twice. Reservations do not expire: only confirm or release ends them.
  *
  * A line with the item of a partner moves no units here. It is part of a trade
  * (consortium/buying.ts).
  */
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { type ItemId, itemId } from '../../common/ids.ts'
-import type { Money } from '../../common/money.ts'
 import { monthOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import type { Confirm, Release, Reserve, ReserveLine } from '../calls.ts'
-import { endTrades, openTrades } from '../consortium/buying.ts'
+import { endTrades } from '../consortium/trades.ts'
 import { wordsHashOf } from '../consortium/words-hash.ts'
+import { type ItemRow, items } from '../items/tables.ts'
+import { type SaleRow, sales } from '../sales/tables.ts'
+import { countForSeller } from '../sellers/counts.ts'
 import { placeOrders } from '../stores/orders.ts'
 import { withMoreForSale } from '../stores/units.ts'
+import { bought } from '../votes/tables.ts'
 import {
-  bought,
-  type ItemRow,
-  items,
   type ReservationLine,
   type ReservationRow,
   reservations,
-  type SaleRow,
-  sales,
-} from '../items/tables.ts'
-import { findItem, itemNotFound } from '../items/rows.ts'
-import type { ReservationView } from '../items/outcomes.ts'
-import { countForSeller } from '../sellers/counts.ts'
+  type ReservationView,
+} from './tables.ts'
 
 /** The most lines that a refusal names. It is sent as trailing metadata, which must be small. */
 const REFUSED_LINES_MAX = 50
 
 export type Wanted = {
-  readonly line: Pick<ReserveLine, 'quantity' | 'ceiling'>
+  readonly line: { readonly quantity: number; readonly ceiling: number }
   readonly item: ItemRow
   /** Since the buyer has agreed to it. That counts like a price that has risen. */
   readonly isRenamed?: boolean
 }
 
 const ownOf = (lines: readonly ReservationLine[]) => lines.filter(({ origin }) => !origin)
-
-/**
- * Reserves all lines or none. A repeat returns the reservation that the first request made, as it
- * is now. OUT_OF_STOCK, PRICE_CHANGED, ITEM_NOT_FOUND, PARTNER_UNAVAILABLE; PURCHASE_ABANDONED
- * after a release.
- */
-export async function reserve(
-  command: Reserve,
-  tables: TableSession,
-  groupTimeMs: number,
-): Promise<Outcome<ReservationView>> {
-  const earlier = await tables.get(reservations, { purchase_id: command.purchaseId })
-  if (earlier?.state === 'released') return refuse('PURCHASE_ABANDONED')
-  if (earlier !== undefined) return succeed(viewOf(earlier))
-
-  const wanted: Wanted[] = []
-  for (const line of command.lines) {
-    const item = await findItem(line.item, tables)
-    if (item === undefined) return itemNotFound(line.item)
-    wanted.push({ line, item, isRenamed: (item.renamed?.count ?? 0) > (line.renames ?? 0) })
-  }
-  const refusal = refusalOf(wanted, command.currency)
-  if (refusal !== undefined) return refusal
-
-  const lines = wanted.map(({ line, item }) => reservedLine(item, line.quantity))
-  const reservation = { purchase_id: command.purchaseId, buyer_id: command.buyerId, lines }
-  const unreachable = await openTrades(reservation, tables, groupTimeMs)
-  if (unreachable !== undefined) return unreachable
-  await hold(reservation, tables, groupTimeMs)
-  return succeed(viewOf({ ...reservation, state: 'held', changed_at_ms: groupTimeMs }))
-}
 
 type Reservation = Pick<ReservationRow, 'purchase_id' | 'buyer_id' | 'lines'>
 
@@ -110,28 +73,6 @@ export function shortfallOf(wanted: readonly Wanted[]) {
   return risen.length > 0 ? because('PRICE_CHANGED', risen) : undefined
 }
 
-function refusalOf(wanted: readonly Wanted[], currency: string): Outcome<never> | undefined {
-  const shortfall = shortfallOf(wanted)
-  const lines = shortfall?.lines.map((one) => currentOffer(one, currency))
-  return shortfall && refuse(shortfall.code, { details: { lines } })
-}
-
-type CurrentOffer = {
-  readonly itemId: ItemId
-  readonly available: number
-  readonly price: Money
-  readonly renamed?: true
-}
-
-function currentOffer({ item, isRenamed }: Wanted, currency: string): CurrentOffer {
-  return {
-    itemId: itemId(item.category, item.serial),
-    available: item.quantity,
-    price: { amount: item.price, currency },
-    ...(isRenamed && { renamed: true }),
-  }
-}
-
 export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
   return {
     serial: item.serial,
@@ -147,7 +88,7 @@ export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
 
 /** Records the sales and who has bought what. Units that lie in stores get an order there. */
 export async function confirm(
-  command: Pick<Confirm, 'purchaseId'>,
+  command: { readonly purchaseId: string },
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ReservationView>> {
@@ -203,7 +144,7 @@ async function allowVotes({ buyer_id, lines }: ReservationRow, tables: TableSess
 
 /** Puts the units back on sale. If nothing is reserved yet, a later reserve is refused. */
 export async function release(
-  command: Pick<Release, 'purchaseId'>,
+  command: { readonly purchaseId: string },
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ReservationView>> {
@@ -251,7 +192,7 @@ function illegalTransition({ state }: ReservationRow): Outcome<never> {
   return refuse('ILLEGAL_TRANSITION', { message, details: { state } })
 }
 
-function viewOf({ state, lines, changed_at_ms }: ReservationRow): ReservationView {
+export function viewOf({ state, lines, changed_at_ms }: ReservationRow): ReservationView {
   const hasTrades = lines.some(({ origin }) => origin)
   return hasTrades ? { state, lines, month: monthOf(changed_at_ms) } : { state, lines }
 }

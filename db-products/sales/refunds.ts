@@ -2,22 +2,49 @@
  * Counts a refund in the sales and for their sellers, and puts its units back on sale if it says
  * so. The customers group has decided that there is such a refund, and the buyer has the money.
  */
+import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { CountRefund } from '../calls.ts'
-import { dropRefunded } from '../stores/endings.ts'
-import { withMoreForSale } from '../stores/units.ts'
-import { items, refunds, type SaleRow, sales } from '../items/tables.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { items } from '../items/tables.ts'
 import { countForSeller } from '../sellers/counts.ts'
+import { dropRefunded } from '../stores/orders.ts'
+import { withMoreForSale } from '../stores/units.ts'
+import { refunds, type SaleRow, sales } from './tables.ts'
+
+const refund = z.object({
+  refundId: field.purchaseId,
+  purchaseId: field.purchaseId,
+  lines: z
+    .array(z.object({ itemId: field.itemReference, quantity: field.lineQuantity }))
+    .max(field.LINES_MAX)
+    .refine((lines) => new Set(lines.map(({ itemId }) => itemId.serial)).size === lines.length, {
+      error: 'must name each item once',
+    }),
+  restock: z.boolean(),
+})
+
+export const refundCalls = {
+  countRefund: command('countRefund', {
+    since: 7,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: refund,
+    prefetch: ({ refundId }, keys) => keys.add(refunds, { refund_id: refundId }),
+    apply: countRefund,
+    reply: () => ({}),
+  }),
+}
 
 export const salesOfPurchaseSql =
   'SELECT * FROM state.sales WHERE purchase_id = $1 ORDER BY sale_serial'
 
 /** Idempotent by refund id. NOT_REFUNDABLE if these units were not sold. */
-export async function countRefund(
-  { refundId: refund_id, purchaseId, lines, restock }: CountRefund,
+async function countRefund(
+  { refundId: refund_id, purchaseId, lines, restock }: z.output<typeof refund>,
   tables: TableSession,
 ): Promise<Outcome<object>> {
   if (await tables.get(refunds, { refund_id })) return succeed({})

@@ -3,25 +3,97 @@
  * those with a Q in docs/using/rules.md.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
+import { z } from 'zod'
+import { HOUSE_SELLER } from '../../common/ids.ts'
+import { AMOUNT_MAX } from '../../common/money.ts'
 import {
   cutPage,
   findRows,
   type ReadSource,
 } from '../../platform/postgres/tables/committed-rows.ts'
-import { encodeCursor } from '../cursor.ts'
-import type { ItemRank } from '../gen/index.ts'
-import type { ItemPage } from '../items/queries.ts'
-import type { Search } from '../read-requests.ts'
+import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { findUnreachable } from '../consortium/catalogue.ts'
+import { decodeCursor, encodeCursor } from '../cursor.ts'
+import { query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { ItemList__Output, ItemRank, SearchReply } from '../gen/index.ts'
+import { mergedSearch } from '../groups/search.ts'
+import { itemList, type ItemPage } from '../items/messages.ts'
 import { type ItemRow, items } from '../items/tables.ts'
-import type { IndexFollower } from './follower.ts'
-import { type Rank, type Sort, serialOf } from './ranking.ts'
+import { IndexFollower } from './follower.ts'
+import { type Rank, serialOf, type Sort } from './ranking.ts'
 import type { Query } from './search-index.ts'
 import type { Filters } from './segment.ts'
-import type { Offered, Variants } from './variants.ts'
-import { type TermCounts, weighingText } from './weighing.ts'
+import { termsAskedFor } from './terms.ts'
+import { type Offered, Variants } from './variants.ts'
+import { type TermCounts, weighingFromText, weighingText } from './weighing.ts'
+
+const priceLimit = integer(0, AMOUNT_MAX).optional()
+
+const safeInteger = z.number().int()
+/** See Rank in search/ranking.ts. In a search for words, the weighing may follow. */
+const position = z.tuple([safeInteger, safeInteger, safeInteger, weighingFromText.optional()])
+
+const sorts = {
+  BEST: undefined,
+  NEWEST: 'newest',
+  OLDEST: 'oldest',
+  PRICE_ASC: 'priceAsc',
+  PRICE_DESC: 'priceDesc',
+} as const
+
+const searchRequest = z
+  .object({
+    category: field.category.optional(),
+    keywords: z.array(z.string()),
+    condition: field.conditionIfSet,
+    minPrice: priceLimit,
+    maxPrice: priceLimit,
+    sellerId: integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER).optional(),
+    sort: z.enum(['BEST', 'NEWEST', 'OLDEST', 'PRICE_ASC', 'PRICE_DESC']).default('BEST'),
+    grouped: z.boolean().default(false),
+    withRanks: z.boolean().default(false),
+    speltRight: z.number().default(0),
+    weighing: weighingFromText.optional(),
+    cursor: z.string(),
+    limit: pageLimit,
+  })
+  .refine(({ minPrice, maxPrice }) => (minPrice ?? 0) <= (maxPrice ?? AMOUNT_MAX), {
+    path: ['minPrice'],
+    error: 'must not be above maxPrice',
+  })
+  .transform((asked) => {
+    const { category, keywords, condition, minPrice, maxPrice, sellerId } = asked
+    // An empty box asks for nothing. The terms are sorted, so that their order does not matter to
+    // the cursor.
+    const isEmpty = keywords.every((text) => text.trim() === '')
+    const words = isEmpty ? undefined : termsAskedFor(keywords).sort()
+    // Defaults are undefined, so that a list has the same cursors as at replicas of version 9. Those
+    // say `terms` for `words`, so each side refuses a cursor with the scores of the other.
+    const order = { sort: sorts[asked.sort], isGrouped: asked.grouped || undefined }
+    const filters = { category, condition, minPrice, maxPrice, sellerId, words, ...order }
+    const at = decodeCursor(asked.cursor, filters, position)
+    const after: Rank | undefined = at && [at[0], at[1], at[2]]
+    const { limit, withRanks, speltRight } = asked
+    return { filters, after, weighing: at?.[3] ?? asked.weighing, limit, withRanks, speltRight }
+  })
+
+export const searchCalls = {
+  search: query({
+    callers: ['sellers', 'buyers'],
+    route: mergedSearch,
+    shape: searchRequest,
+    isCostly: true,
+    async answer(asked, source, { follower, currency, groupTimeMs }) {
+      const found = await searchItems(source, follower, asked)
+      const unreachable = await findUnreachable(source, found.items, groupTimeMs())
+      return searchReply(found, itemList(found, currency, { unreachable }), currency)
+    },
+  }),
+}
 
 /** The last two are for merging the pages of several groups: see products.proto. */
-export type SearchPage = ItemPage & {
+type SearchPage = ItemPage & {
   /** One for each item. */
   readonly offered: readonly (Offered | undefined)[]
   readonly isPartial: boolean
@@ -29,10 +101,10 @@ export type SearchPage = ItemPage & {
   readonly counts: TermCounts
 }
 
-export async function searchItems(
+async function searchItems(
   source: ReadSource,
   follower: IndexFollower,
-  { filters, after, weighing, limit, withRanks, speltRight }: Search,
+  { filters, after, weighing, limit, withRanks, speltRight }: z.output<typeof searchRequest>,
 ): Promise<SearchPage> {
   // Otherwise a queue of searches that need no SQL would keep the protocol waiting.
   await nextTurn()
@@ -86,4 +158,27 @@ function offeredWith({ listing }: ItemRow, variants: Variants, filters: Filters)
   if (listing === null) return undefined
   const isVariant = listing.options.length > 0 || variants.serialsOf(listing.id).length > 1
   return isVariant ? variants.offered(listing.id, filters) : undefined
+}
+
+/** `list`: the items of the page. */
+function searchReply(
+  { offered, isPartial, ranks, counts }: SearchPage,
+  list: ItemList__Output,
+  currency: string,
+): SearchReply {
+  const items = list.items.map((item, place) => {
+    const listing = offered[place]
+    if (listing === undefined) return item
+    const minPrice = { amount: listing.minPrice, currency }
+    const maxPrice = { amount: listing.maxPrice, currency }
+    return { ...item, offered: { variants: listing.variants, minPrice, maxPrice } }
+  })
+  return {
+    items,
+    nextCursor: list.nextCursor,
+    partial: isPartial,
+    ranks,
+    knownTerms: counts.known,
+    counts: { listings: counts.listings, withTerm: [...counts.withTerm] },
+  }
 }

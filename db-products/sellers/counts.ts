@@ -1,6 +1,6 @@
 /** What is counted for sellers: their items, pictures, votes and units sold. */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { type SellerRow, sellers } from '../items/tables.ts'
+import { type SellerRow, sellers } from './tables.ts'
 
 /** A seller has a row from the first item on. Until then, this stands for it. */
 export function newSeller(sellerId: number): SellerRow {

@@ -1,26 +1,50 @@
-/** How an order ends other than at a till: by its seller, or by a refund. */
+/** The commands that end an order other than at a till: for its seller, or after its refund. */
+import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { openOrderStates } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { SaleRow } from '../items/tables.ts'
-import type { CloseStoreOrder, EndOrder } from './commands.ts'
-import {
-  cancel,
-  listAtStore,
-  ordersSql,
-  putBackOnSale,
-  selectOrders,
-  setAside,
-  unassigned,
-  withdraw,
-} from './orders.ts'
-import { split, unitsIn } from './routing.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { serialNumber } from './access.ts'
+import { jsonReply } from './messages.ts'
+import { cancel, withdraw } from './orders.ts'
 import { storeOrders } from './tables.ts'
 import { addToItem } from './units.ts'
 
+const ending = z.object({
+  sellerId: field.accountId,
+  id: serialNumber,
+  state: z.enum(['delivered', 'cancelled']),
+})
+
+export const endingCalls = {
+  endOrder: command('endOrder', {
+    since: 8,
+    callers: ['sellers'],
+    route: 'seller',
+    shape: ending,
+    apply: endOrder,
+    reply: jsonReply,
+  }),
+
+  /** The customers group has the refund of this order now. A repeat changes nothing. */
+  closeStoreOrder: command('closeStoreOrder', {
+    since: 8,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: z.object({ id: serialNumber }),
+    async apply({ id }, tables) {
+      const order = await tables.get(storeOrders, { id })
+      if (order?.state === 'refunding') tables.put(storeOrders, { ...order, state: 'cancelled' })
+      return succeed({})
+    },
+    reply: jsonReply,
+  }),
+}
+
 /** The seller cancels an order, or has delivered one from the warehouse. ORDER_NOT_FOUND. */
-export async function endOrder(
-  { sellerId, id, state }: EndOrder,
+async function endOrder(
+  { sellerId, id, state }: z.output<typeof ending>,
   tables: TableSession,
 ): Promise<Outcome<object>> {
   const order = await tables.get(storeOrders, { id })
@@ -39,44 +63,4 @@ export async function endOrder(
   }
   tables.put(storeOrders, { ...order, ...(await cancel(order, 'seller', tables)) })
   return succeed({})
-}
-
-/** The customers group has the refund of this order now. A repeat changes nothing. */
-export async function closeStoreOrder(
-  { id }: CloseStoreOrder,
-  tables: TableSession,
-): Promise<Outcome<object>> {
-  const order = await tables.get(storeOrders, { id })
-  if (order?.state === 'refunding') tables.put(storeOrders, { ...order, state: 'cancelled' })
-  return succeed({})
-}
-
-/**
- * Shrinks the open orders of a sale to the units that are still paid for. Those that leave are for
- * sale again, unless the warehouse had them: it may have sent them already.
- */
-export async function dropRefunded(
-  { purchase_id, serial, quantity, refunded }: SaleRow,
-  tables: TableSession,
-): Promise<{ readonly backOnSale: number; readonly stillOpen: number }> {
-  const orders = await selectOrders(ordersSql.ofPurchase, purchase_id, tables)
-  const open = unitsIn(
-    orders.flatMap(({ lines }) => lines.filter((line) => line.serial === serial)),
-  )
-  const stillOpen = Math.min(open, quantity - refunded)
-  let [left, backOnSale] = [open - stillOpen, 0]
-  for (const order of orders) {
-    const [dropped, kept] = split(order.lines, new Map([[serial, left]]))
-    if (dropped.length === 0) continue
-    left -= unitsIn(dropped)
-    if (order.store_id !== null) await setAside(order.store_id, dropped, -1, tables)
-    await listAtStore({ ...order, lines: kept }, tables)
-    if (order.state !== 'warehouse') {
-      await putBackOnSale(dropped, tables)
-      backOnSale += unitsIn(dropped)
-    }
-    const cancelled = { ...order, ...unassigned, state: 'cancelled', setback: 'refunded' } as const
-    tables.put(storeOrders, kept.length === 0 ? cancelled : { ...order, lines: kept })
-  }
-  return { backOnSale, stillOpen }
 }

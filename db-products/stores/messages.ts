@@ -1,4 +1,7 @@
-/** The rows of stores as sellers and tills see them. The shapes are in common/stores.ts. */
+/**
+ * The rows of stores as sellers and tills see them. The shapes are in common/stores.ts. They travel
+ * as JSON in a string, which older servers expect. New calls use typed messages.
+ */
 import { itemId } from '../../common/ids.ts'
 import type {
   OrderLine,
@@ -9,10 +12,29 @@ import type {
   TillOrder,
   TillShelf,
 } from '../../common/stores.ts'
+import type { JsonList__Output, JsonReply__Output } from '../gen/index.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { isOnline } from './routing.ts'
-import type { ReportRow, Setback, ShelfRow, ItemLine, StoreOrderRow, StoreRow } from './tables.ts'
+import {
+  type ItemLine,
+  type ReportRow,
+  type Setback,
+  type ShelfRow,
+  type StoreOrderRow,
+  type StoreRow,
+} from './tables.ts'
 import { warehouseOf } from './units.ts'
+
+export function jsonReply(value: object, replayed: boolean): JsonReply__Output {
+  return { json: JSON.stringify(value), replayed }
+}
+
+export function jsonList<Row>(
+  { rows, nextCursor = '' }: { readonly rows: readonly Row[]; readonly nextCursor?: string },
+  show: (row: Row) => object,
+): JsonList__Output {
+  return { json: rows.map((row) => JSON.stringify(show(row))), nextCursor }
+}
 
 export const timeOf = (unixMs: number): string => new Date(unixMs).toISOString()
 

@@ -11,8 +11,9 @@ import { itemId, parsePurchaseId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { cancelUnits } from '../consortium/trades.ts'
-import { items, type SaleRow, sales } from '../items/tables.ts'
-import { isOnline, type Part, partsOf } from './routing.ts'
+import { items } from '../items/tables.ts'
+import { type SaleRow, sales } from '../sales/tables.ts'
+import { isOnline, type Part, partsOf, split, unitsIn } from './routing.ts'
 import {
   IS_OPEN,
   type Setback,
@@ -236,4 +237,34 @@ const postponeSql = [
 /** Lets everything that waits for a group time end `byMs` later. */
 export async function postpone(tables: TableSession, byMs: number): Promise<void> {
   for (const sql of postponeSql) await tables.execute(sql, [byMs], [stores, storeOrders])
+}
+
+/**
+ * Shrinks the open orders of a sale to the units that are still paid for. Those that leave are for
+ * sale again, unless the warehouse had them: it may have sent them already.
+ */
+export async function dropRefunded(
+  { purchase_id, serial, quantity, refunded }: SaleRow,
+  tables: TableSession,
+): Promise<{ readonly backOnSale: number; readonly stillOpen: number }> {
+  const orders = await selectOrders(ordersSql.ofPurchase, purchase_id, tables)
+  const open = unitsIn(
+    orders.flatMap(({ lines }) => lines.filter((line) => line.serial === serial)),
+  )
+  const stillOpen = Math.min(open, quantity - refunded)
+  let [left, backOnSale] = [open - stillOpen, 0]
+  for (const order of orders) {
+    const [dropped, kept] = split(order.lines, new Map([[serial, left]]))
+    if (dropped.length === 0) continue
+    left -= unitsIn(dropped)
+    if (order.store_id !== null) await setAside(order.store_id, dropped, -1, tables)
+    await listAtStore({ ...order, lines: kept }, tables)
+    if (order.state !== 'warehouse') {
+      await putBackOnSale(dropped, tables)
+      backOnSale += unitsIn(dropped)
+    }
+    const cancelled = { ...order, ...unassigned, state: 'cancelled', setback: 'refunded' } as const
+    tables.put(storeOrders, kept.length === 0 ? cancelled : { ...order, lines: kept })
+  }
+  return { backOnSale, stillOpen }
 }

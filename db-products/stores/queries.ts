@@ -10,11 +10,23 @@ import {
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import { extent, theOne } from '../../replication/feed/feed.ts'
-import { decodeCursor, encodeCursor } from '../cursor.ts'
+import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { decodeCursor, encodeCursor, serialBefore } from '../cursor.ts'
+import { query } from '../declare.ts'
+import * as field from '../fields.ts'
 import type { ItemRow } from '../items/tables.ts'
-import { wrongKey } from './reports.ts'
-import { type ShelfWithItem, showOffer, showShelf, timeOf } from './messages.ts'
-import { noStore } from './stores.ts'
+import { noStore, serialNumber, tillsStore, wrongKey } from './access.ts'
+import {
+  jsonList,
+  type ShelfWithItem,
+  showOffer,
+  showOrder,
+  showReceipt,
+  showShelf,
+  showStock,
+  showStore,
+  timeOf,
+} from './messages.ts'
 import {
   IS_OPEN,
   type ReportRow,
@@ -24,17 +36,84 @@ import {
   stores,
 } from './tables.ts'
 
+/** Recording that a till is there is an ordered write, so it is not done at each of its calls. */
+const TOUCH_AFTER_MS = 8_000
+
+const ofSeller = z.object({ sellerId: field.accountId })
+const paged = ofSeller.extend({ cursor: z.string(), limit: pageLimit })
+
+const counted = integer(0, Number.MAX_SAFE_INTEGER)
+
+export const storeQueries = {
+  getTillNews: query({
+    callers: ['sellers', 'buyers'],
+    route: 'store',
+    shape: tillsStore.extend({ epoch: counted, position: counted }),
+    async answer(asked, source, { currency, groupTimeMs }) {
+      const store = await findTill(source, asked)
+      const news = await readNews(source, store, { ...asked, currency })
+      const needsTouch = groupTimeMs() - (store.heard_at_ms ?? 0) >= TOUCH_AFTER_MS
+      return { json: JSON.stringify(news), needsTouch }
+    },
+  }),
+
+  listStores: query({
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: ofSeller,
+    async answer({ sellerId }, { pool }, { groupTimeMs }) {
+      const rows = await listStores(pool, sellerId)
+      return jsonList({ rows }, (store) => showStore(store, groupTimeMs()))
+    },
+  }),
+
+  listStock: query({
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: paged.extend({ item: field.itemReference.optional() }),
+    answer: async (asked, { pool }) =>
+      jsonList(await listStock(pool, asked), (item) => showStock(item, item.shelves)),
+  }),
+
+  listStoreOrders: query({
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: paged.extend({ onlyOpen: z.boolean() }),
+    answer: async (asked, { pool }) => jsonList(await listOrders(pool, asked), showOrder),
+  }),
+
+  listReceipts: query({
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: paged.extend({ storeId: serialNumber }),
+    answer: async (asked, source, { currency }) =>
+      jsonList(await listReceipts(source, asked), (row) => showReceipt(row, currency)),
+  }),
+
+  /** Oldest first. */
+  listOrdersToRefund: query({
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: z.object({ limit: pageLimit }),
+    async answer({ limit }, { pool }) {
+      const text = "SELECT * FROM state.store_orders WHERE state = 'refunding' ORDER BY id LIMIT $1"
+      const rows = await selectRows<StoreOrderRow>(pool, 'orders to refund', text, [limit])
+      return jsonList({ rows }, showOrder)
+    },
+  }),
+}
+
 /** Throws UNAUTHENTICATED, also if there is no such store. */
-export async function findTill(
+async function findTill(
   source: ReadSource,
-  { storeId: id, keyHash }: { readonly storeId: number; readonly keyHash: string },
+  { storeId: id, keyHash }: z.output<typeof tillsStore>,
 ): Promise<StoreRow> {
   const [store] = await findRows(source, stores, [{ id }])
   if (store?.key_hash === keyHash) return store
   throw new AppError('UNAUTHENTICATED', wrongKey(id))
 }
 
-export type NewsRow = StoreRow & { changed: ShelfWithItem[]; open: StoreOrderRow[] }
+type NewsRow = StoreRow & { changed: ShelfWithItem[]; open: StoreOrderRow[] }
 
 const newsSql = `
   SELECT store.*,
@@ -53,7 +132,7 @@ const newsSql = `
   FROM state.stores AS store WHERE store.id = $1`
 
 /** What has changed since the till's `position`. Null: nothing. */
-export async function readNews(
+async function readNews(
   source: ReadSource,
   store: StoreRow,
   { currency, ...known }: Pick<TillNews, 'epoch' | 'position'> & { readonly currency: string },
@@ -76,7 +155,7 @@ export async function readNews(
   }
 }
 
-export function listStores(pool: Pool, sellerId: number) {
+function listStores(pool: Pool, sellerId: number) {
   const text = `
     SELECT store.*, EXISTS (
       SELECT FROM state.shelves
@@ -86,7 +165,7 @@ export function listStores(pool: Pool, sellerId: number) {
   return selectRows<StoreRow & { must_count: boolean }>(pool, 'stores', text, [sellerId])
 }
 
-type Paged = { readonly sellerId: number; readonly cursor: string; readonly limit: number }
+type Paged = z.output<typeof paged>
 type Page<Row> = { readonly rows: readonly Row[]; readonly nextCursor: string }
 
 /** A page of a list whose order is by a number, highest first. */
@@ -95,7 +174,7 @@ async function pageBy<Row>(
   { cursor, limit, ...filters }: Paged & { readonly list: string },
   select: (before: number, count: number) => Promise<Row[]>,
 ): Promise<Page<Row>> {
-  const [before] = decodeCursor(cursor, filters, z.tuple([z.int()])) ?? [Number.MAX_SAFE_INTEGER]
+  const before = serialBefore(cursor, filters)
   const { page: rows, last } = cutPage(await select(before, limit + 1), limit)
   return { rows, nextCursor: last ? encodeCursor(filters, [numberOf(last)]) : '' }
 }
@@ -114,7 +193,7 @@ const stockSql = `
   ORDER BY spread.serial DESC LIMIT $5`
 
 /** The items that were handed out to stores, newest first; or only `item`. */
-export function listStock(
+function listStock(
   pool: Pool,
   asked: Paged & { readonly item?: Pick<ItemRow, 'serial' | 'category'> | undefined },
 ): Promise<Page<StockRow>> {
@@ -130,7 +209,7 @@ export function listStock(
 }
 
 /** Newest first. */
-export function listOrders(
+function listOrders(
   pool: Pool,
   asked: Paged & { readonly onlyOpen: boolean },
 ): Promise<Page<StoreOrderRow>> {
@@ -147,14 +226,8 @@ export function listOrders(
   )
 }
 
-/** Oldest first. */
-export function listOrdersToRefund(pool: Pool, limit: number): Promise<StoreOrderRow[]> {
-  const text = "SELECT * FROM state.store_orders WHERE state = 'refunding' ORDER BY id LIMIT $1"
-  return selectRows(pool, 'orders to refund', text, [limit])
-}
-
 /** Newest first. Those of a restored till may share a number. Throws STORE_NOT_FOUND. */
-export async function listReceipts(
+async function listReceipts(
   source: ReadSource,
   { sellerId, storeId, cursor, limit }: Paged & { readonly storeId: number },
 ): Promise<Page<ReportRow>> {

@@ -2,27 +2,81 @@
  * Takes in the reports of a till, each of them once. A report tells what has happened already, so
  * none is ever refused: if it does not fit the books, the books give way.
  */
+import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { unitsOn } from '../../common/stores.ts'
+import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
+import { reportIdPattern, reportKinds, storeLimits, unitsOn } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
 import { findItem } from '../items/rows.ts'
-import type { TakeReports } from './commands.ts'
+import { items } from '../items/tables.ts'
+import { serialNumber, tillsStore, wrongKey } from './access.ts'
+import { jsonReply } from './messages.ts'
 import { deliver, ordersSql, routeSome, selectOrders, withdraw } from './orders.ts'
 import { isOnline, split } from './routing.ts'
-import { giveBack } from './stores.ts'
 import {
   type ReportRow,
   reports,
   type ShelfKey,
+  shelves,
   type StoreOrderRow,
   storeOrders,
   stores,
 } from './tables.ts'
-import { addToItem, shelfAt, storeAt, updateShelf, updateStore } from './units.ts'
+import { addToItem, giveBack, shelfAt, storeAt, updateShelf, updateStore } from './units.ts'
 
-type Report = TakeReports['reports'][number]
+const tillReport = z.object({
+  number: serialNumber,
+  id: z.string().regex(reportIdPattern),
+  atMs: integer(0, Number.MAX_SAFE_INTEGER),
+  kind: z.enum(reportKinds),
+  lines: z
+    .array(
+      z.object({
+        itemId: field.itemReference,
+        quantity: integer(0, QUANTITY_MAX),
+        price: integer(0, AMOUNT_MAX),
+      }),
+    )
+    .max(storeLimits.linesEach),
+  position: integer(0, Number.MAX_SAFE_INTEGER),
+  order: z.object({ id: serialNumber, offer: serialNumber }).nullable(),
+})
+
+const reportsOfTill = tillsStore.extend({
+  reports: z
+    .array(tillReport)
+    .max(storeLimits.reports)
+    .refine((all) => all.flatMap(({ lines }) => lines).length <= storeLimits.lines, {
+      error: `must have at most ${storeLimits.lines} lines together`,
+    }),
+})
+
+export const reportCalls = {
+  /** Without reports, it only says that the till is there. */
+  takeReports: command('takeReports', {
+    since: 8,
+    callers: ['sellers', 'buyers'],
+    route: 'store',
+    shape: reportsOfTill,
+    prefetch({ storeId, reports: told }, keys) {
+      keys.add(stores, { id: storeId })
+      for (const { itemId } of told.flatMap(({ lines }) => lines)) {
+        keys.add(items, { serial: itemId.serial })
+        keys.add(shelves, { store_id: storeId, serial: itemId.serial })
+      }
+    },
+    apply: takeReports,
+    reply: jsonReply,
+  }),
+}
+
+type Report = z.output<typeof tillReport>
 type Lines = ReportRow['sold']
+
 type Context = {
   readonly store_id: number
   readonly tables: TableSession
@@ -31,13 +85,9 @@ type Context = {
   readonly withdrawn: StoreOrderRow[]
 }
 
-export const wrongKey = (storeId: number) => ({
-  message: `This is not the key of store ${storeId}. Its seller can make a new one`,
-})
-
 /** UNAUTHENTICATED. */
-export async function takeReports(
-  { storeId: id, keyHash, reports: told }: TakeReports,
+async function takeReports(
+  { storeId: id, keyHash, reports: told }: z.output<typeof reportsOfTill>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<object>> {

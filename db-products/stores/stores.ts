@@ -1,19 +1,89 @@
 /** What sellers do with their stores: open them, change them, and hand units out to them. */
+import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { QUANTITY_MAX } from '../../common/money.ts'
 import { type StockBody, storeLimits, unitsOn } from '../../common/stores.ts'
+import { NAME_LENGTH_MAX } from '../../common/unicode.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
 import { belongsTo, findItem, itemNotFound } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
-import type { ChangeStore, OpenStore, SetStock } from './commands.ts'
-import { showStock } from './messages.ts'
-import { type ShelfKey, type ShelfRow, type StoreRow, shelves, stores } from './tables.ts'
-import { addToItem, shelfAt, shelvesOf, updateShelf, updateStore, warehouseOf } from './units.ts'
+import { keyHash, noStore, sellersStore } from './access.ts'
+import { jsonReply, showStock } from './messages.ts'
+import { type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
+import {
+  addToItem,
+  giveBack,
+  shelfAt,
+  shelvesOf,
+  updateShelf,
+  updateStore,
+  warehouseOf,
+} from './units.ts'
+
+const seconds = ({ min, max }: { readonly min: number; readonly max: number }) => integer(min, max)
+
+const settings = z.object({
+  name: field.text(NAME_LENGTH_MAX),
+  keyHash,
+  answerWithinSeconds: seconds(storeLimits.answerWithinSeconds),
+  waitSeconds: seconds(storeLimits.waitSeconds),
+})
+
+const units = integer(0, QUANTITY_MAX).optional()
+const stock = sellersStore.extend({ itemId: field.itemReference, own: units, online: units })
+const newStore = settings.extend({ sellerId: field.accountId })
+
+type Stock = z.output<typeof stock>
+
+export const storeCalls = {
+  openStore: command('openStore', {
+    since: 8,
+    callers: ['sellers'],
+    route: 'seller',
+    shape: newStore,
+    apply: openStore,
+    reply: jsonReply,
+  }),
+
+  /** STORE_NOT_FOUND. */
+  changeStore: command('changeStore', {
+    since: 8,
+    callers: ['sellers'],
+    route: 'seller',
+    shape: settings.partial().extend(sellersStore.shape),
+    async apply(command, tables) {
+      const store = await findStore(command, tables)
+      if (!store.ok) return store
+      const change = (before: StoreRow) => ({
+        name: command.name ?? before.name,
+        key_hash: command.keyHash ?? before.key_hash,
+        answer_within_s: command.answerWithinSeconds ?? before.answer_within_s,
+        wait_s: command.waitSeconds ?? before.wait_s,
+      })
+      const { id } = await updateStore(command.storeId, change, tables)
+      return succeed({ id })
+    },
+    reply: jsonReply,
+  }),
+
+  setStock: command('setStock', {
+    since: 8,
+    callers: ['sellers'],
+    route: 'seller',
+    shape: stock,
+    apply: setStock,
+    reply: jsonReply,
+  }),
+}
 
 /** QUANTITY_LIMIT when the seller has too many stores. */
-export async function openStore(
-  command: OpenStore,
+async function openStore(
+  command: z.output<typeof newStore>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<{ id: number }>> {
@@ -41,30 +111,8 @@ export async function openStore(
   return succeed({ id })
 }
 
-/** STORE_NOT_FOUND. */
-export async function changeStore(
-  command: ChangeStore,
-  tables: TableSession,
-): Promise<Outcome<{ id: number }>> {
-  const store = await findStore(command, tables)
-  if (!store.ok) return store
-  const { id } = await updateStore(
-    command.storeId,
-    (before) => ({
-      name: command.name ?? before.name,
-      key_hash: command.keyHash ?? before.key_hash,
-      answer_within_s: command.answerWithinSeconds ?? before.answer_within_s,
-      wait_s: command.waitSeconds ?? before.wait_s,
-    }),
-    tables,
-  )
-  return succeed({ id })
-}
-
-export const noStore = (id: number) => ({ message: `You have no store ${id}` })
-
 async function findStore(
-  { sellerId, storeId: id }: Pick<SetStock, 'sellerId' | 'storeId'>,
+  { sellerId, storeId: id }: z.output<typeof sellersStore>,
   tables: TableSession,
 ): Promise<Outcome<StoreRow>> {
   const store = await tables.get(stores, { id })
@@ -77,10 +125,7 @@ async function findStore(
  * may have sold these units a minute ago. So they are recalled, and move when the till gives them.
  * STORE_NOT_FOUND, ITEM_NOT_FOUND, TOO_FEW_UNITS, QUANTITY_LIMIT.
  */
-export async function setStock(
-  command: SetStock,
-  tables: TableSession,
-): Promise<Outcome<StockBody>> {
+async function setStock(command: Stock, tables: TableSession): Promise<Outcome<StockBody>> {
   const store = await findStore(command, tables)
   if (!store.ok) return store
   const item = await findItem(command.itemId, tables)
@@ -114,7 +159,7 @@ export async function setStock(
  * What the shelf has until its recall is answered. Recalled units stay `own` until then. If more
  * online units are wanted, too, they are taken from the recalled ones before the warehouse.
  */
-function unitsFor(command: SetStock, { own, online, ...pending }: ShelfRow) {
+function unitsFor(command: Stock, { own, online, ...pending }: ShelfRow) {
   const wantedOwn = command.own ?? own - pending.recall
   const wantedOnline = command.online ?? online + pending.recall_online
   const recall = Math.max(0, own - wantedOwn)
@@ -162,19 +207,4 @@ async function shelfFor(
   const spread = item.stores ?? { ids: [], online: 0, waiting: 0, short: 0 }
   tables.put(items, { ...item, stores: { ...spread, ids: [...spread.ids, store.id] } })
   return succeed(await shelfAt(key, tables))
-}
-
-/** Puts recalled units on sale. If the seller has reduced the recall, the till keeps the rest. */
-export async function giveBack(key: ShelfKey, offered: number, tables: TableSession) {
-  const { own, online, recall, recall_online } = await shelfAt(key, tables)
-  const units = Math.min(offered, recall)
-  const staying = Math.min(units, recall_online)
-  const after = {
-    own: own - units,
-    online: online + staying,
-    recall: recall - units,
-    recall_online: recall_online - staying,
-  }
-  await updateShelf(key, () => after, tables)
-  await addToItem(key.serial, { forSale: units }, tables)
 }

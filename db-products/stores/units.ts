@@ -11,7 +11,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type ItemRow, items } from '../items/tables.ts'
-import { type ShelfKey, type ShelfRow, type StoreRow, shelves, stores } from './tables.ts'
+import { type ShelfKey, type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
 
 export function warehouseOf({ quantity, held, stores: spread }: ItemRow): number {
   const { online = 0, waiting = 0, short = 0 } = spread ?? {}
@@ -131,4 +131,19 @@ export async function clearShelves(item: ItemRow, tables: TableSession): Promise
   for (const id of item.stores?.ids ?? []) {
     await updateStore(id, (store) => ({ shelves: store.shelves - 1 }), tables)
   }
+}
+
+/** Puts recalled units on sale. If the seller has reduced the recall, the till keeps the rest. */
+export async function giveBack(key: ShelfKey, offered: number, tables: TableSession) {
+  const { own, online, recall, recall_online } = await shelfAt(key, tables)
+  const units = Math.min(offered, recall)
+  const staying = Math.min(units, recall_online)
+  const after = {
+    own: own - units,
+    online: online + staying,
+    recall: recall - units,
+    recall_online: recall_online - staying,
+  }
+  await updateShelf(key, () => after, tables)
+  await addToItem(key.serial, { forSale: units }, tables)
 }

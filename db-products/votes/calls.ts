@@ -2,18 +2,66 @@
  * Votes on items. A buyer has one vote on each item bought. This group knows who has bought what,
  * because it confirms the sales.
  */
-import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { z } from 'zod'
+import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { detailsIn } from '../../common/item-details.ts'
+import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { Vote } from '../calls.ts'
 import { copyChanged } from '../consortium/copies.ts'
-import { bought, items } from '../items/tables.ts'
-import { findItem, itemNotFound } from '../items/rows.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import { itemReply } from '../items/messages.ts'
 import { type ItemView, itemView } from '../items/outcomes.ts'
+import { findItem, itemNotFound } from '../items/rows.ts'
+import { items } from '../items/tables.ts'
 import { countForSeller } from '../sellers/counts.ts'
+import { sellers } from '../sellers/tables.ts'
+import { bought } from './tables.ts'
+
+const ballot = z
+  .object({ buyerId: field.accountId, itemId: field.itemReference, up: z.boolean() })
+  .transform(({ buyerId, itemId, up }) => {
+    const vote: 'up' | 'down' = up ? 'up' : 'down'
+    return { buyerId, item: itemId, vote }
+  })
+
+export const voteCalls = {
+  vote: command('vote', {
+    since: 1,
+    callers: ['sellers', 'buyers'],
+    route: 'item',
+    shape: ballot,
+    prefetch({ buyerId, item: { serial } }, keys) {
+      keys.add(items, { serial })
+      keys.add(bought, { buyer_id: buyerId, serial })
+    },
+    async prefetchFound({ item: { serial } }, keys, tables) {
+      const item = await tables.get(items, { serial })
+      if (item !== undefined) keys.add(sellers, { seller_id: item.seller_id })
+    },
+    apply: vote,
+    reply: itemReply,
+  }),
+
+  /** NOT_PURCHASED. */
+  getVote: query({
+    callers: ['sellers', 'buyers'],
+    route: 'item',
+    shape: z.object({ buyerId: field.accountId, itemId: field.itemReference }),
+    async answer({ buyerId, itemId: { serial, category } }, source) {
+      const [item] = await findRows(source, items, [{ serial }])
+      const [purchase] = await findRows(source, bought, [{ buyer_id: buyerId, serial }])
+      if (item?.category !== category || purchase === undefined) throw new AppError('NOT_PURCHASED')
+      return { up: purchase.vote === 'up', down: purchase.vote === 'down' }
+    },
+  }),
+}
 
 /** ITEM_NOT_FOUND, NOT_PURCHASED, ALREADY_VOTED. */
-export async function vote(command: Vote, tables: TableSession): Promise<Outcome<ItemView>> {
+async function vote(
+  command: z.output<typeof ballot>,
+  tables: TableSession,
+): Promise<Outcome<ItemView>> {
   const item = await findItem(command.item, tables)
   if (item === undefined) return itemNotFound(command.item)
   const key = { buyer_id: command.buyerId, serial: item.serial }

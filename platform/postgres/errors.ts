@@ -10,8 +10,3 @@ export function isPassing(error: unknown): error is Error {
     return /^(08|25006|25P03|3D000|40|53|57)/.test(error.code ?? '08')
   return error instanceof Error && ['Error', 'AggregateError'].includes(error.name)
 }
-
-/** SQLSTATE query_canceled: the statement took longer than statement_timeout. */
-export function isTimeout(error: unknown): boolean {
-  return error instanceof DatabaseError && error.code === '57014'
-}

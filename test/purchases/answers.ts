@@ -3,18 +3,19 @@ import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { openOrderStates } from '../../common/stores.ts'
 import { purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
-import { salesOfPurchaseSql } from '../../db-products/sales/refunds.ts'
 import { staleOffersSql } from '../../db-products/consortium/catalogue.ts'
 import { heldTradesSql } from '../../db-products/consortium/selling.ts'
 import { offers, type TradeRow, trades } from '../../db-products/consortium/tables.ts'
+import { items } from '../../db-products/items/tables.ts'
+import { salesOfPurchaseSql } from '../../db-products/sales/refunds.ts'
+import { sales } from '../../db-products/sales/tables.ts'
 import { ordersSql } from '../../db-products/stores/orders.ts'
 import {
-  type StoreOrderRow,
   shelves,
+  type StoreOrderRow,
   storeOrders,
   stores,
 } from '../../db-products/stores/tables.ts'
-import { items, sales } from '../../db-products/items/tables.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import type { Answers } from './group.ts'
 

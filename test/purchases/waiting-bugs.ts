@@ -5,7 +5,7 @@ import { accounts } from '../../db-customers/accounts/tables.ts'
 import { purchases } from '../../db-customers/purchases/tables.ts'
 import { queues, theQueue, tickets } from '../../db-customers/queue/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
-import { refunds as counted } from '../../db-products/items/tables.ts'
+import { refunds as counted } from '../../db-products/sales/tables.ts'
 import { type PlantedBug, replacing } from './bugs.ts'
 
 /** Replaces some calls of the payment service. */

@@ -8,9 +8,11 @@ import { isOpen } from '../../common/purchase-states.ts'
 import type { CustomersCommand } from '../../db-customers/calls.ts'
 import { type CartLine, carts, savedCarts } from '../../db-customers/carts/tables.ts'
 import { type PurchaseRow, purchases } from '../../db-customers/purchases/tables.ts'
-import type { ProductsCommand, Reserve } from '../../db-products/calls.ts'
+import type { CommandNamed, ProductsCommand } from '../../db-products/calls.ts'
+import { items } from '../../db-products/items/tables.ts'
+import { reservations } from '../../db-products/reservations/tables.ts'
+import { sales } from '../../db-products/sales/tables.ts'
 import { shelves } from '../../db-products/stores/tables.ts'
-import { items, reservations, sales } from '../../db-products/items/tables.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 
 type Tables = { readonly customers: MemoryTables; readonly products: MemoryTables }
@@ -79,7 +81,7 @@ export class Watch {
   }
 
   /** P1, P6, P7: all lines are reserved, at the current price, which is at most the ceiling. */
-  #checkReservation({ purchaseId, lines }: Reserve): void {
+  #checkReservation({ purchaseId, lines }: CommandNamed<'reserve'>): void {
     if (this.#reserved.has(purchaseId)) return
     this.#reserved.add(purchaseId)
     const { products } = this.#tables()

@@ -83,6 +83,14 @@ export async function selectRows<Row extends object>(
 }
 
 /**
+ * SQLSTATE query_canceled: the statement took longer than statement_timeout. It does without pg's
+ * class of errors, because the servers import the queries of the products group, but not pg.
+ */
+export function isTimeout(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && error.code === '57014'
+}
+
+/**
  * One row for each key, or undefined if there is none. Only the rows that are not in memory need SQL,
  * so they may be of a later moment than the others.
  */

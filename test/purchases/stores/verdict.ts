@@ -1,8 +1,9 @@
 /** Checks the rules about stores at the end of a run. */
 import { refundIdOf } from '../../../common/stores.ts'
 import { refunds } from '../../../db-customers/refunds/tables.ts'
+import { items } from '../../../db-products/items/tables.ts'
+import { sales } from '../../../db-products/sales/tables.ts'
 import { reports, shelves, storeOrders, stores } from '../../../db-products/stores/tables.ts'
-import { items, sales } from '../../../db-products/items/tables.ts'
 import { idOf, unitsOf } from '../watch.ts'
 import type { World } from '../world.ts'
 import { isOrderly } from './plan.ts'

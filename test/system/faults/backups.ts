@@ -1,7 +1,7 @@
 /** Reads backups, and checks that their parts are of the same moment. */
 import type { PurchaseState } from '../../../common/purchase-states.ts'
 import type { PurchaseRow } from '../../../db-customers/purchases/tables.ts'
-import type { ReservationRow } from '../../../db-products/items/tables.ts'
+import type { ReservationRow } from '../../../db-products/reservations/tables.ts'
 import { readBackup } from '../../../operator/backup/file.ts'
 import type { Row } from '../../../operator/backup/lines.ts'
 import type { DatabaseGroup } from '../../../cluster/plan.ts'

@@ -1,0 +1,23 @@
+/**
+ * The requests and replies of consortium.proto are JSON in a string, which older servers and
+ * replicas expect. New calls use typed messages.
+ */
+import { z } from 'zod'
+
+/** `value` is never set. It lets books.ts see the type of what is in `json`. */
+export type Json<Value> = { readonly json: string; readonly value?: Value }
+
+export function asJson<Value>(value: Value): Json<Value> {
+  return { json: JSON.stringify(value) }
+}
+
+export function fromJson<Parsed>(shape: z.ZodType<Parsed>): z.ZodType<Parsed> {
+  const parse = ({ json }: { readonly json: string }): unknown => {
+    try {
+      return JSON.parse(json)
+    } catch {
+      return undefined
+    }
+  }
+  return z.object({ json: z.string() }).transform(parse).pipe(shape)
+}

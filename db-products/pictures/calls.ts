@@ -1,0 +1,135 @@
+/** The calls with which sellers change the pictures of an item, and servers fetch one. */
+import { createHash } from 'node:crypto'
+import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { PICTURES_MAX } from '../../common/listings.ts'
+import { isPictureHash, PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
+import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { GetPictureRequest, PictureReply__Output } from '../gen/index.ts'
+import { firstFound } from '../groups/ask.ts'
+import type { ProductGroup } from '../groups/route.ts'
+import { itemsOfListing } from '../items/listings.ts'
+import { itemReply } from '../items/messages.ts'
+import { edited, prefetchItem } from '../items/rows.ts'
+import { type ItemRow, items } from '../items/tables.ts'
+import { pictures } from './tables.ts'
+import { exchangePictures, storePicture, type Uploader } from './uses.ts'
+
+/** The seller servers have checked that the bytes are of this type. */
+const picture = z
+  .object({
+    type: z.enum(pictureTypes),
+    bytes: z.instanceof(Buffer).refine(({ length }) => length > 0 && length <= PICTURE_MAX_BYTES, {
+      error: `must be 1 to ${PICTURE_MAX_BYTES} bytes`,
+    }),
+  })
+  .transform(({ type, bytes }) => ({
+    hash: createHash('sha256').update(bytes).digest('hex'),
+    type,
+    base64: bytes.toString('base64'),
+  }))
+
+const upload = z
+  .object({ ...field.ownItem, picture, picturesMaxBytes: field.picturesMaxBytes })
+  .transform(field.withItem)
+
+export const pictureCalls = {
+  /** Replaces the first picture. ITEM_NOT_FOUND, VERSION_MISMATCH, QUANTITY_LIMIT. */
+  setPicture: command('setPicture', {
+    since: 6,
+    callers: ['sellers', 'buyers'],
+    route: 'item',
+    shape: upload,
+    prefetch: prefetchItem,
+    apply: (command, tables) =>
+      edited(command, tables, async (item) => {
+        await storePicture(command.picture, tables)
+        const hashes = [command.picture.hash, ...item.pictures.slice(1)]
+        return withPictures(item, hashes, command, tables)
+      }),
+    reply: itemReply,
+  }),
+
+  /** Adds it after the others, unless it is one of them. The refusals are those of setPicture. */
+  addPicture: command('addPicture', {
+    since: 10,
+    callers: ['sellers', 'buyers'],
+    route: 'item',
+    shape: upload,
+    prefetch: prefetchItem,
+    apply: (command, tables) =>
+      edited(command, tables, async (item) => {
+        const { hash } = command.picture
+        if (item.pictures.length >= PICTURES_MAX && !item.pictures.includes(hash)) {
+          const message = `An item can have at most ${PICTURES_MAX} pictures`
+          return refuse('QUANTITY_LIMIT', { message })
+        }
+        await storePicture(command.picture, tables)
+        const detailed = { ...item, details: item.details ?? {} }
+        return withPictures(detailed, [...item.pictures, hash], command, tables)
+      }),
+    reply: itemReply,
+  }),
+
+  /** Removes all of them. ITEM_NOT_FOUND, VERSION_MISMATCH. */
+  removePicture: command('removePicture', {
+    since: 6,
+    callers: ['sellers', 'buyers'],
+    route: 'item',
+    shape: z.object(field.ownItem).transform(field.withItem),
+    prefetch: prefetchItem,
+    apply(command, tables) {
+      const seller = { sellerId: command.sellerId, picturesMaxBytes: 0 }
+      return edited(command, tables, (item) => withPictures(item, [], seller, tables))
+    },
+    reply: itemReply,
+  }),
+
+  getPicture: query({
+    callers: ['sellers', 'buyers'],
+    route: getFromAnyGroup,
+    shape: z.object({ hash: z.string().refine(isPictureHash, 'must be a hash') }),
+    isCostly: true,
+    async answer(key, source) {
+      const [found = null] = await findRows(source, pictures, [key])
+      return { picture: found }
+    },
+  }),
+}
+
+/** The other items of its listing get them, too. */
+async function withPictures(
+  item: ItemRow,
+  hashes: readonly string[],
+  seller: Uploader,
+  tables: TableSession,
+): Promise<Outcome<ItemRow>> {
+  const pictures = [...new Set(hashes)]
+  const refusal = await exchangePictures(
+    { released: item.pictures, taken: pictures },
+    seller,
+    tables,
+  )
+  if (refusal !== undefined) return refusal
+  const key = { seller_id: item.seller_id, handle: item.listing?.handle ?? '' }
+  for (const other of await itemsOfListing(key, tables)) {
+    if (other.serial === item.serial) continue
+    tables.put(items, { ...other, pictures, version: other.version + 1 })
+  }
+  return succeed({ ...item, pictures })
+}
+
+/** A hash does not say which group has the picture. */
+async function getFromAnyGroup(
+  groups: readonly ProductGroup[],
+  request: GetPictureRequest,
+  deadline: Deadline,
+): Promise<PictureReply__Output> {
+  const find = async (group: ProductGroup) =>
+    (await group.getPicture(request, { deadline })).picture ?? undefined
+  return { picture: (await firstFound(groups, find)) ?? null }
+}

@@ -1,0 +1,52 @@
+/** Finds what businesses name by their ids, for commands and for queries. */
+import { z } from 'zod'
+import { type Outcome, refuse } from '../../common/errors.ts'
+import { HOUSE_SELLER, ITEM_PREFIX, parseItemId, partnerIdProblem } from '../../common/ids.ts'
+import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { query } from '../declare.ts'
+import { findBySku, findItem } from '../items/rows.ts'
+import type { ItemRow } from '../items/tables.ts'
+
+type Rows = Pick<TableSession, 'get'>
+
+export const skuOf = (productId: string) => ({ seller_id: HOUSE_SELLER, sku: productId })
+
+/** `id`: that of a product, or the item of a seller, as in `item:3-1042`. */
+export async function findProduct(id: string, tables: Rows): Promise<ItemRow | undefined> {
+  if (!id.startsWith(ITEM_PREFIX)) return await findBySku(skuOf(id), tables)
+  const reference = parseItemId(id.slice(ITEM_PREFIX.length))
+  const item = reference && (await findItem(reference, tables))
+  // A product has only its own id, so that an order cannot have it in two lines.
+  return item?.product === null && item.origin === null ? item : undefined
+}
+
+export function productNotFound(id: string): Outcome<never> {
+  const hint = parseItemId(id) ? `. The item of a seller would be ${ITEM_PREFIX}${id}` : ''
+  return refuse('ITEM_NOT_FOUND', { message: `There is no product ${id}${hint}` })
+}
+
+export function clientNotFound(id: string): Outcome<never> {
+  return refuse('CLIENT_NOT_FOUND', { message: `There is no client ${id}` })
+}
+
+/** A query for one row. Its reply has the JSON of the feed, or none. */
+export function queryById<Row>(
+  find: (id: string, rows: Rows) => Promise<Row | undefined>,
+  show: (row: Row, currency: string) => object | undefined,
+) {
+  return query({
+    callers: ['partners'],
+    route: 'chosen',
+    shape: z.object({ id: z.string() }),
+    async answer({ id }, source, { currency }) {
+      const row = partnerIdProblem(id) === undefined ? await find(id, rowsOf(source)) : undefined
+      const shown = row && show(row, currency)
+      return { json: shown ? [JSON.stringify(shown)] : [] }
+    },
+  })
+}
+
+function rowsOf(source: ReadSource): Rows {
+  return { get: async (table, key) => (await findRows(source, table, [key]))[0] }
+}

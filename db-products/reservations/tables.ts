@@ -1,0 +1,42 @@
+/** The table of schema.sql for reservations, and the stored result of their commands. */
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import type { Origin } from '../items/tables.ts'
+
+export type ReservationLine = {
+  readonly serial: number
+  readonly category: number
+  readonly sellerId: number
+  readonly name: string
+  readonly quantity: number
+  /** Per unit. */
+  readonly price: number
+  /** For the item of a partner. Then the partner holds the units, and decides the price. */
+  readonly origin?: Origin
+  /** Of the copy's name and condition, which the partner checks. Copies of version 9 have none. */
+  readonly wordsHash?: string
+}
+
+export type ReservationRow = {
+  purchase_id: string
+  state: 'held' | 'confirmed' | 'released'
+  /** Null for an order at a portal, and when it was released before anything was reserved. */
+  buyer_id: number | null
+  /** Those of a purchase are sorted by serial. */
+  lines: readonly ReservationLine[]
+  changed_at_ms: number
+}
+
+export const reservations = defineTable<ReservationRow>()({
+  name: 'state.reservations',
+  key: ['purchase_id'],
+  columns: {
+    purchase_id: 'text',
+    state: 'text',
+    buyer_id: 'bigint',
+    lines: 'jsonb',
+    changed_at_ms: 'bigint',
+  },
+})
+
+/** `month`: only with the items of partners. While it is held, that of its trades. */
+export type ReservationView = Pick<ReservationRow, 'state' | 'lines'> & { readonly month?: string }

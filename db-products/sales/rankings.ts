@@ -1,0 +1,136 @@
+/** The queries that rank items by their sales: bestsellers, and what is bought together. */
+import type { Pool } from 'pg'
+import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
+import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { pageLimit } from '../../replication/replica/requests.ts'
+import { query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { ItemReference } from '../fields.ts'
+import type {
+  ItemList__Output,
+  ListBestsellersRequest,
+  ListBoughtTogetherRequest,
+} from '../gen/index.ts'
+import { splitByGroup, thoseThatAnswer } from '../groups/ask.ts'
+import type { ProductGroup } from '../groups/route.ts'
+import { itemList } from '../items/messages.ts'
+import { type ItemRow } from '../items/tables.ts'
+
+export const rankingQueries = {
+  listBestsellers: query({
+    callers: ['sellers', 'buyers'],
+    route: mergeBestsellers,
+    shape: z.object({ limit: pageLimit }),
+    isCostly: true,
+    answer: async ({ limit }, { pool }, { currency }) =>
+      countedList(await listBestsellers(pool, limit), currency),
+  }),
+
+  listBoughtTogether: query({
+    callers: ['sellers', 'buyers'],
+    route: mergeBoughtTogether,
+    shape: z.object({ ids: z.array(field.itemReference).min(1).max(100) }),
+    isCostly: true,
+    answer: async ({ ids }, { pool }, { currency }) =>
+      countedList(await listBoughtTogether(pool, ids), currency),
+  }),
+}
+
+/** An item, and the count by which it is ranked. */
+type Counted = ItemRow & { readonly count: number }
+
+/** So the list follows what sells now, and costs the same however much was ever sold. */
+const salesCounted = 1_000
+
+/** The items with the most units among the latest sales, if they are still for sale. */
+function listBestsellers(pool: Pool, limit: number): Promise<Counted[]> {
+  const text = `
+    SELECT items.*, sold::bigint AS count
+    FROM (
+      SELECT serial, sum(quantity - refunded) AS sold, max(sale_serial) AS latest
+      FROM (SELECT * FROM state.sales ORDER BY sale_serial DESC LIMIT ${salesCounted}) AS sales
+      GROUP BY serial
+    ) AS counted
+    -- OFFSET 0 makes PostgreSQL look each item up, instead of walking through all of them.
+    CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
+    WHERE items.quantity > 0 AND sold > 0
+    ORDER BY sold DESC, latest DESC LIMIT $1`
+  return selectRows<Counted>(pool, 'bestsellers', text, [limit])
+}
+
+/** The items that are asked about share them. So a long cart costs no more than one item. */
+const salesCompared = 200
+
+/**
+ * Up to three other items for sale that were in the same purchases as the latest sales of these.
+ * It counts buyers, so nobody can lift an item by buying it again and again.
+ */
+function listBoughtTogether(pool: Pool, items: readonly ItemReference[]): Promise<Counted[]> {
+  const text = `
+    SELECT items.*, buyers AS count
+    FROM (
+      SELECT other.serial, count(DISTINCT other.buyer_id) AS buyers, max(other.sale_serial) AS latest
+      FROM unnest($1::bigint[]) AS asked (serial)
+      CROSS JOIN LATERAL (
+        SELECT purchase_id FROM state.sales WHERE serial = asked.serial
+        ORDER BY sale_serial DESC LIMIT $2
+      ) AS own
+      CROSS JOIN LATERAL (
+        SELECT * FROM state.sales WHERE purchase_id = own.purchase_id OFFSET 0
+      ) AS other
+      WHERE other.serial <> ALL ($1) AND other.buyer_id IS NOT NULL
+        AND other.refunded < other.quantity
+      GROUP BY other.serial
+      ORDER BY buyers DESC, latest DESC LIMIT 50
+    ) AS counted
+    CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
+    WHERE items.quantity > 0
+    ORDER BY buyers DESC, latest DESC LIMIT 3`
+  const serials = [...new Set(items.map(({ serial }) => serial))]
+  const each = Math.ceil(salesCompared / serials.length)
+  return selectRows<Counted>(pool, 'bought together', text, [serials, each])
+}
+
+function countedList(items: readonly Counted[], currency: string): ItemList__Output {
+  const counts = items.map(({ count }) => count)
+  return { ...itemList({ items, nextCursor: '' }, currency), counts }
+}
+
+async function mergeBestsellers(
+  groups: readonly ProductGroup[],
+  request: ListBestsellersRequest,
+  deadline: Deadline,
+): Promise<ItemList__Output> {
+  const lists = await thoseThatAnswer(groups, deadline, (group, by) =>
+    group.listBestsellers(request, by),
+  )
+  return mostCounted(lists, request.limit ?? 0)
+}
+
+async function mergeBoughtTogether(
+  groups: readonly ProductGroup[],
+  request: ListBoughtTogetherRequest,
+  deadline: Deadline,
+): Promise<ItemList__Output> {
+  const shares = splitByGroup(groups, request.ids ?? [])
+  const lists = await thoseThatAnswer(shares, deadline, ({ group, ids }, by) =>
+    group.listBoughtTogether({ ...request, ids }, by),
+  )
+  return mostCounted(lists, 3)
+}
+
+function mostCounted(
+  lists: readonly (ItemList__Output | undefined)[],
+  limit: number,
+): ItemList__Output {
+  const best = lists
+    .flatMap((list) => list?.items.map((item, n) => ({ item, count: list.counts[n] ?? 0 })) ?? [])
+    .sort((a, b) => b.count - a.count)
+    .slice(0, limit)
+  return {
+    items: best.map(({ item }) => item),
+    counts: best.map(({ count }) => count),
+    nextCursor: '',
+  }
+}

@@ -1,0 +1,41 @@
+/** The queries about a seller as a whole. */
+import { z } from 'zod'
+import { HOUSE_SELLER } from '../../common/ids.ts'
+import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { counters } from '../../replication/state-machine/counters.ts'
+import { query } from '../declare.ts'
+import { newSeller } from './counts.ts'
+import { type SellerRow, sellers } from './tables.ts'
+
+const bySellerId = z.object({ sellerId: integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER) })
+
+export const sellerCalls = {
+  /** Zeros for a seller without votes and sales. */
+  getSellerRating: query({
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: bySellerId,
+    async answer({ sellerId }, source) {
+      const { up, down, items_sold: itemsSold } = await readSeller(source, sellerId)
+      return { sellerId, up, down, itemsSold }
+    },
+  }),
+
+  /** Whether this group is the seller's home (groups/homes.ts). */
+  knowsSeller: query({
+    callers: ['sellers', 'buyers'],
+    route: 'chosen',
+    shape: bySellerId,
+    async answer({ sellerId }, source) {
+      if ((await readSeller(source, sellerId)).items > 0) return { isKnown: true }
+      const [opened] = await findRows(source, counters, [{ name: `stores of ${sellerId}` }])
+      return { isKnown: opened !== undefined }
+    },
+  }),
+}
+
+async function readSeller(source: ReadSource, sellerId: number): Promise<SellerRow> {
+  const [seller] = await findRows(source, sellers, [{ seller_id: sellerId }])
+  return seller ?? newSeller(sellerId)
+}
