@@ -53,7 +53,7 @@ export const HOUSE_SELLER = 0
 /** At the portals, the item `3-1042` of a seller is the product `item:3-1042`. */
 export const ITEM_PREFIX = 'item:'
 
-/** What is wrong with an id that a partner has chosen. Undefined: nothing. */
-export function partnerIdProblem(id: string): string | undefined {
+/** What is wrong with an id that a business has chosen. Undefined: nothing. */
+export function portalIdProblem(id: string): string | undefined {
   return textProblem(id, 1, 64)
 }

@@ -82,9 +82,9 @@ export function connectToProductGroups(options: GroupsOptions) {
 export const partnersProto = 'db-products/portals/partners.proto'
 
 /** For the portals. */
-export type PartnersClient = GroupClient<PartnersDefinition>
+export type PortalsGroupClient = GroupClient<PartnersDefinition>
 
-export function createPartnersClient(options: GroupClientOptions): PartnersClient {
+export function createPortalsGroupClient(options: GroupClientOptions): PortalsGroupClient {
   return createGroupClient(partnersDefinition(), { ...options, group: 'products' })
 }
 

@@ -3,8 +3,8 @@
  * command or one read of the products group, which decides.
  */
 import { AppError } from '../common/errors.ts'
-import { partnerIdProblem } from '../common/ids.ts'
-import type { PartnersClient, ShownOrder } from '../db-products/api.ts'
+import { portalIdProblem } from '../common/ids.ts'
+import type { PortalsGroupClient, ShownOrder } from '../db-products/api.ts'
 import type { Admit } from './access.ts'
 import type { Calls } from './calls.ts'
 import * as documents from './documents.ts'
@@ -18,7 +18,7 @@ import type {
 } from './gen/index.ts'
 
 export type PortalOptions = {
-  readonly group: PartnersClient
+  readonly group: PortalsGroupClient
   readonly calls: Calls
   readonly admit: Admit
   readonly currency: string
@@ -83,7 +83,7 @@ export function orderHandlers({ group, calls, admit }: PortalOptions): OrderPort
       return json === undefined ? { OID: '0', CID: '0', data: '' } : orderMessage(JSON.parse(json))
     }),
     RetrieveClientOrders: calls.stream(admit, async function* ({ ID: clientId }, { options }) {
-      let afterId = partnerIdProblem(clientId) === undefined ? '' : undefined
+      let afterId = portalIdProblem(clientId) === undefined ? '' : undefined
       while (afterId !== undefined) {
         const { json } = await group.listOrders({ clientId, afterId }, options())
         const orders = json.map((text): ShownOrder => JSON.parse(text))
@@ -101,7 +101,7 @@ function orderMessage(order: ShownOrder): Order {
 
 /** The group would refuse it, too, but under the name that its own field has. */
 function checked(field: string, id: string): string {
-  const problem = partnerIdProblem(id)
+  const problem = portalIdProblem(id)
   if (problem === undefined) return id
   throw new AppError('INVALID_ARGUMENT', { message: `${field} ${problem}` })
 }

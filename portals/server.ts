@@ -9,7 +9,7 @@ import { logVerbosity, Server, ServerCredentials, setLogVerbosity } from '@grpc/
 import { AppError } from '../common/errors.ts'
 import { formatHostPort } from '../common/host-port.ts'
 import { createCustomersFeed } from '../db-customers/api.ts'
-import { createPartnersClient, createProductsFeed } from '../db-products/api.ts'
+import { createPortalsGroupClient, createProductsFeed } from '../db-products/api.ts'
 import { loadConfigOrExit, readCredentials } from '../platform/config.ts'
 import { createHttpApp } from '../platform/http/app.ts'
 import { listenHttp } from '../platform/http/listen.ts'
@@ -44,7 +44,7 @@ const stopping = new AbortController()
 setMaxListeners(0, stopping.signal)
 
 const shared = { secret: config.clusterSecret, logger }
-const group = createPartnersClient({ members: config.productDbs, ...shared })
+const group = createPortalsGroupClient({ members: config.productDbs, ...shared })
 const feeds = {
   customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
   products: createProductsFeed({ groups: config.productGroups, ...shared }),

@@ -1,11 +1,11 @@
 /** Fields that the calls of the portals share. */
 import { z } from 'zod'
-import { partnerIdProblem } from '../../common/ids.ts'
+import { portalIdProblem } from '../../common/ids.ts'
 import { isPlainText } from '../../common/unicode.ts'
 
 /** Of a client, a product or an order. The business chooses it. */
-export const chosenId = z.string().refine((id) => partnerIdProblem(id) === undefined, {
-  error: ({ input }) => partnerIdProblem(String(input)),
+export const chosenId = z.string().refine((id) => portalIdProblem(id) === undefined, {
+  error: ({ input }) => portalIdProblem(String(input)),
 })
 
 const FIELDS_LENGTH_MAX = 4_096

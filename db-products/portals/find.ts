@@ -1,7 +1,7 @@
 /** Finds what businesses name by their ids, for commands and for queries. */
 import { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
-import { HOUSE_SELLER, ITEM_PREFIX, parseItemId, partnerIdProblem } from '../../common/ids.ts'
+import { HOUSE_SELLER, ITEM_PREFIX, parseItemId, portalIdProblem } from '../../common/ids.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { query } from '../declare.ts'
@@ -40,7 +40,7 @@ export function queryById<Row>(
     route: 'chosen',
     shape: z.object({ id: z.string() }),
     async answer({ id }, source, { currency }) {
-      const row = partnerIdProblem(id) === undefined ? await find(id, rowsOf(source)) : undefined
+      const row = portalIdProblem(id) === undefined ? await find(id, rowsOf(source)) : undefined
       const shown = row && show(row, currency)
       return { json: shown ? [JSON.stringify(shown)] : [] }
     },

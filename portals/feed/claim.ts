@@ -5,7 +5,7 @@
  */
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { PartnersClient } from '../../db-products/api.ts'
+import type { PortalsGroupClient } from '../../db-products/api.ts'
 import type { Feeds } from './everything.ts'
 
 /** What an outlet works with. It runs until `signal` is aborted, or until it fails. */
@@ -18,7 +18,7 @@ export type OutletContext = {
 }
 
 export type ClaimOptions = {
-  readonly group: Pick<PartnersClient, 'putBookmark'>
+  readonly group: Pick<PortalsGroupClient, 'putBookmark'>
   /** Of the bookmark. */
   readonly name: string
   /** The name of this portal. After a restart it has its claims back at once. */

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Counter } from 'prom-client'
 import { AppError } from '../../common/errors.ts'
-import type { PartnersClient } from '../../db-products/api.ts'
+import type { PortalsGroupClient } from '../../db-products/api.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import { Warnings } from '../../platform/observability/warnings.ts'
@@ -18,7 +18,7 @@ import { postTo } from './webhook.ts'
 
 export type OutletsOptions = {
   readonly config: Pick<PortalsConfig, 'mqttUrl' | 'webhookUrls' | 'webhookSecret'>
-  readonly group: PartnersClient
+  readonly group: PortalsGroupClient
   readonly feeds: Feeds
   readonly holder: string
   readonly logger: Logger

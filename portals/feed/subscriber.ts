@@ -8,7 +8,7 @@
 import { randomUUID } from 'node:crypto'
 import { EventEmitter, once } from 'node:events'
 import type { Client, Subscription } from 'aedes'
-import type { PartnersClient } from '../../db-products/api.ts'
+import type { PortalsGroupClient } from '../../db-products/api.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import type { Feeds } from './everything.ts'
 import {
@@ -21,7 +21,7 @@ import {
 } from './topics.ts'
 
 export type SubscriberOptions = {
-  readonly group: Pick<PartnersClient, 'getBookmarks' | 'putBookmark'>
+  readonly group: Pick<PortalsGroupClient, 'getBookmarks' | 'putBookmark'>
   readonly feeds: Pick<Feeds, 'products'>
   readonly logger: Logger
 }

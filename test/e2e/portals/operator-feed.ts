@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto'
 import { connect, type IClientOptions } from 'mqtt'
 import { expect, it } from 'vitest'
 import { type HostPort, parseHostPort } from '../../../common/host-port.ts'
-import { createPartnersClient } from '../../../db-products/api.ts'
+import { createPortalsGroupClient } from '../../../db-products/api.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
@@ -141,7 +141,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
     const session = { clientId: uniqueName('m'), clean: false }
     const name = `mqtt ${createHash('sha256').update(`${keys.partner} ${session.clientId}`).digest('hex')}`
     const cursor = JSON.stringify({ qos: { clients: 1 }, cursors: { clients: 'abc.1' } })
-    const group = createPartnersClient({
+    const group = createPortalsGroupClient({
       members: cluster().report.products.map((one, id) => ({
         id,
         ...(parseHostPort(one) as HostPort),
