@@ -17,6 +17,7 @@ import { readStatus } from '../../cluster/status/status.ts'
 import { packageRoot } from '../../platform/assets.ts'
 import { loadConfig, processEnvironment } from '../../platform/config.ts'
 import type { Environment } from '../../platform/config-reader.ts'
+import { otherName } from '../../platform/former-names.ts'
 import { dropDatabase } from '../../platform/postgres/primary.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
 import { readText } from '../../platform/text-file.ts'
@@ -82,7 +83,10 @@ export class NewCluster {
     // Each build has its own compiled code, and `npm start` must find the right Node.js.
     const { NODE_COMPILE_CACHE: _, ...inherited } = processEnvironment()
     const PATH = `${dirname(setup.node)}${delimiter}${inherited.PATH}`
-    const given = { ...inherited, PATH, ...generousLimits, ...setup.settings }
+    // The user may have set one of our variables under its former name.
+    const formerNames = Object.keys(setup.settings).flatMap((name) => otherName(name) ?? [])
+    const unset = Object.fromEntries(formerNames.map((name) => [name, '']))
+    const given = { ...inherited, PATH, ...generousLimits, ...unset, ...setup.settings }
     this.#setup = setup
     this.#signal = signal
     this.#databaseUrl = ownDatabase(given, basename(this.#directory.path))

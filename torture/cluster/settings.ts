@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url'
 import { generousLimits } from '../../cluster/generous-limits.ts'
 import { groupNumbers, SLOTS, productDbsVariable } from '../../common/product-groups.ts'
 import { assetPath } from '../../platform/assets.ts'
+import { otherName } from '../../platform/former-names.ts'
 import { readText } from '../../platform/text-file.ts'
 
 export type Settings = Readonly<Record<string, string>>
@@ -28,7 +29,10 @@ export const tortureSettings: Settings = {
 export function ignoreUsersSettings(): void {
   const names = readText(assetPath('.env.example')).match(/(?<=^#)[A-Z][A-Z0-9_]*(?==)/gm) ?? []
   const lists = groupNumbers(SLOTS).map(productDbsVariable)
-  for (const name of [...names, ...lists]) if (name !== 'LOG_LEVEL') process.env[name] = ''
+  const formerNames = names.flatMap((name) => otherName(name) ?? [])
+  for (const name of [...names, ...formerNames, ...lists]) {
+    if (name !== 'LOG_LEVEL') process.env[name] = ''
+  }
 }
 
 /** The current NODE_OPTIONS, plus a file that each process loads first. */
