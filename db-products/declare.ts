@@ -4,7 +4,7 @@
  */
 import type { CommandDeclaration, QueryDeclaration } from '../replication/replica/declarations.ts'
 import type { Route } from './groups/route.ts'
-import { IndexFollower } from './search/follower.ts'
+import type { IndexFollower } from './search/follower.ts'
 
 /** What shapes, replies and answers know besides the rows. Effects must do without it. */
 export type Context = {
@@ -16,15 +16,15 @@ export type Context = {
 }
 
 /**
- * `type` is its name in the log. The defaults are for TypeScript, which checks named functions
- * before it has inferred anything from inline ones. Every function accepts `never`.
+ * `type` is its name in the log. Without the default for `Fields`, TypeScript would refuse a named
+ * function next to an inline shape, because it checks the former first.
  */
 export function command<
   const Type extends string,
   Where extends Route,
   Reply,
+  Value,
   Fields extends object = never,
-  Value = never,
 >(
   type: Type,
   declaration: CommandDeclaration<Fields, Value, Reply, Context> & { readonly route: Where },

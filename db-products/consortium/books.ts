@@ -4,7 +4,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import { loadService } from '../../platform/rpc/proto.ts'
 import type { ValueOf } from '../../replication/replica/declarations.ts'
 import type { GroupClient } from '../../replication/replica/group-client.ts'
-import { consortiumCalls } from '../calls.ts'
+import type { consortiumCalls } from '../calls.ts'
 import type { ConsortiumDefinition } from './gen/index.ts'
 import type { Json } from './messages.ts'
 

@@ -13,7 +13,7 @@ import type {
 } from '../gen/index.ts'
 import { warehouseOf } from '../stores/units.ts'
 import type { ItemView } from './outcomes.ts'
-import { type ItemRow } from './tables.ts'
+import type { ItemRow } from './tables.ts'
 
 export type ItemPage = {
   readonly items: readonly ItemRow[]

@@ -15,7 +15,7 @@ import type {
 import { splitByGroup, thoseThatAnswer } from '../groups/ask.ts'
 import type { ProductGroup } from '../groups/route.ts'
 import { itemList } from '../items/messages.ts'
-import { type ItemRow } from '../items/tables.ts'
+import type { ItemRow } from '../items/tables.ts'
 
 export const rankingQueries = {
   listBestsellers: query({

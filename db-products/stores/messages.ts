@@ -15,14 +15,7 @@ import type {
 import type { JsonList__Output, JsonReply__Output } from '../gen/index.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { isOnline } from './routing.ts'
-import {
-  type ItemLine,
-  type ReportRow,
-  type Setback,
-  type ShelfRow,
-  type StoreOrderRow,
-  type StoreRow,
-} from './tables.ts'
+import type { ItemLine, ReportRow, Setback, ShelfRow, StoreOrderRow, StoreRow } from './tables.ts'
 import { warehouseOf } from './units.ts'
 
 export function jsonReply(value: object, replayed: boolean): JsonReply__Output {
