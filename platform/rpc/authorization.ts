@@ -11,8 +11,6 @@ export type Callers = {
   readonly callers: readonly Role[]
   /** For methods that have other callers than `callers`, by name. */
   readonly callersOf?: Readonly<Record<string, readonly Role[]>>
-  /** Methods that whoever has a part of the secret may call. */
-  readonly openMethods?: readonly string[]
 }
 
 export type RpcService = Callers & {
@@ -35,9 +33,9 @@ export function rightsOf(
   services: readonly (Callers & { readonly definition: ServiceDefinition })[],
 ): MayCall {
   const byPath = new Map<string, readonly Role[]>()
-  for (const { definition, callers, callersOf = {}, openMethods = [] } of services) {
+  for (const { definition, callers, callersOf = {} } of services) {
     for (const [name, { path }] of Object.entries(definition)) {
-      byPath.set(path, openMethods.includes(name) ? roles : (callersOf[name] ?? callers))
+      byPath.set(path, callersOf[name] ?? callers)
     }
   }
   return (caller, path) => {

@@ -20,14 +20,6 @@ export function parseRequest<Parsed>(shape: z.ZodType<Parsed>, request: unknown)
   throw new AppError(codes.size === 1 ? code : 'INVALID_ARGUMENT', { message, fields })
 }
 
-/** Makes `shape` the shape of a command: its fields, and its type. */
-export function command<const Type extends string, Fields extends object>(
-  type: Type,
-  shape: z.ZodType<Fields>,
-) {
-  return shape.transform((fields): { readonly type: Type } & Fields => ({ type, ...fields }))
-}
-
 function codeOf(issue: z.core.$ZodIssue): ErrorCode {
   const code: unknown = issue.code === 'custom' ? issue.params?.code : undefined
   return (code as ErrorCode | undefined) ?? 'INVALID_ARGUMENT'

@@ -2,7 +2,6 @@
  * What a db-* package implements: its schema, and how it applies one command. SqlStateMachine does
  * the rest: exactly once, group time, position, transactions.
  */
-import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Feed } from '../feed/feed.ts'
@@ -95,31 +94,4 @@ export interface Application<Body extends { readonly type: string }> {
   groupTimeCorrected(tables: TableSession, byMs: number): Promise<void>
   /** Which rows readers hear of when they change. Default: there is no feed. */
   readonly feed?: Feed
-}
-
-/** For each type of command, the function that applies it. */
-export type Handlers<Body extends { readonly type: string }> = {
-  readonly [Type in Body['type']]: (
-    body: Extract<Body, { readonly type: Type }>,
-    tables: TableSession,
-    groupTimeMs: number,
-  ) => Promise<Outcome<unknown>>
-}
-
-/** The value of a handler's successful outcome. */
-export type ValueFrom<Handler> = Handler extends (
-  ...given: never[]
-) => Promise<Outcome<infer Value>>
-  ? Value
-  : never
-
-export function applyWith<Body extends { readonly type: string }>(
-  handlers: Handlers<Body>,
-): Application<Body>['apply'] {
-  return (body, tables, groupTimeMs) => {
-    assert(Object.hasOwn(handlers, body.type), `a known type of command: ${body.type}`)
-    const apply = handlers[body.type as Body['type']]
-    // TypeScript cannot see that the handler belongs to this body's type.
-    return apply(body as never, tables, groupTimeMs)
-  }
 }

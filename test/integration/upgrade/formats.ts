@@ -85,9 +85,6 @@ async function shapeOfDatabases(): Promise<string[]> {
     .sort()
   const named = (pattern: RegExp): string[] => files.filter((path) => pattern.test(path))
   const sql = [stateSchemaSql, feedSchemaSql, ...named(/\/schema\.sql$/).map(read)]
-  const modules = await Promise.all(
-    named(/\/commands(\/\w+)?\.ts$/).map((path) => import(assetPath(path))),
-  )
   const groups = await Promise.all(
     named(/^db-\w+\/calls\.ts$/).map((path) => import(assetPath(path))),
   )
@@ -99,32 +96,27 @@ async function shapeOfDatabases(): Promise<string[]> {
       .sort(),
     ...typesIn('replication/state-machine/group-commands.ts', /Body$/),
     ...typesIn('replication/state-machine/application.ts', /^RequestContext$/),
-    ...modules.flatMap((module) => commandsIn(module)),
-    ...groups.flatMap((group) => Object.values<Calls>(group).flatMap(declaredIn)).sort(),
+    ...[
+      ...new Set(groups.flatMap((group) => Object.values<Calls>(group).flatMap(declaredIn))),
+    ].sort(),
     ...detailNames,
   ]
-}
-
-/** As `changeUnits.change`. Commands are exported alone, in a table, or made for a currency. */
-function commandsIn(exported: object): string[] {
-  return Object.entries(exported)
-    .flatMap(([name, value]): string[] => {
-      const isMade = typeof value === 'function' && /^\(currency\) =>/.test(String(value))
-      const schema = isMade ? value('USD') : value
-      if (name.endsWith('Commands')) return commandsIn(schema)
-      if (!(schema instanceof z.ZodPipe)) return []
-      return fieldsIn(z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }), name)
-    })
-    .sort()
 }
 
 /** As `addToCart.quantity`. */
 function declaredIn(calls: Calls): string[] {
   return Object.values(calls).flatMap((call) => {
     if (!('type' in call)) return []
-    const shape = shapeOf(call, { currency: 'USD' } as never)
-    return fieldsIn(z.toJSONSchema(shape, { io: 'input', unrepresentable: 'any' }), call.type)
+    return stagesOf(shapeOf(call, { currency: 'USD' } as never)).flatMap((stage) =>
+      fieldsIn(z.toJSONSchema(stage, { io: 'input', unrepresentable: 'any' }), call.type),
+    )
   })
+}
+
+/** A command that is sent as JSON in a string has its fields only in a later stage of its shape. */
+function stagesOf(shape: z.core.$ZodType): z.core.$ZodType[] {
+  if (shape instanceof z.ZodPipe) return [shape.in, shape.out].flatMap(stagesOf)
+  return shape instanceof z.ZodTransform ? [] : [shape]
 }
 
 function fieldsIn(schema: unknown, path: string): string[] {
