@@ -12,8 +12,8 @@ import { consortiumProto } from './consortium/books.ts'
 import { productsService } from './service.ts'
 
 /**
- * Settings of the read connections. Each query has one index that suits it, whatever it asks for. The
- * timeout keeps a slow one from holding up others.
+ * Settings of the read connections. Each query has one index that suits it, whatever it asks for.
+ * The timeout keeps a slow one from holding up others.
  */
 const readSettings = {
   enable_seqscan: 'off',

@@ -1,4 +1,4 @@
-/** The command with which a server that follows a partner's catalogue brings our copy up to date. */
+/** The command with which a server that follows a partner's catalogue updates our copy of it. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'

@@ -30,7 +30,7 @@ export function clientNotFound(id: string): Outcome<never> {
   return refuse('CLIENT_NOT_FOUND', { message: `There is no client ${id}` })
 }
 
-/** A query for one row. Its reply has the JSON of the feed, or none. */
+/** A query for one row. It replies with the JSON of the feed. New calls use typed messages. */
 export function queryById<Row>(
   find: (id: string, rows: Rows) => Promise<Row | undefined>,
   show: (row: Row, currency: string) => object | undefined,

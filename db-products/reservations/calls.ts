@@ -1,4 +1,4 @@
-/** The commands about the units of a purchase: reserve them, then confirm the sale or release them. */
+/** The commands about the units of a purchase: reserve them, then confirm or release them. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type ItemId, itemId } from '../../common/ids.ts'
