@@ -3,8 +3,6 @@ import { textProblem } from './unicode.ts'
 
 /** A number or string that TypeScript does not accept as another kind of number or string. */
 export type Brand<T, Name extends string> = T & { readonly __brand: Name }
-/** 1, 2, 3, … Sellers and buyers are numbered separately. */
-export type AccountId = Brand<number, 'AccountId'>
 /** `3-1042`: the category and a serial number. The products group assigns it. */
 export type ItemId = Brand<string, 'ItemId'>
 /**

@@ -13,7 +13,7 @@ afterEach(endTraces)
  */
 const program = `
   import Module from 'node:module'
-  for (const module of ['buyer/operations', 'replication/replica/run', 'payment-soap/client']) {
+  for (const module of ['buyer/server/operations', 'replication/replica/run', 'payment-soap/client']) {
     await import('${assetPath('dist')}/' + module + '.js')
   }
   const { startTraces, endTraces } = await import('${assetPath('dist/platform/observability/traces.js')}')
