@@ -1,7 +1,7 @@
 // Puts all code of each program into one file in dist/, which platform/bundle.ts runs. Node then
 // starts it without finding and reading a thousand modules. Names stay as they are, so stack traces
 // can be read. Meanwhile, Vite builds the pages.
-import { readFileSync, renameSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
 import { dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -130,6 +130,7 @@ const escaped = (character) => `\\u${character.charCodeAt(0).toString(16).padSta
 
 /** A running cluster may start a program at any moment. */
 function replace(path, text) {
+  mkdirSync(dirname(path), { recursive: true })
   writeFileSync(`${path}.new`, text)
   renameSync(`${path}.new`, path)
 }
