@@ -14,6 +14,13 @@ import type { Application, Command } from './application.ts'
  */
 export const stateVersion = 10
 
+/**
+ * A hash of their shapes in this version. If they change, test/integration/upgrade/formats.test.ts
+ * fails and names the new one. Replace it without raising the version only if no stored byte
+ * changes, as when a type is renamed.
+ */
+export const stateShape = '8ca752dcd548ee8c'
+
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9
 

@@ -1,14 +1,18 @@
-/** Each shape of a stored format has a version of its own, and docs/operating/upgrade.md names today's. */
+/** Each shape of a stored format has its own version, which docs/operating/upgrade.md names. */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import { oldestRolling } from '../../../replication/state-machine/versions.ts'
+import {
+  oldestRolling,
+  stateShape,
+  stateVersion,
+} from '../../../replication/state-machine/versions.ts'
 import { formats } from './formats.ts'
 
 /** The hash of each shape, by format and version. Add lines; a landed version keeps its shape. */
 const shapes: Readonly<Record<string, string>> = {
-  'databases 10': '8ca752dcd548ee8c',
+  [`databases ${stateVersion}`]: stateShape,
   'Raft 2': '981fda4269ea1842',
   'sequencer 2': '137b97e80768edf9',
   'log 1': '3377696f8a180680',
@@ -19,8 +23,8 @@ const shapes: Readonly<Record<string, string>> = {
   'directory 2': '3ec16b486e865036',
 }
 
-const advice = `What is stored has another shape. Raise the version of the format, and add a line for \
-it to this test. Replace a hash only if no stored byte changes, as when a type is renamed`
+const advice = `What is stored has another shape. Raise the version of the format, and note the new \
+hash: in versions.ts for the databases, otherwise in this test. Replace a hash only if no stored byte changes, as when a type is renamed`
 
 it.each(Object.entries(formats))('the shape of %s is that of its version', (name, format) => {
   const hash = createHash('sha256').update(format.shape.join('\n')).digest('hex').slice(0, 16)
@@ -38,7 +42,12 @@ function releases(): Record<string, string>[] {
 }
 
 it('the last row of the table of releases has the versions of the code', () => {
-  const { release: _, commit: __, ...documented } = releases().at(-1) ?? {}
+  const { release: _, commit, ...documented } = releases().at(-1) ?? {}
+  // The data version rises with most changes, so it is filled in when the release is made.
+  const [, atLeast] = /^(\d+) or later$/.exec(documented.databases ?? '') ?? []
+  if (commit === 'unreleased' && stateVersion >= Number(atLeast)) {
+    documented.databases = String(stateVersion)
+  }
   const versions = Object.entries(formats).map(([name, { version }]) => [name, String(version)])
   expect(documented).toEqual(Object.fromEntries(versions))
 })
