@@ -18,6 +18,15 @@ export function compare(part: string, facts: readonly string[]) {
   }
 }
 
+/** Between releases, the record may lack what is new. A release must be in it completely. */
+const isRelease = !/^## .* - unreleased$/m.test(readFileSync(assetPath('CHANGELOG.md'), 'utf8'))
+
+/** The differences that fail a test. */
+export function faultsOf(part: string, facts: readonly string[]): ReturnType<typeof compare> {
+  const { vanished, unrecorded } = compare(part, facts)
+  return { vanished, unrecorded: isRelease ? unrecorded : [] }
+}
+
 /** Never removes a line. */
 export function record(part: string, facts: readonly string[]): void {
   const all = [...new Set([...recorded(part), ...facts])].sort()
@@ -27,5 +36,5 @@ export function record(part: string, facts: readonly string[]): void {
 /** What the tests say. */
 export const advice = {
   vanished: 'This has vanished, and programs may use it. Bring it back, as an alias if need be',
-  unrecorded: 'This is new. Record it: npm run surface',
+  unrecorded: 'This is new in this release. Record it: npm run surface',
 }

@@ -1,7 +1,7 @@
 /** Nothing vanishes from what a running marketplace shows: the keys of JSON, and the metrics. */
 import { beforeAll, expect, it } from 'vitest'
 import { packageRoot } from '../../platform/assets.ts'
-import { advice, compare, recorded } from '../surface/record.ts'
+import { advice, faultsOf, recorded } from '../surface/record.ts'
 import { readRunning } from '../surface/running/running.ts'
 import type { Output } from '../surface/running/shell.ts'
 
@@ -12,7 +12,7 @@ let running: Running
 let again: Running | undefined
 beforeAll(async () => {
   running = await readRunning(packageRoot)
-  const differences = parts.flatMap((part) => Object.values(compare(part, running[part])).flat())
+  const differences = parts.flatMap((part) => Object.values(faultsOf(part, running[part])).flat())
   if (differences.length === 0 || running.failures.length > 0) return
   // Some keys come and go with the timing of the machine. What differs twice is no such chance.
   console.log(`These differ from the record, so the tour is repeated:\n${differences.join('\n')}`)
@@ -21,7 +21,7 @@ beforeAll(async () => {
 
 it.each(parts)('the surface is as recorded: %s', (part) => {
   expect(running.failures).toEqual([])
-  const [first, second] = [compare(part, running[part]), compare(part, (again ?? running)[part])]
+  const [first, second] = [faultsOf(part, running[part]), faultsOf(part, (again ?? running)[part])]
   for (const kind of ['vanished', 'unrecorded'] as const) {
     const inBoth = first[kind].filter((fact) => second[kind].includes(fact))
     expect.soft(inBoth, advice[kind]).toEqual([])
