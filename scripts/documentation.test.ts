@@ -46,6 +46,12 @@ function isBroken(page: string, link: string): boolean {
   return anchor !== undefined && target.endsWith('.md') && !anchorsOf(target).includes(anchor)
 }
 
+it('the README links to every page of the manual', () => {
+  const manual = pages.filter((page) => page.startsWith('docs/') && !/decisions\/\d/.test(page))
+  expect(manual).toContain('docs/using/tutorial.md')
+  expect(manual.filter((page) => !textOf('README.md').includes(`](${page})`))).toEqual([])
+})
+
 describe.each(pages)('%s', (page) => {
   it('has links that lead somewhere', () => {
     const links = [...withoutCode(textOf(page)).matchAll(/\]\(([^)\s]+)\)/g)].map(
