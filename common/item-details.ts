@@ -2,7 +2,7 @@
  * The descriptive fields of an item, each declared once. REST, gRPC, rows, the feed, import, export,
  * the command line and the consortium all carry them as one record, and take their rules from here.
  *
- * How to add one: "Add a field to an item" in CONTRIBUTING.md.
+ * How to add one: "Adding a field to an item" in CONTRIBUTING.md.
  */
 import { codePointLength, nfc, textProblem, tidyName } from './unicode.ts'
 

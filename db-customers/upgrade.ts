@@ -1,6 +1,6 @@
 /**
  * What each data version has changed in the customers group. How to add to it:
- * "Change what is stored" in CONTRIBUTING.md.
+ * "Changing what is stored" in CONTRIBUTING.md.
  */
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { CustomersCommand } from './calls.ts'

@@ -3,7 +3,7 @@
  * input. /openapi.json and /docs come from the same declarations, so they always match what the
  * server does.
  *
- * How to add one: "Add a REST operation" in CONTRIBUTING.md.
+ * How to add one: "Adding a command" in CONTRIBUTING.md.
  */
 import {
   extendZodWithOpenApi,
