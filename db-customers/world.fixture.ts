@@ -7,9 +7,10 @@ import type { Outcome } from '../common/errors.ts'
 import type { ItemId, PurchaseId } from '../common/ids.ts'
 import type { Money } from '../common/money.ts'
 import type { PurchaseState } from '../common/purchase-states.ts'
+import { withDeclaredRefusals } from '../replication/replica/declarations.fixture.ts'
 import { MemoryTables } from '../replication/state-machine/memory-tables.fixture.ts'
-import { apply } from './application.ts'
-import type { CustomersCommand } from './calls.ts'
+import * as application from './application.ts'
+import { customersCalls, type CustomersCommand } from './calls.ts'
 import type { Role } from './accounts/tables.ts'
 import type { PurchaseRow } from './purchases/tables.ts'
 import { sessions } from './sessions/tables.ts'
@@ -18,6 +19,8 @@ import type { CartOutcome } from './carts/outcomes.ts'
 import type { SessionOutcome } from './sessions/outcomes.ts'
 
 type AdvancePurchase = Extract<CustomersCommand, { type: 'advancePurchase' }>
+
+const apply = withDeclaredRefusals(application.apply, customersCalls)
 
 export const usd = (amount: number): Money => ({ amount, currency: 'USD' })
 export const idleTimeoutSeconds = 300

@@ -6,15 +6,14 @@ import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
 import { lastNumber, nextNumber } from '../replication/state-machine/counters.ts'
 import { prefetchWith } from '../replication/state-machine/prefetch.ts'
-import { consortiumCalls, portalCalls, productsCalls, type ProductsCommand } from './calls.ts'
+import { type ProductsCommand, services } from './calls.ts'
 import { productsFeed } from './feed.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { migrations, translations } from './upgrade.ts'
 
-const commands = dispatchTo<ProductsCommand>(productsCalls, portalCalls, consortiumCalls)
-
-export const { apply } = commands
+const commands = dispatchTo<ProductsCommand>(...services)
+const { apply } = commands
 
 /** Numbers that are seen outside their group, so no other group may give them out. */
 const uniqueNumbers = ['item_serial', 'sale_serial', 'store', 'store_order']

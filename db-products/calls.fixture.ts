@@ -2,6 +2,7 @@
 import { expect } from 'vitest'
 import type { z } from 'zod'
 import { AppError, type Outcome } from '../common/errors.ts'
+import { withDeclaredRefusals } from '../replication/replica/declarations.fixture.ts'
 import {
   type AnyCommand,
   type AnyQuery,
@@ -11,11 +12,13 @@ import {
 } from '../replication/replica/declarations.ts'
 import { parseRequest } from '../replication/replica/requests.ts'
 import { MemoryTables } from '../replication/state-machine/memory-tables.fixture.ts'
-import { apply } from './application.ts'
-import type { CommandNamed, ProductsCommand, productsCalls } from './calls.ts'
+import { applyInGroup } from './application.ts'
+import { type CommandNamed, type ProductsCommand, type productsCalls, services } from './calls.ts'
 import type { Context } from './declare.ts'
 import type { ItemReference } from './fields.ts'
 import { items } from './items/tables.ts'
+
+export const apply = withDeclaredRefusals(applyInGroup(1), ...services)
 
 type Parsed<Call> = Call extends { answer(asked: infer Fields, ...others: never[]): unknown }
   ? Fields

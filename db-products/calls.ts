@@ -63,6 +63,8 @@ export const consortiumCalls = {
   ...consortiumQueries,
 } satisfies Unrouted
 
+export const services = [productsCalls, portalCalls, consortiumCalls]
+
 type AllCalls = typeof productsCalls & typeof portalCalls & typeof consortiumCalls
 
 /** Every command of the group, as it stands in the log. */

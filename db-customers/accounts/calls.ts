@@ -50,6 +50,7 @@ export const accountCalls = {
   createAccount: command('createAccount', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: ['RATE_LIMITED', 'USERNAME_TAKEN'],
     shape: newAccount,
     prefetch({ role, usernameKey, address }, keys) {
       keys.add(counters, { name: role })
@@ -60,10 +61,11 @@ export const accountCalls = {
     reply: accountReply,
   }),
 
-  /** It counts from the buyer's next purchase on. ACCOUNT_NOT_FOUND. */
+  /** It counts from the buyer's next purchase on. */
   setTier: command('setTier', {
     since: 7,
     callers: [],
+    refusals: ['ACCOUNT_NOT_FOUND'],
     shape: z.object({ accountId: field.accountId, tier: z.enum(tiers) }),
     async apply({ accountId, tier }, tables): Promise<Outcome<AccountView>> {
       const buyer = await tables.get(accounts, { role: 'buyer', id: accountId })
@@ -76,6 +78,7 @@ export const accountCalls = {
 
   getAccount: query({
     callers: ['sellers', 'buyers'],
+    refusals: ['ACCOUNT_NOT_FOUND'],
     shape: z.object({ role: field.role, id: field.accountId }),
     async answer(key, source) {
       const [account] = await findRows(source, accounts, [key])
@@ -91,10 +94,7 @@ export const accountCalls = {
   }),
 }
 
-/**
- * RATE_LIMITED (details: retryAfterMs), USERNAME_TAKEN. The limit counts accounts that were
- * created.
- */
+/** The limit counts accounts that were created. */
 async function createAccount(
   body: z.output<typeof newAccount>,
   tables: TableSession,

@@ -66,6 +66,7 @@ export const passwordCalls = {
   changePassword: command('changePassword', {
     since: 2,
     callers: ['sellers', 'buyers'],
+    refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'WRONG_PASSWORD'],
     shape: newPassword,
     prefetch: prefetchSession,
     prefetchFound: prefetchHolder,
@@ -102,10 +103,7 @@ async function isAnswered(pool: Pool, requestId: string): Promise<boolean> {
   return answers.length > 0
 }
 
-/**
- * Ends all other sessions. UNAUTHENTICATED, SESSION_EXPIRED. WRONG_PASSWORD when the password has
- * changed since it was checked.
- */
+/** Ends all other sessions. WRONG_PASSWORD when the password has changed since it was checked. */
 async function changePassword(
   body: z.output<typeof newPassword>,
   tables: TableSession,

@@ -20,10 +20,14 @@ import { type CartRow, carts, type SavedCartRow, savedCarts } from './tables.ts'
 
 const ownCart = z.object({ tokenHash: field.tokenHash })
 
+/** The refusals of changeCart() itself. */
+const ofAnyChange = ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'PURCHASE_IN_PROGRESS'] as const
+
 export const cartCalls = {
   addToCart: command('addToCart', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: [...ofAnyChange, 'OUT_OF_STOCK', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
     shape: ownCart.extend({
       itemId: field.itemId,
       quantity: field.quantity,
@@ -46,6 +50,7 @@ export const cartCalls = {
   removeFromCart: command('removeFromCart', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: [...ofAnyChange, 'NOT_IN_CART'],
     shape: ownCart.extend({
       itemId: field.itemId,
       /** 0 removes the whole line. */
@@ -61,6 +66,7 @@ export const cartCalls = {
   clearCart: command('clearCart', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: ofAnyChange,
     shape: ownCart,
     prefetch: prefetchSession,
     prefetchFound: prefetchHolder,
@@ -72,6 +78,7 @@ export const cartCalls = {
   saveCart: command('saveCart', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: ofAnyChange,
     shape: ownCart,
     prefetch: prefetchSession,
     prefetchFound: prefetchHolder,
@@ -86,6 +93,7 @@ export const cartCalls = {
   acceptCartPrices: command('acceptCartPrices', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: [...ofAnyChange, 'CART_CHANGED', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
     shape: ownCart.extend({
       prices: z
         .array(z.object({ itemId: field.itemId, price: field.money, renames: field.renames }))
@@ -101,6 +109,7 @@ export const cartCalls = {
 
   getCart: query({
     callers: ['sellers', 'buyers'],
+    refusals: ['UNAUTHENTICATED'],
     shape: ownCart,
     async answer({ tokenHash }, source, { groupTimeMs }) {
       const found = await findCart(source, tokenHash)
@@ -110,10 +119,6 @@ export const cartCalls = {
   }),
 }
 
-/**
- * UNAUTHENTICATED, SESSION_EXPIRED, PURCHASE_IN_PROGRESS (details: purchaseId), and the refusals
- * of `change`.
- */
 async function changeCart(
   tokenHash: string,
   tables: TableSession,

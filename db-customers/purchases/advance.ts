@@ -96,6 +96,13 @@ export const advanceCalls = {
   advancePurchase: command('advancePurchase', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: [
+      'PURCHASE_NOT_FOUND',
+      'STALE_CLAIM',
+      'ILLEGAL_TRANSITION',
+      'PRICE_CHANGED',
+      'QUANTITY_LIMIT',
+    ],
     shape: purchaseStep,
     prefetch: prefetchPurchase,
     async prefetchFound({ purchaseId }, keys, tables) {
@@ -112,7 +119,6 @@ export const advanceCalls = {
 /**
  * Records one transition. Repeating the step that led to the current state only renews the claim.
  * The claim is checked first, so that a server that has lost it always finds out.
- * PURCHASE_NOT_FOUND, STALE_CLAIM, ILLEGAL_TRANSITION, and the refusals of the step itself.
  */
 async function advancePurchase(
   body: Step,

@@ -38,6 +38,7 @@ export const claimCalls = {
   claimPurchase: command('claimPurchase', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION', 'STALE_CLAIM'],
     shape: takeOver,
     prefetch: prefetchPurchase,
     apply: claimPurchase,
@@ -72,11 +73,7 @@ export const claimCalls = {
   }),
 }
 
-/**
- * Takes claim number `expected + 1`, if `expected` is the current claim and has expired on group
- * time. PURCHASE_NOT_FOUND, ILLEGAL_TRANSITION (the purchase has ended or is queued),
- * STALE_CLAIM.
- */
+/** Takes claim `expected + 1`, if `expected` is the current claim and has expired on group time. */
 async function claimPurchase(
   body: z.output<typeof takeOver>,
   tables: TableSession,

@@ -37,6 +37,13 @@ export const openCalls = {
   openPurchase: command('openPurchase', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: [
+      'UNAUTHENTICATED',
+      'SESSION_EXPIRED',
+      'PURCHASE_IN_PROGRESS',
+      'CART_EMPTY',
+      'CART_CHANGED',
+    ],
     shape: newPurchase,
     prefetch(body, keys) {
       prefetchSession(body, keys)
@@ -55,10 +62,7 @@ export const openCalls = {
   }),
 }
 
-/**
- * Copies the cart's lines, with their prices as ceilings, and locks the cart. The caller gets
- * claim 1. UNAUTHENTICATED, SESSION_EXPIRED, PURCHASE_IN_PROGRESS, CART_EMPTY, CART_CHANGED.
- */
+/** Locks the cart and copies its lines, with their prices as ceilings. The caller gets claim 1. */
 async function openPurchase(
   body: z.output<typeof newPurchase>,
   tables: TableSession,

@@ -42,6 +42,7 @@ export const purchaseQueries = {
   /** buyerId 0 means any buyer. */
   getPurchase: query({
     callers: ['sellers', 'buyers'],
+    refusals: ['PURCHASE_NOT_FOUND'],
     shape: z.object({ purchaseId: field.purchaseId, buyerId: integer(0, Number.MAX_SAFE_INTEGER) }),
     async answer({ purchaseId, buyerId }, source) {
       const [row] = await findRows(source, purchases, [{ id: purchaseId }])

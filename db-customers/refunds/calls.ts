@@ -50,6 +50,7 @@ export const refundCalls = {
   openRefund: command('openRefund', {
     since: 7,
     callers: ['sellers', 'buyers'],
+    refusals: ['PURCHASE_NOT_FOUND', 'NOT_REFUNDABLE'],
     shape: newRefund,
     prefetch: prefetchPurchase,
     apply: openRefund,
@@ -59,6 +60,7 @@ export const refundCalls = {
   advanceRefund: command('advanceRefund', {
     since: 7,
     callers: ['buyers'],
+    refusals: ['REFUND_NOT_FOUND'],
     shape: refundStep,
     apply: advanceRefund,
     reply: refundReply,
@@ -67,6 +69,7 @@ export const refundCalls = {
   /** sellerId 0 means that of anybody. */
   getRefund: query({
     callers: ['sellers', 'buyers'],
+    refusals: ['REFUND_NOT_FOUND'],
     shape: z.object({ refundId: field.purchaseId, sellerId: integer(0, Number.MAX_SAFE_INTEGER) }),
     async answer({ refundId, sellerId }, source) {
       const [refund] = await findRows(source, refunds, [{ id: refundId }])
@@ -76,7 +79,6 @@ export const refundCalls = {
   }),
 }
 
-/** PURCHASE_NOT_FOUND, NOT_REFUNDABLE. */
 async function openRefund(
   body: NewRefund,
   tables: TableSession,
@@ -144,7 +146,7 @@ function linesToRefund(
   return succeed([asked])
 }
 
-/** A step that was taken before changes nothing. REFUND_NOT_FOUND. */
+/** A step that was taken before changes nothing. */
 async function advanceRefund(
   { refundId: id, to }: z.output<typeof refundStep>,
   tables: TableSession,

@@ -21,6 +21,7 @@ export const screeningCalls = {
   decideReview: command('decideReview', {
     since: 7,
     callers: [],
+    refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: decision,
     prefetch: prefetchPurchase,
     apply: decideReview,
@@ -30,8 +31,7 @@ export const screeningCalls = {
 
 /**
  * Ends a review, and leaves the purchase to the next server that looks. It takes the claim, so a
- * server that is applying the time limit right now finds out. PURCHASE_NOT_FOUND,
- * ILLEGAL_TRANSITION.
+ * server that is applying the time limit right now finds out.
  */
 async function decideReview(
   { purchaseId: id, approve, note }: z.output<typeof decision>,

@@ -53,6 +53,7 @@ export const sessionCalls = {
   createSession: command('createSession', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: ['ACCOUNT_NOT_FOUND', 'BAD_CREDENTIALS'],
     shape: newSession,
     prefetch(body, keys) {
       prefetchSession(body, keys)
@@ -65,6 +66,7 @@ export const sessionCalls = {
   touchSession: command('touchSession', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED'],
     shape: ownSession,
     prefetch: prefetchSession,
     prefetchFound: prefetchHolder,
@@ -75,10 +77,11 @@ export const sessionCalls = {
     },
   }),
 
-  /** UNAUTHENTICATED. An open purchase of the session's cart goes on without the session. */
+  /** An open purchase of the session's cart goes on without the session. */
   endSession: command('endSession', {
     since: 1,
     callers: ['sellers', 'buyers'],
+    refusals: ['UNAUTHENTICATED'],
     shape: ownSession,
     prefetch: prefetchSession,
     async apply(body, tables) {
@@ -90,10 +93,11 @@ export const sessionCalls = {
     reply: (_, replayed) => ({ replayed }),
   }),
 
-  /** Ends any session of the account. UNAUTHENTICATED, SESSION_EXPIRED, SESSION_NOT_FOUND. */
+  /** Ends any session of the account. */
   endSessionById: command('endSessionById', {
     since: 2,
     callers: ['sellers', 'buyers'],
+    refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'SESSION_NOT_FOUND'],
     shape: ownSession.extend({
       sessionId: z.string().regex(/^[0-9a-f]{16}$/, { error: 'must be a session id' }),
     }),
@@ -111,10 +115,10 @@ export const sessionCalls = {
     reply: (_, replayed) => ({ replayed }),
   }),
 
-  /** UNAUTHENTICATED, SESSION_EXPIRED. */
   endOtherSessions: command('endOtherSessions', {
     since: 2,
     callers: ['sellers', 'buyers'],
+    refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED'],
     shape: ownSession,
     prefetch: prefetchSession,
     async apply(body, tables, groupTimeMs): Promise<Outcome<SessionsEnded>> {
@@ -130,9 +134,8 @@ export const sessionCalls = {
 
 /**
  * If the account has too many sessions, those that have been idle longest end. A buyer's cart
- * begins as a copy of the saved cart. ACCOUNT_NOT_FOUND. BAD_CREDENTIALS when the password has
- * changed since it was checked: a new password ends all sessions of the old one, also those that
- * are about to begin.
+ * begins as a copy of the saved cart. BAD_CREDENTIALS when the password has changed since it was
+ * checked: a new password ends all sessions of the old one, also those that are about to begin.
  */
 async function createSession(
   body: z.output<typeof newSession>,
@@ -183,7 +186,7 @@ async function makeRoom(
   for (const idle of idleFirst.slice(0, tooMany)) removeSession(idle, tables)
 }
 
-/** UNAUTHENTICATED. Records the activity, or removes the session if it has expired. */
+/** Records the activity, or removes the session if it has expired. */
 async function touchSession(
   body: z.output<typeof ownSession>,
   tables: TableSession,

@@ -39,6 +39,7 @@ const sessionPage = z.object({
 export const sessionQueries = {
   checkSession: query({
     callers: ['sellers', 'buyers'],
+    refusals: ['UNAUTHENTICATED'],
     shape: ownSession,
     async answer(asked, source, context) {
       const found = await findWithAccount(asked, source)

@@ -28,6 +28,7 @@ export const buyingCalls = {
     since: 9,
     callers: ['buyers'],
     route: 'chosen',
+    refusals: ['PURCHASE_NOT_FOUND'],
     shape: fromJson(holdAnswer),
     apply: noteHold,
     reply: asJson,

@@ -1,7 +1,7 @@
 /** What a partner's catalogue can and cannot do to our copy of it. */
 import { expect, it } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
-import { apply } from '../application.ts'
+import { apply } from '../calls.fixture.ts'
 import type { CommandNamed } from '../calls.ts'
 import { items } from '../items/tables.ts'
 import type { Offer, OfferedItem } from './fields.ts'

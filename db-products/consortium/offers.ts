@@ -34,6 +34,7 @@ export const offerCalls = {
     since: 9,
     callers: ['buyers'],
     route: 'chosen',
+    refusals: ['STALE_CLAIM'],
     shape: fromJson(catalogueStep),
     prefetch({ partner, changes }, keys) {
       keys.add(offers, ...changes.map(({ itemId }) => ({ partner, item_id: itemId })))

@@ -28,6 +28,7 @@ const createItem = command('createItem', {
   since: 1,
   callers: ['sellers', 'buyers'],
   route: 'seller',
+  refusals: ['ID_TAKEN', 'QUANTITY_LIMIT'],
   shape: single,
   prefetch: prefetchCounts,
   apply: createOne,
@@ -38,6 +39,7 @@ const createItems = command('createItems', {
   since: 4,
   callers: ['sellers', 'buyers'],
   route: 'seller',
+  refusals: ['QUANTITY_LIMIT'],
   shape: batch,
   prefetch(command, keys) {
     const { sellerId: seller_id, items: given } = command
@@ -59,7 +61,6 @@ export const creationCalls = {
   createDetailedItems: createItems,
 }
 
-/** ID_TAKEN, and the refusals of addItem(). */
 async function createOne(
   command: Single,
   tables: TableSession,

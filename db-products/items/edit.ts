@@ -27,11 +27,11 @@ const removal = z
 type Edits = z.output<ReturnType<typeof edits>>
 
 export const editCalls = {
-  /** ITEM_NOT_FOUND, VERSION_MISMATCH. */
   changePrice: command('changePrice', {
     since: 1,
     callers: ['sellers', 'buyers'],
     route: 'item',
+    refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH'],
     shape: ({ currency }) =>
       z.object({ ...field.ownItem, price: field.price(currency) }).transform(field.withItem),
     prefetch: prefetchItem,
@@ -43,11 +43,11 @@ export const editCalls = {
     reply: itemReply,
   }),
 
-  /** ITEM_NOT_FOUND, VERSION_MISMATCH, TOO_FEW_UNITS, QUANTITY_LIMIT. */
   changeUnits: command('changeUnits', {
     since: 1,
     callers: ['sellers', 'buyers'],
     route: 'item',
+    refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
     shape: z
       .object({
         ...field.ownItem,
@@ -63,11 +63,11 @@ export const editCalls = {
     reply: itemReply,
   }),
 
-  /** ITEM_NOT_FOUND, VERSION_MISMATCH, and the refusals of revise(). */
   editItem: command('editItem', {
     since: 10,
     callers: ['sellers'],
     route: 'seller',
+    refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'ID_TAKEN', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
     shape: ({ currency }) =>
       editingSeller.extend({ edit: itemEdit(currency), ifVersion: field.ifVersion }),
     apply: (command, tables) =>
@@ -82,6 +82,7 @@ export const editCalls = {
     since: 10,
     callers: ['sellers'],
     route: 'seller',
+    refusals: ['QUANTITY_LIMIT'],
     shape: edits,
     prefetch(command, keys) {
       for (const edit of command.edits) prefetchItem(edit, keys)
@@ -95,6 +96,7 @@ export const editCalls = {
     since: 6,
     callers: ['sellers', 'buyers'],
     route: 'seller',
+    refusals: ['STILL_IN_STORES'],
     shape: removal,
     prefetch: (command, keys) =>
       keys.add(items, ...command.items.map(({ serial }) => ({ serial }))),
@@ -153,7 +155,7 @@ async function prefetchListingsAndSkus(
   }
 }
 
-/** Leaves out items that the seller does not have, or has removed before. STILL_IN_STORES. */
+/** Leaves out items that the seller does not have, or has removed before. */
 async function removeItems(
   command: z.output<typeof removal>,
   tables: TableSession,

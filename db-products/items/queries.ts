@@ -82,6 +82,7 @@ export const itemQueries = {
   listSellerItems: query({
     callers: ['sellers', 'buyers'],
     route: 'seller',
+    refusals: ['TOO_BROAD'],
     shape: pageOfSeller,
     // Those that are sold out may be few among many.
     isCostly: true,
@@ -92,6 +93,7 @@ export const itemQueries = {
   listCatalogue: query({
     callers: ['sellers', 'buyers'],
     route: 'seller',
+    refusals: ['TOO_BROAD'],
     shape: pageOfCatalogue,
     isCostly: true,
     answer: async (asked, { pool }, { currency }) =>

@@ -38,11 +38,12 @@ const upload = z
   .transform(field.withItem)
 
 export const pictureCalls = {
-  /** Replaces the first picture. ITEM_NOT_FOUND, VERSION_MISMATCH, QUANTITY_LIMIT. */
+  /** Replaces the first picture. */
   setPicture: command('setPicture', {
     since: 6,
     callers: ['sellers', 'buyers'],
     route: 'item',
+    refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'QUANTITY_LIMIT'],
     shape: upload,
     prefetch: prefetchItem,
     apply: (command, tables) =>
@@ -54,11 +55,12 @@ export const pictureCalls = {
     reply: itemReply,
   }),
 
-  /** Adds it after the others, unless it is one of them. The refusals are those of setPicture. */
+  /** Adds it after the others, unless it is one of them. */
   addPicture: command('addPicture', {
     since: 10,
     callers: ['sellers', 'buyers'],
     route: 'item',
+    refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH', 'QUANTITY_LIMIT'],
     shape: upload,
     prefetch: prefetchItem,
     apply: (command, tables) =>
@@ -75,11 +77,12 @@ export const pictureCalls = {
     reply: itemReply,
   }),
 
-  /** Removes all of them. ITEM_NOT_FOUND, VERSION_MISMATCH. */
+  /** Removes all of them. */
   removePicture: command('removePicture', {
     since: 6,
     callers: ['sellers', 'buyers'],
     route: 'item',
+    refusals: ['ITEM_NOT_FOUND', 'VERSION_MISMATCH'],
     shape: z.object(field.ownItem).transform(field.withItem),
     prefetch: prefetchItem,
     apply(command, tables) {

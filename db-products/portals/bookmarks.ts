@@ -19,6 +19,7 @@ export const bookmarkCalls = {
     since: 5,
     callers: ['partners'],
     route: 'chosen',
+    refusals: ['STALE_CLAIM'],
     shape: z.object({
       name: label,
       cursor: label.optional(),

@@ -12,11 +12,11 @@ import { clientNotFound, queryById } from './find.ts'
 import { clients } from './tables.ts'
 
 export const clientCalls = {
-  /** ID_TAKEN, CLIENT_NOT_FOUND. */
   putClient: command('putClient', {
     since: 5,
     callers: ['partners'],
     route: 'chosen',
+    refusals: ['ID_TAKEN', 'CLIENT_NOT_FOUND'],
     shape: putFields,
     async apply({ id, isNew, fields }, tables) {
       const exists = (await tables.get(clients, { id })) !== undefined
@@ -30,11 +30,12 @@ export const clientCalls = {
     reply: () => ({}),
   }),
 
-  /** Its orders stay, and can still be delivered or cancelled. CLIENT_NOT_FOUND. */
+  /** Its orders stay, and can still be delivered or cancelled. */
   deleteClient: command('deleteClient', {
     since: 5,
     callers: ['partners'],
     route: 'chosen',
+    refusals: ['CLIENT_NOT_FOUND'],
     shape: z.object({ id: chosenId }),
     async apply({ id }, tables) {
       if ((await tables.get(clients, { id })) === undefined) return clientNotFound(id)

@@ -4,7 +4,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
-import { apply } from '../application.ts'
+import { apply } from '../calls.fixture.ts'
 import type { ProductsCommand } from '../calls.ts'
 import { items } from '../items/tables.ts'
 import { reservations } from '../reservations/tables.ts'

@@ -40,6 +40,15 @@ export const orderCalls = {
     since: 5,
     callers: ['partners'],
     route: 'chosen',
+    refusals: [
+      'ID_TAKEN',
+      'ORDER_NOT_FOUND',
+      'CLIENT_NOT_FOUND',
+      'ITEM_NOT_FOUND',
+      'OUT_OF_STOCK',
+      'QUANTITY_LIMIT',
+      'ILLEGAL_TRANSITION',
+    ],
     shape: givenOrder,
     prefetch({ id, clientId, lines }, keys) {
       keys.add(orders, { id })
@@ -50,11 +59,12 @@ export const orderCalls = {
     reply: () => ({}),
   }),
 
-  /** Cancels it: its units are for sale again. ORDER_NOT_FOUND, ILLEGAL_TRANSITION. */
+  /** Cancels it: its units are for sale again. */
   deleteOrder: command('deleteOrder', {
     since: 5,
     callers: ['partners'],
     route: 'chosen',
+    refusals: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: z.object({ id: chosenId }),
     async apply({ id }, tables, groupTimeMs) {
       const order = await findOpenOrder({ id, clientId: '' }, tables)
@@ -80,10 +90,7 @@ export const orderCalls = {
   }),
 }
 
-/**
- * Changes all lines that the command names, or none. ID_TAKEN, ORDER_NOT_FOUND, CLIENT_NOT_FOUND,
- * ITEM_NOT_FOUND, OUT_OF_STOCK, QUANTITY_LIMIT, ILLEGAL_TRANSITION.
- */
+/** Changes all lines that the command names, or none. */
 async function putOrder(
   command: PutOrder,
   tables: TableSession,

@@ -42,16 +42,18 @@ export const productCalls = {
     since: 5,
     callers: ['partners'],
     route: 'chosen',
+    refusals: ['ID_TAKEN', 'ITEM_NOT_FOUND', 'QUANTITY_LIMIT'],
     shape: givenProduct,
     apply: putProduct,
     reply: () => ({}),
   }),
 
-  /** Its id is free again. ITEM_NOT_FOUND. */
+  /** Its id is free again. */
   deleteProduct: command('deleteProduct', {
     since: 5,
     callers: ['partners'],
     route: 'chosen',
+    refusals: ['ITEM_NOT_FOUND'],
     shape: z.object({ id: ownProductId }),
     async apply({ id }, tables) {
       const item = await findProduct(id, tables)
@@ -66,7 +68,6 @@ export const productCalls = {
   getProduct: queryById(findProduct, showItem),
 }
 
-/** ID_TAKEN, ITEM_NOT_FOUND, QUANTITY_LIMIT. */
 async function putProduct(
   command: z.output<typeof givenProduct>,
   tables: TableSession,

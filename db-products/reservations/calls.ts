@@ -57,6 +57,13 @@ export const reservationCalls = {
     since: 1,
     callers: ['sellers', 'buyers'],
     route: 'chosen',
+    refusals: [
+      'ITEM_NOT_FOUND',
+      'OUT_OF_STOCK',
+      'PRICE_CHANGED',
+      'PARTNER_UNAVAILABLE',
+      'PURCHASE_ABANDONED',
+    ],
     shape: purchase,
     prefetch({ purchaseId, lines }, keys) {
       keys.add(reservations, { purchase_id: purchaseId })
@@ -70,6 +77,7 @@ export const reservationCalls = {
     since: 1,
     callers: ['sellers', 'buyers'],
     route: 'chosen',
+    refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: byPurchaseId,
     prefetch({ purchaseId }, keys) {
       keys.add(reservations, { purchase_id: purchaseId })
@@ -93,6 +101,7 @@ export const reservationCalls = {
     since: 1,
     callers: ['sellers', 'buyers'],
     route: 'chosen',
+    refusals: ['ILLEGAL_TRANSITION'],
     shape: byPurchaseId,
     prefetch: ({ purchaseId }, keys) => keys.add(reservations, { purchase_id: purchaseId }),
     async prefetchFound({ purchaseId }, keys, tables) {
@@ -120,8 +129,7 @@ function hasTotal(lines: Lines, currency: string): boolean {
 
 /**
  * Reserves all lines or none. A repeat returns the reservation that the first request made, as it
- * is now. OUT_OF_STOCK, PRICE_CHANGED, ITEM_NOT_FOUND, PARTNER_UNAVAILABLE; PURCHASE_ABANDONED
- * after a release.
+ * is now, or PURCHASE_ABANDONED after a release.
  */
 async function reserve(
   command: z.output<ReturnType<typeof purchase>>,

@@ -41,6 +41,7 @@ export const saleQueries = {
   getSale: query({
     callers: ['sellers', 'buyers'],
     route: 'seller',
+    refusals: ['SALE_NOT_FOUND'],
     shape: z.object({ id: integer(1, Number.MAX_SAFE_INTEGER), sellerId: field.accountId }),
     async answer({ id, sellerId }, source, { currency }) {
       const [sale] = await findRows(source, sales, [{ sale_serial: id }])

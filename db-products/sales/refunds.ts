@@ -32,6 +32,7 @@ export const refundCalls = {
     since: 7,
     callers: ['buyers'],
     route: 'chosen',
+    refusals: ['NOT_REFUNDABLE'],
     shape: refund,
     prefetch: ({ refundId }, keys) => keys.add(refunds, { refund_id: refundId }),
     apply: countRefund,

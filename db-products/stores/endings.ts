@@ -22,6 +22,7 @@ export const endingCalls = {
     since: 8,
     callers: ['sellers'],
     route: 'seller',
+    refusals: ['ORDER_NOT_FOUND'],
     shape: ending,
     apply: endOrder,
     reply: jsonReply,
@@ -42,7 +43,7 @@ export const endingCalls = {
   }),
 }
 
-/** The seller cancels an order, or has delivered one from the warehouse. ORDER_NOT_FOUND. */
+/** The seller cancels an order, or has delivered one from the warehouse. */
 async function endOrder(
   { sellerId, id, state }: z.output<typeof ending>,
   tables: TableSession,

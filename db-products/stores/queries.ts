@@ -48,6 +48,7 @@ export const storeQueries = {
   getTillNews: query({
     callers: ['sellers', 'buyers'],
     route: 'store',
+    refusals: ['UNAUTHENTICATED'],
     shape: tillsStore.extend({ epoch: counted, position: counted }),
     async answer(asked, source, { currency, groupTimeMs }) {
       const store = await findTill(source, asked)
@@ -85,6 +86,7 @@ export const storeQueries = {
   listReceipts: query({
     callers: ['sellers', 'buyers'],
     route: 'seller',
+    refusals: ['STORE_NOT_FOUND'],
     shape: paged.extend({ storeId: serialNumber }),
     answer: async (asked, source, { currency }) =>
       jsonList(await listReceipts(source, asked), (row) => showReceipt(row, currency)),
@@ -226,7 +228,7 @@ function listOrders(
   )
 }
 
-/** Newest first. Those of a restored till may share a number. Throws STORE_NOT_FOUND. */
+/** Newest first. Those of a restored till may share a number. */
 async function listReceipts(
   source: ReadSource,
   { sellerId, storeId, cursor, limit }: Paged & { readonly storeId: number },

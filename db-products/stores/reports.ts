@@ -61,6 +61,7 @@ export const reportCalls = {
     since: 8,
     callers: ['sellers', 'buyers'],
     route: 'store',
+    refusals: ['UNAUTHENTICATED'],
     shape: reportsOfTill,
     prefetch({ storeId, reports: told }, keys) {
       keys.add(stores, { id: storeId })
@@ -85,7 +86,6 @@ type Context = {
   readonly withdrawn: StoreOrderRow[]
 }
 
-/** UNAUTHENTICATED. */
 async function takeReports(
   { storeId: id, keyHash, reports: told }: z.output<typeof reportsOfTill>,
   tables: TableSession,

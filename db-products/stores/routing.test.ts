@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { assert } from '../../common/assert.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
-import { apply } from '../application.ts'
+import { apply } from '../calls.fixture.ts'
 import type { ProductsCommand } from '../calls.ts'
 import { shelves as shelfTable, storeOrders, stores } from './tables.ts'
 

@@ -45,16 +45,17 @@ export const storeCalls = {
     since: 8,
     callers: ['sellers'],
     route: 'seller',
+    refusals: ['QUANTITY_LIMIT'],
     shape: newStore,
     apply: openStore,
     reply: jsonReply,
   }),
 
-  /** STORE_NOT_FOUND. */
   changeStore: command('changeStore', {
     since: 8,
     callers: ['sellers'],
     route: 'seller',
+    refusals: ['STORE_NOT_FOUND'],
     shape: settings.partial().extend(sellersStore.shape),
     async apply(command, tables) {
       const store = await findStore(command, tables)
@@ -75,6 +76,7 @@ export const storeCalls = {
     since: 8,
     callers: ['sellers'],
     route: 'seller',
+    refusals: ['STORE_NOT_FOUND', 'ITEM_NOT_FOUND', 'TOO_FEW_UNITS', 'QUANTITY_LIMIT'],
     shape: stock,
     apply: setStock,
     reply: jsonReply,
@@ -123,7 +125,6 @@ async function findStore(
 /**
  * Units come from the warehouse and go back to it. `own` cannot simply be lowered, because the till
  * may have sold these units a minute ago. So they are recalled, and move when the till gives them.
- * STORE_NOT_FOUND, ITEM_NOT_FOUND, TOO_FEW_UNITS, QUANTITY_LIMIT.
  */
 async function setStock(command: Stock, tables: TableSession): Promise<Outcome<StockBody>> {
   const store = await findStore(command, tables)

@@ -30,6 +30,7 @@ export const voteCalls = {
     since: 1,
     callers: ['sellers', 'buyers'],
     route: 'item',
+    refusals: ['ITEM_NOT_FOUND', 'NOT_PURCHASED', 'ALREADY_VOTED'],
     shape: ballot,
     prefetch({ buyerId, item: { serial } }, keys) {
       keys.add(items, { serial })
@@ -43,10 +44,10 @@ export const voteCalls = {
     reply: itemReply,
   }),
 
-  /** NOT_PURCHASED. */
   getVote: query({
     callers: ['sellers', 'buyers'],
     route: 'item',
+    refusals: ['NOT_PURCHASED'],
     shape: z.object({ buyerId: field.accountId, itemId: field.itemReference }),
     async answer({ buyerId, itemId: { serial, category } }, source) {
       const [item] = await findRows(source, items, [{ serial }])
@@ -57,7 +58,6 @@ export const voteCalls = {
   }),
 }
 
-/** ITEM_NOT_FOUND, NOT_PURCHASED, ALREADY_VOTED. */
 async function vote(
   command: z.output<typeof ballot>,
   tables: TableSession,

@@ -2,11 +2,12 @@
 import type { ServiceDefinition } from '@grpc/grpc-js'
 import { describe, expect, it } from 'vitest'
 import { z } from 'zod'
-import { succeed } from '../../common/errors.ts'
+import { refuse, succeed } from '../../common/errors.ts'
 import { roles } from '../../platform/secrets/cluster-secret.ts'
 import { MemoryTables } from '../state-machine/memory-tables.fixture.ts'
 import { prefetchWith } from '../state-machine/prefetch.ts'
 import { inGroupVersion, oldestRolling, stateVersion } from '../state-machine/versions.ts'
+import { withDeclaredRefusals } from './declarations.fixture.ts'
 import { type AnyCommand, type AnyQuery, type Calls, dispatchTo, shapeOf } from './declarations.ts'
 import { serviceOf } from './handlers.ts'
 
@@ -52,6 +53,14 @@ describe('the dispatch', () => {
     await prefetchWith(dispatchTo<Numbered>({ add, take }))(batch, new MemoryTables())
     expect(steps).toEqual(['named 0', 'named 2', 'found 0', 'found 2'])
   })
+})
+
+it('in tests, a command may refuse only with the codes that it has declared', async () => {
+  const calls = { add, take: declared('take', { refusals: ['TOO_FEW_UNITS'] }) }
+  const apply = withDeclaredRefusals(async () => refuse('TOO_FEW_UNITS'), calls)
+  const run = (type: string) => apply({ type }, new MemoryTables(), 7)
+  expect(await run('take')).toEqual(refuse('TOO_FEW_UNITS'))
+  await expect(run('add')).rejects.toThrow('add declares TOO_FEW_UNITS')
 })
 
 describe('the upgrade gate', () => {

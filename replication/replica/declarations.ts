@@ -5,7 +5,7 @@
  */
 import type { z } from 'zod'
 import { assert } from '../../common/assert.ts'
-import type { Outcome } from '../../common/errors.ts'
+import type { ErrorCode, Outcome } from '../../common/errors.ts'
 import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -19,13 +19,23 @@ import { oldestRolling, stateVersion } from '../state-machine/versions.ts'
  */
 type Shape<Fields, Context> = z.ZodType<Fields> | ((context: Context) => z.ZodType<Fields>)
 
-/** A write. Its type and fields are ordered, stored as JSON, and applied by every replica. */
-export type CommandDeclaration<Fields, Value, Reply, Context> = {
-  /** The first data version that has it. A group refuses it until all replicas run that version. */
-  readonly since: number
+/** What commands and queries have in common. */
+type Common<Fields, Context> = {
   /** The operator may call everything. */
   readonly callers: readonly Role[]
+  /**
+   * The codes with which it refuses a valid request. Tests hold the effects and the REST documents
+   * to this list. It leaves out INVALID_ARGUMENT, the codes of `shape`, and what the replica itself
+   * answers, such as IDEMPOTENCY_MISMATCH or OVERLOADED.
+   */
+  readonly refusals?: readonly ErrorCode[]
   readonly shape: Shape<Fields, Context>
+}
+
+/** A write. Its type and fields are ordered, stored as JSON, and applied by every replica. */
+export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, Context> & {
+  /** The first data version that has it. A group refuses it until all replicas run that version. */
+  readonly since: number
   /** Names rows that `apply` will read, so that a batch loads them together. Only for speed. */
   readonly prefetch?: (command: NoInfer<Fields>, keys: RowKeys) => void
   /** The second round: names the rows that those of `prefetch` refer to. */
@@ -47,10 +57,7 @@ export type CommandDeclaration<Fields, Value, Reply, Context> = {
 }
 
 /** A read. Any replica answers it, after a barrier. */
-export type QueryDeclaration<Fields, Reply, Context> = {
-  /** The operator may call everything. */
-  readonly callers: readonly Role[]
-  readonly shape: Shape<Fields, Context>
+export type QueryDeclaration<Fields, Reply, Context> = Common<Fields, Context> & {
   /** Its cost depends on what is asked for, so clients share the time for it (costly-reads.ts). */
   readonly isCostly?: true
   readonly answer: (asked: NoInfer<Fields>, source: ReadSource, context: Context) => Promise<Reply>

@@ -7,9 +7,14 @@ import { type handleUnaryCall, Metadata, type ServiceDefinition } from '@grpc/gr
 import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import type { Outcome } from '../../common/errors.ts'
+import * as customers from '../../db-customers/application.ts'
+import { customersCalls } from '../../db-customers/calls.ts'
+import * as products from '../../db-products/application.ts'
+import { services } from '../../db-products/calls.ts'
 import type { Table, TableSession } from '../../platform/postgres/tables/tables.ts'
 import { errorFromStatus } from '../../platform/rpc/errors.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
+import { withDeclaredRefusals } from '../../replication/replica/declarations.fixture.ts'
 import type { ReplicaService, ServiceContext } from '../../replication/replica/plan.ts'
 import type { AppliedResult, Command } from '../../replication/state-machine/application.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
@@ -19,6 +24,11 @@ export type Apply<Body> = (
   tables: TableSession,
   groupTimeMs: number,
 ) => Promise<Outcome<unknown>>
+
+export const applyToCustomers = withDeclaredRefusals(customers.apply, customersCalls)
+export const applyInGroup = (number: number) =>
+  withDeclaredRefusals(products.applyInGroup(number), ...services)
+export const applyToProducts = applyInGroup(1)
 
 /** What each query finds, by its name or, in a command, by its SQL. Reads by key need none. */
 export type Answers = Readonly<

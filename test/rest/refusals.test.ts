@@ -6,20 +6,15 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { AppError, type ErrorCode, errorTable, isErrorCode } from '../../common/errors.ts'
+import { customersCalls } from '../../db-customers/calls.ts'
+import { services } from '../../db-products/calls.ts'
 import { assetPath } from '../../platform/assets.ts'
+import type { Calls } from '../../replication/replica/declarations.ts'
 import { type ApiDocument, codesOf, operationsOf, type PlacedOperation } from './document.ts'
 import { exampleCall } from './examples.ts'
-import {
-  amongDrivers,
-  customersRefusals,
-  forPortals,
-  neverToClients,
-  productsRefusals,
-  purchaseFailures,
-} from './refusals.ts'
+import { neverToClients, purchaseFailures, refusalsOf } from './refusals.ts'
 import { openStage, type Stage } from './stage.ts'
 
-const refusals = { ...customersRefusals, ...productsRefusals }
 let stage: Stage
 let documents: Readonly<Record<'seller' | 'buyer', ApiDocument>>
 
@@ -52,13 +47,9 @@ async function possibleCodes(
 ): Promise<Set<string>> {
   const call = exampleCall(placed, documents[role])
   const outcomes = new Set<string | undefined>()
-  const rpcs = await stage.rpcsOf(role, call)
-  for (const rpc of rpcs) {
-    const codes = refusals[rpc]
-    if (codes === undefined)
-      throw new Error(`${placed.id} calls ${rpc}, which refusals.ts does not list`)
-    for (const code of codes) {
-      const failure = { rpc, refuses: new AppError(code) }
+  for (const called of await stage.rpcsOf(role, call)) {
+    for (const code of refusalsOf(called)) {
+      const failure = { rpc: called.rpc, refuses: new AppError(code) }
       outcomes.add(await stage.codeWhen(role, call, failure))
       if (code !== 'OUT_OF_STOCK') continue
       outcomes.add(await stage.codeWhen(role, call, { ...failure, isUnreachable: true }))
@@ -95,25 +86,20 @@ function codesInSources(folder: string): Set<string> {
   return new Set(literals.map(([, code = '']) => code).filter(isErrorCode))
 }
 
-describe('the table of refusals', () => {
-  it.each([
-    ['db-customers', [customersRefusals], [...purchaseFailures]],
-    [
-      'db-products',
-      [productsRefusals, { reserve: purchaseFailures }],
-      ['PURCHASE_NOT_FOUND', ...forPortals],
-    ],
-  ] as const)('has all error codes in the sources of %s', (folder, tables, alsoInside) => {
-    const inSources = codesInSources(folder)
-    const inTables = new Set<string>([
-      ...tables.flatMap((table) => Object.values(table).flat()),
-      ...alsoInside,
-    ])
-    const known = new Set<string>([...inTables, ...amongDrivers, 'INVALID_ARGUMENT'])
-    expect([...inSources].filter((code) => !known.has(code))).toEqual([])
+describe('the refusals', () => {
+  it.each<[string, readonly Calls[], readonly ErrorCode[]]>([
+    // It records these as the reason why a purchase has failed.
+    ['db-customers', [customersCalls], ['PAYMENT_DECLINED', 'PURCHASE_REFUSED']],
+    // The shape of a price gives the first, and the search index gets the second from the feed.
+    ['db-products', services, ['CURRENCY_MISMATCH', 'CURSOR_EXPIRED']],
+  ])('in the sources of %s are all declared', (folder, tables, others) => {
+    const calls = tables.flatMap((table) => Object.values(table))
+    const declared = calls.flatMap(({ refusals = [] }) => refusals)
+    const known = new Set<string>([...declared, ...others, 'INVALID_ARGUMENT', 'OVERLOADED'])
+    expect([...codesInSources(folder)].filter((code) => !known.has(code))).toEqual([])
   })
 
-  it('has all error codes, except those that never reach a client', () => {
+  it('are all documented, except those that never reach a client', () => {
     const documented = new Set(
       [...operationsOf(documents.seller), ...operationsOf(documents.buyer)].flatMap((placed) => [
         ...documentedCodes(placed),

@@ -8,7 +8,7 @@ import { addBuyerOperations } from '../../buyer/server/operations.ts'
 import type { AppError, ErrorCode } from '../../common/errors.ts'
 import { shopConfig } from '../../roles/config.ts'
 import type { Customers, Products } from '../../roles/server/groups.ts'
-import { account, fakeGroups, item } from '../../roles/testing/fake-groups.ts'
+import { account, fakeGroups, item, type RecordedCall } from '../../roles/testing/fake-groups.ts'
 import { roleOptions, testConfig } from '../../roles/testing/role.ts'
 import { serve } from '../../roles/testing/serve.ts'
 import { sellerConfig } from '../../seller/config.ts'
@@ -27,6 +27,9 @@ export type Failure = {
   /** Why purchases fail. */
   readonly fails?: ErrorCode
 }
+
+/** `isKeyed`: it gets the fingerprint of the request, to tell a repeat from another request. */
+export type CalledRpc = { readonly rpc: string; readonly isKeyed: boolean }
 
 type Role = 'seller' | 'buyer'
 
@@ -47,7 +50,7 @@ export async function openStage() {
       return (await axios.get<ApiDocument>(`${servers[role].url}/openapi.json`)).data
     },
     /** The rpcs that the operation calls when nothing fails. */
-    async rpcsOf(role: Role, call: ExampleCall): Promise<readonly string[]> {
+    async rpcsOf(role: Role, call: ExampleCall): Promise<readonly CalledRpc[]> {
       const { status, text, rpcs } = await servers[role].ask(call, {})
       if (status >= 300) throw new Error(`${call.method} ${call.path}: ${status} ${text}`)
       return rpcs
@@ -107,14 +110,19 @@ async function openRole(role: Role) {
         method,
         url: `${url}${path}`,
         ...(body === undefined ? {} : { data: body }),
-        headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
+        headers: { 'idempotency-key': 'k', ...(token && { authorization: `Bearer ${token}` }) },
         responseType: 'text',
         transformResponse: (text) => text,
         validateStatus: () => true,
       })
-      return { status, text: data, rpcs: [...new Set(groups.calls.map((call) => call.method))] }
+      return { status, text: data, rpcs: groups.calls.map(calledRpc) }
     },
   }
+}
+
+function calledRpc({ method, request }: RecordedCall): CalledRpc {
+  const { context } = request as { readonly context?: { readonly fingerprint?: string } }
+  return { rpc: method, isKeyed: Boolean(context?.fingerprint) }
 }
 
 function settled(purchase: Purchase, fails: ErrorCode | undefined): Purchase {
