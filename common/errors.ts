@@ -168,6 +168,11 @@ export function isRetryable({ code, definite }: AppError): boolean {
   return !definite || errorTable[code].retry !== undefined
 }
 
+/** The message of whatever was thrown. */
+export function messageOf(thrown: unknown): string {
+  return thrown instanceof Error ? thrown.message : String(thrown)
+}
+
 /** A business outcome, as JSON. */
 export type Outcome<T> =
   | { readonly ok: true; readonly value: T }

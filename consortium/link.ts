@@ -5,6 +5,7 @@
 import type { z } from 'zod'
 import type { Deadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
+import { jsonIn } from '../common/json.ts'
 import type { Books, FeedClient } from '../db-products/api.ts'
 import type { Partner } from './config.ts'
 import { basePath, MESSAGE_MAX_BYTES } from './messages.ts'
@@ -125,12 +126,4 @@ export class Link {
 function unavailable(reason: string): AppError {
   const message = reason.slice(0, 300).replace(/[^\x20-\x7e]/g, '?')
   return new AppError('UNAVAILABLE', { message, definite: false })
-}
-
-export function jsonIn(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    return undefined
-  }
 }

@@ -3,7 +3,7 @@
  * numbers or as text. Fields that Agora does not know are stored, and come back.
  */
 import { z } from 'zod'
-import { AppError } from '../common/errors.ts'
+import { AppError, messageOf } from '../common/errors.ts'
 import { CATEGORY_MAX, ITEM_PREFIX } from '../common/ids.ts'
 import { formatMoney, isAmount, type Money, parseAmount, QUANTITY_MAX } from '../common/money.ts'
 import { tidyName } from '../common/unicode.ts'
@@ -100,7 +100,7 @@ function jsonIn(data: string): unknown {
   try {
     return JSON.parse(data)
   } catch (error) {
-    const message = `data is not JSON: ${error instanceof Error ? error.message : error}`
+    const message = `data is not JSON: ${messageOf(error)}`
     throw new AppError('INVALID_ARGUMENT', { message })
   }
 }

@@ -6,6 +6,7 @@ import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { relative } from 'node:path'
 import { createInterface } from 'node:readline'
+import { messageOf } from '../../common/errors.ts'
 import { formatPartner, type Partner } from '../../consortium/config.ts'
 import { identityOf } from '../../consortium/signatures.ts'
 import { assetPath } from '../../platform/assets.ts'
@@ -61,7 +62,7 @@ export async function upTrial(options: TrialOptions): Promise<number> {
     await ended
     return exitCodes.ok
   } catch (error) {
-    say(error instanceof Error ? error.message : String(error))
+    say(messageOf(error))
     stop()
     await ended
     return exitCodes.error

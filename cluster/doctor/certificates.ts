@@ -1,5 +1,6 @@
 /** Checks whether certificate, key and authority belong together, and how long they are valid. */
 import { createPrivateKey, X509Certificate } from 'node:crypto'
+import { messageOf } from '../../common/errors.ts'
 import type { TlsFiles } from '../../platform/config.ts'
 import { readText } from '../../platform/text-file.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
@@ -22,8 +23,8 @@ export async function checkCertificates(
     const pems = { ca: readText(caPath), cert: readText(certPath), key: readText(keyPath) }
     return checkPems(pems, Date.now())
   } catch (problem) {
-    const found = problem instanceof Error ? problem.message : String(problem)
-    return error('TLS', found, 'TLS_CA, TLS_CERT and TLS_KEY must be readable PEM files')
+    const advice = 'TLS_CA, TLS_CERT and TLS_KEY must be readable PEM files'
+    return error('TLS', messageOf(problem), advice)
   }
 }
 

@@ -3,6 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { existsSync } from 'node:fs'
 import { open, rm } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { messageOf } from '../../common/errors.ts'
 import { createMinBytes, freeBytes } from '../../platform/postgres/disk-space.ts'
 import type { ClusterDirectory } from '../directory.ts'
 import { isOpenToAll, settingsWithSecrets } from '../secrets/settings-file.ts'
@@ -21,7 +22,7 @@ export async function checkDataDirectory(
   while (!existsSync(existing)) existing = dirname(existing)
   const syncMs = await measureSync(existing).catch((problem: unknown) => problem)
   if (typeof syncMs !== 'number') {
-    const found = syncMs instanceof Error ? syncMs.message : String(syncMs)
+    const found = messageOf(syncMs)
     return [error('data', found, 'make it writable, or choose another one: --data-dir, DATA_DIR')]
   }
   return [checkSpace(await freeBytes(existing), { path, databases }), checkSync(syncMs)]

@@ -1,4 +1,5 @@
 /** Checks the PostgreSQL that is the engine of a group. */
+import { messageOf } from '../../common/errors.ts'
 import { readReplication } from '../../platform/postgres/primary.ts'
 import type { ClusterConfig } from '../config.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
@@ -20,7 +21,6 @@ export async function checkSharedDatabase(
     const advice = 'let it replicate synchronously (docs/operating/own-postgresql.md)'
     return [warning(name, `${host} waits for no standby: a failover can lose writes`, advice)]
   } catch (reason) {
-    const found = reason instanceof Error ? reason.message : String(reason)
-    return [error(name, found, 'start it, or correct DATABASE_URL')]
+    return [error(name, messageOf(reason), 'start it, or correct DATABASE_URL')]
   }
 }

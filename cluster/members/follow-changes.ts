@@ -1,4 +1,5 @@
 /** Applies the changes that `./agora members` writes to members.json to a running cluster. */
+import { messageOf } from '../../common/errors.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, withMemberChanges } from '../cluster.ts'
 import { readChangesFile } from '../member-changes.ts'
@@ -21,7 +22,7 @@ export function followMemberChanges(
       applied = now
       await apply(withMemberChanges(cluster))
     } catch (error) {
-      const problem = error instanceof Error ? error.message : String(error)
+      const problem = messageOf(error)
       if (problem !== reportedProblem) say(problem)
       reportedProblem = problem
     }

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isAxiosError } from 'axios'
-import { AppError } from '../../common/errors.ts'
+import { AppError, messageOf } from '../../common/errors.ts'
 import type { HostPort } from '../../common/host-port.ts'
 import { paymentTls, type Trusted } from '../../payment-soap/config.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
@@ -64,8 +64,7 @@ async function probeServer(url: string, trusted: Trusted | undefined): Promise<A
     return { answered: true, reason: `answers ${status}${details}` }
   } catch (error) {
     const isSilent = isAxiosError(error) && error.code === 'ECONNABORTED'
-    const message = error instanceof Error ? error.message : String(error)
-    return { answered: false, reason: isSilent ? silence : message }
+    return { answered: false, reason: isSilent ? silence : messageOf(error) }
   } finally {
     close()
   }

@@ -4,6 +4,7 @@
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { closeSync } from 'node:fs'
+import { messageOf } from '../../common/errors.ts'
 import { processEnvironment } from '../../platform/config.ts'
 import { serverMessages } from '../../platform/next-process.ts'
 import { processIdentity } from '../../platform/postgres/processes.ts'
@@ -271,7 +272,7 @@ export class Supervisor {
       return true
     } catch (error) {
       if (!this.#failing.has(failure)) {
-        const reason = error instanceof Error ? error.message : String(error)
+        const reason = messageOf(error)
         this.#options.say(`${failure}: ${reason}. This is tried again until it works.`)
       }
       this.#failing.add(failure)

@@ -2,6 +2,7 @@
 import { accessSync, constants, existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { usualRules } from '../../buyer/config.ts'
+import { messageOf } from '../../common/errors.ts'
 import { formatHostPort } from '../../common/host-port.ts'
 import { paymentAddress } from '../../payment-soap/config.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
@@ -152,7 +153,7 @@ function whyUnwritable(file: string): string | undefined {
     accessSync(dirname(resolve(file)), constants.W_OK)
     return existsSync(file) && statSync(file).isDirectory() ? `${file} is a folder` : undefined
   } catch (error) {
-    return error instanceof Error ? error.message : String(error)
+    return messageOf(error)
   }
 }
 

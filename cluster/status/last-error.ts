@@ -1,5 +1,6 @@
 /** Why a process on this machine has ended: the last line with level "fatal" in its log. */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
+import { jsonIn } from '../../common/json.ts'
 
 const tailMaxBytes = 64 * 1024
 /** The level of fatal errors in pino's logs. */
@@ -10,7 +11,8 @@ const recentMs = 20_000
 /** Undefined if there is none, or if it is old. */
 export function lastFatalError(logPath: string, nowUnixMs: number): string | undefined {
   for (const line of readTail(logPath).split('\n').reverse()) {
-    const { level, time, msg } = parseLine(line)
+    // Other programs write to the log, too.
+    const { level, time, msg }: Record<string, unknown> = Object(jsonIn(line))
     if (level === fatalLevel && typeof time === 'string' && typeof msg === 'string') {
       return nowUnixMs - Date.parse(time) <= recentMs
         ? msg.split('\n').slice(0, 2).join(' ')
@@ -36,14 +38,5 @@ function readTail(path: string): string {
     return tail.toString('utf8', 0, read)
   } finally {
     closeSync(file)
-  }
-}
-
-function parseLine(line: string): Readonly<Record<string, unknown>> {
-  try {
-    const parsed: unknown = JSON.parse(line)
-    return typeof parsed === 'object' && parsed !== null ? { ...parsed } : {}
-  } catch {
-    return {} // Other programs write to the log, too.
   }
 }

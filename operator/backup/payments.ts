@@ -1,7 +1,7 @@
 /** Reads the ledger of the payment service, and fills an empty one. */
 import { json } from 'node:stream/consumers'
 import type { Readable } from 'node:stream'
-import { AppError } from '../../common/errors.ts'
+import { AppError, messageOf } from '../../common/errors.ts'
 import { API_KEY_HEADER } from '../../payment-soap/client.ts'
 import { paymentTls } from '../../payment-soap/config.ts'
 import { ledgerPath, type ListedPayment } from '../../payment-soap/ledger-copy.ts'
@@ -66,7 +66,7 @@ export class PaymentLedger {
       return await answer
     } catch (error) {
       // The request, with its key, must not get into a log.
-      const reason = error instanceof Error ? error.message : String(error)
+      const reason = messageOf(error)
       const message = `The payment service at ${this.#url} does not answer as expected: ${reason}`
       throw new AppError('PAYMENT_UNAVAILABLE', { definite: false, message })
     }

@@ -10,6 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { connect, type IClientOptions, type MqttClient, type MqttProtocol } from 'mqtt'
 import { z } from 'zod'
 import { hostOf } from '../../common/host-port.ts'
+import { jsonIn } from '../../common/json.ts'
 import { unlessAborted } from '../../platform/abort.ts'
 import type { OutletContext } from './claim.ts'
 import { followTopics, isBadCursor, noticeTopic, topics } from './topics.ts'
@@ -108,9 +109,6 @@ async function publish(client: MqttClient, heard: Heard, outlet: OutletContext):
 }
 
 function storedIn(payload: Buffer): Stored {
-  try {
-    return storedSchema.parse(JSON.parse(payload.toString()).data)
-  } catch {
-    return nothingStored
-  }
+  const { data } = Object(jsonIn(payload.toString()))
+  return storedSchema.safeParse(data).data ?? nothingStored
 }

@@ -1,5 +1,6 @@
 /** Where a reader is in the feed of one group, and the text that stands for it. */
 import { AppError } from '../../common/errors.ts'
+import { jsonIn } from '../../common/json.ts'
 import type { Kind } from './feed.ts'
 
 export type Cursor = {
@@ -35,7 +36,7 @@ export function parseCursor(text: string, kinds: readonly Kind[]): Cursor {
   const position = { epoch: Number.parseInt(epoch, 36), number: Number(number) }
   if (name === undefined) return { ...position, state: undefined }
   const kind = kinds.find((one) => one.name === name)
-  const after = jsonIn(encoded)
+  const after = jsonIn(Buffer.from(encoded, 'base64url').toString())
   if (kind === undefined || !isKeyOf(kind, after)) throw notACursor()
   return { ...position, state: { kind, after } }
 }
@@ -49,14 +50,6 @@ export function notACursor(): AppError {
   const field = { path: 'cursor', message: 'is not a cursor of this feed' }
   const message = `${field.path} ${field.message}`
   return new AppError('INVALID_ARGUMENT', { message, fields: [field] })
-}
-
-function jsonIn(encoded: string): unknown {
-  try {
-    return JSON.parse(Buffer.from(encoded, 'base64url').toString())
-  } catch {
-    return undefined
-  }
 }
 
 function isKeyOf({ table }: Kind, values: unknown): values is unknown[] {

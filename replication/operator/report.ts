@@ -5,6 +5,7 @@
 import { z } from 'zod'
 import { unreachable } from '../../common/assert.ts'
 import type { HostPort } from '../../common/host-port.ts'
+import { jsonIn } from '../../common/json.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
 
 /** Undefined when the value is missing or not as expected. */
@@ -123,12 +124,7 @@ export type MemberReport = z.infer<typeof reportSchema>
 
 /** Undefined when it is not the status of a member. */
 export function parseReport(json: string): MemberReport | undefined {
-  try {
-    return reportSchema.safeParse(JSON.parse(json)).data
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error
-    return undefined
-  }
+  return reportSchema.safeParse(jsonIn(json)).data
 }
 
 /** What was heard from one address: a report, or the reason why there is none. */

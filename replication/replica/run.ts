@@ -1,6 +1,7 @@
 /** Runs a replica as a process: `--id`, log, signals and exit codes. */
 import process from 'node:process'
 import { parseArgs } from 'node:util'
+import { messageOf } from '../../common/errors.ts'
 import type { Member } from '../../common/host-port.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { onShutdown } from '../../platform/shutdown.ts'
@@ -43,10 +44,6 @@ export async function runReplica<Body extends { readonly type: string }, M>(
     logger.fatal({ err: error }, `this replica cannot start: ${messageOf(error)}`)
     process.exit(EXIT_FATAL)
   }
-}
-
-function messageOf(error: unknown): string {
-  return error instanceof Error ? error.message : String(error)
 }
 
 /** The member that `--id` names. If there is none, prints what is wrong and exits with code 2. */

@@ -9,6 +9,7 @@ import { crc32 } from 'node:zlib'
 import { z } from 'zod'
 import { CodecError } from '../../common/bytes.ts'
 import { AppError } from '../../common/errors.ts'
+import { jsonIn } from '../../common/json.ts'
 import { type MemberId, memberId } from '../../common/member.ts'
 import { freeBytes } from '../../platform/postgres/disk-space.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
@@ -91,7 +92,7 @@ export function decodeManifest(bytes: Uint8Array): Manifest {
   if (end < 0 || text.slice(0, end) !== sha256(json)) {
     throw new CodecError('the manifest of an export does not match its checksum')
   }
-  const parsed = manifestSchema.safeParse(parseJson(json))
+  const parsed = manifestSchema.safeParse(jsonIn(json))
   if (!parsed.success) {
     throw new CodecError(`the manifest of an export has another format: ${parsed.error.message}`)
   }
@@ -101,16 +102,6 @@ export function decodeManifest(bytes: Uint8Array): Manifest {
     context: context === null ? undefined : new Uint8Array(Buffer.from(context, 'base64')),
   }
   return { exportId, group, source, position, tables }
-}
-
-/** Undefined, which matches no schema, when it is not JSON. */
-function parseJson(json: string): unknown {
-  try {
-    return JSON.parse(json)
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error
-    return undefined
-  }
 }
 
 function sha256(text: string): string {

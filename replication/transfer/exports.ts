@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto'
 import { mkdir, rm } from 'node:fs/promises'
 import { join } from 'node:path'
-import { AppError } from '../../common/errors.ts'
+import { AppError, messageOf } from '../../common/errors.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
 import {
@@ -317,8 +317,7 @@ export class Exports {
     if (this.#failure === undefined) return
     const { error, atMs } = this.#failure
     if (this.#nowMs() - atMs > failureShownMs) return
-    const reason = error instanceof Error ? error.message : String(error)
-    const message = `this replica could not export its state: ${reason}`
+    const message = `this replica could not export its state: ${messageOf(error)}`
     throw new AppError('UNAVAILABLE', { message, cause: error })
   }
 

@@ -3,7 +3,7 @@
  * is made, and downloads it. Turns to the next source when one fails.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { AppError } from '../../common/errors.ts'
+import { AppError, messageOf } from '../../common/errors.ts'
 import { formatHostPort, type HostPort } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Logger } from '../../platform/observability/log.ts'
@@ -80,7 +80,7 @@ export class Fetcher {
           return await this.#fetchFrom(id, wanted.atLeast, signal)
         } catch (error) {
           signal.throwIfAborted()
-          failures.push(`member ${id}: ${error instanceof Error ? error.message : String(error)}`)
+          failures.push(`member ${id}: ${messageOf(error)}`)
         }
       }
     } finally {

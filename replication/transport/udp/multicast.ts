@@ -8,6 +8,7 @@
  */
 import { randomBytes } from 'node:crypto'
 import { createSocket, type RemoteInfo, type Socket } from 'node:dgram'
+import { messageOf } from '../../../common/errors.ts'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
 import { nonceBytes } from './frame.ts'
 import { bind, growBuffers } from './sockets.ts'
@@ -59,7 +60,7 @@ export class Multicast {
       socket.on('error', report)
       return new Multicast(socket, options)
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause)
+      const reason = messageOf(cause)
       throw new Error(
         `cannot join GROUP_MULTICAST ${formatHostPort(group)} on ${interfaceAddress ?? 'IPv6'}: ${reason}`,
         { cause },

@@ -9,6 +9,7 @@
 import type { RemoteInfo } from 'node:dgram'
 import { performance } from 'node:perf_hooks'
 import { assert, unreachable } from '../../../common/assert.ts'
+import { messageOf } from '../../../common/errors.ts'
 import { formatHostPort, type HostPort, type Member } from '../../../common/host-port.ts'
 import type { MemberId } from '../../../common/member.ts'
 import { deriveKey } from '../../../platform/secrets/cluster-key.ts'
@@ -88,9 +89,8 @@ export class UdpTransport implements Transport {
       transport.#challengeAll()
       return transport
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause)
-      const address = formatHostPort({ host, port })
-      throw new Error(`cannot receive datagrams on ${address} (UDP): ${reason}`, { cause })
+      const problem = `cannot receive datagrams on ${formatHostPort(own)} (UDP)`
+      throw new Error(`${problem}: ${messageOf(cause)}`, { cause })
     }
   }
 
