@@ -21,7 +21,7 @@ import {
 } from '../platform/private-folder.ts'
 import { readText } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
-import { type Group, programs } from './plan.ts'
+import { type Group, groups } from './plan.ts'
 
 /**
  * Of the records, and of members.json and trial.json beside them. Those two cannot name it, because
@@ -138,7 +138,7 @@ export class ClusterDirectory {
   /** This directory with each of its records, that of `up` first. */
   parts(): readonly ClusterDirectory[] {
     if (this.group !== undefined) return [this]
-    return [this, ...(Object.keys(programs) as Group[]).map((group) => this.ofGroup(group))]
+    return [this, ...groups.map((group) => this.ofGroup(group))]
   }
 
   create(): void {

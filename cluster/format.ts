@@ -1,4 +1,5 @@
-/** Formats lists and durations for the messages of several commands. */
+/** Formats lists, durations and numbers for the messages of several commands. */
+import type { Column } from '../platform/terminal/table.ts'
 
 /** `member 1`, `members 1, 2 and 3` */
 export function formatList(noun: string, items: readonly unknown[]): string {
@@ -11,4 +12,12 @@ export function formatDuration(durationMs: number): string {
   if (durationMs < 1_000) return `${Math.round(durationMs)} ms`
   const seconds = durationMs / 1_000
   return seconds < 100 ? `${seconds.toFixed(1)} s` : `${Math.round(seconds / 60)} min`
+}
+
+/** Shows a dash where the number is not known. */
+export function numberColumn<Row>(
+  title: string,
+  value: (row: Row) => number | undefined,
+): Column<Row> {
+  return { title, value: (row) => String(value(row) ?? '-'), align: 'right' }
 }

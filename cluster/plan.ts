@@ -15,6 +15,8 @@ import { type PortalKind, portalName, portsOf } from '../portals/config.ts'
 import { paymentAddress } from '../payment-soap/config.ts'
 import { assetPath } from '../platform/assets.ts'
 import type { TlsFiles } from '../platform/config.ts'
+import { readText } from '../platform/text-file.ts'
+import type { ServerAddresses } from '../roles/cli/context.ts'
 import type { ClusterConfig } from './config.ts'
 
 /**
@@ -31,6 +33,8 @@ export const programs = {
 } as const
 
 export type Group = keyof typeof programs
+/** In the order of an upgrade: servers may call what only the new version of a service knows. */
+export const groups = Object.keys(programs) as readonly Group[]
 export type DatabaseGroup = 'customers' | 'products'
 
 /** For messages. */
@@ -40,7 +44,7 @@ export function groupName(group: Group): string {
 
 /** The group that somebody has typed. `seller` and `sellers` mean the same. */
 export function groupCalled(text: string): Group | undefined {
-  return (Object.keys(programs) as Group[]).find((group) =>
+  return groups.find((group) =>
     [group, groupName(group)].some((name) => name === text || name === `${text}s`),
   )
 }
@@ -172,6 +176,11 @@ export function serverUrls({ sellerServers, buyerServers, tls }: ClusterConfig):
   const scheme = tls === undefined ? 'http' : 'https'
   const url = (address: HostPort): string => `${scheme}://${formatHostPort(address)}`
   return { sellers: sellerServers.map(url), buyers: buyerServers.map(url) }
+}
+
+/** What a client of the REST servers needs. */
+export function serversOf(config: ClusterConfig, group: 'sellers' | 'buyers'): ServerAddresses {
+  return { servers: serverUrls(config)[group], ca: config.tls && readText(config.tls.caPath) }
 }
 
 /** As `host:port`. */

@@ -12,12 +12,11 @@ import { identityOf } from '../../consortium/signatures.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { readText } from '../../platform/text-file.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, newCluster } from '../cluster.ts'
 import { openDirectory } from '../directory.ts'
 import { madeWith } from '../made-with.ts'
-import { type ClusterShape, defaultShape, serverUrls } from '../plan.ts'
+import { type ClusterShape, defaultShape, serversOf, serverUrls } from '../plan.ts'
 import { seed } from '../../demo/seed.ts'
 import type { ReadyReport, UpOptions } from '../start/up.ts'
 import { trialDirectory, trialNames } from './trial-folders.ts'
@@ -137,12 +136,7 @@ function whenReady(name: string, child: ChildProcess): Promise<[string, ReadyRep
 /** Each gets other demo sellers, so that there is something to buy from the others. */
 async function addDemoItems(marketplaces: readonly Marketplace[]): Promise<void> {
   for (const [place, { cluster }] of marketplaces.entries()) {
-    const { config } = cluster
-    const sellers = {
-      servers: serverUrls(config).sellers,
-      ca: config.tls && readText(config.tls.caPath),
-    }
-    await seed(sellers, {
+    await seed(serversOf(cluster.config, 'sellers'), {
       withPictures: true,
       takes: (seller) => seller % marketplaces.length === place,
     })

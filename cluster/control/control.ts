@@ -12,6 +12,7 @@ import {
   runningSupervisor,
   sendSignal,
   signalProcess,
+  terminate,
 } from '../processes/running.ts'
 
 export type ProcessCommand = 'kill' | 'pause' | 'resume' | 'restart'
@@ -94,9 +95,7 @@ export function findRecorded(
 /** The supervisor then starts it again. */
 export function stopForRestart({ part, process }: RecordedProcess): void {
   part.release(process.name)
-  signalProcess(part, process, 'SIGTERM')
-  // A paused process only stops once it continues.
-  signalProcess(part, process, 'SIGCONT')
+  terminate(part, process)
 }
 
 /**

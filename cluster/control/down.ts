@@ -20,6 +20,7 @@ import {
   runningSupervisor,
   sendSignal,
   signalProcess,
+  terminate,
 } from '../processes/running.ts'
 
 /** Longer than the supervisor needs to stop all groups, one after the other. */
@@ -81,15 +82,10 @@ export type Leftovers = {
 /** Stops the processes whose supervisor was killed. */
 export async function stopLeftovers(directory: ClusterDirectory): Promise<Leftovers> {
   const processes = runningProcesses(directory)
-  const signalAll = (signal: NodeJS.Signals): void => {
-    for (const { part, process } of processes) signalProcess(part, process, signal)
-  }
-  signalAll('SIGTERM')
-  // A paused process sees SIGTERM only once it runs again.
-  signalAll('SIGCONT')
+  for (const { part, process } of processes) terminate(part, process)
   const areGone = (): boolean => !processes.some(({ part, process }) => isRunning(part, process))
   await waitFor(areGone, { timeoutMs: processTimeoutMs })
-  signalAll('SIGKILL')
+  for (const { part, process } of processes) signalProcess(part, process, 'SIGKILL')
   const replicas = replicaFolders(directory)
   const stopped = processes.map(({ process }) => process.name)
   let elsewhere: string | undefined

@@ -6,7 +6,7 @@
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
-import { type Group, groupCalled, teamOf } from '../plan.ts'
+import { groupCalled, groups, teamOf } from '../plan.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
 import { stopForRestart, supervisedProcesses } from './control.ts'
@@ -19,16 +19,6 @@ export type RollingOptions = {
   /** How long to wait for a process and its group. */
   readonly timeoutMs: number
 }
-
-/** As in an upgrade: servers may call what only the new version of a service knows. */
-const order: readonly Group[] = [
-  'customers',
-  'products',
-  'payment',
-  'sellers',
-  'buyers',
-  'partners',
-]
 
 /** Resolves with the exit code. */
 export async function restartRolling(
@@ -55,7 +45,7 @@ export async function restartRolling(
     return exitCodes.notFound
   }
   let done = 0
-  for (const group of order) {
+  for (const group of groups) {
     const ofGroup = targets.filter(({ process }) => process.group === group)
     if (ofGroup.length === 0) continue
     for (const target of inOrder(ofGroup, await readStatus(cluster, group))) {

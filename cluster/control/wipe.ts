@@ -13,7 +13,7 @@ import { isDatabaseGroup } from '../plan.ts'
 import { connectToCustomers, connectToProducts, withConnection } from '../members/group.ts'
 import { deleteReplicaData } from '../members/member-process.ts'
 import { findRecorded, waitForRestart } from './control.ts'
-import { isRunning, type RecordedProcess, signalProcess } from '../processes/running.ts'
+import { isRunning, type RecordedProcess, signalProcess, terminate } from '../processes/running.ts'
 import { whyStillNeeded, whyCustomersNeed, whyProductsNeed } from './wipe-check.ts'
 
 const killAfterMs = 10_000
@@ -106,14 +106,10 @@ async function hasReturned(cluster: Cluster, id: MemberId): Promise<ExitCode> {
 async function stopAndHoldDown({ part, process: { name } }: RecordedProcess): Promise<boolean> {
   part.holdDown(name)
   const running = part.findProcess(name)
-  const signal = (what: NodeJS.Signals): void =>
-    void (running !== undefined && signalProcess(part, running, what))
-  signal('SIGTERM')
-  // A paused process sees SIGTERM only once it runs again.
-  signal('SIGCONT')
+  if (running !== undefined) terminate(part, running)
   const hasStopped = (): boolean =>
     part.findProcess(name)?.state === 'down' && (running === undefined || !isRunning(part, running))
   if (await waitFor(hasStopped, { timeoutMs: killAfterMs })) return true
-  signal('SIGKILL')
+  if (running !== undefined) signalProcess(part, running, 'SIGKILL')
   return await waitFor(hasStopped, { timeoutMs: killedAfterMs })
 }

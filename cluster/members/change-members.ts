@@ -6,15 +6,16 @@ import type { MemberId } from '../../common/member.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import {
+  belongsToGroup,
+  memberOf,
   type RaftGroupStatus,
   type RaftMemberStatus,
-  memberOf,
 } from '../../replication/operator/raft-status.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, productsOf } from '../cluster.ts'
 import { formatMembers } from '../member-changes.ts'
 import { runningSupervisor } from '../processes/running.ts'
-import { connectToProducts, type ProductsConnection, withConnection } from './group.ts'
+import type { ProductsConnection } from './group.ts'
 import {
   canRunHere,
   deleteReplicaData,
@@ -23,120 +24,114 @@ import {
   startMember,
   stopMember,
 } from './member-process.ts'
-import { belongsToGroup, change, type WaitOptions } from './request-change.ts'
+import { change, type WaitOptions } from './request-change.ts'
+
+export type Changing = {
+  readonly cluster: Cluster
+  readonly group: ProductsConnection
+  readonly waiting: WaitOptions
+}
 
 /** Each command resolves with the exit code. */
-export function addMember(
-  cluster: Cluster,
+export async function addMember(
+  { cluster, group, waiting }: Changing,
   member: Member,
-  { learner, ...waiting }: WaitOptions & { readonly learner: boolean },
+  { learner }: { readonly learner: boolean },
 ): Promise<ExitCode> {
-  return withConnection(connectToProducts(cluster), async (group) => {
-    const { id } = member
-    const view = await group.look()
-    if (belongsToGroup(view, id)) {
-      const { role, address } = memberOf(view, id) ?? {}
-      say(`Member ${id} already belongs to the group, as a ${role} at ${address}.`)
-      say(`If it has lost its disk: ./agora members ${productsOf(cluster).name} replace ${id}`)
-      return exitCodes.conflict
-    }
-    const start = await ensureRunning(cluster, group, member)
-    if (start.kind === 'failed') return failed(start.reason)
-    const hint =
-      `Member ${id} at ${formatHostPort(member)} does not ask for admission. See its log. It needs ` +
-      `${productsOf(cluster).variable} with itself and the other members, and the ` +
-      `CLUSTER_SECRET of the cluster.`
-    const joining = { hint, timeoutMs: joinTimeoutMs(start) }
-    const outcome = await change(group, { kind: 'add', member, learner }, { ...waiting, joining })
-    if (outcome.kind === 'refused' && start.kind === 'started') {
-      await start.undo()
-      say(`${processName(cluster, id)} was stopped again.`)
-    }
-    if (outcome.kind === 'done') say(restartServers(productsOf(cluster).variable))
-    return outcome.exitCode
-  })
+  const { id } = member
+  const view = await group.look()
+  if (belongsToGroup(view, id)) {
+    const { role, address } = memberOf(view, id) ?? {}
+    say(`Member ${id} already belongs to the group, as a ${role} at ${address}.`)
+    say(`If it has lost its disk: ./agora members ${productsOf(cluster).name} replace ${id}`)
+    return exitCodes.conflict
+  }
+  const start = await ensureRunning(cluster, group, member)
+  if (start.kind === 'failed') return failed(start.reason)
+  const hint =
+    `Member ${id} at ${formatHostPort(member)} does not ask for admission. See its log. It needs ` +
+    `${productsOf(cluster).variable} with itself and the other members, and the ` +
+    `CLUSTER_SECRET of the cluster.`
+  const joining = { hint, timeoutMs: joinTimeoutMs(start) }
+  const outcome = await change(group, { kind: 'add', member, learner }, { ...waiting, joining })
+  if (outcome.kind === 'refused' && start.kind === 'started') {
+    await start.undo()
+    say(`${processName(cluster, id)} was stopped again.`)
+  }
+  if (outcome.kind === 'done') say(restartServers(productsOf(cluster).variable))
+  return outcome.exitCode
 }
 
-export function promoteMember(
-  cluster: Cluster,
+export async function promoteMember(
+  { cluster, group, waiting }: Changing,
   id: MemberId,
-  waiting: WaitOptions,
 ): Promise<ExitCode> {
-  return withConnection(connectToProducts(cluster), async (group) => {
-    if (isUnknown(await group.look(), id)) return noSuchMember(cluster, id)
-    return (await change(group, { kind: 'promote', id }, waiting)).exitCode
-  })
+  if (isUnknown(await group.look(), id)) return noSuchMember(cluster, id)
+  return (await change(group, { kind: 'promote', id }, waiting)).exitCode
 }
 
-export function removeMember(
-  cluster: Cluster,
+export async function removeMember(
+  { cluster, group, waiting }: Changing,
   id: MemberId,
-  { purge, ...waiting }: WaitOptions & { readonly purge: boolean },
+  { purge }: { readonly purge: boolean },
 ): Promise<ExitCode> {
-  return withConnection(connectToProducts(cluster), async (group) => {
-    const view = await group.look()
-    const member = memberOf(view, id)
-    if (member === undefined || (member.role === 'removed' && member.address === '')) {
-      return noSuchMember(cluster, id)
-    }
-    if (isUnknown(view, id)) say(`Member ${id} does not belong to the group.`)
-    else {
-      const outcome = await change(group, { kind: 'remove', id }, waiting)
-      if (outcome.kind !== 'done') return outcome.exitCode
-    }
-    return await stopRemovedMember(cluster, id, { purge })
-  })
+  const view = await group.look()
+  const member = memberOf(view, id)
+  if (member === undefined || (member.role === 'removed' && member.address === '')) {
+    return noSuchMember(cluster, id)
+  }
+  if (isUnknown(view, id)) say(`Member ${id} does not belong to the group.`)
+  else {
+    const outcome = await change(group, { kind: 'remove', id }, waiting)
+    if (outcome.kind !== 'done') return outcome.exitCode
+  }
+  return await stopRemovedMember(cluster, id, { purge })
 }
 
-export function replaceMember(
-  cluster: Cluster,
+export async function replaceMember(
+  { cluster, group, waiting }: Changing,
   id: MemberId,
-  { address, ...waiting }: WaitOptions & { readonly address: HostPort | undefined },
+  address: HostPort | undefined,
 ): Promise<ExitCode> {
-  return withConnection(connectToProducts(cluster), async (group) => {
-    const view = await group.look()
-    const name = processName(cluster, id)
-    const member = memberOf(view, id)
-    if (member === undefined || isUnknown(view, id)) return noSuchMember(cluster, id)
-    if (address === undefined && isHealthy(view, member)) {
-      say(`Member ${id} is healthy: it runs and has its data. There is nothing to replace.`)
-      say(`To try how a lost disk is replaced: ./agora restart ${name} --wipe`)
-      return exitCodes.error
-    }
-    const start = address && (await ensureRunning(cluster, group, { id, ...address }))
-    if (start?.kind === 'failed') return failed(start.reason)
-    const where = address === undefined ? member.address : formatHostPort(address)
-    const how =
-      runningSupervisor(cluster.directory) === undefined
-        ? `start it at ${where} with an empty data directory`
-        : `./agora restart ${name} --wipe`
-    const hint = `Member ${id} must run with an empty disk before it can be replaced: ${how}`
-    const joining = { hint, timeoutMs: joinTimeoutMs(start) }
-    const outcome = await change(group, { kind: 'replace', id, address }, { ...waiting, joining })
-    if (outcome.kind === 'refused' && start?.kind === 'started') {
-      await start.undo()
-      say(`${name} runs at its old address again.`)
-    }
-    if (outcome.kind === 'done' && address !== undefined)
-      say(restartServers(productsOf(cluster).variable))
-    return outcome.exitCode
-  })
+  const view = await group.look()
+  const name = processName(cluster, id)
+  const member = memberOf(view, id)
+  if (member === undefined || isUnknown(view, id)) return noSuchMember(cluster, id)
+  if (address === undefined && isHealthy(view, member)) {
+    say(`Member ${id} is healthy: it runs and has its data. There is nothing to replace.`)
+    say(`To try how a lost disk is replaced: ./agora restart ${name} --wipe`)
+    return exitCodes.error
+  }
+  const start = address && (await ensureRunning(cluster, group, { id, ...address }))
+  if (start?.kind === 'failed') return failed(start.reason)
+  const where = address === undefined ? member.address : formatHostPort(address)
+  const how =
+    runningSupervisor(cluster.directory) === undefined
+      ? `start it at ${where} with an empty data directory`
+      : `./agora restart ${name} --wipe`
+  const hint = `Member ${id} must run with an empty disk before it can be replaced: ${how}`
+  const joining = { hint, timeoutMs: joinTimeoutMs(start) }
+  const outcome = await change(group, { kind: 'replace', id, address }, { ...waiting, joining })
+  if (outcome.kind === 'refused' && start?.kind === 'started') {
+    await start.undo()
+    say(`${name} runs at its old address again.`)
+  }
+  if (outcome.kind === 'done' && address !== undefined)
+    say(restartServers(productsOf(cluster).variable))
+  return outcome.exitCode
 }
 
-export function transferLeadership(
-  cluster: Cluster,
+export async function transferLeadership(
+  { cluster, group, waiting }: Changing,
   to: MemberId | undefined,
-  waiting: WaitOptions,
 ): Promise<ExitCode> {
-  return withConnection(connectToProducts(cluster), async (group) => {
-    const view = await group.look()
-    if (to !== undefined && isUnknown(view, to)) return noSuchMember(cluster, to)
-    if (to !== undefined && view.leader === to) {
-      say(`Member ${to} is already the leader.`)
-      return exitCodes.ok
-    }
-    return (await change(group, { kind: 'transfer', to }, waiting)).exitCode
-  })
+  const view = await group.look()
+  if (to !== undefined && isUnknown(view, to)) return noSuchMember(cluster, to)
+  if (to !== undefined && view.leader === to) {
+    say(`Member ${to} is already the leader.`)
+    return exitCodes.ok
+  }
+  return (await change(group, { kind: 'transfer', to }, waiting)).exitCode
 }
 
 /**

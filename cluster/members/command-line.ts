@@ -9,10 +9,10 @@ import {
   SLOTS,
 } from '../../common/product-groups.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
-import { aboutProducts, type Cluster, operatorCluster } from '../cluster.ts'
+import { aboutProducts, operatorCluster } from '../cluster.ts'
 import { dataDirOption, outputOption, parseAddress, parseCount } from '../flags.ts'
 import type { ReplicaGroup } from '../plan.ts'
-import type { WaitOptions } from './request-change.ts'
+import type { Changing } from './change-members.ts'
 import { addUnsupportedCommands, sharingMembers } from './unsupported.ts'
 
 const showHelp = `
@@ -58,7 +58,7 @@ function addChanges(products: Command, number: number): void {
       .addHelpText('after', changeHelp)
   const run = async (
     { dataDir, wait, timeout }: Flags,
-    command: (commands: Commands, cluster: Cluster, waiting: WaitOptions) => Promise<number>,
+    command: (commands: Commands, changing: Changing) => Promise<number>,
   ): Promise<void> => {
     const waiting = { wait, timeoutMs: timeout * 1_000 }
     const cluster = aboutProducts(operatorCluster(dataDir), number)
@@ -68,44 +68,43 @@ function addChanges(products: Command, number: number): void {
       return
     }
     const commands = await import('./change-members.ts')
-    process.exitCode = await command(commands, cluster, waiting)
+    const { connectToProducts, withConnection } = await import('./group.ts')
+    process.exitCode = await withConnection(connectToProducts(cluster), (group) =>
+      command(commands, { cluster, group, waiting }),
+    )
   }
 
   addChange('add', 'add a member; also starts its process if it runs on this machine')
     .argument('<member>', 'its id and address, such as 5-127.0.0.1:6205', parseNewMember)
     .option('--learner', 'without a vote, until it is promoted')
     .action((member: Member, flags: Flags & { learner?: boolean }) =>
-      run(flags, (commands, cluster, waiting) =>
-        commands.addMember(cluster, member, { ...waiting, learner: flags.learner === true }),
+      run(flags, (commands, changing) =>
+        commands.addMember(changing, member, { learner: flags.learner === true }),
       ),
     )
   addChange('promote', 'give a learner a vote')
     .argument('<id>', 'the member', parseId)
     .action((id: MemberId, flags: Flags) =>
-      run(flags, (commands, cluster, waiting) => commands.promoteMember(cluster, id, waiting)),
+      run(flags, (commands, changing) => commands.promoteMember(changing, id)),
     )
   addChange('remove', 'remove a member, running or not, and stop its process')
     .argument('<id>', 'the member', parseId)
     .option('--purge', 'also delete its data, without asking')
     .action((id: MemberId, flags: Flags & { purge?: boolean }) =>
-      run(flags, (commands, cluster, waiting) =>
-        commands.removeMember(cluster, id, { ...waiting, purge: flags.purge === true }),
+      run(flags, (commands, changing) =>
+        commands.removeMember(changing, id, { purge: flags.purge === true }),
       ),
     )
   addChange('replace', 'admit a member again after it has lost its disk, or at a new address')
     .argument('<id>', 'the member', parseId)
     .option('--address <host:port>', 'its new address, if it has one', parseAddress)
     .action((id: MemberId, flags: Flags & { address?: HostPort }) =>
-      run(flags, (commands, cluster, waiting) =>
-        commands.replaceMember(cluster, id, { ...waiting, address: flags.address }),
-      ),
+      run(flags, (commands, changing) => commands.replaceMember(changing, id, flags.address)),
     )
   addChange('transfer-leadership', 'make another member the leader')
     .option('--to <id>', 'the new leader; default: the member with the most recent log', parseId)
     .action((flags: Flags & { to?: MemberId }) =>
-      run(flags, (commands, cluster, waiting) =>
-        commands.transferLeadership(cluster, flags.to, waiting),
-      ),
+      run(flags, (commands, changing) => commands.transferLeadership(changing, flags.to)),
     )
 }
 

@@ -7,7 +7,7 @@ import type {
   SequencerMemberStatus,
   SequencerGroupStatus,
 } from '../../replication/operator/sequencer-status.ts'
-import { formatDuration, formatList } from '../format.ts'
+import { formatDuration, formatList, numberColumn } from '../format.ts'
 
 const defaultWidth = 80
 const transitionsShown = 6
@@ -55,19 +55,12 @@ function columnsOf(view: SequencerGroupStatus): readonly Column<SequencerMemberS
   return [
     { title: 'member', value: ({ id }) => String(id) },
     { title: 'state', value: (member) => describeState(member, view) },
-    sequenceColumn('received', ({ receivedUpTo }) => receivedUpTo),
-    sequenceColumn('stable', ({ stableUpTo }) => stableUpTo),
-    sequenceColumn('delivered', ({ deliveredUpTo }) => deliveredUpTo),
-    sequenceColumn('applied', ({ appliedUpTo }) => appliedUpTo),
+    numberColumn('received', ({ receivedUpTo }) => receivedUpTo),
+    numberColumn('stable', ({ stableUpTo }) => stableUpTo),
+    numberColumn('delivered', ({ deliveredUpTo }) => deliveredUpTo),
+    numberColumn('applied', ({ appliedUpTo }) => appliedUpTo),
     { title: 'address', value: ({ address }) => address },
   ]
-}
-
-function sequenceColumn(
-  title: string,
-  value: (member: SequencerMemberStatus) => number | undefined,
-): Column<SequencerMemberStatus> {
-  return { title, value: (member) => String(value(member) ?? '-'), align: 'right' }
 }
 
 function describeState(member: SequencerMemberStatus, { views }: SequencerGroupStatus): string {

@@ -1,7 +1,7 @@
 /** The members of the products group as a table. */
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import type { RaftGroupStatus, RaftMemberStatus } from '../../replication/operator/raft-status.ts'
-import { formatDuration } from '../format.ts'
+import { formatDuration, numberColumn } from '../format.ts'
 
 export function formatProducts(view: RaftGroupStatus, width?: number, name = 'products'): string {
   const lines = [`${name}: ${headline(view)}`]
@@ -37,11 +37,4 @@ const columns: readonly Column<RaftMemberStatus>[] = [
 
 function describeState({ role, state, transfer }: RaftMemberStatus): string {
   return transfer ?? (role === 'leader' || state === 'unknown' ? '-' : state)
-}
-
-function numberColumn(
-  title: string,
-  value: (member: RaftMemberStatus) => number | undefined,
-): Column<RaftMemberStatus> {
-  return { title, value: (member) => String(value(member) ?? '-'), align: 'right' }
 }

@@ -4,6 +4,7 @@ import type {
   SharingGroupStatus,
   SharingMemberStatus,
 } from '../../replication/operator/sharing-status.ts'
+import { numberColumn } from '../format.ts'
 
 export function formatSharing(
   group: string,
@@ -19,6 +20,6 @@ const columns: readonly Column<SharingMemberStatus>[] = [
   { title: 'process', value: ({ id }) => String(id) },
   { title: 'address', value: ({ address }) => address },
   { title: 'primary', value: ({ primary }) => primary ?? '-' },
-  { title: 'applied', value: ({ appliedIndex }) => String(appliedIndex ?? '-'), align: 'right' },
+  numberColumn('applied', ({ appliedIndex }) => appliedIndex),
   { title: '', value: ({ problem }) => problem, mayCut: true },
 ]

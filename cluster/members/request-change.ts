@@ -3,10 +3,9 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError } from '../../common/errors.ts'
-import type { MemberId } from '../../common/member.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { type Change, progressOf } from '../../replication/operator/progress.ts'
-import { type RaftGroupStatus, memberOf } from '../../replication/operator/raft-status.ts'
+import type { RaftGroupStatus } from '../../replication/operator/raft-status.ts'
 import type { GroupAction } from '../../replication/replicated-log.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { ProductsConnection } from './group.ts'
@@ -142,10 +141,4 @@ async function follow(
     }
     await sleep(lookEveryMs)
   }
-}
-
-/** Whether the member belongs to the group, as far as is known. */
-export function belongsToGroup(view: RaftGroupStatus, id: MemberId): boolean {
-  const role = memberOf(view, id)?.role
-  return role !== undefined && role !== 'outsider' && role !== 'removed'
 }

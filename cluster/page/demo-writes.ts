@@ -4,12 +4,11 @@
  */
 import { createBuyerClient } from '../../buyer/api.ts'
 import { assert } from '../../common/assert.ts'
-import { readText } from '../../platform/text-file.ts'
 import { createSellerClient } from '../../seller/api.ts'
 import type { AccountClient } from '../../roles/api/account-client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { Cluster } from '../cluster.ts'
-import { serverUrls } from '../plan.ts'
+import { serversOf } from '../plan.ts'
 import type { DatabaseGroup } from './events.ts'
 
 export type DemoWrites = {
@@ -26,14 +25,9 @@ export function demoWrites(
   { config }: Cluster,
   account: { username: string; password: string },
 ): DemoWrites {
-  const { sellers, buyers } = serverUrls(config)
-  const options = {
-    ca: config.tls && readText(config.tls.caPath),
-    giveUpAfterMs,
-    probeIntervalMs: 1_000,
-  }
-  const seller = createSellerClient({ ...options, servers: sellers })
-  const buyer = createBuyerClient({ ...options, servers: buyers })
+  const options = { giveUpAfterMs, probeIntervalMs: 1_000 }
+  const seller = createSellerClient({ ...options, ...serversOf(config, 'sellers') })
+  const buyer = createBuyerClient({ ...options, ...serversOf(config, 'buyers') })
   const price = (amount: number) => ({ amount, currency: config.currency })
 
   async function logIn(client: AccountClient<unknown>): Promise<void> {

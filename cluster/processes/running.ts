@@ -4,7 +4,7 @@
  */
 import { readFileSync, readlinkSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { isAlive, processIdentity, userOf } from '../../platform/postgres/processes.ts'
+import { isAlive, processIdentity, procStat, userOf } from '../../platform/postgres/processes.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import { programs } from '../plan.ts'
 
@@ -28,11 +28,16 @@ export function signalProcess(
   return pid !== undefined && isRunning(directory, record) && sendSignal(pid, signal)
 }
 
+/** Asks the recorded process to stop. */
+export function terminate(directory: ClusterDirectory, record: ProcessRecord): void {
+  signalProcess(directory, record, 'SIGTERM')
+  // A paused process sees SIGTERM only once it runs again.
+  signalProcess(directory, record, 'SIGCONT')
+}
+
 /** Whether it was stopped with SIGSTOP. Unknown without /proc: then false. */
 export function isPaused(pid: number): boolean {
-  // `pid (name) T …`: the name may contain anything, even a parenthesis.
-  const stat = readProcFile(pid, 'stat') ?? ''
-  return stat.slice(stat.lastIndexOf(')') + 2).startsWith('T')
+  return procStat(pid)?.[0] === 'T'
 }
 
 /** The process of `up`, or of the `start-server-group` whose part of a directory this is. */
@@ -114,7 +119,7 @@ function dataDirOf(pid: number): string | undefined {
   }
 }
 
-function readProcFile(pid: number, name: 'stat' | 'cmdline' | 'environ'): string | undefined {
+function readProcFile(pid: number, name: 'cmdline' | 'environ'): string | undefined {
   try {
     return readFileSync(`/proc/${pid}/${name}`, 'utf8')
   } catch {

@@ -1,10 +1,9 @@
 /** The flags of `./agora up` and `./agora start-server-group`. */
 import { type Command, InvalidArgumentError, Option, type OptionValues } from 'commander'
 import { SLOTS } from '../../common/product-groups.ts'
-import { readText } from '../../platform/text-file.ts'
 import { joinedCluster, newCluster } from '../cluster.ts'
 import { addClusterCommand, groupChoices, parseCount, parseGroup } from '../flags.ts'
-import { type Group, serverUrls } from '../plan.ts'
+import { type Group, serversOf } from '../plan.ts'
 import { trialNames } from '../consortium/trial-folders.ts'
 
 function parsePortals(text: string): number {
@@ -77,12 +76,10 @@ async function runUp(flags: OptionValues): Promise<number> {
     return await upTrial({ ...options, ...trial })
   }
   const cluster = newCluster(dataDir, shape)
-  const { config } = cluster
   // If it fails, the user is told. The marketplace runs all the same.
   const addDemoItems = async (): Promise<void> => {
     const { runSeed } = await import('../../demo/seed.ts')
-    const ca = config.tls && readText(config.tls.caPath)
-    await runSeed({ servers: serverUrls(config).sellers, ca })
+    await runSeed(serversOf(cluster.config, 'sellers'))
   }
   const { up } = await import('./up.ts')
   return await up(cluster, {

@@ -1,7 +1,7 @@
 /** What keeps a cluster from working, and waiting until nothing does. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { say } from '../../roles/cli/output.ts'
-import { type Group, isDatabaseGroup, programs } from '../plan.ts'
+import { type Group, groups, isDatabaseGroup } from '../plan.ts'
 import { describeProcess } from './format-status.ts'
 import type { ProcessStatus } from './status.ts'
 
@@ -16,7 +16,6 @@ export async function untilWhole(
   look: () => Promise<readonly ProcessStatus[]>,
   timeoutMs: number,
 ): Promise<{ readonly isWhole: boolean; readonly status: readonly ProcessStatus[] }> {
-  const groups = Object.keys(programs) as Group[]
   let status: readonly ProcessStatus[] = []
   const missing = await whatRemains(timeoutMs, async () => {
     status = await look()

@@ -31,7 +31,7 @@ export function isZombie(pid: number): boolean {
 }
 
 /** /proc/<pid>/stat from its third field (the state) on; undefined when it cannot be read. */
-function procStat(pid: number): string[] | undefined {
+export function procStat(pid: number): string[] | undefined {
   try {
     const text = readFileSync(`/proc/${pid}/stat`, 'utf8')
     // The command name before it is in parentheses and may contain spaces.

@@ -2,7 +2,12 @@
 import { unreachable } from '../../common/assert.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { GroupAction } from '../replicated-log.ts'
-import { memberOf, type RaftGroupStatus, type RaftMemberStatus } from './raft-status.ts'
+import {
+  belongsToGroup,
+  memberOf,
+  type RaftGroupStatus,
+  type RaftMemberStatus,
+} from './raft-status.ts'
 
 export type Change = {
   readonly action: GroupAction
@@ -89,9 +94,7 @@ function catchingUp(
 }
 
 function removal(group: RaftGroupStatus, id: MemberId): ChangeProgress {
-  const role = memberOf(group, id)?.role
-  const isOut = role === undefined || role === 'outsider' || role === 'removed'
-  if (!isOut) return pending(`member ${id} is still part of the group`)
+  if (belongsToGroup(group, id)) return pending(`member ${id} is still part of the group`)
   if (group.changing) return pending(`member ${id} is removed once a majority agrees`)
   return done(`member ${id} is removed`)
 }

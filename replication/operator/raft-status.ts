@@ -108,6 +108,12 @@ export function memberOf(group: RaftGroupStatus, id: MemberId): RaftMemberStatus
   return group.members.find((member) => member.id === id)
 }
 
+/** Whether the member belongs to the group, as far as is known. */
+export function belongsToGroup(group: RaftGroupStatus, id: MemberId): boolean {
+  const role = memberOf(group, id)?.role
+  return role !== undefined && role !== 'outsider' && role !== 'removed'
+}
+
 function withLatestConfiguration(reports: readonly MemberReport[]): MemberReport | undefined {
   const indexOf = (report: MemberReport) => report.protocolDetails.configurationIndex ?? -1
   return [...reports].sort((a, b) => indexOf(b) - indexOf(a))[0]
