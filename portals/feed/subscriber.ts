@@ -138,10 +138,7 @@ export class Subscriber {
   }
 
   async #follow(topic: Topic, signal: AbortSignal): Promise<void> {
-    const onProblem = (error: Error): never => {
-      throw error
-    }
-    const options = { cursor: this.#session.cursors[topic] ?? '', signal, onProblem }
+    const options = { cursor: this.#session.cursors[topic] ?? '', signal }
     for await (const step of followTopics(this.#options.feeds.products, [topic], options)) {
       await Promise.all(step.messages.map((message) => this.#publish(message)))
       const sent = this.#sent

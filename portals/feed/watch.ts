@@ -9,11 +9,8 @@ export type WatchOptions = { readonly feeds: Feeds; readonly calls: Calls; reado
 export function watchHandlers({ feeds, calls, admit }: WatchOptions): FeedHandlers {
   return {
     Watch: calls.stream(admit, async function* ({ cursor }, { signal }) {
-      // This portal may be the one that is cut off. The reader can try another one.
-      const onProblem = (error: Error): never => {
-        throw error
-      }
-      for await (const batch of followEverything(feeds, { cursor, signal, onProblem })) {
+      // A problem ends the stream: this portal may be cut off, and the reader can try another one.
+      for await (const batch of followEverything(feeds, { cursor, signal })) {
         yield { changes: [...batch.changes], cursor: batch.cursor, caughtUp: batch.isCaughtUp }
       }
     }),

@@ -9,6 +9,7 @@
 import type { Pool } from 'pg'
 import type { MemberId } from '../../common/member.ts'
 import type { Logger } from '../../platform/observability/log.ts'
+import { pause } from '../driver/timers.ts'
 import type { Clock } from '../ports.ts'
 import type { LogIndex, ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'
@@ -136,18 +137,9 @@ export class ConsistencyCheck implements CheckObserver {
         return
       } catch (error) {
         if (attempt === reportAttempts) throw error
-        await this.#pause(1_000)
+        await pause(this.#options.clock, 1_000)
       }
     }
-  }
-
-  #pause(durationMs: number): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = this.#options.clock.every(durationMs, () => {
-        timer.cancel()
-        resolve()
-      })
-    })
   }
 
   #act(position: LogIndex, comparison: Comparison): void {

@@ -55,8 +55,8 @@ export function createFeedClient(group: string, options: GroupClientOptions): Fe
 
 export type FollowOptions = Pick<FeedQuery, 'cursor' | 'kinds' | 'owner'> & {
   readonly signal: AbortSignal
-  /** No replica has answered for a while. Reading goes on afterwards, unless this throws. */
-  readonly onProblem: (error: AppError) => void
+  /** No replica has answered for a while. Reading goes on afterwards. Default: throw the error. */
+  readonly onProblem?: ((error: AppError) => void) | undefined
 }
 
 const callTimeoutMs = 10_000
@@ -83,7 +83,7 @@ export async function* follow(
     const asked = { ...query, cursor: before?.cursor ?? query.cursor, wait }
     const page = await feed.read(asked, { atUnixMs: Date.now() + callTimeoutMs }).catch((error) => {
       if (signal.aborted) return
-      if (!(error instanceof AppError && isRetryable(error))) throw error
+      if (!(onProblem && error instanceof AppError && isRetryable(error))) throw error
       onProblem(error)
     })
     if (signal.aborted) return

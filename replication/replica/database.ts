@@ -3,8 +3,7 @@ import { join } from 'node:path'
 import type { Client, Pool } from 'pg'
 import type { Logger } from '../../platform/observability/log.ts'
 import { type Postgres, startPostgres } from '../../platform/postgres/postgres.ts'
-import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.ts'
-import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import { noCommittedRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { refuseDiverged } from '../consistency-check/diverged.ts'
 import type { LogStorage } from '../ports.ts'
 import type { CheckObserver } from '../state-machine/group-commands.ts'
@@ -24,8 +23,6 @@ export type ReplicaDatabase<Body extends { readonly type: string }> = {
   readonly checks: Pool
   /** One connection for asking whether the database still answers. */
   readonly probes: Pool
-  /** A new connection for one export or one install. The caller ends it. */
-  connectForTransfer(purpose: 'export' | 'install'): Promise<Client>
 }
 
 type DatabaseOptions<Body extends { readonly type: string }> = Pick<
@@ -84,7 +81,6 @@ export async function openDatabase<Body extends { readonly type: string }>(
       reads: { pool, rows: stateMachine.committedRows ?? noCommittedRows },
       checks: postgres.pool('checks', 1, { settings: { statement_timeout: checkTimeout } }),
       probes: postgres.pool('probes', 1),
-      connectForTransfer: postgres.connect,
     }
   } catch (error) {
     const explained = await postgres.explain(error)

@@ -108,7 +108,7 @@ async function drive<Body extends { readonly type: string }, M>(
     group,
     self: self.id,
     dataDir,
-    connect: database.connectForTransfer,
+    connect: database.postgres.connect,
     position: () => stateMachine.position(),
     addressesOf: (id) =>
       [peers.get(id), members.find((member) => member.id === id)].filter(

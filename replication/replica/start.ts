@@ -1,6 +1,5 @@
 /** Starts one replica in three steps: open its engine, serve, watch. Stops it in the opposite order. */
 import type { Deadline } from '../../common/deadline.ts'
-import type { Logger } from '../../platform/observability/log.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { startGrpcServer } from '../../platform/rpc/server.ts'
 import { Warnings } from '../../platform/observability/warnings.ts'
@@ -27,10 +26,7 @@ export type Replica = {
   stop(): Promise<void>
 }
 
-export type StartOptions = {
-  readonly logger: Logger
-  /** Called if this replica cannot go on: the process must end. */
-  readonly onFatal: (error: unknown) => void
+export type StartOptions = Pick<EngineOptions<never, never>, 'logger' | 'onFatal'> & {
   /** How often this replica submits its clock. */
   readonly clockIntervalMs?: number
 }

@@ -64,10 +64,7 @@ export type GrpcPeersOptions = {
 const strangersMax = 32
 
 type Receive = (from: MemberId, message: Uint8Array) => void
-type IncomingStream = {
-  readonly call: ServerReadableStream<Buffer, Buffer>
-  readonly end: (code: status, details: string) => void
-}
+type EndStream = (code: status, details: string) => void
 
 export class GrpcPeers implements Transport {
   /** Must be served by the gRPC server at this member's address. */
@@ -76,7 +73,7 @@ export class GrpcPeers implements Transport {
   readonly #ownAddress: HostPort
   readonly #links: PeerLinks
   /** The latest stream of each peer. An older one is dead, even if that was not noticed yet. */
-  readonly #incoming = new Map<MemberId, IncomingStream>()
+  readonly #incoming = new Map<MemberId, EndStream>()
   readonly #warnings: Warnings
   #receive: Receive | undefined
   #closed = false
@@ -120,8 +117,7 @@ export class GrpcPeers implements Transport {
   async close(): Promise<void> {
     this.#closed = true
     this.#links.close()
-    for (const { end } of this.#incoming.values())
-      end(status.UNAVAILABLE, 'this member is stopping')
+    for (const end of this.#incoming.values()) end(status.UNAVAILABLE, 'this member is stopping')
     this.#incoming.clear()
   }
 
@@ -158,7 +154,7 @@ export class GrpcPeers implements Transport {
 
   #accept(call: ServerReadableStream<Buffer, Buffer>, answer: sendUnaryData<Buffer>): void {
     let open = true
-    const end = (code: status, details: string): void => {
+    const end: EndStream = (code, details) => {
       if (!open) return
       open = false
       answer({ code, details })
@@ -174,11 +170,10 @@ export class GrpcPeers implements Transport {
     call.sendMetadata(new Metadata())
     const { from, address } = ends
     this.#links.heardFrom({ id: from, ...address })
-    this.#incoming.get(from)?.end(status.ABORTED, 'the peer has opened a newer stream')
-    const stream: IncomingStream = { call, end }
-    this.#incoming.set(from, stream)
+    this.#incoming.get(from)?.(status.ABORTED, 'the peer has opened a newer stream')
+    this.#incoming.set(from, end)
     const forget = (): void => {
-      if (this.#incoming.get(from) === stream) this.#incoming.delete(from)
+      if (this.#incoming.get(from) === end) this.#incoming.delete(from)
     }
     call.on('data', (frame: Buffer) => {
       if (open) this.#take(from, frame, end)
@@ -212,7 +207,7 @@ export class GrpcPeers implements Transport {
     return [...this.#incoming.keys()].filter((id) => !this.#links.peers.has(id)).length
   }
 
-  #take(from: MemberId, frame: Buffer, end: IncomingStream['end']): void {
+  #take(from: MemberId, frame: Buffer, end: EndStream): void {
     let messages: readonly Uint8Array[]
     try {
       messages = unpackFrame(frame)

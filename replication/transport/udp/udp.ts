@@ -46,8 +46,6 @@ const sendQueueMaxBytes = 8 * 1_024 * 1_024
 
 /** `sent` is created once for each destination, not for each datagram. */
 type Destination = {
-  /** Undefined: the multicast group. */
-  readonly member?: MemberId
   readonly host: HostAddress
   readonly port: number
   readonly sent: (err: Error | null) => void
@@ -100,9 +98,7 @@ export class UdpTransport implements Transport {
     const others = members.filter(({ id }) => id !== self)
     this.#sockets = sockets
     this.#options = options
-    this.#others = new Map(
-      others.map((member) => [member.id, { member: member.id, ...this.#destinationAt(member) }]),
-    )
+    this.#others = new Map(others.map((member) => [member.id, this.#destinationAt(member)]))
     this.#framer = new Framer(deriveKey(secret, 'datagram'), { cluster, sender: self })
     this.#sessions = new PeerSessions([...this.#others.keys()], nowMs)
     this.#reassembly = new Reassembly(nowMs)

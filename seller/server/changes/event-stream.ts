@@ -41,12 +41,9 @@ export async function sendEvents(
     sentAtMs = performance.now()
     await write(response, eventsOf(page) + (catchesUp ? 'event: ready\ndata: {}\n\n' : ''))
   }
-  const onProblem = (error: AppError): never => {
-    throw error
-  }
   try {
     await send(first)
-    const pages = follow(feed, { cursor: first.cursor, owner, signal: left.signal, onProblem })
+    const pages = follow(feed, { cursor: first.cursor, owner, signal: left.signal })
     for await (const page of pages) {
       const isDue = !hasCaughtUp || performance.now() > sentAtMs + heartbeatMs
       if (page.changes.length === 0 && !isDue) continue

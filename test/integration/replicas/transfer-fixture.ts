@@ -167,7 +167,7 @@ async function openTransfer(
     group,
     self,
     dataDir,
-    connect: database.connectForTransfer,
+    connect: database.postgres.connect,
     position: () => database.stateMachine.position(),
     // As after a move: nobody listens at the first address.
     addressesOf: (id) => {
