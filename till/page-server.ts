@@ -6,13 +6,10 @@ import type { Express } from 'express'
 import { z } from 'zod'
 import type { HostPort } from '../common/host-port.ts'
 import { reportIdPattern } from '../common/stores.ts'
-import { createHttpApp } from '../platform/http/app.ts'
 import { listenHttp } from '../platform/http/listen.ts'
-import { requireKey, servePages } from '../platform/http/pages/pages.ts'
+import { createPageApp, requireKey, servePages } from '../platform/http/pages/pages.ts'
 import { route } from '../platform/http/route.ts'
 import { createLogger } from '../platform/observability/log.ts'
-import { createMetrics } from '../platform/observability/metrics.ts'
-import { createRequestLog } from '../platform/observability/request-log.ts'
 import * as field from '../roles/api/fields.ts'
 import { tokenHash } from '../roles/server/sessions.ts'
 import type { OpenTill } from './connect.ts'
@@ -25,12 +22,7 @@ export async function serveTillPage(opened: OpenTill, address: HostPort) {
   const logger = createLogger({ name: 'till', level: 'warn' })
   const secret = opened.till.books.facts.connection?.key
   const key = tokenHash(`page ${secret}`).toString('base64url').slice(0, 22)
-  const http = {
-    requestLog: createRequestLog(logger),
-    metrics: createMetrics({ process: 'till', defaults: false }),
-    readiness: async () => ({ ready: true, checks: {} }),
-  }
-  const app = createHttpApp(http, (routes) => {
+  const app = createPageApp('till', logger, (routes) => {
     routes.use('/v1', (request, _response, next) => {
       requireKey(request, key, 'Open the whole address that the till has printed, with its key')
       next()

@@ -5,13 +5,10 @@ import { openHome } from '../../consortium/http.ts'
 import { readOverview, readStatement, revoke } from '../../consortium/operator.ts'
 import { paymentAddress } from '../../payment-soap/config.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
-import { createHttpApp } from '../../platform/http/app.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
-import { requireKey, servePages } from '../../platform/http/pages/pages.ts'
+import { createPageApp, requireKey, servePages } from '../../platform/http/pages/pages.ts'
 import { route } from '../../platform/http/route.ts'
 import { createLogger } from '../../platform/observability/log.ts'
-import { createMetrics } from '../../platform/observability/metrics.ts'
-import { createRequestLog } from '../../platform/observability/request-log.ts'
 import type { Cluster } from '../cluster.ts'
 
 /** `url` has the key. */
@@ -21,12 +18,7 @@ export async function serveConsortiumPage({ config }: Cluster): Promise<Consorti
   const logger = createLogger({ name: 'partners-page', level: 'error' })
   const home = openHome(config, logger)
   const key = signText(deriveKey(config.clusterSecret, 'cluster-page'), 'partners').slice(0, 16)
-  const http = {
-    requestLog: createRequestLog(logger),
-    metrics: createMetrics({ process: 'partners-page', defaults: false }),
-    readiness: async () => ({ ready: true, checks: {} }),
-  }
-  const app = createHttpApp(http, (routes) => {
+  const app = createPageApp('partners-page', logger, (routes) => {
     routes.use('/v1', (request, _response, next) => {
       requireKey(request, key, 'This page needs the whole address that was printed, with its key')
       next()

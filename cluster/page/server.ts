@@ -7,14 +7,12 @@ import type { Express, RequestHandler } from 'express'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { type HostPort, isLoopback } from '../../common/host-port.ts'
+import { Warnings } from '../../platform/observability/warnings.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
-import { createHttpApp } from '../../platform/http/app.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
-import { requireKey, servePages } from '../../platform/http/pages/pages.ts'
+import { createPageApp, requireKey, servePages } from '../../platform/http/pages/pages.ts'
 import { route } from '../../platform/http/route.ts'
 import { createLogger } from '../../platform/observability/log.ts'
-import { createMetrics } from '../../platform/observability/metrics.ts'
-import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { Cluster } from '../cluster.ts'
 import { serverUrls } from '../plan.ts'
@@ -38,9 +36,9 @@ export async function serveClusterPage(
 ): Promise<ClusterPage> {
   const { config } = cluster
   const logger = createLogger({ name: 'cluster-page', level: 'warn' })
-  const requestLog = createRequestLog(logger)
+  const warnings = new Warnings(logger)
   const watch = watchOnDemand(cluster, (err) =>
-    requestLog.warnings.warn('watch', { err }, 'cannot watch the cluster'),
+    warnings.warn('watch', { err }, 'cannot watch the cluster'),
   )
   const controls = hasControls ? createControls(cluster, watch.current) : undefined
   const settings: ClusterPageSettings = {
@@ -48,12 +46,7 @@ export async function serveClusterPage(
     groupsWithoutProtocol: groups.filter((group) => config.engines[group] === 'postgres'),
     shopUrl: config.siteUrls.buyer[0] ?? serverUrls(config).buyers[0] ?? '',
   }
-  const http = {
-    requestLog,
-    metrics: createMetrics({ process: 'cluster-page', defaults: false }),
-    readiness: async () => ({ ready: true, checks: {} }),
-  }
-  const app = createHttpApp(http, (routes) => {
+  const app = createPageApp('cluster-page', logger, (routes) => {
     if (isLoopback(address.host)) routes.use(refuseOtherNames)
     const query = z.object({ id: z.string().default(''), from: z.coerce.number().default(0) })
     routes.get(

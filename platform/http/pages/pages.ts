@@ -6,6 +6,10 @@ import { gzipSync } from 'node:zlib'
 import type { Express, Request } from 'express'
 import { AppError } from '../../../common/errors.ts'
 import { assetPath } from '../../assets.ts'
+import type { Logger } from '../../observability/log.ts'
+import { createMetrics } from '../../observability/metrics.ts'
+import { createRequestLog } from '../../observability/request-log.ts'
+import { createHttpApp } from '../app.ts'
 import { type Head, withHead } from './head.ts'
 
 export const cachedForEver = 'public, max-age=31536000, immutable'
@@ -60,6 +64,20 @@ export function servePages(
     response.status(status).type('html')
     response.send(html.replace('</head>', (end) => element + end))
   })
+}
+
+/** For a process that serves a page besides its real work. Such a server is always ready. */
+export function createPageApp(
+  name: string,
+  logger: Logger,
+  addRoutes: (app: Express) => void,
+): Express {
+  const options = {
+    requestLog: createRequestLog(logger),
+    metrics: createMetrics({ process: name, defaults: false }),
+    readiness: async () => ({ ready: true, checks: {} }),
+  }
+  return createHttpApp(options, addRoutes)
 }
 
 /** For a page that gets a key with its address (web/kit/settings.ts). Throws FORBIDDEN. */
