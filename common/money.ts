@@ -19,6 +19,10 @@ export function isQuantity(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 1 && value <= QUANTITY_MAX
 }
 
+export function unitsIn(lines: readonly { readonly quantity: number }[]): number {
+  return lines.reduce((sum, { quantity }) => sum + quantity, 0)
+}
+
 /** Whether `text` looks like an ISO 4217 code: three capital letters. */
 export function isCurrency(text: string): boolean {
   return /^[A-Z]{3}$/.test(text)

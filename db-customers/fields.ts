@@ -5,7 +5,7 @@
 import { z } from 'zod'
 import { type ItemId, type PurchaseId, parseItemId, parsePurchaseId } from '../common/ids.ts'
 import { itemLimits } from '../common/listings.ts'
-import { isAmount, isCurrency, isQuantity, QUANTITY_MAX } from '../common/money.ts'
+import { isAmount, isCurrency, QUANTITY_MAX } from '../common/money.ts'
 import {
   codePointLength,
   isPlainText,
@@ -94,6 +94,9 @@ export const tokenHash = z
   })
   .transform((bytes) => Buffer.from(bytes).toString('hex'))
 
+/** How a call names the session that it acts for. */
+export const ownSession = z.object({ role, tokenHash })
+
 export const itemId = z
   .string()
   .refine((value) => parseItemId(value) !== undefined, {
@@ -106,9 +109,7 @@ export const purchaseId = z
   .refine((value) => parsePurchaseId(value) !== undefined, { error: 'must be a purchase id' })
   .transform((value) => value as PurchaseId)
 
-export const quantity = z
-  .number()
-  .refine(isQuantity, { error: `must be an integer from 1 to ${QUANTITY_MAX}` })
+export const quantity = integer(1, QUANTITY_MAX)
 
 export const money = z.object({
   amount: z.number().refine(isAmount, { error: 'must be an integer from 1 to 10^12' }),

@@ -12,7 +12,7 @@ import {
   OPTIONS_MAX,
   PICTURES_MAX,
 } from '../common/listings.ts'
-import { AMOUNT_MAX, isAmount, isQuantity, QUANTITY_MAX } from '../common/money.ts'
+import { AMOUNT_MAX, QUANTITY_MAX } from '../common/money.ts'
 import { isPictureHash } from '../common/pictures.ts'
 import { foldCase, nfc, textProblem } from '../common/unicode.ts'
 import { integer, problem, unlessEmpty } from '../replication/replica/requests.ts'
@@ -77,8 +77,9 @@ export const options = z
     error: 'must name each option once',
   })
 
+export const pictureHash = z.string().refine(isPictureHash, 'must be a hash')
 export const pictureHashes = z
-  .array(z.string().refine(isPictureHash, 'must be a hash'))
+  .array(pictureHash)
   .max(...atMost(PICTURES_MAX))
   .transform((hashes) => [...new Set(hashes)])
 
@@ -92,18 +93,14 @@ export const conditionIfSet = z.union([
 ])
 
 /** Units in one line of a purchase. */
-export const lineQuantity = z
-  .number()
-  .refine(isQuantity, { error: `must be an integer from 1 to ${QUANTITY_MAX}` })
+export const lineQuantity = integer(1, QUANTITY_MAX)
 
 /** A Money message in the deployment's currency. Only the amount is kept. */
 export const price = (currency: string) =>
   z
     .object(
       {
-        amount: z
-          .number()
-          .refine(isAmount, { error: `must be an integer from 1 to ${AMOUNT_MAX}` }),
+        amount: integer(1, AMOUNT_MAX),
         currency: z
           .string()
           .refine(

@@ -4,8 +4,7 @@
  * is no count per username alone: with it, anybody could lock the owner out. The caller checks the
  * limits.
  */
-import type { Pool } from 'pg'
-import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type AttemptRow, attempts, type Role } from './tables.ts'
 
@@ -55,28 +54,18 @@ type Allowance = {
 
 /** What the strictest of these counts still allows. `limit` 0: no limit. */
 export async function findAllowance(
-  pool: Pool,
+  source: ReadSource,
   keys: readonly AttemptKey[],
   limit: number,
   groupTimeMs: number,
 ): Promise<Allowance> {
-  const counted = limit === 0 || keys.length === 0 ? [] : await findAttempts(pool, keys)
+  const counted = limit === 0 ? [] : await findRows(source, attempts, keys)
   let attemptsLeft = limit
   let retryAfterMs = 0
-  for (const row of counted) {
+  for (const row of counted.filter((one) => one !== undefined)) {
     const left = Math.max(0, limit - currentCount(row, groupTimeMs))
     attemptsLeft = Math.min(attemptsLeft, left)
     if (left === 0) retryAfterMs = Math.max(retryAfterMs, row.window_ends_at_ms - groupTimeMs)
   }
   return { attemptsLeft, retryAfterMs }
-}
-
-function findAttempts(pool: Pool, keys: readonly AttemptKey[]): Promise<AttemptRow[]> {
-  const text = `
-    SELECT * FROM state.attempts WHERE (kind, address, role, username_key) IN
-      (SELECT * FROM unnest($1::text[], $2::text[], $3::text[], $4::text[]))`
-  const columns = (['kind', 'address', 'role', 'username_key'] as const).map((column) =>
-    keys.map((key) => key[column]),
-  )
-  return selectRows<AttemptRow>(pool, 'attempts', text, columns)
 }

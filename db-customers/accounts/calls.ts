@@ -139,17 +139,17 @@ async function createAccount(
 /** `answered`: the name is taken, and the group knows this request, which may have taken it. */
 async function getCreationLimit(
   { address, limit, requestId, role, usernameKey }: z.output<typeof plannedAccount>,
-  { pool }: ReadSource,
+  source: ReadSource,
   { groupTimeMs }: Context,
 ): Promise<CreationLimit__Output> {
   const keys = address === '' ? [] : [accountCreationKey(address)]
-  const allowance = await findAllowance(pool, keys, limit, groupTimeMs())
+  const allowance = await findAllowance(source, keys, limit, groupTimeMs())
   const text = 'SELECT FROM state.usernames WHERE role = $1 AND username_key = $2'
-  const names = role ? await selectRows(pool, 'username', text, [role, usernameKey]) : []
+  const names = role ? await selectRows(source.pool, 'username', text, [role, usernameKey]) : []
   if (names.length === 0) return { ...allowance, taken: false, answered: false }
   // Any outcome counts: after a refusal for the limit, a later id of the same key may have taken the
   // name (writeOnce in roles/server/groups.ts).
   const known = 'SELECT FROM state.results WHERE request_id = $1'
-  const answers = await selectRows(pool, 'known', known, [requestId])
+  const answers = await selectRows(source.pool, 'known', known, [requestId])
   return { ...allowance, taken: true, answered: answers.length > 0 }
 }

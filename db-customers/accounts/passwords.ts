@@ -11,7 +11,6 @@ import type { Credentials } from '../gen/index.ts'
 import { recordActivity } from '../sessions/idle.ts'
 import type { SessionsEnded } from '../sessions/outcomes.ts'
 import {
-  accountOf,
   liveSession,
   prefetchHolder,
   prefetchSession,
@@ -19,7 +18,7 @@ import {
 } from '../sessions/rows.ts'
 import { countAttempt, failedLoginKeys, findAllowance } from './attempts.ts'
 import { accountMessage } from './messages.ts'
-import { type AccountRow, accounts, attempts } from './tables.ts'
+import { accountAt, type AccountRow, accounts, attempts } from './tables.ts'
 
 const login = z.object({
   role: field.role,
@@ -34,9 +33,7 @@ const passwordCheck = login.extend({
   requestId: field.ascii(0, REQUEST_ID_LENGTH_MAX),
 })
 
-const newPassword = z.object({
-  role: field.role,
-  tokenHash: field.tokenHash,
+const newPassword = field.ownSession.extend({
   /** What the current password was checked against. Empty if the request was answered before. */
   checkedHash: field.ascii(0, 512),
   passwordHash: field.passwordHash,
@@ -77,16 +74,17 @@ export const passwordCalls = {
 
 async function getCredentials(
   asked: z.output<typeof passwordCheck>,
-  { pool }: ReadSource,
+  source: ReadSource,
   { groupTimeMs }: Context,
 ): Promise<Credentials> {
   const { role, usernameKey, limit, requestId } = asked
+  const { pool } = source
   const text = `
     SELECT accounts.* FROM state.usernames
     JOIN state.accounts ON accounts.role = usernames.role AND accounts.id = usernames.account_id
     WHERE usernames.role = $1 AND usernames.username_key = $2`
   const [account] = await selectRows<AccountRow>(pool, 'credentials', text, [role, usernameKey])
-  const allowance = await findAllowance(pool, failedLoginKeys(asked), limit, groupTimeMs())
+  const allowance = await findAllowance(source, failedLoginKeys(asked), limit, groupTimeMs())
   // Last, because a change of password that is applied meanwhile also changes the account.
   const answered = requestId !== '' && (await isAnswered(pool, requestId))
   if (!account) return { found: false, ...allowance, answered }
@@ -111,7 +109,7 @@ async function changePassword(
 ): Promise<Outcome<SessionsEnded>> {
   const found = await liveSession(body, tables, groupTimeMs)
   if (!found.ok) return found
-  const account = await accountOf(found.value, tables)
+  const account = await accountAt(body.role, found.value.account_id, tables)
   if (account.password_hash !== body.checkedHash) return refuse('WRONG_PASSWORD')
   const ended = await removeOtherSessions(found.value, tables, groupTimeMs)
   recordActivity(found.value, tables, groupTimeMs)

@@ -1,6 +1,7 @@
 /** The tables of accounts, of their usernames, and of the attempts that rate limits count. */
+import { assert } from '../../common/assert.ts'
 import type { Tier } from '../../common/fair-queue.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 
 export type Role = 'seller' | 'buyer'
 
@@ -32,6 +33,13 @@ export const accounts = defineTable<AccountRow>()({
     tier: 'text',
   },
 })
+
+/** For an id that a session or a purchase has. */
+export async function accountAt(role: Role, id: number, tables: TableSession): Promise<AccountRow> {
+  const account = await tables.get(accounts, { role, id })
+  assert(account !== undefined, 'accounts are never removed')
+  return account
+}
 
 export type UsernameRow = { role: Role; username_key: string; account_id: number }
 

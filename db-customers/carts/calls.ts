@@ -20,14 +20,20 @@ import { type CartRow, carts, type SavedCartRow, savedCarts } from './tables.ts'
 
 const ownCart = z.object({ tokenHash: field.tokenHash })
 
-/** The refusals of changeCart() itself. */
-const ofAnyChange = ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'PURCHASE_IN_PROGRESS'] as const
+/** For the commands that use changeCart(). */
+const anyChange = {
+  callers: ['sellers', 'buyers'],
+  refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'PURCHASE_IN_PROGRESS'],
+  prefetch: prefetchSession,
+  prefetchFound: prefetchHolder,
+  reply: cartReply,
+} as const
 
 export const cartCalls = {
   addToCart: command('addToCart', {
+    ...anyChange,
     since: 1,
-    callers: ['sellers', 'buyers'],
-    refusals: [...ofAnyChange, 'OUT_OF_STOCK', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
+    refusals: [...anyChange.refusals, 'OUT_OF_STOCK', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
     shape: ownCart.extend({
       itemId: field.itemId,
       quantity: field.quantity,
@@ -36,75 +42,58 @@ export const cartCalls = {
       renames: field.renames,
       available: integer(0, Number.MAX_SAFE_INTEGER),
     }),
-    prefetch: prefetchSession,
-    prefetchFound: prefetchHolder,
     apply({ tokenHash, itemId, quantity, price, renames, available }, tables, groupTimeMs) {
       const added = { itemId, quantity, price, ...(renames && { renames }) }
       return changeCart(tokenHash, tables, groupTimeMs, (lines) =>
         addUnits(lines, added, available),
       )
     },
-    reply: cartReply,
   }),
 
   removeFromCart: command('removeFromCart', {
+    ...anyChange,
     since: 1,
-    callers: ['sellers', 'buyers'],
-    refusals: [...ofAnyChange, 'NOT_IN_CART'],
+    refusals: [...anyChange.refusals, 'NOT_IN_CART'],
     shape: ownCart.extend({
       itemId: field.itemId,
       /** 0 removes the whole line. */
       quantity: z.union([z.literal(0), field.quantity], { error: 'must be 0 to 10^6' }),
     }),
-    prefetch: prefetchSession,
-    prefetchFound: prefetchHolder,
     apply: ({ tokenHash, ...units }, tables, groupTimeMs) =>
       changeCart(tokenHash, tables, groupTimeMs, (lines) => removeUnits(lines, units)),
-    reply: cartReply,
   }),
 
   clearCart: command('clearCart', {
+    ...anyChange,
     since: 1,
-    callers: ['sellers', 'buyers'],
-    refusals: ofAnyChange,
     shape: ownCart,
-    prefetch: prefetchSession,
-    prefetchFound: prefetchHolder,
     apply: ({ tokenHash }, tables, groupTimeMs) =>
       changeCart(tokenHash, tables, groupTimeMs, () => succeed([])),
-    reply: cartReply,
   }),
 
   saveCart: command('saveCart', {
+    ...anyChange,
     since: 1,
-    callers: ['sellers', 'buyers'],
-    refusals: ofAnyChange,
     shape: ownCart,
-    prefetch: prefetchSession,
-    prefetchFound: prefetchHolder,
     apply: ({ tokenHash }, tables, groupTimeMs) =>
       changeCart(tokenHash, tables, groupTimeMs, (lines, buyerId) => {
         putSavedLines(buyerId, lines, tables)
         return succeed(lines)
       }),
-    reply: cartReply,
   }),
 
   acceptCartPrices: command('acceptCartPrices', {
+    ...anyChange,
     since: 1,
-    callers: ['sellers', 'buyers'],
-    refusals: [...ofAnyChange, 'CART_CHANGED', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
+    refusals: [...anyChange.refusals, 'CART_CHANGED', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
     shape: ownCart.extend({
       prices: z
         .array(z.object({ itemId: field.itemId, price: field.money, renames: field.renames }))
         .max(field.CART_LINES_MAX, { error: `must have at most ${field.CART_LINES_MAX} entries` }),
       cartVersion: field.cartVersion,
     }),
-    prefetch: prefetchSession,
-    prefetchFound: prefetchHolder,
     apply: ({ tokenHash, prices, cartVersion: seen }, tables, groupTimeMs) =>
       changeCart(tokenHash, tables, groupTimeMs, (lines) => acceptPrices(lines, prices, seen)),
-    reply: cartReply,
   }),
 
   getCart: query({
@@ -174,12 +163,7 @@ async function findCart(
 }
 
 function cartReply(cart: CartOutcome, replayed = false): CartReply__Output {
-  const lines = cart.lines.map(({ itemId, quantity, price, renames = 0 }) => ({
-    itemId,
-    quantity,
-    price,
-    renames,
-  }))
+  const lines = cart.lines.map((line) => ({ ...line, renames: line.renames ?? 0 }))
   const lockedByPurchase = cart.lockedBy ?? ''
   // A change of the cart has recorded the activity itself.
   return { lines, saved: cart.saved, lockedByPurchase, replayed, needsTouch: false }

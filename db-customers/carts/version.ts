@@ -1,13 +1,6 @@
 /** The version of a cart: the same for carts with the same items, units, prices and names. */
 import { createHash } from 'node:crypto'
-import type { Money } from '../../common/money.ts'
-
-type Line = {
-  readonly itemId: string
-  readonly quantity: number
-  readonly price: Money
-  readonly renames?: number | undefined
-}
+import type { CartLine } from './tables.ts'
 
 /**
  * 16 characters of base64url, from the lines alone. `price` is the one that the buyer has seen. The
@@ -15,7 +8,7 @@ type Line = {
  *
  * Replicas compare this with versions in their logs, so it must never give another result.
  */
-export function cartVersion(lines: readonly Line[]): string {
+export function cartVersion(lines: readonly CartLine[]): string {
   const texts = lines.map(({ itemId, quantity, price, renames }) =>
     [itemId, quantity, price.amount, price.currency, ...(renames ? [renames] : [])].join(' '),
   )

@@ -7,11 +7,11 @@ import { assert, unreachable } from '../../common/assert.ts'
 import { type ErrorCode, isErrorCode, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { placeOf } from '../../common/fair-queue.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
-import { type Money, totalOf } from '../../common/money.ts'
+import { type Money, totalOf, unitsIn } from '../../common/money.ts'
 import { isLegalTransition, isOpen, isWaiting } from '../../common/purchase-states.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
-import { accounts } from '../accounts/tables.ts'
+import { accountAt, accounts } from '../accounts/tables.ts'
 import { withoutUnits } from '../carts/lines.ts'
 import { getSavedLines, putCart, putSavedLines } from '../carts/rows.ts'
 import { carts } from '../carts/tables.ts'
@@ -240,24 +240,22 @@ function failedBecause(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
   return succeed({ failure_code: step.failureCode, failure_message: message })
 }
 
-/** Counts the units for the buyer, and takes them out of the cart and of the saved cart. */
-async function recordBoughtUnits(purchase: PurchaseRow, tables: TableSession): Promise<void> {
-  const key = { role: 'buyer', id: purchase.buyer_id } as const
-  const buyer = await tables.get(accounts, key)
-  assert(buyer !== undefined, 'accounts are never removed, so a purchase has a buyer')
-  const units = purchase.lines.reduce((sum, { quantity }) => sum + quantity, 0)
-  tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased + units })
-
-  const saved = await getSavedLines(purchase.buyer_id, tables)
-  if (saved.length > 0)
-    putSavedLines(purchase.buyer_id, withoutUnits(saved, purchase.lines), tables)
-  const cart = await tables.get(carts, { token_hash: purchase.token_hash })
-  if (cart?.locked_by !== purchase.id) return
-  const lines = withoutUnits(cart.lines, purchase.lines)
-  putCart({ ...cart, lines, locked_by: null }, tables)
+/** Counts the units for the buyer, and takes them out of the saved cart. */
+async function recordBoughtUnits(
+  { buyer_id, lines }: PurchaseRow,
+  tables: TableSession,
+): Promise<void> {
+  const buyer = await accountAt('buyer', buyer_id, tables)
+  tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased + unitsIn(lines) })
+  const saved = await getSavedLines(buyer_id, tables)
+  if (saved.length > 0) putSavedLines(buyer_id, withoutUnits(saved, lines), tables)
 }
 
+/** The units that were bought leave the cart. */
 async function unlockCart(purchase: PurchaseRow, tables: TableSession): Promise<void> {
   const cart = await tables.get(carts, { token_hash: purchase.token_hash })
-  if (cart?.locked_by === purchase.id) putCart({ ...cart, locked_by: null }, tables)
+  if (cart?.locked_by !== purchase.id) return
+  const isBought = purchase.state === 'completed'
+  const lines = isBought ? withoutUnits(cart.lines, purchase.lines) : cart.lines
+  putCart({ ...cart, lines, locked_by: null }, tables)
 }

@@ -5,12 +5,13 @@
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { unitsIn } from '../../common/money.ts'
 import { refundTransitions } from '../../common/purchase-states.ts'
 import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import { accounts } from '../accounts/tables.ts'
+import { accountAt, accounts } from '../accounts/tables.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import { prefetchPurchase } from '../purchases/rows.ts'
@@ -158,10 +159,9 @@ async function advanceRefund(
   assert(purchase !== undefined, 'purchases are never removed')
   if (to === 'failed') tables.put(purchases, withRefunded(purchase, refund.lines, -1))
   if (to === 'completed') {
-    const buyer = await tables.get(accounts, { role: 'buyer', id: purchase.buyer_id })
-    assert(buyer !== undefined, 'accounts are never removed')
-    const units = refund.lines.reduce((sum, { quantity }) => sum + quantity, 0)
-    tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased - units })
+    const buyer = await accountAt('buyer', purchase.buyer_id, tables)
+    const items_purchased = buyer.items_purchased - unitsIn(refund.lines)
+    tables.put(accounts, { ...buyer, items_purchased })
   }
   tables.put(refunds, { ...refund, state: to })
   return succeed(refundView({ ...refund, state: to }))

@@ -3,10 +3,9 @@
  * Opening a purchase counts it and copies the facts into it. So they cost no further call, and
  * purchases that are sent at the same moment still see each other.
  */
-import { assert } from '../../common/assert.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { PurchaseView } from '../purchases/outcomes.ts'
-import { accounts } from '../accounts/tables.ts'
+import { accountAt } from '../accounts/tables.ts'
 import type { PurchaseRow } from '../purchases/tables.ts'
 import { type Activity, activity, type ActivityRow, type BuyerFacts } from './tables.ts'
 
@@ -49,8 +48,7 @@ export async function countPurchase(
   nowMs: number,
 ): Promise<PurchaseRow['facts']> {
   if (tag === undefined) return null
-  const buyer = await tables.get(accounts, { role: 'buyer', id: buyer_id })
-  assert(buyer !== undefined, 'accounts are never removed, so a purchase has a buyer')
+  const buyer = await accountAt('buyer', buyer_id, tables)
   const count = async (key: Key): Promise<Activity> => {
     const row = await counted(key, 'purchases', tables, nowMs)
     const known = row.cards.find((card) => card.tag === tag)

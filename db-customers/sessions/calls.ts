@@ -7,7 +7,7 @@ import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { accountView } from '../accounts/outcomes.ts'
-import { accounts } from '../accounts/tables.ts'
+import { accountAt, accounts } from '../accounts/tables.ts'
 import { getSavedLines } from '../carts/rows.ts'
 import { carts } from '../carts/tables.ts'
 import { command } from '../declare.ts'
@@ -21,7 +21,6 @@ import {
   type TouchOutcome,
 } from './outcomes.ts'
 import {
-  accountOf,
   findSession,
   liveSession,
   prefetchAccount,
@@ -47,8 +46,6 @@ const newSession = z.object({
   sessionsMax: integer(0, 1_000_000).optional(),
 })
 
-const ownSession = z.object({ role: field.role, tokenHash: field.tokenHash })
-
 export const sessionCalls = {
   createSession: command('createSession', {
     since: 1,
@@ -67,7 +64,7 @@ export const sessionCalls = {
     since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED'],
-    shape: ownSession,
+    shape: field.ownSession,
     prefetch: prefetchSession,
     prefetchFound: prefetchHolder,
     apply: touchSession,
@@ -82,7 +79,7 @@ export const sessionCalls = {
     since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED'],
-    shape: ownSession,
+    shape: field.ownSession,
     prefetch: prefetchSession,
     async apply(body, tables) {
       const session = await findSession(body, tables)
@@ -98,7 +95,7 @@ export const sessionCalls = {
     since: 2,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'SESSION_NOT_FOUND'],
-    shape: ownSession.extend({
+    shape: field.ownSession.extend({
       sessionId: z.string().regex(/^[0-9a-f]{16}$/, { error: 'must be a session id' }),
     }),
     prefetch: prefetchSession,
@@ -119,7 +116,7 @@ export const sessionCalls = {
     since: 2,
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED'],
-    shape: ownSession,
+    shape: field.ownSession,
     prefetch: prefetchSession,
     async apply(body, tables, groupTimeMs): Promise<Outcome<SessionsEnded>> {
       const found = await liveSession(body, tables, groupTimeMs)
@@ -188,7 +185,7 @@ async function makeRoom(
 
 /** Records the activity, or removes the session if it has expired. */
 async function touchSession(
-  body: z.output<typeof ownSession>,
+  body: z.output<typeof field.ownSession>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<TouchOutcome>> {
@@ -199,6 +196,6 @@ async function touchSession(
     return succeed({ expired: true })
   }
   const touched = recordActivity(session, tables, groupTimeMs)
-  const account = await accountOf(session, tables)
+  const account = await accountAt(session.role, session.account_id, tables)
   return succeed({ session: sessionView(touched), account: accountView(account) })
 }

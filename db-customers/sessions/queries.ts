@@ -16,8 +16,6 @@ import { sessionReply } from './messages.ts'
 import type { SessionOutcome } from './outcomes.ts'
 import { type SessionRow, sessions } from './tables.ts'
 
-const ownSession = z.object({ role: field.role, tokenHash: field.tokenHash })
-
 /** The start of the last session on the page before, and its id. */
 const sessionCursor = z
   .string()
@@ -40,7 +38,7 @@ export const sessionQueries = {
   checkSession: query({
     callers: ['sellers', 'buyers'],
     refusals: ['UNAUTHENTICATED'],
-    shape: ownSession,
+    shape: field.ownSession,
     async answer(asked, source, context) {
       const found = await findWithAccount(asked, source)
       if (found === undefined) throw new AppError('UNAUTHENTICATED')
@@ -57,7 +55,7 @@ export const sessionQueries = {
 
 /** From memory if both rows are there. Undefined also for a session of the other role. */
 async function findWithAccount(
-  { role, tokenHash }: z.output<typeof ownSession>,
+  { role, tokenHash }: z.output<typeof field.ownSession>,
   { pool, rows }: ReadSource,
 ): Promise<SessionOutcome | undefined> {
   const session = rows.find(sessions, { token_hash: tokenHash })

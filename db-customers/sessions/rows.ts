@@ -1,9 +1,8 @@
 /** Finds and removes sessions, for every command that acts for one. */
-import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
-import { type AccountRow, accounts, type Role } from '../accounts/tables.ts'
+import { accounts, type Role } from '../accounts/tables.ts'
 import { carts, savedCarts } from '../carts/tables.ts'
 import { isExpired } from './idle.ts'
 import { type SessionRow, sessions } from './tables.ts'
@@ -53,12 +52,6 @@ export async function findSession(
 ): Promise<SessionRow | undefined> {
   const session = await tables.get(sessions, { token_hash: tokenHash })
   return session?.role === role ? session : undefined
-}
-
-export async function accountOf(session: SessionRow, tables: TableSession): Promise<AccountRow> {
-  const account = await tables.get(accounts, { role: session.role, id: session.account_id })
-  assert(account !== undefined, 'accounts are never removed, so a session has one')
-  return account
 }
 
 type FoundSession = Pick<SessionRow, 'token_hash' | 'role' | 'expires_at_ms'> & {

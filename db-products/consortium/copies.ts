@@ -10,7 +10,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { joinListing, leaveListing, withWords } from '../items/listings.ts'
 import { newRow } from '../items/new-item.ts'
-import { type ItemRow, items, listings } from '../items/tables.ts'
+import { itemAt, type ItemRow, items, listings } from '../items/tables.ts'
 import type { OfferChange, OfferedItem } from './fields.ts'
 import { type CatalogueRow, type OfferRow, offers } from './tables.ts'
 
@@ -59,8 +59,7 @@ export async function withdraw(
   tables: TableSession,
 ): Promise<void> {
   if (row.load === null) return
-  const copy = await tables.get(items, copyKeyOf(row))
-  assert(copy !== undefined, 'each offer has a copy')
+  const copy = await itemAt(copyKeyOf(row).serial, tables)
   await leaveListing(copy, tables)
   tables.put(items, { ...copy, listing: null, quantity: 0, version: copy.version + 1 })
   countChange(row, null, catalogue, tables)

@@ -7,6 +7,7 @@ import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
 import { itemId as idOf, parseItemId } from '../../common/ids.ts'
+import { unitsIn } from '../../common/money.ts'
 import {
   type HoldRefusal,
   monthOf,
@@ -32,8 +33,7 @@ import { count, evidence, month, ofTrade, partner, tradeShapes } from './fields.
 import { asJson, fromJson } from './messages.ts'
 import { olderOfferOf } from './older-offer.ts'
 import { type TradeKey, type TradeRow, trades } from './tables.ts'
-import { heldBy, newTrade, putTrade, type Trade, tradeView, unitsIn } from './trades.ts'
-import { wordsHashOf } from './words-hash.ts'
+import { heldBy, newTrade, putTrade, type Trade, tradeView, wordsHashOf } from './trades.ts'
 
 const holdRequest = ofTrade.extend({ evidence, month, lines: tradeShapes.wanted, unitsMax: count })
 

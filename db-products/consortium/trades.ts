@@ -2,12 +2,15 @@
  * Trades as other capabilities meet them, and what both sides have in common: how they are stored,
  * and what callers see.
  */
+import { createHash } from 'node:crypto'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { itemId } from '../../common/ids.ts'
+import { unitsIn } from '../../common/money.ts'
 import { monthOf, type TradeOutcome } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { columnsOf } from '../../replication/state-machine/results.ts'
+import type { ItemRow } from '../items/tables.ts'
 import type { ReservationLine, ReservationRow } from '../reservations/tables.ts'
 import { isReachable } from './catalogue.ts'
 import { catalogues, type TradeKey, type TradeLine, type TradeRow, trades } from './tables.ts'
@@ -51,10 +54,6 @@ export function newTrade(
 
 export const deliveredOf = ({ quantity, cancelled }: TradeLine): number => quantity - cancelled
 
-export function unitsIn(lines: readonly { readonly quantity: number }[]): number {
-  return lines.reduce((sum, { quantity }) => sum + quantity, 0)
-}
-
 /** Works out `amount` and `is_due`. `evidence`: the message that has led to this. */
 export function putTrade(trade: TradeRow, tables: TableSession, evidence?: string): Trade {
   const { side, state, lines, is_untold, refunds } = trade
@@ -67,6 +66,11 @@ export function putTrade(trade: TradeRow, tables: TableSession, evidence?: strin
   }
   tables.put(trades, row)
   return tradeView(row)
+}
+
+/** With this hash, a hold says what the buyer has seen. A hundred names would be too long. */
+export function wordsHashOf({ name, condition }: Pick<ItemRow, 'name' | 'condition'>): string {
+  return createHash('sha256').update(`${condition} ${name}`).digest('base64url').slice(0, 12)
 }
 
 /** The counter of the units that a partner holds in this group. */

@@ -7,7 +7,7 @@ import { MemoryTables } from '../../replication/state-machine/memory-tables.fixt
 import { apply } from '../calls.fixture.ts'
 import type { ProductsCommand } from '../calls.ts'
 import { olderOfferOf } from '../consortium/older-offer.ts'
-import { wordsHashOf } from '../consortium/words-hash.ts'
+import { wordsHashOf } from '../consortium/trades.ts'
 import { pictures, pictureUses } from '../pictures/tables.ts'
 import { sellers } from '../sellers/tables.ts'
 import { sharedBy } from './listings.ts'

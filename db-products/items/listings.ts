@@ -17,7 +17,7 @@ import { groupOfNumber, slotStart } from '../../common/product-groups.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { nextOlderOffer, type Words } from '../consortium/older-offer.ts'
-import { type ItemRow, items, type ListingRow, listings } from './tables.ts'
+import { itemAt, type ItemRow, items, type ListingRow, listings } from './tables.ts'
 import { refuseField } from './outcomes.ts'
 
 export type Shared = {
@@ -74,11 +74,7 @@ export async function itemsOfListing(key: ListingKey, tables: TableSession): Pro
   const keys = listing?.serials.map((serial) => ({ serial })) ?? []
   if (keys.length > 1) await tables.prefetch(items, keys)
   const found: ItemRow[] = []
-  for (const one of keys) {
-    const item = await tables.get(items, one)
-    assert(item !== undefined, 'the items of a listing exist')
-    found.push(item)
-  }
+  for (const { serial } of keys) found.push(await itemAt(serial, tables))
   return found
 }
 

@@ -1,7 +1,8 @@
 /** The tables of schema.sql for items, their SKUs and their listings. */
+import { assert } from '../../common/assert.ts'
 import type { Details } from '../../common/item-details.ts'
 import type { Option } from '../../common/listings.ts'
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 
 export type ItemCondition = 'new' | 'used'
 
@@ -114,6 +115,13 @@ export const items = defineTable<ItemRow>()({
     origin: 'jsonb',
   },
 })
+
+/** For a serial that another row has. */
+export async function itemAt(serial: number, tables: TableSession): Promise<ItemRow> {
+  const item = await tables.get(items, { serial })
+  assert(item !== undefined, 'the row of an item stays for ever')
+  return item
+}
 
 export const skus = defineTable<{ seller_id: number; sku: string; item_id: string }>()({
   name: 'state.skus',

@@ -4,7 +4,7 @@ import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { PICTURES_MAX } from '../../common/listings.ts'
-import { isPictureHash, PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
+import { PICTURE_MAX_BYTES, pictureTypes } from '../../common/pictures.ts'
 import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command, query } from '../declare.ts'
@@ -95,7 +95,7 @@ export const pictureCalls = {
   getPicture: query({
     callers: ['sellers', 'buyers'],
     route: getFromAnyGroup,
-    shape: z.object({ hash: z.string().refine(isPictureHash, 'must be a hash') }),
+    shape: z.object({ hash: field.pictureHash }),
     isCostly: true,
     async answer(key, source) {
       const [found = null] = await findRows(source, pictures, [key])

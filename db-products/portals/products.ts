@@ -4,7 +4,7 @@
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { CATEGORY_MAX, HOUSE_SELLER, ITEM_PREFIX } from '../../common/ids.ts'
+import { HOUSE_SELLER, ITEM_PREFIX } from '../../common/ids.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
@@ -29,7 +29,7 @@ const givenProduct = putFields
     name: field.itemName,
     price: integer(1, AMOUNT_MAX),
     quantity: integer(0, QUANTITY_MAX).optional(),
-    category: integer(0, CATEGORY_MAX),
+    category: field.category,
   })
   .transform((fields): typeof fields & { countsRename?: true | undefined } => ({
     ...fields,

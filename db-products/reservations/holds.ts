@@ -11,9 +11,8 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { monthOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
-import { endTrades } from '../consortium/trades.ts'
-import { wordsHashOf } from '../consortium/words-hash.ts'
-import { type ItemRow, items } from '../items/tables.ts'
+import { endTrades, wordsHashOf } from '../consortium/trades.ts'
+import { itemAt, type ItemRow, items } from '../items/tables.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
 import { countForSeller } from '../sellers/counts.ts'
 import { placeOrders } from '../stores/orders.ts'
@@ -169,8 +168,7 @@ async function moveUnits(
   added: { readonly held: number; readonly forSale: number },
   tables: TableSession,
 ): Promise<void> {
-  const item = await tables.get(items, { serial })
-  assert(item !== undefined, 'a reserved item exists')
+  const item = await itemAt(serial, tables)
   const moved = withMoreForSale({ ...item, held: item.held + added.held }, added.forSale)
   assert(moved.held >= 0 && moved.quantity >= 0, 'only units that are there are moved')
   tables.put(items, moved)

@@ -6,7 +6,6 @@ import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { ItemReference } from '../fields.ts'
 import type {
   ItemList__Output,
   ListBestsellersRequest,
@@ -66,7 +65,7 @@ const salesCompared = 200
  * Up to three other items for sale that were in the same purchases as the latest sales of these.
  * It counts buyers, so nobody can lift an item by buying it again and again.
  */
-function listBoughtTogether(pool: Pool, items: readonly ItemReference[]): Promise<Counted[]> {
+function listBoughtTogether(pool: Pool, items: readonly field.ItemReference[]): Promise<Counted[]> {
   const text = `
     SELECT items.*, buyers AS count
     FROM (

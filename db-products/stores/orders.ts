@@ -8,12 +8,13 @@
  */
 import { assert } from '../../common/assert.ts'
 import { itemId, parsePurchaseId } from '../../common/ids.ts'
+import { unitsIn } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { cancelUnits } from '../consortium/trades.ts'
 import { items } from '../items/tables.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
-import { isOnline, type Part, partsOf, split, unitsIn } from './routing.ts'
+import { isOnline, type Part, partsOf, split } from './routing.ts'
 import {
   IS_OPEN,
   type Setback,

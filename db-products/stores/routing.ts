@@ -2,9 +2,8 @@
  * Decides who delivers an order. It depends on nothing but rows and group time, so no coordinator
  * is needed: whichever replicas are alive decide the same.
  */
-import { assert } from '../../common/assert.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { type ItemRow, items } from '../items/tables.ts'
+import { itemAt, type ItemRow } from '../items/tables.ts'
 import {
   type ItemLine,
   type Setback,
@@ -54,7 +53,8 @@ export async function partsOf(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Part[]> {
-  const wanted = await itemsOf(order, tables)
+  const wanted: ItemRow[] = []
+  for (const { serial } of order.lines) wanted.push(await itemAt(serial, tables))
   const holders = await holdersOf(wanted, tables)
   const willing = holders.filter(({ store }) => !order.passed_by.includes(store.id))
   const canAsk = ({ store }: Holder): boolean => isOnline(store, groupTimeMs) && hasRoom(store)
@@ -132,24 +132,12 @@ export function split<Line extends ItemLine>(
   return [resized(there), resized((line) => line.quantity - there(line))]
 }
 
-export const unitsIn = (lines: Lines): number => lines.reduce((sum, one) => sum + one.quantity, 0)
-
 function sumOf(holders: readonly Holder[]): Stock {
   const sum: Stock = new Map()
   for (const { stock } of holders) {
     for (const [serial, units] of stock) sum.set(serial, (sum.get(serial) ?? 0) + units)
   }
   return sum
-}
-
-async function itemsOf({ lines }: StoreOrderRow, tables: TableSession): Promise<ItemRow[]> {
-  const found: ItemRow[] = []
-  for (const { serial } of lines) {
-    const item = await tables.get(items, { serial })
-    assert(item !== undefined, 'the row of an item stays for ever')
-    found.push(item)
-  }
-  return found
 }
 
 /** The stores that have online units of these items. */

@@ -1,6 +1,5 @@
 /** What sellers do with their stores: open them, change them, and hand units out to them. */
 import { z } from 'zod'
-import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import { type StockBody, storeLimits, unitsOn } from '../../common/stores.ts'
@@ -11,7 +10,7 @@ import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { belongsTo, findItem, itemNotFound } from '../items/rows.ts'
-import { type ItemRow, items } from '../items/tables.ts'
+import { itemAt, type ItemRow, items } from '../items/tables.ts'
 import { keyHash, noStore, sellersStore } from './access.ts'
 import { jsonReply, showStock } from './messages.ts'
 import { type ShelfRow, shelves, type StoreRow, stores } from './tables.ts'
@@ -151,8 +150,7 @@ async function setStock(command: Stock, tables: TableSession): Promise<Outcome<S
   // No till was ever there, so none knows of these units. The recall needs no answer.
   if (store.value.heard_at_ms === null) await giveBack(before, after.recall, tables)
 
-  const changed = await tables.get(items, { serial: item.serial })
-  assert(changed !== undefined, 'the item was there just now')
+  const changed = await itemAt(item.serial, tables)
   return succeed(showStock(changed, await shelvesOf(changed, tables)))
 }
 
