@@ -65,7 +65,9 @@ describe.each(pages)('%s', (page) => {
     // Tables, and lines that are a single link, cannot be broken.
     const long = withoutCode(textOf(page))
       .split('\n')
-      .filter((line) => [...line].length > 100 && !line.trim().startsWith('|') && /\S\s+\S/.test(line))
+      .filter(
+        (line) => [...line].length > 100 && !line.trim().startsWith('|') && /\S\s+\S/.test(line),
+      )
     expect(long.filter((line) => !/^\S*\]\([^)]*\)\S*$/.test(line.trim()))).toEqual([])
   })
 })
