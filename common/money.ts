@@ -14,11 +14,6 @@ export function isAmount(value: number): boolean {
   return Number.isSafeInteger(value) && value >= 1 && value <= AMOUNT_MAX
 }
 
-/** Whether `value` is a valid number of units in a cart. */
-export function isQuantity(value: number): boolean {
-  return Number.isSafeInteger(value) && value >= 1 && value <= QUANTITY_MAX
-}
-
 export function unitsIn(lines: readonly { readonly quantity: number }[]): number {
   return lines.reduce((sum, { quantity }) => sum + quantity, 0)
 }

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatHostPort, type HostPort, isLoopback, parseHostPort } from './host-port.ts'
 import { isRequestId, itemId, parseItemId, parsePurchaseId } from './ids.ts'
-import { AMOUNT_MAX, formatMoney, isAmount, isQuantity, parseAmount, totalOf } from './money.ts'
+import { AMOUNT_MAX, formatMoney, isAmount, parseAmount, totalOf } from './money.ts'
 import { codePointLength, isPlainText, usernameKey } from './unicode.ts'
 
 describe('ids', () => {
@@ -48,12 +48,7 @@ describe('money', () => {
       false,
       false,
     ])
-    expect([
-      isAmount(1.5),
-      isAmount(Number.NaN),
-      isQuantity(1_000_000),
-      isQuantity(1_000_001),
-    ]).toEqual([false, false, true, false])
+    expect([isAmount(1.5), isAmount(Number.NaN)]).toEqual([false, false])
   })
 
   it('adds up exactly, or not at all', () => {

@@ -105,6 +105,8 @@ describe('invalid fields are refused and named', () => {
       'quantity',
     ])
     expect(badFields('addToCart', { ...line, price: null })).toEqual(['price'])
+    expect(badFields('addToCart', { ...line, quantity: 1_000_000 })).toEqual([])
+    expect(badFields('addToCart', { ...line, quantity: 1_000_001 })).toEqual(['quantity'])
     expect(badFields('removeFromCart', { ...line, quantity: 0 })).toEqual([])
     expect(badFields('removeFromCart', { ...line, quantity: -1 })).toEqual(['quantity'])
     const prices = [

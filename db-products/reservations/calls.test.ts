@@ -56,6 +56,7 @@ describe('reserve', () => {
     ['no lines', request(), ['lines']],
     ['an item twice', request(line('1-1'), line('1-1')), ['lines']],
     ['quantity 0', request(line('1-1', 0)), ['lines.0.quantity']],
+    ['quantity above 10^6', request(line('1-1', 1_000_001)), ['lines.0.quantity']],
     ['no ceiling', request({ ...line('1-1'), ceiling: null }), ['lines.0.ceiling']],
     ['more than money can count', request(line('1-1', 1e6, 1e12)), ['lines']],
     ['a strange purchase id', { ...request(line('1-1')), purchaseId: 'a b' }, ['purchaseId']],
