@@ -50,6 +50,8 @@ export type Details = { readonly [Name in DetailName]?: string | undefined }
 
 export const detailRules: Readonly<Record<DetailName, DetailRule>> = rules
 export const detailNames = Object.keys(rules) as readonly DetailName[]
+export const sharedDetails = detailNames.filter((name) => detailRules[name].isShared)
+export const ownDetails = detailNames.filter((name) => !detailRules[name].isShared)
 
 /** One entry for each detail, for example the fields of a request. */
 export function forEachDetail<Value>(

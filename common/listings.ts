@@ -39,3 +39,19 @@ export function haveSameValues(some: readonly Option[], others: readonly Option[
     some.every(({ name, value }) => valueAmongOthers(name) === value)
   )
 }
+
+/** An option, with all values that the variants have for it. */
+export type Choice = { readonly name: string; readonly values: readonly string[] }
+
+export function countCombinations(choices: readonly Choice[]): number {
+  return choices.reduce((count, { values }) => count * values.length, 1)
+}
+
+/** All ways to choose one value of each option. Without choices, there is one with no options. */
+export function allCombinations(choices: readonly Choice[]): Option[][] {
+  return choices.reduce<Option[][]>(
+    (chosen, { name, values }) =>
+      chosen.flatMap((options) => values.map((value) => [...options, { name, value }])),
+    [[]],
+  )
+}

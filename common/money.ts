@@ -43,12 +43,16 @@ export function totalOf(
 
 /** `19.99 USD`, `500 JPY`. Unknown currencies have two decimals. */
 export function formatMoney(money: Money): string {
-  const decimals = decimalsOf(money.currency)
-  if (decimals === 0) return `${money.amount} ${money.currency}`
-  const sign = money.amount < 0 ? '-' : ''
-  const digits = String(Math.abs(money.amount)).padStart(decimals + 1, '0')
-  const whole = digits.slice(0, -decimals)
-  return `${sign}${whole}.${digits.slice(-decimals)} ${money.currency}`
+  return `${formatAmount(money)} ${money.currency}`
+}
+
+/** Without the currency, as people type it: `19.99`. */
+export function formatAmount({ amount, currency }: Money): string {
+  const decimals = decimalsOf(currency)
+  if (decimals === 0) return String(amount)
+  const sign = amount < 0 ? '-' : ''
+  const digits = String(Math.abs(amount)).padStart(decimals + 1, '0')
+  return `${sign}${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`
 }
 
 /**
@@ -70,7 +74,7 @@ export function parseAmount(text: string, currency: string): number | undefined 
 /** Intl takes far longer to say it than an amount takes to read. */
 const knownDecimals = new Map<string, number>()
 
-function decimalsOf(currency: string): number {
+export function decimalsOf(currency: string): number {
   const ask = () => new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions()
   const decimals = knownDecimals.get(currency) ?? ask().maximumFractionDigits ?? 2
   knownDecimals.set(currency, decimals)

@@ -84,7 +84,6 @@ export default defineConfig({
   resolve: {
     alias: [
       { find: /^.*\/client-runtime\.ts$/, replacement: here('kit/client-runtime.ts') },
-      { find: 'csv-parse/sync', replacement: 'csv-parse/browser/esm/sync' },
       { find: /^csv-parse$/, replacement: 'csv-parse/browser/esm' },
       { find: 'csv-stringify/sync', replacement: 'csv-stringify/browser/esm/sync' },
     ],

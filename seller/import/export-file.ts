@@ -2,7 +2,7 @@
 import { stringify } from 'csv-stringify/sync'
 import { detailNames } from '../../common/item-details.ts'
 import { OPTIONS_MAX } from '../../common/listings.ts'
-import { formatMoney } from '../../common/money.ts'
+import { formatAmount } from '../../common/money.ts'
 import type { CatalogueItem, ReadOptions } from './read/catalogue.ts'
 
 export type ExportedItem = Omit<CatalogueItem, 'line'>
@@ -21,7 +21,7 @@ const columns: readonly (readonly [string, Cell])[] = [
   ...optionColumns,
   ['sku', ({ sku }) => asText(sku)],
   ['category', ({ category }, { categoryNames }) => categoryCell(category, categoryNames)],
-  ['price', ({ price }, { currency }) => formatMoney({ amount: price, currency }).slice(0, -4)],
+  ['price', ({ price }, { currency }) => formatAmount({ amount: price, currency })],
   ['currency', (_, { currency }) => currency],
   ['quantity', ({ quantity }) => String(quantity ?? '')],
   ['condition', ({ condition }) => condition ?? ''],

@@ -1,5 +1,5 @@
 /** Puts up or edits any number of items, in batches. */
-import { detailNames, detailRules } from '../../common/item-details.ts'
+import { sharedDetails } from '../../common/item-details.ts'
 import { batchLimits } from '../../roles/api/batch-limits.ts'
 import type { BatchResult, EditResult } from '../api/bodies.ts'
 import type { ItemRequest, SellerClient } from '../api.ts'
@@ -22,9 +22,7 @@ export async function sendItems<Sent extends Entry>(
 }
 
 /** A variant gets these from its listing. */
-const withoutShared = Object.fromEntries(
-  detailNames.filter((name) => detailRules[name].isShared).map((name) => [name, undefined]),
-)
+const withoutShared = Object.fromEntries(sharedDetails.map((name) => [name, undefined]))
 
 export async function sendEdits(
   client: Pick<SellerClient, 'editItems'>,

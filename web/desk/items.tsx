@@ -1,6 +1,7 @@
 /** The seller's items. Price, units and the first picture are changed in place. */
 import { Package, Pencil, Plus, Trash2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import { groupBy } from '../../common/group-by.ts'
 import { optionsText } from '../../common/listings.ts'
 import type { ItemVersion } from '../../seller/api.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
@@ -95,12 +96,9 @@ function Stock({
 
 /** The variants of a listing stand together, oldest first, where the newest of them is. */
 function byListing(newestFirst: readonly ItemBody[]): [ItemBody, ...ItemBody[]][] {
-  const groups = new Map<string, [ItemBody, ...ItemBody[]]>()
-  for (const item of newestFirst) {
-    const key = item.listing?.id ?? item.id
-    groups.set(key, [item, ...(groups.get(key) ?? [])])
-  }
-  return [...groups.values()]
+  const groups = [...groupBy(newestFirst, ({ id, listing }) => listing?.id ?? id).values()]
+  for (const variants of groups) variants.reverse()
+  return groups
 }
 
 async function edit(id: string, call: () => Promise<ItemVersion>): Promise<void> {

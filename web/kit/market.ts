@@ -1,10 +1,11 @@
 /** The marketplace as the shop and the desk know it: its servers, and how to write its values. */
 import { signal } from '@preact/signals'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
-import { formatMoney, type Money, parseAmount } from '../../common/money.ts'
+import { formatAmount, type Money, parseAmount } from '../../common/money.ts'
 import type { ClientOptions } from '../../roles/api/http-client.ts'
 import type { SiteSettings } from '../../roles/api/site-settings.ts'
 import { readSettings } from './settings.ts'
+import { priceText } from './words.ts'
 
 export const settings = readSettings<SiteSettings>()
 
@@ -22,18 +23,13 @@ export const clientOptions: ClientOptions = {
   },
 }
 
-const currency = new Intl.NumberFormat(undefined, {
-  style: 'currency',
-  currency: settings.currency,
-})
-
 /** As it is typed: `19.99`. */
 export function amountText(amount: number): string {
-  return formatMoney({ amount, currency: settings.currency }).split(' ')[0] ?? ''
+  return formatAmount({ amount, currency: settings.currency })
 }
 
 export function moneyText({ amount }: Pick<Money, 'amount'>): string {
-  return currency.format(amountText(amount) as `${number}`)
+  return priceText({ amount, currency: settings.currency })
 }
 
 /** Undefined unless it is a price. */
@@ -57,7 +53,3 @@ export function categoryOptions(own: number | undefined): (readonly [string, str
   const numbers = new Set(own === undefined ? categories : [...categories, own])
   return [...numbers].map((number) => [String(number), categoryName(number)])
 }
-
-const dateAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' })
-
-export const timeText = (iso: string): string => dateAndTime.format(new Date(iso))

@@ -1,10 +1,27 @@
-/** Numbers, lists and problems in plain words. */
+/** Numbers, prices, times, lists and problems in plain words. */
+import { formatAmount, type Money } from '../../common/money.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 
 /** `1 unit`, `1,200 units`. */
 export function counted(count: number, thing: string): string {
   return `${count.toLocaleString()} ${thing}${count === 1 ? '' : 's'}`
 }
+
+const moneyFormats = new Map<string, Intl.NumberFormat>()
+
+/** As the browser's language writes it: `$19.99`. */
+export function priceText(money: Money): string {
+  const { currency } = money
+  const format =
+    moneyFormats.get(currency) ?? new Intl.NumberFormat(undefined, { style: 'currency', currency })
+  moneyFormats.set(currency, format)
+  return format.format(formatAmount(money) as `${number}`)
+}
+
+const dateAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' })
+
+/** `at`: as in ISO 8601, or in Unix milliseconds. */
+export const timeText = (at: string | number): string => dateAndTime.format(new Date(at))
 
 /** `a, b and c`. */
 export const listed = (things: readonly string[]): string =>

@@ -4,8 +4,8 @@ import { useState } from 'preact/hooks'
 import type { Receipt, TillView } from '../../till/view.ts'
 import { Button, Dialog, Empty } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
-import { isolated, listed } from '../kit/words.ts'
-import { dayText, priceText, view } from './till.ts'
+import { isolated, listed, priceText, timeText } from '../kit/words.ts'
+import { view } from './till.ts'
 
 type Props = { readonly receipt: Receipt; readonly onClose: () => void }
 
@@ -13,7 +13,7 @@ export function ReceiptDialog({ receipt: { number, atMs, lines, total }, onClose
   return (
     <Dialog title={`Receipt ${number}`} onClose={onClose}>
       <p class="muted">
-        <bdi>{view.value?.status.name}</bdi> · {dayText(atMs)}
+        <bdi>{view.value?.status.name}</bdi> · {timeText(atMs)}
       </p>
       {lines.map(({ itemId, name, quantity, price }) => (
         <div key={itemId} class="row spread">
@@ -53,7 +53,7 @@ export function ReceiptsPage({ view: { receipts } }: { readonly view: TillView }
               <div class="stack tight">
                 {listed(receipt.lines.map((line) => `${line.quantity} × ${isolated(line.name)}`))}
                 <small class="muted">
-                  {dayText(receipt.atMs)} · {priceText(receipt.total)}
+                  {timeText(receipt.atMs)} · {priceText(receipt.total)}
                 </small>
               </div>
               <Button onClick={() => setShown(receipt)}>Receipt {receipt.number}</Button>

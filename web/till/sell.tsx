@@ -8,10 +8,10 @@ import { newKey } from '../kit/client-runtime.ts'
 import { Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { abridged, hasCode, isolated, isUndecided } from '../kit/words.ts'
+import { abridged, hasCode, isUndecided, isolated, priceText } from '../kit/words.ts'
 import { Finder } from './finder.tsx'
 import { ReceiptDialog } from './receipts.tsx'
-import { act, priceText, troubleText } from './till.ts'
+import { act, troubleText } from './till.ts'
 
 const newBasket = () => ({
   /** The same for each attempt, so that a lost answer cannot double the sale. */

@@ -1,6 +1,5 @@
 /** The till that serves this page. It keeps all sales, and the browser keeps none. */
 import { signal } from '@preact/signals'
-import { formatMoney, type Money } from '../../common/money.ts'
 import { createApiClient, pathWithQuery } from '../../roles/api/http-client.ts'
 import type { TillView } from '../../till/view.ts'
 import { sleep } from '../kit/client-runtime.ts'
@@ -54,18 +53,6 @@ export async function watchTill(): Promise<never> {
   }
 }
 
-const formats = new Map<string, Intl.NumberFormat>()
-
-export function priceText(money: Money): string {
-  const { currency } = money
-  const format =
-    formats.get(currency) ?? new Intl.NumberFormat(undefined, { style: 'currency', currency })
-  formats.set(currency, format)
-  return format.format(formatMoney(money).split(' ')[0] as `${number}`)
-}
-
 const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' })
-const calendar = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' })
 
 export const clockText = (iso: string): string => clock.format(new Date(iso))
-export const dayText = (unixMs: number): string => calendar.format(unixMs)

@@ -1,6 +1,7 @@
 /** `./agora seller edit`: changes any fields of an item with one request. */
 import { type Command, Option } from 'commander'
-import { type DetailName, detailNames, detailRules } from '../../../common/item-details.ts'
+import { type DetailName, detailNames, sharedDetails } from '../../../common/item-details.ts'
+import type { Choice } from '../../../common/listings.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { categoryFrom, categoryHelp } from '../../../roles/cli/categories.ts'
 import { asTyped } from '../../../roles/cli/context.ts'
@@ -19,7 +20,7 @@ import {
   namingKeywords,
   skuHelp,
 } from './flags.ts'
-import { type Choice, choicesOver, combinations, newHandle, optionFlag } from './options.ts'
+import { choicesOver, combinations, newHandle, optionFlag } from './options.ts'
 
 type Clearable = 'keywords' | 'sku' | DetailName | 'pictures' | 'options'
 
@@ -39,8 +40,11 @@ const clearable: readonly Clearable[] = ['keywords', 'sku', ...detailNames, 'pic
 const leavingTheListing = { handle: '', options: [] } as const
 
 const sharedFields: readonly string[] = [
-  ...['name', 'category', 'keywords', 'pictures'],
-  ...detailNames.filter((name) => detailRules[name].isShared),
+  'name',
+  'category',
+  'keywords',
+  'pictures',
+  ...sharedDetails,
 ]
 
 const aboutEdits = `

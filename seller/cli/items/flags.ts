@@ -2,7 +2,6 @@
 import { type Command, Option } from 'commander'
 import {
   type DetailName,
-  type DetailRule,
   type Details,
   detailNames,
   detailRules,
@@ -26,11 +25,8 @@ export function conditionFlag(): Option {
 }
 
 /** `--barcode`, `--description`, and for a long one also `--description-file`. */
-export function addDetailFlags(
-  command: Command,
-  isWanted: (rule: DetailRule) => boolean = () => true,
-): Command {
-  for (const name of detailNames.filter((one) => isWanted(detailRules[one]))) {
+export function addDetailFlags(command: Command, names = detailNames): Command {
+  for (const name of names) {
     const { about, isLong } = detailRules[name]
     command.option(`${flagOf(name)} <text>`, about.charAt(0).toLowerCase() + about.slice(1))
     if (!isLong) continue

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { optionsText } from '../../../common/listings.ts'
-import { addChoice, type Choice, combinations, skusOf } from './options.ts'
+import { type Choice, optionsText } from '../../../common/listings.ts'
+import { addChoice, combinations, skusOf } from './options.ts'
 
 const variantsOf = (...flags: string[]) =>
   combinations(flags.reduce<Choice[]>((before, flag) => addChoice(flag, before), []))

@@ -1,13 +1,17 @@
 /** Reads `--option Size=S,M,L`, and works out the variants that it means. */
 import { randomBytes } from 'node:crypto'
 import { Option as Flag, InvalidArgumentError } from 'commander'
-import { OPTIONS_MAX, type Option, VARIANTS_MAX } from '../../../common/listings.ts'
+import {
+  allCombinations,
+  type Choice,
+  countCombinations,
+  OPTIONS_MAX,
+  type Option,
+  VARIANTS_MAX,
+} from '../../../common/listings.ts'
 import { tidyName } from '../../../common/unicode.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { slugOf } from '../../../roles/cli/seen-ids.ts'
-
-/** An option with all values that were typed for it. None for `Size=`. */
-export type Choice = { readonly name: string; readonly values: readonly string[] }
 
 export function optionFlag(help: string): Flag {
   return new Flag('--option <name=values>', help).argParser(addChoice)
@@ -16,7 +20,7 @@ export function optionFlag(help: string): Flag {
 const isSameName = (one: { name: string }, other: { name: string }): boolean =>
   one.name.toLowerCase() === other.name.toLowerCase()
 
-/** `\,` is a comma inside a value. */
+/** `\,` is a comma inside a value. `Size=` gives no values. */
 export function addChoice(text: string, before: readonly Choice[] = []): Choice[] {
   const [, name, list = ''] = /^([^=]+)=(.*)$/s.exec(tidyName(text)) ?? []
   if (name === undefined) throw new InvalidArgumentError('Expected NAME=VALUES, as in Size=S,M,L.')
@@ -44,15 +48,11 @@ export function combinations(choices: readonly Choice[]): Option[][] {
   if (choices.length > OPTIONS_MAX) {
     throw new UsageError(`An item can have at most ${OPTIONS_MAX} options.`)
   }
-  const count = choices.reduce((product, { values }) => product * values.length, 1)
+  const count = countCombinations(choices)
   if (count > VARIANTS_MAX) {
     throw new UsageError(`These are ${count} variants. A listing can have ${VARIANTS_MAX}.`)
   }
-  return choices.reduce<Option[][]>(
-    (variants, { name, values }) =>
-      variants.flatMap((options) => values.map((value) => [...options, { name, value }])),
-    [[]],
-  )
+  return allCombinations(choices)
 }
 
 /**

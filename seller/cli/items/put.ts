@@ -1,8 +1,8 @@
 /** The commands that put items up: one, all variants of a listing, or further variants. */
 import type { Command } from 'commander'
 import { assert } from '../../../common/assert.ts'
-import { type Details, detailNames, detailRules } from '../../../common/item-details.ts'
-import { type Option, optionsText } from '../../../common/listings.ts'
+import { type Details, ownDetails } from '../../../common/item-details.ts'
+import { type Choice, type Option, optionsText } from '../../../common/listings.ts'
 import { formatMoney } from '../../../common/money.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
@@ -28,7 +28,7 @@ import {
   namingKeywords,
   skuHelp,
 } from './flags.ts'
-import { type Choice, choicesOver, combinations, newHandle, optionFlag, skusOf } from './options.ts'
+import { choicesOver, combinations, newHandle, optionFlag, skusOf } from './options.ts'
 import { addPictures, readPictures } from './pictures.ts'
 
 type VariantFlags = DetailFlags & {
@@ -84,7 +84,7 @@ export function addVariantCommand(program: Command, context: () => Context): voi
     .option('--quantity <units>', 'number of units for sale', wholeNumber(0), 1)
     .addOption(conditionFlag())
     .option('--sku <sku>', skuHelp)
-  addDetailFlags(command, ({ isShared }) => !isShared)
+  addDetailFlags(command, ownDetails)
     .addHelpText(
       'after',
       examples(
@@ -154,7 +154,7 @@ function requestsFor(
 }
 
 function refuseOwnDetails(details: Details): void {
-  const own = detailNames.find((name) => !detailRules[name].isShared && details[name])
+  const own = ownDetails.find((name) => details[name])
   if (own === undefined) return
   const how = `edit ITEM ${flagOf(own)} TEXT`
   throw new UsageError(`Each variant has its own ${own}. Give it afterwards with: ${how}`)

@@ -1,5 +1,5 @@
 /** Compares a line with an item. A field that the file does not give makes no difference. */
-import { detailNames, detailRules } from '../../../common/item-details.ts'
+import { type DetailName, ownDetails, sharedDetails } from '../../../common/item-details.ts'
 import { haveSameValues, type Option } from '../../../common/listings.ts'
 import { formatMoney } from '../../../common/money.ts'
 import type { ItemEdit, CatalogueItem as OwnItem } from '../../api.ts'
@@ -31,7 +31,7 @@ export function sharedChanges(line: Line, item: OwnItem, market: Market): Change
     ...differing('name', listingNameOf(item), name),
     ...differing('category', item.category, line.category, (one) => categoryText(one, market)),
     ...differing('keywords', item.keywords, line.keywords, (all) => all.join(', ')),
-    ...detailChanges(line, item, true),
+    ...detailChanges(line, item, sharedDetails),
   ]
 }
 
@@ -46,17 +46,15 @@ export function ownChanges(line: Line, item: OwnItem, { currency }: Market): Cha
     ...differing('sku', item.sku ?? '', line.sku),
     ...differing('handle', item.handle ?? '', handle),
     ...(hasOtherOptions ? differing('options', item.options ?? [], options, namedOptions) : []),
-    ...detailChanges(line, item, false),
+    ...detailChanges(line, item, ownDetails),
   ]
 }
 
 const namedOptions = (options: readonly Option[]): string =>
   options.map(({ name, value }) => `${name}: ${value}`).join(', ')
 
-function detailChanges({ details }: Line, item: OwnItem, areShared: boolean): Change[] {
-  return detailNames
-    .filter((name) => (detailRules[name].isShared === true) === areShared)
-    .flatMap((name) => differing(name, item[name] ?? '', details[name]))
+function detailChanges({ details }: Line, item: OwnItem, names: readonly DetailName[]): Change[] {
+  return names.flatMap((name) => differing(name, item[name] ?? '', details[name]))
 }
 
 function differing<Name extends keyof ItemEdit, Value extends ItemEdit[Name]>(

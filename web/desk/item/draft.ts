@@ -1,7 +1,7 @@
 /** An item as a seller types it into a form, and the requests that this text means. */
 import { type DetailName, detailNames, forEachDetail } from '../../../common/item-details.ts'
 import type { Option } from '../../../common/listings.ts'
-import { formatMoney, parseAmount } from '../../../common/money.ts'
+import { formatAmount, parseAmount } from '../../../common/money.ts'
 import type { ItemEdit, ItemRequest } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 
@@ -44,7 +44,7 @@ export function draftOf(item: ItemBody): Draft {
     category: String(item.category),
     keywords: item.keywords.join(', '),
     condition: item.condition,
-    price: formatMoney(item.price).split(' ')[0] ?? '',
+    price: formatAmount(item.price),
     quantity: String(item.quantity),
     sku: item.sku ?? '',
     ...forEachDetail((name) => item[name] ?? ''),

@@ -1,7 +1,12 @@
 /** The fields that the forms for items share. Those for details come from `detailRules`. */
 import type { ComponentChildren } from 'preact'
 import { useEffect } from 'preact/hooks'
-import { type DetailName, detailNames, detailRules } from '../../../common/item-details.ts'
+import {
+  type DetailName,
+  detailRules,
+  ownDetails,
+  sharedDetails,
+} from '../../../common/item-details.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { Field, Notice, Select, TextArea } from '../../kit/components.tsx'
 import { categoryOptions, settings } from '../../kit/market.ts'
@@ -15,9 +20,6 @@ export type FormProps = {
   readonly error: unknown
   change(changed: Partial<Draft>): void
 }
-
-const sharedDetails = detailNames.filter((name) => detailRules[name].isShared)
-export const ownDetails = detailNames.filter((name) => !detailRules[name].isShared)
 
 const labels: Partial<Record<keyof Draft, string>> = {
   price: `Price (${settings.currency})`,

@@ -1,10 +1,11 @@
 /** The options of a new listing, and a row for each of its variants. */
 import { Plus, X } from 'lucide-preact'
+import { ownDetails } from '../../../common/item-details.ts'
 import { OPTIONS_MAX, type Option, optionsText } from '../../../common/listings.ts'
 import { Button, Field } from '../../kit/components.tsx'
 import { fieldProblem, isolated } from '../../kit/words.ts'
 import type { Draft } from './draft.ts'
-import { fieldLabel, ownDetails } from './fields.tsx'
+import { fieldLabel } from './fields.tsx'
 import {
   combinationsOf,
   type Plan,

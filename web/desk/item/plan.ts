@@ -1,7 +1,13 @@
 /** The variants that a new listing will have: every combination of the values of its options. */
 import type { FieldProblem } from '../../../common/errors.ts'
 import type { DetailName } from '../../../common/item-details.ts'
-import { type Option, VARIANTS_MAX } from '../../../common/listings.ts'
+import {
+  allCombinations,
+  type Choice,
+  countCombinations,
+  type Option,
+  VARIANTS_MAX,
+} from '../../../common/listings.ts'
 import { type Draft, emptyDraft, phrasesIn } from './draft.ts'
 
 /** As typed: `Size` and `S, M, L`. */
@@ -20,22 +26,19 @@ export type Plan = {
 export const rowKey = (options: readonly Option[]): string =>
   JSON.stringify(options.map(({ value }) => value))
 
-const countOf = ({ options }: Plan): number =>
-  options.reduce((count, { values }) => count * phrasesIn(values).length, 1)
+const choicesOf = ({ options }: Plan): Choice[] =>
+  options.map(({ name, values }) => ({ name, values: phrasesIn(values) }))
 
 /** None while an option has no values, or there would be too many. */
 export function combinationsOf(plan: Plan): Option[][] {
-  if (plan.options.length === 0 || countOf(plan) === 0 || countOf(plan) > VARIANTS_MAX) return []
-  return plan.options.reduce<Option[][]>(
-    (before, { name, values }) =>
-      before.flatMap((others) => phrasesIn(values).map((value) => [...others, { name, value }])),
-    [[]],
-  )
+  const choices = choicesOf(plan)
+  const count = countCombinations(choices)
+  return choices.length === 0 || count === 0 || count > VARIANTS_MAX ? [] : allCombinations(choices)
 }
 
 /** What is wrong with the options as a whole. Undefined: nothing. */
 export function planProblem(plan: Plan): string | undefined {
-  const count = countOf(plan)
+  const count = countCombinations(choicesOf(plan))
   if (count === 0) return 'Each option needs at least one value.'
   if (count > VARIANTS_MAX)
     return `These options give ${count} variants. A listing can have at most ${VARIANTS_MAX}.`

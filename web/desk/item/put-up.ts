@@ -3,7 +3,7 @@
  * repeated, and adds nothing twice. After a refusal nothing of it is left.
  */
 import type { FieldProblem } from '../../../common/errors.ts'
-import { detailNames, detailRules } from '../../../common/item-details.ts'
+import { sharedDetails } from '../../../common/item-details.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { hasCode, isUndecided } from '../../kit/words.ts'
@@ -48,8 +48,8 @@ export function atSku(error: unknown): never {
 }
 
 function joining(item: ItemRequest): ItemRequest {
-  const shared = detailNames.filter((name) => detailRules[name].isShared)
-  return { ...item, keywords: [], ...Object.fromEntries(shared.map((name) => [name, undefined])) }
+  const withoutShared = Object.fromEntries(sharedDetails.map((name) => [name, undefined]))
+  return { ...item, keywords: [], ...withoutShared }
 }
 
 /** Adds to `ids` those that are in the listing now, and throws if that is not all of them. */

@@ -8,8 +8,15 @@ import { newKey } from '../../kit/client-runtime.ts'
 import { Badge, Button, Dialog, Empty, Field, Form, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
-import { servers, timeText } from '../../kit/market.ts'
-import { counted, fieldProblem, formProblem, isolated, isUndecided } from '../../kit/words.ts'
+import { servers } from '../../kit/market.ts'
+import {
+  counted,
+  fieldProblem,
+  formProblem,
+  isUndecided,
+  isolated,
+  timeText,
+} from '../../kit/words.ts'
 import { LiveBadge } from '../overview.tsx'
 import { seller, session } from '../seller.ts'
 import { Orders } from './orders.tsx'

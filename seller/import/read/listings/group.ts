@@ -1,4 +1,6 @@
 /** Gathers the rows of each product, in the way that its layout names. */
+import { groupBy } from '../../../../common/group-by.ts'
+import { allCombinations, countCombinations } from '../../../../common/listings.ts'
 import { nfc } from '../../../../common/unicode.ts'
 import type { Field } from '../catalogue.ts'
 import type { VariantRows } from '../layouts/layout.ts'
@@ -7,7 +9,7 @@ import type { Row, Table } from '../table.ts'
 import { splitAtCommas } from '../values/lists.ts'
 import { belowTheirParent, namedByTheirParent, nameTheirParent } from './parents.ts'
 import { type Group, type Product, runs, single } from './product.ts'
-import { combinations, namedOptions, varyingColumns } from './raw-options.ts'
+import { namedOptions, varyingColumns } from './raw-options.ts'
 
 type Grouping = (table: Table, report: Report) => Iterable<Product>
 
@@ -54,17 +56,9 @@ function ofEquals(table: Table, rows: Group): Product {
 }
 
 /** A row with an empty key stands alone. */
-function groupsBy(rows: readonly Row[], keyOf: (row: Row) => string): Group[] {
-  const groups = new Map<string | Row, Group>()
-  for (const row of rows) {
-    const key = nfc(keyOf(row)) || row
-    if (groups.get(key)?.push(row) === undefined) groups.set(key, [row])
-  }
-  return [...groups.values()]
-}
-
 function* byKey(table: Table, keyOf: (row: Row) => string): Iterable<Product> {
-  for (const rows of groupsBy(table.rows, keyOf)) yield ofEquals(table, rows)
+  const groups = groupBy(table.rows, (row) => nfc(keyOf(row)) || row)
+  for (const rows of groups.values()) yield ofEquals(table, rows)
 }
 
 function* byHandleOrName(table: Table): Iterable<Product> {
@@ -89,15 +83,13 @@ function* byHandleOrName(table: Table): Iterable<Product> {
 function* inOneRow(table: Table, report: Report): Iterable<Product> {
   for (const row of table.rows) {
     const choices = namedOptions(table, row, row)
-      .map(({ name, value }) =>
-        [...new Set(splitAtCommas(value))].map((one) => ({ name, value: one })),
-      )
-      .filter((values) => values.length > 0)
-    if (choices.reduce((count, values) => count * values.length, 1) > COMBINATIONS_MAX) {
+      .map(({ name, value }) => ({ name, values: [...new Set(splitAtCommas(value))] }))
+      .filter(({ values }) => values.length > 0)
+    if (countCombinations(choices) > COMBINATIONS_MAX) {
       report.refuse(row.line, `has more than ${COMBINATIONS_MAX} combinations of options`)
       continue
     }
-    const variants = combinations(choices).map((options) => ({ row, options }))
+    const variants = allCombinations(choices).map((options) => ({ row, options }))
     yield { head: row, variants, rows: [row] }
   }
 }

@@ -3,8 +3,8 @@ import { skuPattern } from '../../../../common/ids.ts'
 import {
   type DetailName,
   type Details,
-  detailNames,
   detailRules,
+  ownDetails,
 } from '../../../../common/item-details.ts'
 import type { CatalogueItem, DecimalMark, Field, ReadOptions } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
@@ -145,8 +145,6 @@ const isOneRow = (variants: readonly Variant[]): boolean =>
 
 /** `4.00638E+12` is what Excel leaves of a long number. */
 const isRounded = (code: string): boolean => /^\d[.,]\d+E\+\d\d$/.test(code)
-
-const ownDetails = detailNames.filter((name) => !detailRules[name].isShared)
 
 /** `cellsOf` gives the cells that may hold a detail, the best first. */
 export function detailsOf(

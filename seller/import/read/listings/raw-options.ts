@@ -43,11 +43,3 @@ export function pairs(text: string, separator: string | RegExp): Option[] {
 export function titleOf(code: string): string {
   return code.charAt(0).toUpperCase() + code.slice(1).replaceAll('_', ' ')
 }
-
-/** All ways to choose one value of each option. */
-export function combinations(choices: readonly (readonly Option[])[]): Option[][] {
-  return choices.reduce<Option[][]>(
-    (chosen, values) => chosen.flatMap((some) => values.map((value) => [...some, value])),
-    [[]],
-  )
-}

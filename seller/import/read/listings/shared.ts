@@ -1,5 +1,5 @@
 /** Reads what the variants of a listing share: name, category, keywords, pictures and details. */
-import { detailNames, detailRules } from '../../../../common/item-details.ts'
+import { sharedDetails } from '../../../../common/item-details.ts'
 import type { CatalogueItem, Field, ReadOptions } from '../catalogue.ts'
 import { tableLayout } from '../layouts/tables.ts'
 import type { Report, Tell } from '../report.ts'
@@ -17,8 +17,6 @@ import type { Product } from './product.ts'
 import { detailsOf } from './offer.ts'
 
 export type Shared = Pick<CatalogueItem, 'category' | 'keywords' | 'pictures' | 'details'>
-
-const sharedDetails = detailNames.filter((name) => detailRules[name].isShared)
 
 export class SharedFields {
   readonly #table: Table

@@ -1,5 +1,5 @@
 /** Reads prices and quantities as people and programs write them. */
-import { AMOUNT_MAX, formatMoney, QUANTITY_MAX } from '../../../../common/money.ts'
+import { AMOUNT_MAX, decimalsOf, formatMoney, QUANTITY_MAX } from '../../../../common/money.ts'
 import { plainDigit } from '../../../../common/unicode.ts'
 import type { DecimalMark } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
@@ -86,7 +86,7 @@ export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
     new RefusedRow(`price must be an amount such as 1299.50, not "${excerpt(cell)}"`)
   if (written === undefined || !written.marks.every(isCurrencyMark)) throw notANumber()
   for (const one of written.marks) requireCurrency(one, currency)
-  const places = isInCents ? 0 : decimalPlacesOf(currency)
+  const places = isInCents ? 0 : decimalsOf(currency)
   const { digits } = written
   const decimal = decimalOf('price', digits, mark ?? markByCurrency(digits, places))
   if (decimal === undefined) throw notANumber()
@@ -114,10 +114,6 @@ function markByCurrency(digits: string, places: number): DecimalMark | undefined
   if (places === 0 && digits.includes(',')) return '.'
   if (places === 0 && !digits.endsWith('.000')) return ','
   return places === 3 && digits.includes('.') ? '.' : undefined
-}
-
-function decimalPlacesOf(currency: string): number {
-  return /\.(\d+)/.exec(formatMoney({ amount: 0, currency }))?.[1]?.length ?? 0
 }
 
 const unitWords = /^(x|pcs?|pieces?|units?|items?|ea|each|in stock|left|stk|st|stück)\.?$/i
