@@ -5,23 +5,30 @@ import { z } from 'zod'
 import { type ErrorCode, errorTable } from '../../common/errors.ts'
 import { tiers } from '../../common/fair-queue.ts'
 import { purchaseStates } from '../../common/purchase-states.ts'
-import { accountFields, item, money, rating, refund, soldBy } from '../../roles/api/bodies.ts'
+import {
+  accountFields,
+  fromOne,
+  fromZero,
+  item,
+  itemId,
+  money,
+  purchaseId,
+  rating,
+  refund,
+  soldBy,
+  time,
+} from '../../roles/api/bodies.ts'
 
-const itemId = z.string().meta({ examples: ['3-1042'] })
-const units = z
-  .int()
-  .min(1)
-  .meta({ examples: [2] })
-const purchaseId = z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] })
+const units = fromOne.meta({ examples: [2] })
 const state = z.enum(purchaseStates).meta({ examples: ['completed'] })
 
 export const buyer = z
   .object({
     ...accountFields,
-    itemsPurchased: z
-      .int()
-      .min(0)
-      .meta({ description: 'Units, without those that were refunded.', examples: [12] }),
+    itemsPurchased: fromZero.meta({
+      description: 'Units, without those that were refunded.',
+      examples: [12],
+    }),
     tier: z.enum(tiers).meta({ description: 'A higher tier is served more often in the queue.' }),
   })
   .meta({ id: 'Buyer' })
@@ -57,10 +64,7 @@ const cartLine = z
     price: money.meta({
       description: 'Per unit, when it was added or last accepted. The buyer never pays more.',
     }),
-    available: z
-      .int()
-      .min(0)
-      .meta({ description: 'Units for sale now.', examples: [5] }),
+    available: fromZero.meta({ description: 'Units for sale now.', examples: [5] }),
     currentPrice: money,
   })
   .meta({ id: 'CartLine' })
@@ -110,9 +114,7 @@ export const cart = z
 const purchaseLine = z
   .object({
     itemId,
-    sellerId: z
-      .int()
-      .min(0)
+    sellerId: fromZero
       .nullable()
       .meta({ description: 'Seller and name are known from `reserved` on.', examples: [7] }),
     name: z
@@ -125,10 +127,10 @@ const purchaseLine = z
       description:
         'Per unit: the price seen in the cart, and from `reserved` on the price that is paid.',
     }),
-    refunded: z
-      .int()
-      .min(0)
-      .meta({ description: 'Units that are refunded, or being refunded.', examples: [0] }),
+    refunded: fromZero.meta({
+      description: 'Units that are refunded, or being refunded.',
+      examples: [0],
+    }),
   })
   .meta({ id: 'PurchaseLine' })
 
@@ -136,14 +138,10 @@ export const purchase = z
   .object({
     id: purchaseId,
     state,
-    place: z
-      .int()
-      .min(1)
-      .nullable()
-      .meta({
-        description: 'While it is `queued`: 1 is next. Buyers of a higher tier may get ahead.',
-        examples: [null],
-      }),
+    place: fromOne.nullable().meta({
+      description: 'While it is `queued`: 1 is next. Buyers of a higher tier may get ahead.',
+      examples: [null],
+    }),
     lines: z.array(purchaseLine),
     total: money,
     card: z.object({
@@ -163,12 +161,7 @@ export const purchase = z
       })
       .nullable()
       .meta({ examples: [null] }),
-    transitions: z.array(
-      z.object({
-        state,
-        at: z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] }),
-      }),
-    ),
+    transitions: z.array(z.object({ state, at: time })),
     refunds: z.array(refund).meta({ description: 'The latest 20, oldest first.' }),
     boughtTogether: z
       .array(z.object({ itemId, name: z.string().meta({ examples: ['Red sock'] }) }))

@@ -45,25 +45,14 @@ function lineBody(
   items: ReadonlyMap<string, Item__Output>,
 ): CartLineBody {
   const item = items.get(itemId)
-  if (item === undefined) {
-    const seen = moneyOf(price)
-    return {
-      itemId,
-      name: `Item ${itemId}`,
-      quantity,
-      price: seen,
-      available: 0,
-      currentPrice: seen,
-    }
-  }
   return {
     itemId,
-    name: item.name,
-    ...(item.soldBy && { soldBy: item.soldBy }),
+    name: item?.name ?? `Item ${itemId}`,
+    ...(item?.soldBy && { soldBy: item.soldBy }),
     quantity,
     price: moneyOf(price),
-    available: item.quantity,
-    currentPrice: moneyOf(item.price),
+    available: item?.quantity ?? 0,
+    currentPrice: moneyOf(item ? item.price : price),
   }
 }
 

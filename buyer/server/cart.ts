@@ -104,7 +104,7 @@ function addRemoveFromCart(api: Api, options: BuyerOptions): void {
       summary: 'Remove units of an item from the cart, or all of them',
       session: true,
       idempotent: true,
-      params: z.strictObject({ id: field.itemId }),
+      params: field.itemParams,
       query: z.strictObject({ quantity: field.unitsText.optional() }),
       replies,
       problems: [...problems, 'NOT_IN_CART'],

@@ -12,8 +12,6 @@ import type { Call } from '../../roles/server/writes.ts'
 import { sellerRating } from '../api/bodies.ts'
 import type { BuyerOptions } from './options.ts'
 
-const itemParams = z.strictObject({ id: field.itemId })
-
 export function addCatalogOperations(api: Api, options: BuyerOptions): void {
   addBestsellers(api, options)
   addBoughtTogether(api, options)
@@ -31,6 +29,10 @@ export function browse<T>(
   return sessions.checkAndRead(request, deadline, read)
 }
 
+const ranking = {
+  200: { description: 'The best first', schema: z.object({ items: z.array(bodies.item) }) },
+}
+
 function addBestsellers(api: Api, { groups, sessions }: BuyerOptions): void {
   api.operation(
     {
@@ -41,9 +43,7 @@ function addBestsellers(api: Api, { groups, sessions }: BuyerOptions): void {
       summary: 'List the items for sale that had the most units in the latest 1,000 sales',
       session: 'optional',
       query: z.strictObject({ limit: field.page.limit }),
-      replies: {
-        200: { description: 'The best first', schema: z.object({ items: z.array(bodies.item) }) },
-      },
+      replies: ranking,
     },
     async ({ request, query: { limit }, deadline }) => {
       const address = clientAddressOf(request)
@@ -72,9 +72,7 @@ function addBoughtTogether(api: Api, { groups, sessions }: BuyerOptions): void {
       summary: 'List up to three other items for sale that most buyers have bought with these',
       session: 'optional',
       query: z.strictObject({ item }),
-      replies: {
-        200: { description: 'The best first', schema: z.object({ items: z.array(bodies.item) }) },
-      },
+      replies: ranking,
     },
     async ({ request, query: { item: ids }, deadline }) => {
       const address = clientAddressOf(request)
@@ -95,7 +93,7 @@ function addShowItem(api: Api, { groups, sessions }: BuyerOptions): void {
       tag: 'Items',
       summary: 'Show an item, even if it is sold out',
       session: 'optional',
-      params: itemParams,
+      params: field.itemParams,
       replies: {
         200: { description: 'The item', schema: bodies.item, headers: etagHeader },
       },

@@ -6,12 +6,11 @@ import type { Api } from '../../platform/http/api.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import * as bodies from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
-import { itemBody, moneyOf, pageBody } from '../../roles/server/wire.ts'
+import { conditions, given, itemBody, moneyOf, pageBody } from '../../roles/server/wire.ts'
 import { type FoundItemBody, foundItem, sorts } from '../api/bodies.ts'
 import { browse } from './catalog.ts'
 import type { BuyerOptions } from './options.ts'
 
-const conditions = { new: 'NEW', used: 'USED' } as const
 const wireSorts = {
   best: 'BEST',
   newest: 'NEWEST',
@@ -107,11 +106,8 @@ function searchRequest(query: z.output<typeof searchQuery>): SearchRequest {
     limit: query.limit,
     sort: wireSorts[query.sort],
     grouped: query.variants === 'grouped',
-    ...(category === undefined ? {} : { category }),
-    ...(condition === undefined ? {} : { condition: conditions[condition] }),
-    ...(minPrice === undefined ? {} : { minPrice }),
-    ...(maxPrice === undefined ? {} : { maxPrice }),
-    ...(seller === undefined ? {} : { sellerId: seller }),
+    ...given({ category, minPrice, maxPrice, sellerId: seller }),
+    ...(condition && { condition: conditions[condition] }),
   }
 }
 

@@ -8,8 +8,6 @@ import { itemBody } from '../../roles/server/wire.ts'
 import { beginWrite } from '../../roles/server/writes.ts'
 import type { BuyerOptions } from './options.ts'
 
-const itemParams = z.strictObject({ id: field.itemId })
-
 export function addVoteOperations(api: Api, options: BuyerOptions): void {
   addFeedback(api, options)
   addOwnVote(api, options)
@@ -25,7 +23,7 @@ function addFeedback(api: Api, options: BuyerOptions): void {
       summary: 'Vote on an item that you have bought. One vote per item',
       session: true,
       idempotent: true,
-      params: itemParams,
+      params: field.itemParams,
       body: z.strictObject({
         vote: z.enum(['up', 'down'], { error: 'must be "up" or "down"' }),
       }),
@@ -53,7 +51,7 @@ function addOwnVote(api: Api, { groups, sessions }: BuyerOptions): void {
       tag: 'Feedback',
       summary: 'Show your vote on an item that you have bought',
       session: true,
-      params: itemParams,
+      params: field.itemParams,
       replies: { 200: { description: 'Your vote. Null: you can still vote', schema } },
       problems: ['NOT_PURCHASED'],
     },

@@ -7,11 +7,12 @@ import { forEachDetail } from '../../common/item-details.ts'
 import { picturePath } from '../../common/pictures.ts'
 import { refundStates } from '../../common/purchase-states.ts'
 
-const time = z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] })
-const count = z
-  .int()
-  .min(0)
-  .meta({ examples: [3] })
+export const time = z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] })
+export const itemId = z.string().meta({ examples: ['3-1042'] })
+export const purchaseId = z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] })
+export const fromZero = z.int().min(0)
+export const fromOne = z.int().min(1)
+const count = fromZero.meta({ examples: [3] })
 
 const currency = z
   .string()
@@ -20,20 +21,17 @@ const currency = z
 
 export const money = z
   .object({
-    amount: z
-      .int()
-      .min(0)
-      .meta({ description: 'In the smallest unit of the currency: cents.', examples: [1999] }),
+    amount: fromZero.meta({
+      description: 'In the smallest unit of the currency: cents.',
+      examples: [1999],
+    }),
     currency,
   })
   .meta({ id: 'Money' })
 
 /** The fields of every account. Each role adds its own. */
 export const accountFields = {
-  id: z
-    .int()
-    .min(1)
-    .meta({ examples: [42] }),
+  id: fromOne.meta({ examples: [42] }),
   username: z.string().meta({ examples: ['ada'] }),
   name: z.string().meta({ examples: ['Ada Lovelace'] }),
   createdAt: time,
@@ -50,13 +48,10 @@ export function session<Holder extends z.ZodType>(holder: Holder) {
         .regex(/^[A-Za-z0-9_-]{43}$/)
         .meta({ description: 'Send it as Authorization: Bearer. No other response contains it.' }),
       account: holder,
-      idleTimeoutSeconds: z
-        .int()
-        .min(1)
-        .meta({
-          description: 'The session ends after this many seconds without a request.',
-          examples: [300],
-        }),
+      idleTimeoutSeconds: fromOne.meta({
+        description: 'The session ends after this many seconds without a request.',
+        examples: [300],
+      }),
       currency: currency.meta({ description: 'All prices are in this currency.' }),
     })
     .meta({ id: 'Session' })
@@ -89,10 +84,10 @@ export const sessionsEnded = z
   .object({ sessionsEnded: count.meta({ description: 'How many other sessions were ended.' }) })
   .meta({ id: 'SessionsEnded' })
 
-const sellerId = z
-  .int()
-  .min(0)
-  .meta({ description: '0: the marketplace itself, or the partner in `soldBy`.', examples: [7] })
+const sellerId = fromZero.meta({
+  description: '0: the marketplace itself, or the partner in `soldBy`.',
+  examples: [7],
+})
 
 export const soldBy = z
   .string()
@@ -102,7 +97,6 @@ export const soldBy = z
     examples: ['nord'],
   })
 
-const itemId = z.string().meta({ examples: ['3-1042'] })
 const picture = z.string().meta({ examples: [picturePath('5f2b9c0de1a47386'.repeat(4))] })
 const options = z
   .array(z.object({ name: z.string(), value: z.string() }))
@@ -128,11 +122,7 @@ export const item = z
     name: z
       .string()
       .meta({ description: 'That of a variant ends with its options.', examples: ['Red shoe'] }),
-    category: z
-      .int()
-      .min(0)
-      .max(99)
-      .meta({ examples: [3] }),
+    category: fromZero.max(99).meta({ examples: [3] }),
     keywords: z.array(z.string()).meta({ examples: [['red', 'shoe']] }),
     condition: z.enum(['new', 'used']),
     price: money,
@@ -184,14 +174,14 @@ export const rating = z
 export const refund = z
   .object({
     id: z.string().meta({ examples: ['rQ2mZ7c0aLw9TbVn4xYk1Ds'] }),
-    purchaseId: z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] }),
+    purchaseId,
     state: z.enum(refundStates).meta({
       description:
         'From `repaid` on, the buyer has the money. When it is `completed`, the units and the ' +
         'counts have followed. `failed`: the payment service has declined it.',
       examples: ['completed'],
     }),
-    lines: z.array(z.object({ itemId: item.shape.id, quantity: count })),
+    lines: z.array(z.object({ itemId, quantity: count })),
     total: money,
     restock: z.boolean().meta({ description: 'Whether the units go back on sale.' }),
     reason: z

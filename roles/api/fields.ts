@@ -128,15 +128,16 @@ export const itemId = z
   })
   .meta({ pattern: '^(0|[1-9][0-9]?)-[1-9][0-9]{0,14}$', examples: ['3-1042'] })
 
-export const purchaseId = z
-  .string()
-  .refine((value) => parsePurchaseId(value) !== undefined, { error: 'must be a purchase id' })
-  .meta({ pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$', examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] })
+export const itemParams = z.strictObject({ id: itemId })
 
-export const refundId = z
-  .string()
-  .refine((value) => parsePurchaseId(value) !== undefined, { error: 'must be a refund id' })
-  .meta({ pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$', examples: ['rQ2mZ7c0aLw9TbVn4xYk1Ds'] })
+const idOf = (thing: string, example: string) =>
+  z
+    .string()
+    .refine((value) => parsePurchaseId(value) !== undefined, { error: `must be a ${thing} id` })
+    .meta({ pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$', examples: [example] })
+
+export const purchaseId = idOf('purchase', 'pJ8s0mYV0mLr1nqXv6bTzQg')
+export const refundId = idOf('refund', 'rQ2mZ7c0aLw9TbVn4xYk1Ds')
 
 /** Without leading zeros: another spelling would give an idempotency key another meaning. */
 const numberOf = (thing: string) =>

@@ -1,4 +1,4 @@
-/** Converts messages of the groups to response bodies, and item versions to ETags. */
+/** Converts between messages of the groups and bodies, and between item versions and ETags. */
 import type { Request } from 'express'
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
@@ -21,6 +21,14 @@ import type {
   RatingBody,
   RefundBody,
 } from '../api/bodies.ts'
+
+export const conditions = { new: 'NEW', used: 'USED' } as const
+
+/** A message must leave out what is not set. */
+export function given<Fields extends object>(fields: Fields) {
+  const entries = Object.entries(fields).filter(([, value]) => value !== undefined)
+  return Object.fromEntries(entries) as { [Name in keyof Fields]?: NonNullable<Fields[Name]> }
+}
 
 export function moneyOf(money: Money | null): Money {
   assert(money !== null, 'every price is set')

@@ -1,6 +1,15 @@
 /** Response bodies that only sellers get. The others are in roles/api/bodies.ts. */
 import { z } from 'zod'
-import { type AccountBody, item, money } from '../../roles/api/bodies.ts'
+import {
+  type AccountBody,
+  fromOne,
+  fromZero,
+  item,
+  itemId,
+  money,
+  purchaseId,
+  time,
+} from '../../roles/api/bodies.ts'
 
 export type SellerBody = AccountBody
 
@@ -14,10 +23,7 @@ const fieldProblems = z.array(
 const invalidEntry = z.object({ status: z.literal('invalid'), errors: fieldProblems })
 
 export const batchResult = z.union([
-  z.object({
-    status: z.enum(['created', 'existing']),
-    id: z.string().meta({ examples: ['3-1042'] }),
-  }),
+  z.object({ status: z.enum(['created', 'existing']), id: itemId }),
   invalidEntry,
 ])
 
@@ -26,17 +32,11 @@ export const editResult = z.union([z.object({ status: z.literal('edited') }), in
 export const catalogueItem = z
   .object({
     ...item.shape,
-    version: z
-      .int()
-      .min(1)
-      .meta({ description: 'The number in its ETag.', examples: [1] }),
-    warehouse: z
-      .int()
-      .min(0)
-      .meta({
-        description: 'Units that lie in no store, with those that open purchases hold.',
-        examples: [5],
-      }),
+    version: fromOne.meta({ description: 'The number in its ETag.', examples: [1] }),
+    warehouse: fromZero.meta({
+      description: 'Units that lie in no store, with those that open purchases hold.',
+      examples: [5],
+    }),
     countId: z
       .string()
       .optional()
@@ -54,17 +54,14 @@ export type CatalogueItem = z.infer<typeof catalogueItem>
 export const sale = z
   .object({
     id: z.string().meta({ examples: ['17'] }),
-    purchaseId: z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] }),
-    itemId: z.string().meta({ examples: ['3-1042'] }),
+    purchaseId,
+    itemId,
     name: z.string().meta({ examples: ['Red shoe'] }),
-    quantity: z
-      .int()
-      .min(1)
-      .meta({ examples: [2] }),
+    quantity: fromOne.meta({ examples: [2] }),
     price: money.meta({ description: 'What the buyer paid for each unit.' }),
-    soldAt: z.iso.datetime().meta({ examples: ['2026-03-01T12:00:00.000Z'] }),
-    refunded: z.int().min(0).meta({ description: 'Units whose money the buyer has got back.' }),
-    returned: z.int().min(0).meta({ description: 'Units that went back on sale.' }),
+    soldAt: time,
+    refunded: fromZero.meta({ description: 'Units whose money the buyer has got back.' }),
+    returned: fromZero.meta({ description: 'Units that went back on sale.' }),
   })
   .meta({ id: 'Sale' })
 

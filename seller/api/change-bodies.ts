@@ -1,29 +1,29 @@
 /** The changes of items and sales, as sellers get them. */
 import { z } from 'zod'
-import { item, page } from '../../roles/api/bodies.ts'
+import { fromZero, item, itemId, page } from '../../roles/api/bodies.ts'
 import { sale } from './bodies.ts'
 
 const op = z
   .enum(['ADD', 'UPDATE', 'DELETE'])
   .meta({ description: '`data` is always all of it. With DELETE, it is how the item was last.' })
 
-const held = z
-  .int()
-  .min(0)
-  .meta({ description: 'Units that open purchases and orders hold.', examples: [1] })
+const held = fromZero.meta({
+  description: 'Units that open purchases and orders hold.',
+  examples: [1],
+})
 
 const change = z
   .discriminatedUnion('kind', [
     z.object({
       kind: z.literal('item'),
       op,
-      key: z.string().meta({ examples: ['3-1042'] }),
+      key: itemId,
       data: z.object({ ...item.shape, held }),
     }),
     z.object({
       kind: z.literal('sale'),
       op,
-      key: z.string().meta({ examples: ['17'] }),
+      key: sale.shape.id,
       data: sale,
     }),
   ])

@@ -13,21 +13,15 @@ import {
   type TillAnswer,
   type TillRequest,
 } from '../../common/stores.ts'
-import { item, money } from '../../roles/api/bodies.ts'
+import { fromZero, item, itemId, money, purchaseId, time } from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
 
-const time = item.shape.createdAt
-const count = (description: string) =>
-  z
-    .int()
-    .min(0)
-    .meta({ description, examples: [3] })
+const count = (description: string) => fromZero.meta({ description, examples: [3] })
 const flag = (description: string) => z.boolean().meta({ description })
 const storeId = count('The number of the store.')
 const storeName = z.string().meta({ examples: ['Main Street'] })
-const named = { itemId: item.shape.id, name: item.shape.name }
+const named = { itemId, name: item.shape.name }
 const orderLine = z.object({ ...named, quantity: count('Units.') })
-const purchaseId = z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] })
 
 const seconds = (limits: { min: number; usual: number; max: number }, description: string) =>
   field.integer(limits.min, limits.max).meta({ description, examples: [limits.usual] })

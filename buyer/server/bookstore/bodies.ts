@@ -1,5 +1,6 @@
 /** The request and the answer of POST /checkout, as the bookstore's own pages know them. */
 import { z } from 'zod'
+import { purchaseId } from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { paymentCard } from '../../api/payment-card.ts'
 
@@ -38,7 +39,7 @@ export const order = z.strictObject({
 })
 
 export const answer = z.object({
-  orderId: z.string().meta({ examples: ['pJ8s0mYV0mLr1nqXv6bTzQg'] }),
+  orderId: purchaseId,
   status: z.enum(['Order Approved', 'Order Rejected', 'Order Pending']),
   reason: z.string().optional().meta({ description: 'For people: why it was rejected.' }),
   suggestedBooks: z.array(

@@ -5,6 +5,7 @@ import { fitsVersion9, type Refused__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { givenFields, parse } from '../../../platform/http/route.ts'
 import { batchLimits } from '../../../roles/api/batch-limits.ts'
+import { fromZero } from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { beginWrite } from '../../../roles/server/writes.ts'
 import { type BatchResult, batchResult, type EditResult, editResult } from '../../api/bodies.ts'
@@ -163,10 +164,7 @@ function addRemoval(api: Api, options: SellerOptions): void {
   const ids = unchecked('id')
     .pipe(z.array(field.itemId))
     .meta({ examples: [['3-1042']] })
-  const removed = z
-    .int()
-    .min(0)
-    .meta({ examples: [1] })
+  const removed = fromZero.meta({ examples: [1] })
   api.operation(
     {
       method: 'post',

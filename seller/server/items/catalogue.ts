@@ -3,7 +3,7 @@ import { z } from 'zod'
 import type { Item__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
-import { page } from '../../../roles/api/bodies.ts'
+import { fromOne, page } from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { ownItemBody, pageBody } from '../../../roles/server/wire.ts'
 import { type CatalogueItem, catalogueItem } from '../../api/bodies.ts'
@@ -31,11 +31,7 @@ export function addCatalogue(api: Api, { groups, sessions, config }: SellerOptio
       return { body: pageBody(request, items.map(catalogueBody), nextCursor) }
     },
   )
-  const limit = (example: number) =>
-    z
-      .int()
-      .min(1)
-      .meta({ examples: [example] })
+  const limit = (example: number) => fromOne.meta({ examples: [example] })
   const limits = z.object({
     itemNameMax: limit(200),
     keywordsMax: limit(20),

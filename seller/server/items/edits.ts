@@ -17,14 +17,12 @@ import { readPicture } from '../../pictures/read.ts'
 import type { SellerOptions } from '../options.ts'
 import { editMessage, itemReply, refuseField } from './messages.ts'
 
-export const itemParams = z.strictObject({ id: field.itemId })
-
 const anyEdit = {
   tag: 'Items',
   headers: ifMatchHeader,
   session: true,
   idempotent: true,
-  params: itemParams,
+  params: field.itemParams,
   replies: {
     200: { description: 'The item as it is now', schema: bodies.item, headers: etagHeader },
   },

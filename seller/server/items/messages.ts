@@ -5,10 +5,8 @@ import { detailsIn } from '../../../common/item-details.ts'
 import { pictureHashIn } from '../../../common/pictures.ts'
 import type { Edit, ItemReply__Output } from '../../../db-products/api.ts'
 import { invalid, type RouteReply } from '../../../platform/http/route.ts'
-import { etagOf, ownItemBody } from '../../../roles/server/wire.ts'
+import { conditions, etagOf, given, ownItemBody } from '../../../roles/server/wire.ts'
 import type { ItemEdit, ItemRequest } from '../../api/item-requests.ts'
-
-const conditions = { new: 'NEW', used: 'USED' } as const
 
 export function newItemMessage(item: ItemRequest) {
   const { name, category, price, quantity, sku = '', handle = '', countId = '' } = item
@@ -23,15 +21,15 @@ export function newItemMessage(item: ItemRequest) {
 
 export function editMessage(itemId: string, edit: ItemEdit): Edit {
   const { name, category, price, sku, handle, count, keywords, options, pictures } = edit
-  const fields = {
-    ...{ itemId, name, category, price, sku, handle, count },
+  return given({
+    ...{ itemId, name, category, price, sku, handle },
+    count: count && given(count),
     condition: edit.condition && conditions[edit.condition],
     details: detailsIn(edit),
     keywords: keywords && { values: [...keywords] },
     options: options && { values: [...options] },
     pictures: pictures && { values: pictures.map(pictureHashIn) },
-  }
-  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
+  })
 }
 
 export function itemReply({ item, replayed }: ItemReply__Output, status = 200): RouteReply {

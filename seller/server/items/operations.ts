@@ -10,7 +10,6 @@ import { etagHeader, etagOf, ownItemBody, pageBody } from '../../../roles/server
 import { beginWrite } from '../../../roles/server/writes.ts'
 import { itemRequest } from '../../api/item-requests.ts'
 import type { SellerOptions } from '../options.ts'
-import { itemParams } from './edits.ts'
 import { itemReply, newItemMessage, refuseField } from './messages.ts'
 
 export function addItems(api: Api, options: SellerOptions): void {
@@ -61,7 +60,7 @@ function addShowItem(api: Api, { groups: { products }, sessions }: SellerOptions
       tag: 'Items',
       summary: 'Get one of your items',
       session: true,
-      params: itemParams,
+      params: field.itemParams,
       replies: {
         200: { description: 'The item', schema: bodies.item, headers: etagHeader },
       },

@@ -6,7 +6,7 @@ import type { Api } from '../../../platform/http/api.ts'
 import { page } from '../../../roles/api/bodies.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { tokenHash } from '../../../roles/server/sessions.ts'
-import { pageBody } from '../../../roles/server/wire.ts'
+import { given, pageBody } from '../../../roles/server/wire.ts'
 import { beginWrite, type Call } from '../../../roles/server/writes.ts'
 import * as bodies from '../../api/store-bodies.ts'
 import type { SellerOptions } from '../options.ts'
@@ -74,12 +74,6 @@ function addOpening(api: Api, options: SellerOptions): void {
       return { body: { id, key }, replayed }
     },
   )
-}
-
-/** A message must leave out what is not set. */
-function given<Fields extends object>(fields: Fields) {
-  const entries = Object.entries(fields).filter(([, value]) => value !== undefined)
-  return Object.fromEntries(entries) as { [Name in keyof Fields]?: NonNullable<Fields[Name]> }
 }
 
 function addChanges(api: Api, options: SellerOptions): void {
