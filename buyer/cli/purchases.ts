@@ -7,13 +7,12 @@ import { isOpen } from '../../common/purchase-states.ts'
 import { readSecret, validateWith } from '../../platform/terminal/secrets.ts'
 import { readTextOrInput } from '../../platform/text-file.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import type { PageBody } from '../../roles/api/bodies.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
 import {
   describeFields,
-  printPage,
+  pagePrinter,
   printResult,
   type ShownColumn,
   say,
@@ -35,6 +34,8 @@ const purchaseColumns: readonly ShownColumn<PurchaseBody>[] = [
   { title: 'refunded', value: refundedText, align: 'right', mayDrop: true },
   { title: 'card', value: ({ card }) => `…${card.last4}` },
 ]
+
+export const printPurchases = pagePrinter(purchaseColumns)
 
 function refundedText({ lines, total }: PurchaseBody): string {
   const amount = lines.reduce((sum, { price, refunded }) => sum + price.amount * refunded, 0)
@@ -84,14 +85,6 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
       context().seen.add('purchase', purchase.id)
       printResult(context(), purchase, describePurchase(purchase))
     })
-}
-
-export function printPurchases(
-  context: Context,
-  page: PageBody<PurchaseBody>,
-  whenEmpty: string,
-): void {
-  printPage(context, page, purchaseColumns, whenEmpty)
 }
 
 /**

@@ -1,12 +1,11 @@
 /** The command that searches, and the table of what it finds. */
 import { type Command, Option } from 'commander'
 import { formatMoney } from '../../common/money.ts'
-import type { PageBody } from '../../roles/api/bodies.ts'
 import { categoryFrom, categoryHelp } from '../../roles/cli/categories.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { amountFrom, itemColumns, sellerText } from '../../roles/cli/items.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
-import { printPage, type ShownColumn, say } from '../../roles/cli/output.ts'
+import { pagePrinter, type ShownColumn, say } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { FoundItemBody } from '../api/bodies.ts'
 import type { BuyerClient, SearchQuery } from '../api.ts'
@@ -56,6 +55,8 @@ const offerColumns: readonly ShownColumn<FoundItemBody>[] = [
   },
 ]
 
+export const printOffers = pagePrinter(offerColumns)
+
 export function addSearchCommand(program: Command, context: () => Context): void {
   program
     .command('search [keywords...]')
@@ -99,12 +100,4 @@ async function search(keywords: string[], flags: SearchFlags, context: Context):
   printOffers(context, page, 'Nothing was found.')
   if (page.partial) say('Too many items have these words to look at all. Try fewer words.')
   if (page.incomplete) say('Some items cannot be reached at the moment, and are missing here.')
-}
-
-export function printOffers(
-  context: Context,
-  page: PageBody<FoundItemBody>,
-  whenEmpty: string,
-): void {
-  printPage(context, page, offerColumns, whenEmpty)
 }

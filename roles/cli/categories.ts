@@ -3,15 +3,12 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
 import { tidyName } from '../../common/unicode.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import type { AccountClient } from '../api/account-client.ts'
 import { ApiProblem } from '../api/api-problem.ts'
 import type { CategoryBody } from '../api/bodies.ts'
 import type { CliContext } from './context.ts'
 import { UsageError } from './failures.ts'
 import { printTable, type ShownColumn } from './output.ts'
 import { slugOf } from './seen-ids.ts'
-
-type Context = CliContext<AccountClient<unknown>>
 
 /** A prompt does not wait longer for the names that Tab offers. */
 const NAMES_WITHIN_MS = 500
@@ -25,7 +22,7 @@ const columns: readonly ShownColumn<CategoryBody>[] = [
   { title: 'number', value: ({ id }) => String(id), align: 'right' },
 ]
 
-export function addCategoriesCommand(program: Command, context: () => Context): void {
+export function addCategoriesCommand(program: Command, context: () => CliContext): void {
   program
     .command('categories')
     .description('list the categories')
@@ -36,7 +33,7 @@ export function addCategoriesCommand(program: Command, context: () => Context): 
 }
 
 /** Reads a name in any case, or a number, which needs no request. Throws UsageError. */
-export async function categoryFrom(typed: string, context: Context): Promise<number> {
+export async function categoryFrom(typed: string, context: CliContext): Promise<number> {
   const number = Number(typed)
   if (typed.trim() !== '' && Number.isSafeInteger(number) && number >= 0) return number
   const all = await namedCategories(context)
@@ -52,22 +49,22 @@ export async function categoryFrom(typed: string, context: Context): Promise<num
 }
 
 /** Its name, or else its number. The name is an extra, so no command fails for it. */
-export async function categoryText(id: number, context: Context): Promise<string> {
+export async function categoryText(id: number, context: CliContext): Promise<string> {
   const all = await namedCategories(context).catch(() => [])
   return all.find((category) => category.id === id)?.name ?? String(id)
 }
 
-const promptsThatAsked = new WeakSet<Context>()
+const promptsThatAsked = new WeakSet<CliContext>()
 
 /** Asks once for each prompt, so that Tab knows the names before anybody has listed them. */
-export async function learnCategories(context: Context): Promise<void> {
+export async function learnCategories(context: CliContext): Promise<void> {
   if (context.username === undefined || promptsThatAsked.has(context)) return
   promptsThatAsked.add(context)
   await Promise.race([namedCategories(context).catch(() => []), sleep(NAMES_WITHIN_MS)])
 }
 
 /** None if the servers are too old to know names. */
-async function namedCategories(context: Context): Promise<readonly CategoryBody[]> {
+async function namedCategories(context: CliContext): Promise<readonly CategoryBody[]> {
   const all = await context.client.categories().catch((error: unknown) => {
     if (error instanceof ApiProblem && error.code === 'ROUTE_NOT_FOUND') return []
     throw error

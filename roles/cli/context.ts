@@ -13,7 +13,9 @@ export type ServerAddresses = {
 
 export type Role = 'seller' | 'buyer'
 
-export type CliContext<Client extends AccountClient<unknown>> = TypedContext & {
+type AnyClient = AccountClient<unknown>
+
+export type CliContext<Client extends AnyClient = AnyClient> = TypedContext & {
   readonly role: Role
   readonly client: Client
   /** Of all prices. Servers tell it at the login. */
@@ -51,10 +53,7 @@ export function asTyped({ inPrompt, role, server }: TypedContext, words: string)
 }
 
 /** Removes the session with this token, which has ended. */
-export function forgetSession(
-  context: CliContext<AccountClient<unknown>>,
-  token: string | undefined,
-): void {
+export function forgetSession(context: CliContext, token: string | undefined): void {
   const { client, sessionFile } = context
   if (token !== undefined) sessionFile.removeIfOf(token)
   client.token = undefined

@@ -5,14 +5,12 @@ import { formatMoney } from '../../common/money.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine, styled, terminalWidth } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
-import type { AccountClient } from '../api/account-client.ts'
 import type { ItemBody } from '../api/bodies.ts'
 import { categoryText } from './categories.ts'
 import type { CliContext } from './context.ts'
 import { sellerText, votesText } from './items.ts'
 import { describeFields, printResult, type ShownColumn } from './output.ts'
 
-type Context = CliContext<AccountClient<unknown>>
 type Variant = NonNullable<ItemBody['variants']>[number]
 
 const variantColumns: readonly ShownColumn<Variant>[] = [
@@ -22,7 +20,7 @@ const variantColumns: readonly ShownColumn<Variant>[] = [
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
 ]
 
-export async function printItem(context: Context, item: ItemBody): Promise<void> {
+export async function printItem(context: CliContext, item: ItemBody): Promise<void> {
   const { variants = [] } = item
   for (const { id } of [...variants.toReversed(), item]) context.seen.add('item', id)
   if (context.json) return printResult(context, item, '')
@@ -38,7 +36,7 @@ export function variantsTable(variants: readonly Variant[]): string {
   return formatTable(variants, variantColumns, { width: terminalWidth() })
 }
 
-function fieldsOf(item: ItemBody, category: string, { role }: Context) {
+function fieldsOf(item: ItemBody, category: string, { role }: CliContext) {
   const { options = [], sku } = item
   return {
     item: item.id,

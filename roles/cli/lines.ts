@@ -11,7 +11,7 @@ export type PromptOptions = {
   /** Newest first. */
   readonly history: readonly string[]
   /** Returns the possible words, and the part of the line that they replace. */
-  readonly complete: (line: string) => readonly [string[], string]
+  readonly complete: (line: string) => [string[], string]
 }
 
 /** Ends at Ctrl-D on an empty line. Ctrl-C discards the line. */
@@ -45,10 +45,7 @@ function askLine(
       history: [...history],
       historySize: historyMax,
       removeHistoryDuplicates: true,
-      completer: (line: string) => {
-        const [hits, part] = complete(line)
-        return [hits, part]
-      },
+      completer: complete,
     })
     const redraw = async (): Promise<void> => {
       const now = await text()

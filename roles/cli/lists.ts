@@ -1,23 +1,19 @@
 /** Lists that come in pages: `--limit`, and the command `next`. */
 import { type Command, Option } from 'commander'
-import type { AccountClient } from '../api/account-client.ts'
-import type { PageBody } from '../api/bodies.ts'
 import type { CliContext } from './context.ts'
 import { UsageError } from './failures.ts'
+import type { PrintPage } from './output.ts'
 import { wholeNumber } from './program.ts'
 
 export function limitOption(): Option {
   return new Option('--limit <n>', 'how many to show at most').argParser(wholeNumber(1)).default(20)
 }
 
-/** With `never`, a function for entries of any type will do. */
-type PrintPage<Context> = (context: Context, page: PageBody<never>, whenEmpty: string) => void
-
-/** `printerOf`: how to show the list at a path. */
-export function addNextCommand<Context extends CliContext<AccountClient<unknown>>>(
+/** `printerOf`: how to show the list at a path. With `never`, a printer of any entries will do. */
+export function addNextCommand(
   program: Command,
-  context: () => Context,
-  printerOf: (path: string) => PrintPage<Context>,
+  context: () => CliContext,
+  printerOf: (path: string) => PrintPage<never>,
 ): void {
   program
     .command('next [path]')

@@ -3,12 +3,9 @@ import { wrap } from '../../platform/terminal/fit.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { oneLine, styled, terminalWidth, write } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
-import type { AccountClient } from '../api/account-client.ts'
 import type { PageBody } from '../api/bodies.ts'
 import { asTyped, type CliContext } from './context.ts'
-import type { IdKind } from './seen-ids.ts'
-
-type Context = CliContext<AccountClient<unknown>>
+import type { IdKind, SeenIds } from './seen-ids.ts'
 
 /**
  * `idOf`: the column has ids, which the prompt and shells can complete later. `idIn`: if it shows
@@ -17,6 +14,14 @@ type Context = CliContext<AccountClient<unknown>>
 export type ShownColumn<Row> = Column<Row> & {
   readonly idOf?: IdKind
   readonly idIn?: (row: Row) => string
+}
+
+/** A column of numbers or amounts. A cell without a value stays empty. */
+export function figure<Row>(
+  title: string,
+  value: (row: Row) => number | string | undefined,
+): Column<Row> {
+  return { title, value: (row) => String(value(row) ?? ''), align: 'right' }
 }
 
 /** Prints `result` as JSON if the user asked for that, or else `forPeople`. */
@@ -39,8 +44,9 @@ export function say(line: string): void {
   write('stderr', `${line}\n`)
 }
 
+/** `seen`: where to remember the ids. A till has no such place. */
 export function printTable<Row>(
-  context: Context,
+  context: { readonly json: boolean; readonly seen?: SeenIds },
   result: unknown,
   rows: readonly Row[],
   columns: readonly ShownColumn<Row>[],
@@ -49,26 +55,23 @@ export function printTable<Row>(
   // The id added last is offered first, so the first row comes last.
   for (const row of rows.toReversed()) {
     for (const { idOf, value, idIn = value } of columns)
-      if (idOf !== undefined) context.seen.add(idOf, idIn(row))
+      if (idOf !== undefined) context.seen?.add(idOf, idIn(row))
   }
   if (context.json) printResult(context, result, '')
   else if (rows.length === 0) say(whenEmpty)
-  else {
-    print(formatTable(rows, columns, { width: terminalWidth() }))
-  }
+  else print(formatTable(rows, columns, { width: terminalWidth() }))
 }
 
+export type PrintPage<Row> = (context: CliContext, page: PageBody<Row>, whenEmpty: string) => void
+
 /** Prints a page as a table, and how to see the next one. */
-export function printPage<Row>(
-  context: Context,
-  page: PageBody<Row>,
-  columns: readonly ShownColumn<Row>[],
-  whenEmpty: string,
-): void {
-  printTable(context, page, page.items, columns, whenEmpty)
-  context.nextPage = page.next ?? undefined
-  if (page.next === null || context.json) return
-  say(`For more: ${context.inPrompt ? 'next' : asTyped(context, `next '${page.next}'`)}`)
+export function pagePrinter<Row>(columns: readonly ShownColumn<Row>[]): PrintPage<Row> {
+  return (context, page, whenEmpty) => {
+    printTable(context, page, page.items, columns, whenEmpty)
+    context.nextPage = page.next ?? undefined
+    if (page.next === null || context.json) return
+    say(`For more: ${context.inPrompt ? 'next' : asTyped(context, `next '${page.next}'`)}`)
+  }
 }
 
 /** In a narrower terminal, wrapping would leave a word or two in each line. */

@@ -7,7 +7,6 @@ import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import type { HistoryFile } from '../../platform/terminal/history-file.ts'
 import { shown, styled } from '../../platform/terminal/style.ts'
 import { inputLines } from '../../platform/text-file.ts'
-import type { AccountClient } from '../api/account-client.ts'
 import { ApiProblem } from '../api/api-problem.ts'
 import { type CliContext, forgetSession } from './context.ts'
 import { Interrupted } from './failures.ts'
@@ -24,7 +23,7 @@ type Commands = {
 }
 
 export type PromptParts = Commands & {
-  readonly context: CliContext<AccountClient<unknown>>
+  readonly context: CliContext
   readonly beforePrompt: () => Promise<void>
 }
 
@@ -74,7 +73,7 @@ export async function readCommands(parts: CommandReader): Promise<ExitCode> {
 }
 
 /** The session of an earlier run may have ended. This is not worth a long wait. */
-async function forgetEndedSession(context: CliContext<AccountClient<unknown>>): Promise<void> {
+async function forgetEndedSession(context: CliContext): Promise<void> {
   const { client } = context
   if (client.token === undefined) return
   const asked = client.me().catch((error: unknown) => {
@@ -106,7 +105,7 @@ function typedLines({ history, program, text, redrawsEveryMs, valuesOf }: Comman
 }
 
 /** Shows the user, the number of units in the cart, and the server. */
-export function promptText(context: CliContext<AccountClient<unknown>>): string {
+export function promptText(context: CliContext): string {
   const { role, username, unitsInCart, client } = context
   const who = username === undefined ? '(not logged in)' : styled('stderr', 'green', username)
   const parts = [
@@ -117,7 +116,7 @@ export function promptText(context: CliContext<AccountClient<unknown>>): string 
   return `${parts.join(' · ')}> `
 }
 
-function greeting({ username }: CliContext<AccountClient<unknown>>): string {
+function greeting({ username }: CliContext): string {
   if (username !== undefined) return `You are logged in as ${username}. Type help for all commands.`
   return 'Type create-account NAME or login NAME to begin, or help for all commands.'
 }

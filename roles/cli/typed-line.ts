@@ -43,7 +43,7 @@ export function completeLine(
   root: CommandNode,
   line: string,
   valuesOf: ValuesOf,
-): readonly [string[], string] {
+): [string[], string] {
   const partial = /\S*$/.exec(line)?.[0] ?? ''
   const before = shellWords(line.slice(0, line.length - partial.length))
   // Nothing that we can complete needs quotes.

@@ -1,12 +1,11 @@
 /** The commands that show sales and the seller's rating, and refund units of a sale. */
 import type { Command } from 'commander'
 import { formatMoney } from '../../common/money.ts'
-import type { PageBody } from '../../roles/api/bodies.ts'
 import { followRefund, refundText } from '../../roles/api/refunds.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { nameColumn, ratingText } from '../../roles/cli/items.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
-import { printPage, printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
+import { pagePrinter, printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { SaleBody, SellerClient } from '../api.ts'
 
@@ -23,9 +22,7 @@ const saleColumns: readonly ShownColumn<SaleBody>[] = [
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
 ]
 
-export function printSales(context: Context, page: PageBody<SaleBody>, whenEmpty: string): void {
-  printPage(context, page, saleColumns, whenEmpty)
-}
+export const printSales = pagePrinter(saleColumns)
 
 export function addSalesCommands(program: Command, context: () => Context): void {
   program

@@ -10,6 +10,7 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { nameColumn } from '../../roles/cli/items.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
 import {
+  figure,
   printResult,
   printTable,
   type ShownColumn,
@@ -48,12 +49,6 @@ export function addStoresCommand(program: Command, context: () => Context): void
   addStock(stores, context)
   addLists(stores, context)
 }
-
-const figure = <Row>(title: string, value: (row: Row) => number | undefined): ShownColumn<Row> => ({
-  title,
-  value: (row) => String(value(row) ?? ''),
-  align: 'right',
-})
 
 const storeColumns: readonly ShownColumn<StoreBody>[] = [
   figure('store', ({ id }) => id),

@@ -1,8 +1,7 @@
 /** What every command of a till gets, and what they all say about its state. */
 import { progress } from '../../platform/terminal/progress.ts'
-import { styled, terminalWidth } from '../../platform/terminal/style.ts'
-import { type Column, formatTable } from '../../platform/terminal/table.ts'
-import { printResult, say } from '../../roles/cli/output.ts'
+import { styled } from '../../platform/terminal/style.ts'
+import { say } from '../../roles/cli/output.ts'
 import type { CliEnvironment } from '../../roles/cli/run.ts'
 import type { OpenTill } from '../connect.ts'
 import { counted, type Status, statusOf } from '../view.ts'
@@ -66,14 +65,4 @@ export function promptText({ storeId, name, text, isOnline, offers, itemsToCount
     ...(itemsToCount > 0 ? [`${itemsToCount} to count`] : []),
   ]
   return `${parts.join(' · ')}> `
-}
-
-export function printRows<Row>(
-  context: Context,
-  rows: readonly Row[],
-  columns: readonly Column<Row>[],
-  whenEmpty: string,
-): void {
-  if (rows.length === 0 && !context.json) say(whenEmpty)
-  else printResult(context, rows, formatTable(rows, columns, { width: terminalWidth() }))
 }

@@ -9,12 +9,12 @@ import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { nameColumn } from '../../roles/cli/items.ts'
-import { printResult, say, shownTime } from '../../roles/cli/output.ts'
+import { figure, printResult, printTable, say, shownTime } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { FloorOrder } from '../floor.ts'
 import type { OrderAction } from '../till.ts'
 import { counted, type Receipt, receiptsOf, type Shelf, shelvesOf } from '../view.ts'
-import { type Context, catchUp, printRows, refresh, sayNeeds } from './context.ts'
+import { type Context, catchUp, refresh, sayNeeds } from './context.ts'
 
 export function addCounterCommands(program: Command, context: () => Context): void {
   program.commandsGroup('At the counter:')
@@ -40,11 +40,6 @@ function parseUnits(words: readonly string[], usual?: number): Units[] {
   })
 }
 
-const right = <Row>(title: string, value: (row: Row) => number | string): Column<Row> => ({
-  title,
-  value: (row) => String(value(row)),
-  align: 'right',
-})
 const named: readonly Column<Pick<Shelf, 'itemId' | 'name'>>[] = [
   { title: 'item', value: ({ itemId }) => itemId },
   nameColumn,
@@ -59,16 +54,18 @@ const RECEIPT_WIDTH = 80
 const lineColumns: readonly Column<Receipt['lines'][number]>[] = [
   { title: 'item', value: ({ itemId }) => itemId },
   { ...nameColumn, fit: wrap },
-  right('units', ({ quantity }) => quantity),
-  right('price', ({ price }) => formatMoney(price)),
-  right('sum', ({ price, quantity }) => formatMoney({ ...price, amount: price.amount * quantity })),
+  figure('units', ({ quantity }) => quantity),
+  figure('price', ({ price }) => formatMoney(price)),
+  figure('sum', ({ price, quantity }) =>
+    formatMoney({ ...price, amount: price.amount * quantity }),
+  ),
 ]
 
 const receiptColumns: readonly Column<Receipt>[] = [
-  right('receipt', ({ number }) => number),
+  figure('receipt', ({ number }) => number),
   { title: 'sold at', value: ({ atMs }) => timeOf(atMs) },
   { title: 'units', value: linesText, mayCut: true, fit: wrap },
-  right('total', ({ total }) => formatMoney(total)),
+  figure('total', ({ total }) => formatMoney(total)),
 ]
 
 function addSelling(program: Command, context: () => Context): void {
@@ -97,7 +94,7 @@ function addSelling(program: Command, context: () => Context): void {
     .option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
     .action(({ limit }) => {
       const receipts = receiptsOf(context().open().till.books, limit)
-      printRows(context(), receipts, receiptColumns, 'This till has no receipts.')
+      printTable(context(), receipts, receipts, receiptColumns, 'This till has no receipts.')
     })
 }
 
@@ -128,10 +125,10 @@ async function sell(lines: Units[], anyway: boolean, context: Context) {
 
 const shelfColumns: readonly Column<Shelf>[] = [
   ...named,
-  right('price', ({ price }) => formatMoney(price)),
-  right('own', ({ own }) => own),
-  right('online', ({ online }) => online),
-  right('promised', ({ promised }) => promised),
+  figure('price', ({ price }) => formatMoney(price)),
+  figure('own', ({ own }) => own),
+  figure('online', ({ online }) => online),
+  figure('promised', ({ promised }) => promised),
   { title: '', value: ({ mustCount }) => (mustCount ? 'to count' : '') },
 ]
 
@@ -143,7 +140,8 @@ function addCounting(program: Command, context: () => Context): void {
     .description('show the units that lie in this store')
     .action(async () => {
       await refresh(context())
-      printRows(context(), shelvesOf(context().open().till.books), shelfColumns, noItems)
+      const shelves = shelvesOf(context().open().till.books)
+      printTable(context(), shelves, shelves, shelfColumns, noItems)
       sayNeeds(context())
     })
   program
@@ -162,10 +160,10 @@ function addCounting(program: Command, context: () => Context): void {
       })
       const columns: Column<(typeof results)[number]>[] = [
         ...named,
-        right('in the books', ({ expected }) => expected),
-        right('counted', ({ quantity }) => quantity),
+        figure('in the books', ({ expected }) => expected),
+        figure('counted', ({ quantity }) => quantity),
       ]
-      printRows(context(), results, columns, 'Nothing was counted.')
+      printTable(context(), results, results, columns, 'Nothing was counted.')
       await refresh(context())
       sayNeeds(context())
     })
@@ -200,7 +198,7 @@ function orderState({ isAccepting, answerBy }: FloorOrder): string {
 }
 
 const orderColumns: readonly Column<FloorOrder>[] = [
-  right('order', ({ id }) => id),
+  figure('order', ({ id }) => id),
   { title: 'state', value: orderState },
   { title: 'units', value: linesText, mayCut: true, fit: wrap },
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
@@ -219,7 +217,7 @@ function addOrders(program: Command, context: () => Context): void {
     .action(async () => {
       await refresh(context())
       const orders = [...context().open().till.books.floor.orders.values()]
-      printRows(context(), orders, orderColumns, 'There are no orders.')
+      printTable(context(), orders, orders, orderColumns, 'There are no orders.')
       sayNeeds(context())
     })
   for (const [action, description] of Object.entries(actions) as [OrderAction, string][]) {

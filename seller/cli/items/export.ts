@@ -4,17 +4,14 @@ import { basename, dirname, join } from 'node:path'
 import type { Command } from 'commander'
 import { writeFileAtomically } from '../../../platform/atomic-file.ts'
 import { writeFileContent } from '../../../platform/terminal/style.ts'
-import type { CliContext } from '../../../roles/cli/context.ts'
 import { currencyOf } from '../../../roles/cli/items.ts'
 import { printResult } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
-import type { SellerClient } from '../../api.ts'
 import { exportParts } from '../../import/export.ts'
 import type { Market } from '../../import/plan/compare.ts'
 import { listOwnItems } from '../../import/run.ts'
 import { counted } from '../../import/summary.ts'
-
-type Context = CliContext<SellerClient>
+import type { Context } from './flags.ts'
 
 const about = `
 Without a file, it writes to standard output. Edit the file in a spreadsheet,

@@ -3,7 +3,6 @@ import { createReadStream, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { type Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { progress } from '../../../platform/terminal/progress.ts'
-import type { CliContext } from '../../../roles/cli/context.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
@@ -27,9 +26,9 @@ import { readCatalogue } from '../../import/read/read.ts'
 import { categoryFinder } from '../../import/read/values/lists.ts'
 import { ImportRun, listOwnItems } from '../../import/run.ts'
 import { marketOf } from './export.ts'
+import type { Context } from './flags.ts'
 import { printOutcome, sayProblems } from './import-outcome.ts'
 
-type Context = CliContext<SellerClient>
 type Flags = Pick<ReadOptions, 'map' | 'decimalMark' | 'sheet'> & {
   readonly dryRun?: boolean
   readonly update?: boolean

@@ -1,10 +1,10 @@
 /** The commands that show a seller's items. */
 import { type Command, Option } from 'commander'
-import type { ItemBody, PageBody } from '../../../roles/api/bodies.ts'
+import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { printItem } from '../../../roles/cli/item-page.ts'
 import { itemColumns } from '../../../roles/cli/items.ts'
 import { limitOption } from '../../../roles/cli/lists.ts'
-import { printPage, type ShownColumn } from '../../../roles/cli/output.ts'
+import { type PrintPage, pagePrinter, type ShownColumn } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
 import type { Context } from './flags.ts'
 
@@ -43,7 +43,7 @@ export function addShowCommands(program: Command, context: () => Context): void 
     })
 }
 
-export function printItems(context: Context, page: PageBody<ItemBody>, whenEmpty: string): void {
+export const printItems: PrintPage<ItemBody> = (context, page, whenEmpty) => {
   const hasSkus = page.items.some(({ sku }) => sku !== undefined)
-  printPage(context, page, hasSkus ? [...itemColumns, skuColumn] : itemColumns, whenEmpty)
+  pagePrinter(hasSkus ? [...itemColumns, skuColumn] : itemColumns)(context, page, whenEmpty)
 }
