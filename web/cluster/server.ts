@@ -1,25 +1,16 @@
 /** The page's own server: its events, its buttons, and the writes that it makes for us. */
 import { signal } from '@preact/signals'
 import type { Action, ClusterPageSettings, DatabaseGroup, News } from '../../cluster/page/events.ts'
-import { createApiClient, pathWithQuery } from '../../roles/api/http-client.ts'
-import { keyFromAddress, readSettings } from '../kit/settings.ts'
+import { pathWithQuery } from '../../roles/api/http-client.ts'
+import { callerWith, keyFromAddress } from '../kit/own-server.ts'
+import { readSettings } from '../kit/settings.ts'
 
 export const settings = readSettings<ClusterPageSettings>()
 
 const key = keyFromAddress('key of the cluster page')
+const call = callerWith(key, 30_000)
 
 export const canAct = (): boolean => settings.hasControls && key.value !== undefined
-
-/** Nothing here is worth a second attempt: a button can be pressed again. */
-async function call<Body>(method: 'get' | 'post', path: string, body?: object): Promise<Body> {
-  const client = createApiClient({
-    servers: [location.origin],
-    token: key.value,
-    giveUpAfterMs: 30_000,
-    attemptsMax: 1,
-  })
-  return await client.call({ method, path, body, attemptTimeoutMs: 30_000 })
-}
 
 export const readNews = (asked: { id: string; from: number }): Promise<News> =>
   call('get', pathWithQuery('/v1/events', asked))

@@ -1,16 +1,9 @@
 /** The page's own server. It asks the products groups, and for a statement also the partner. */
 import { formatMoney } from '../../common/money.ts'
 import type { Freed, Overview, Statement } from '../../consortium/views.ts'
-import { createApiClient } from '../../roles/api/http-client.ts'
-import { keyFromAddress } from '../kit/settings.ts'
+import { callerWith, keyFromAddress } from '../kit/own-server.ts'
 
-const key = keyFromAddress('key of the partners page')
-
-async function call<Body>(method: 'get' | 'post', path: string): Promise<Body> {
-  const options = { servers: [location.origin], token: key.value, attemptsMax: 1 }
-  const client = createApiClient({ ...options, giveUpAfterMs: 60_000 })
-  return await client.call({ method, path, attemptTimeoutMs: 60_000 })
-}
+const call = callerWith(keyFromAddress('key of the partners page'), 60_000)
 
 const pathOf = (name: string): string => `/v1/partners/${encodeURIComponent(name)}`
 

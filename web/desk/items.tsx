@@ -8,7 +8,7 @@ import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
 import { Badge, Button, Choice, Dialog, Empty } from '../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../kit/frame.tsx'
-import { Loaded, Paged, useAction, useLoad } from '../kit/loading.tsx'
+import { Paged, useAction, useLoad } from '../kit/loading.tsx'
 import { amountText, categoryName, moneyFrom, priceHint, settings } from '../kit/market.ts'
 import { Picture, Votes } from '../kit/picture.tsx'
 import { abridged, isolated } from '../kit/words.ts'
@@ -48,16 +48,12 @@ export function ItemsPage() {
       </div>
       <div class="with-side">
         <div class="stack">
-          <Loaded from={list}>
-            {(first) => (
-              <Paged
-                first={first}
-                nextPage={(next) => session.call(() => seller.nextPage<ItemBody>(next))}
-              >
-                {(listed) => <Stock listed={listed} isAll={availability === 'all'} />}
-              </Paged>
-            )}
-          </Loaded>
+          <Paged
+            from={list}
+            nextPage={(next) => session.call(() => seller.nextPage<ItemBody>(next))}
+          >
+            {(listed) => <Stock listed={listed} isAll={availability === 'all'} />}
+          </Paged>
         </div>
         <LatestSales />
       </div>

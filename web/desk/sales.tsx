@@ -25,26 +25,19 @@ export function SalesPage() {
       </Heading>
       <Rating />
       {refunding && <RefundDialog sale={refunding} onClose={() => setRefunding(undefined)} />}
-      <Loaded from={sales}>
-        {(first) => (
-          <Paged
-            first={first}
-            nextPage={(next) => session.call(() => seller.nextPage<SaleBody>(next))}
-          >
-            {(all) =>
-              all.length === 0 ? (
-                <Empty icon={ReceiptText} title="Nothing is sold yet">
-                  <p>A sale shows up here the moment it happens.</p>
-                </Empty>
-              ) : (
-                <div class="card">
-                  <Sales sales={all} onRefund={setRefunding} />
-                </div>
-              )
-            }
-          </Paged>
-        )}
-      </Loaded>
+      <Paged from={sales} nextPage={(next) => session.call(() => seller.nextPage<SaleBody>(next))}>
+        {(all) =>
+          all.length === 0 ? (
+            <Empty icon={ReceiptText} title="Nothing is sold yet">
+              <p>A sale shows up here the moment it happens.</p>
+            </Empty>
+          ) : (
+            <div class="card">
+              <Sales sales={all} onRefund={setRefunding} />
+            </div>
+          )
+        }
+      </Paged>
     </>
   )
 }

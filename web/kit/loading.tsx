@@ -80,13 +80,19 @@ export function useAction(onError?: (error: unknown) => void) {
 }
 
 type PagedProps<Entry> = {
-  readonly first: PageBody<Entry>
   readonly nextPage: (next: string) => Promise<PageBody<Entry>>
   readonly children: (entries: readonly Entry[]) => ComponentChildren
 }
 
-/** A list, and a button for its next page. */
-export function Paged<Entry>({ first, nextPage, children }: PagedProps<Entry>) {
+/** A list once its first page is loaded, and a button for its next page. */
+export function Paged<Entry>(
+  props: PagedProps<Entry> & { readonly from: Loading<PageBody<Entry>> },
+) {
+  return <Loaded from={props.from}>{(first) => <Pages first={first} {...props} />}</Loaded>
+}
+
+function Pages<Entry>(props: PagedProps<Entry> & { readonly first: PageBody<Entry> }) {
+  const { first, nextPage, children } = props
   const [loaded, setLoaded] = useState({ first, all: first })
   const { items, next } = loaded.first === first ? loaded.all : first
   const more = useAction()

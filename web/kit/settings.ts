@@ -1,6 +1,3 @@
-/** What the server has put into the page, and what the page keeps in the browser. */
-import { type ReadonlySignal, signal } from '@preact/signals'
-
 export function readSettings<Settings>(): Settings {
   return JSON.parse(document.getElementById('settings')?.textContent ?? '{}')
 }
@@ -28,20 +25,4 @@ export function stored<Value>(name: string) {
       addEventListener('storage', (event) => event.key === key && changed())
     },
   }
-}
-
-/** The key in an address that ends with `#key=…`. It is removed there, because of onlookers. */
-export function keyFromAddress(name: string): ReadonlySignal<string | undefined> {
-  const kept = stored<string>(name)
-  const key = signal(kept.read())
-  const take = (): void => {
-    const given = /^#key=([\w-]+)$/.exec(location.hash)?.[1]
-    if (given === undefined) return
-    key.value = given
-    kept.write(given)
-    history.replaceState(null, '', location.pathname)
-  }
-  take()
-  addEventListener('hashchange', take)
-  return key
 }

@@ -29,26 +29,22 @@ export function PurchasesPage() {
 function History() {
   const history = useLoad('', () => session.call(() => buyer.listPurchases({ limit: 10 })))
   return (
-    <Loaded from={history}>
-      {(first) => (
-        <Paged
-          first={first}
-          nextPage={(next) => session.call(() => buyer.nextPage<PurchaseBody>(next))}
-        >
-          {(purchases) =>
-            purchases.length === 0 ? (
-              <Empty icon={ReceiptText} title="You have not bought anything yet">
-                <a class="button primary" href="/">
-                  Look around
-                </a>
-              </Empty>
-            ) : (
-              purchases.map((purchase) => <Receipt key={purchase.id} purchase={purchase} />)
-            )
-          }
-        </Paged>
-      )}
-    </Loaded>
+    <Paged
+      from={history}
+      nextPage={(next) => session.call(() => buyer.nextPage<PurchaseBody>(next))}
+    >
+      {(purchases) =>
+        purchases.length === 0 ? (
+          <Empty icon={ReceiptText} title="You have not bought anything yet">
+            <a class="button primary" href="/">
+              Look around
+            </a>
+          </Empty>
+        ) : (
+          purchases.map((purchase) => <Receipt key={purchase.id} purchase={purchase} />)
+        )
+      }
+    </Paged>
   )
 }
 

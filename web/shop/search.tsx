@@ -7,7 +7,7 @@ import { parseAmount } from '../../common/money.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
 import { Button, Empty, Field, Notice, Select } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
-import { Loaded, Paged, useLoad } from '../kit/loading.tsx'
+import { Paged, useLoad } from '../kit/loading.tsx'
 import { categoryName, categoryOptions, priceHint, settings } from '../kit/market.ts'
 import { counted, isolated } from '../kit/words.ts'
 import { buyer, session } from './buyer.ts'
@@ -110,38 +110,29 @@ export function SearchPage() {
         </Seller>
       )}
       <Filters asked={asked} query={query} change={change} />
-      <Loaded from={found}>
-        {(first) => (
-          <Paged
-            first={first}
-            nextPage={(next) => session.browse(() => buyer.nextPage<ItemBody>(next))}
-          >
-            {(items) => (
-              <>
-                <p class="unseen" role="status">
-                  {counted(items.length, 'item')} shown
-                </p>
-                {first.partial && (
-                  <Notice tone="plain">
-                    Very many items match. Add a word to find better ones.
-                  </Notice>
-                )}
-                {words && items.length > 0 && (query.sort ?? 'best') !== 'best' && (
-                  <Notice tone="plain">
-                    These are the closest matches. Sort by “Best match” to see all.
-                  </Notice>
-                )}
-                {first.incomplete && (
-                  <Notice tone="warning">
-                    Some items cannot be reached right now, and are missing here.
-                  </Notice>
-                )}
-                {items.length > 0 ? <Tiles items={items} /> : <NothingFound words={words} />}
-              </>
+      <Paged from={found} nextPage={(next) => session.browse(() => buyer.nextPage<ItemBody>(next))}>
+        {(items) => (
+          <>
+            <p class="unseen" role="status">
+              {counted(items.length, 'item')} shown
+            </p>
+            {found.value?.partial && (
+              <Notice tone="plain">Very many items match. Add a word to find better ones.</Notice>
             )}
-          </Paged>
+            {words && items.length > 0 && (query.sort ?? 'best') !== 'best' && (
+              <Notice tone="plain">
+                These are the closest matches. Sort by “Best match” to see all.
+              </Notice>
+            )}
+            {found.value?.incomplete && (
+              <Notice tone="warning">
+                Some items cannot be reached right now, and are missing here.
+              </Notice>
+            )}
+            {items.length > 0 ? <Tiles items={items} /> : <NothingFound words={words} />}
+          </>
         )}
-      </Loaded>
+      </Paged>
     </>
   )
 }

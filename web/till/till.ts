@@ -1,22 +1,17 @@
 /** The till that serves this page. It keeps all sales, and the browser keeps none. */
 import { signal } from '@preact/signals'
-import { createApiClient, pathWithQuery } from '../../roles/api/http-client.ts'
+import { pathWithQuery } from '../../roles/api/http-client.ts'
 import type { TillView } from '../../till/view.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
-import { keyFromAddress } from '../kit/settings.ts'
+import { callerWith, keyFromAddress } from '../kit/own-server.ts'
 import { hasCode, isUndecided, problemText } from '../kit/words.ts'
 
-const key = keyFromAddress('key of the till')
+const call = callerWith(keyFromAddress('key of the till'))
 
 export const view = signal<TillView | undefined>(undefined)
 /** Why the view may be out of date. */
 export const trouble = signal<string | undefined>(undefined)
-
-async function call<Body>(method: 'get' | 'post', path: string, body?: object): Promise<Body> {
-  const client = createApiClient({ servers: [location.origin], token: key.value, attemptsMax: 1 })
-  return await client.call({ method, path, body })
-}
 
 export function troubleText(error: unknown): string {
   if (hasCode(error, 'INTERNAL')) return 'The till has failed. Is its disk full?'
