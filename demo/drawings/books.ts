@@ -1,25 +1,19 @@
 /** Books: one binding for each variant, one colour and motif for each title. */
 import {
   blue,
-  box,
   copper,
   cream,
-  dashes,
-  disc,
   gold,
   green,
   ink,
-  line,
   red,
-  shadow,
-  shape,
   silver,
   teal,
-  turned,
   walnut,
   wood,
   yellow,
-} from './shapes.ts'
+} from './paints.ts'
+import { box, dashes, disc, line, shadow, shape, turned } from './shapes.ts'
 
 type Cover = { readonly colour: string; readonly motif: readonly string[] }
 

@@ -1,22 +1,6 @@
 /** Clothes and outdoor gear, in the colour of the variant. */
-import {
-  box,
-  brass,
-  cream,
-  dashes,
-  disc,
-  type Drawings,
-  gold,
-  ink,
-  line,
-  mirrored,
-  moved,
-  oval,
-  shadow,
-  shape,
-  walnut,
-  wood,
-} from './shapes.ts'
+import { brass, cream, type Drawings, gold, ink, walnut, wood } from './paints.ts'
+import { box, dashes, disc, line, mirrored, moved, oval, shadow, shape } from './shapes.ts'
 
 export const clothing: Drawings = {
   'Trail Shoe': ({ main, dark, light }) => [

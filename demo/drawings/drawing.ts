@@ -6,21 +6,8 @@ import { electronics } from './electronics.ts'
 import { everyday } from './everyday.ts'
 import { garden } from './garden.ts'
 import { kitchen } from './kitchen.ts'
-import {
-  black,
-  blue,
-  green,
-  grey,
-  line,
-  moved,
-  orange,
-  pastels,
-  red,
-  shape,
-  silver,
-  white,
-  yellow,
-} from './shapes.ts'
+import { black, blue, green, grey, orange, pastels, red, silver, white, yellow } from './paints.ts'
+import { line, moved, shape } from './shapes.ts'
 import { vintage } from './vintage.ts'
 
 const { sand, peach, rose, lilac, sky, mint, duskBlue, duskGreen, duskRose } = pastels

@@ -1,25 +1,6 @@
 /** Devices for the desk and the pocket, in the colour of the variant. */
-import {
-  blue,
-  box,
-  brass,
-  dashes,
-  disc,
-  type Drawings,
-  gold,
-  grey,
-  ink,
-  line,
-  mirrored,
-  orange,
-  red,
-  ring,
-  shadow,
-  shape,
-  teal,
-  turned,
-  yellow,
-} from './shapes.ts'
+import { blue, brass, type Drawings, gold, grey, ink, orange, red, teal, yellow } from './paints.ts'
+import { box, dashes, disc, line, mirrored, ring, shadow, shape, turned } from './shapes.ts'
 
 const glow = '#56d6c9'
 

@@ -1,29 +1,20 @@
 /** The accessories that every seller has, in the colour of the variant. */
 import {
   blue,
-  box,
   brass,
   cream,
-  dashes,
-  disc,
   type Drawings,
   gold,
   green,
   grey,
   ink,
-  line,
-  moved,
   orange,
-  oval,
-  ring,
-  shadow,
-  shape,
   silver,
-  turned,
   walnut,
   wood,
   yellow,
-} from './shapes.ts'
+} from './paints.ts'
+import { box, dashes, disc, line, moved, oval, ring, shadow, shape, turned } from './shapes.ts'
 
 export const everyday: Drawings = {
   'Gift Card Envelope': ({ main, dark, light }) => [

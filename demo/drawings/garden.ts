@@ -1,29 +1,21 @@
 /** Things for the garden. Each drawing is brief, because a set shows it three times. */
 import {
   blue,
-  box,
   copper,
   cream,
-  dashes,
-  disc,
   type Drawings,
   gold,
   green,
   grey,
   ink,
-  line,
-  moved,
-  oval,
   red,
-  shadow,
-  shape,
   silver,
   teal,
-  turned,
   walnut,
   wood,
   yellow,
-} from './shapes.ts'
+} from './paints.ts'
+import { box, dashes, disc, line, moved, oval, shadow, shape, turned } from './shapes.ts'
 
 export const garden: Drawings = {
   'Tomato Seeds': () => [

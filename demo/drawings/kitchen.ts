@@ -2,29 +2,22 @@
 import {
   black,
   blue,
-  box,
   brass,
   copper,
   cream,
-  disc,
   type Drawings,
   gold,
   green,
   grey,
   ink,
-  line,
-  mirrored,
   orange,
-  oval,
   red,
-  shadow,
-  shape,
   silver,
   teal,
-  turned,
   walnut,
   wood,
-} from './shapes.ts'
+} from './paints.ts'
+import { box, disc, line, mirrored, oval, shadow, shape, turned } from './shapes.ts'
 
 export const kitchen: Drawings = {
   'Cast Iron Pan': () => [

@@ -2,28 +2,19 @@
 import {
   black,
   blue,
-  box,
   brass,
   cream,
-  dashes,
-  disc,
   type Drawings,
   gold,
   grey,
   ink,
-  line,
-  mirrored,
-  moved,
-  oval,
   red,
-  ring,
-  shadow,
-  shape,
   silver,
   teal,
   walnut,
   wood,
-} from './shapes.ts'
+} from './paints.ts'
+import { box, dashes, disc, line, mirrored, moved, oval, ring, shadow, shape } from './shapes.ts'
 
 export const vintage: Drawings = {
   'Film Camera': () => [
