@@ -5,6 +5,7 @@
 import { writeFileSync } from 'node:fs'
 import process from 'node:process'
 import { type Command, Option } from 'commander'
+import { messageOf } from '../common/errors.ts'
 import { StopList } from '../replication/replica/engine.ts'
 import { positive, say } from './command-line.ts'
 
@@ -77,7 +78,7 @@ async function untilInterrupted(work: (signal: AbortSignal) => Promise<number>):
     return await work(interruption.signal)
   } catch (error) {
     if (interruption.signal.aborted) return EXIT_INTERRUPTED
-    say(error instanceof Error ? error.message : String(error))
+    say(messageOf(error))
     return EXIT_FAILED
   } finally {
     process.off('SIGINT', interrupt)

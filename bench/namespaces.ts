@@ -3,7 +3,7 @@
  * member has its own address, loopback interface and ports. This needs Linux and root.
  */
 import { spawnSync } from 'node:child_process'
-import { sendSignal } from '../cluster/processes/running.ts'
+import { sendSignal } from '../platform/postgres/processes.ts'
 
 export type Namespaces = {
   /** Of each member, in order. */

@@ -2,11 +2,12 @@
  * What processes use, from Linux's /proc: processor time, context switches and memory. On other
  * systems every figure is 0.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ClusterDirectory } from '../cluster/directory.ts'
-import { findCluster } from '../platform/postgres/embedded/cluster-location.ts'
-import { findPostmaster } from '../platform/postgres/embedded/postmaster.ts'
+import { readOrEmpty } from '../platform/missing-files.ts'
+import { findPostmasterIn } from '../platform/postgres/embedded/postmaster.ts'
+import { procStat } from '../platform/postgres/processes.ts'
 
 export const processorTimeIsKnown = existsSync('/proc/self/stat')
 
@@ -15,9 +16,9 @@ const tickMs = 10
 
 type Stat = { readonly parent: number; readonly ownMs: number; readonly reapedMs: number }
 
-/** Of the process alone; 0 when it is gone. */
-export function processorMs(pid: number): number {
-  return readStat(pid)?.ownMs ?? 0
+/** Of the process alone; 0 when it does not run. */
+export function processorMs(pid: number | undefined): number {
+  return pid === undefined ? 0 : (readStat(pid)?.ownMs ?? 0)
 }
 
 function readAll(): Map<number, Stat> {
@@ -41,27 +42,16 @@ function familyProcessorMs(pid: number, all = readAll()): number {
   )
 }
 
-export async function postmasterIn(dataDir: string): Promise<number | undefined> {
-  const place = await findCluster(dataDir)
-  return place && (await findPostmaster(place))?.pid
-}
-
 /** Of the PostgreSQL server of a replica's data directory; 0 when none runs. */
 export async function databaseProcessorMs(dataDir: string): Promise<number> {
-  const pid = await postmasterIn(dataDir)
-  return pid === undefined ? 0 : familyProcessorMs(pid)
+  const server = await findPostmasterIn(dataDir)
+  return server === undefined ? 0 : familyProcessorMs(server.pid)
 }
 
 function readStat(pid: number): Stat | undefined {
-  let text: string
-  try {
-    text = readFileSync(`/proc/${pid}/stat`, 'utf8')
-  } catch {
-    return undefined // The process is gone.
-  }
-  // The name of the command is in parentheses and may contain spaces, so fields are counted after
-  // it, from the third.
-  const fields = text.slice(text.lastIndexOf(')') + 2).split(' ')
+  const fields = procStat(pid)
+  if (fields === undefined) return undefined
+  // Numbered as in proc(5). procStat() begins with the third.
   const ticks = (field: number): number => Number(fields[field - 3] ?? 0)
   return {
     parent: ticks(4),
@@ -82,7 +72,7 @@ export async function findProcesses(directory: ClusterDirectory): Promise<Counte
   const found: Counted[] = record ? [{ kind: 'launcher', pid: record.supervisorPid }] : []
   for (const { name, group, pid } of record?.processes ?? []) {
     if (pid !== undefined) found.push({ kind: group, pid })
-    const database = await postmasterIn(join(directory.path, name))
+    const database = (await findPostmasterIn(join(directory.path, name)))?.pid
     if (database) found.push({ kind: `${group}' PostgreSQL`, pid: database, isDatabase: true })
   }
   return found
@@ -125,11 +115,7 @@ export function readResidentMiB(pid: number): { readonly now: number; readonly p
 }
 
 function numberIn(path: string, pattern: RegExp): number {
-  try {
-    return Number(pattern.exec(readFileSync(path, 'utf8'))?.[1] ?? 0)
-  } catch {
-    return 0 // The process is gone.
-  }
+  return Number(pattern.exec(readOrEmpty(path))?.[1] ?? 0)
 }
 
 /** What was used in between. A process that was restarted in between counts as 0. */

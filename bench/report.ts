@@ -1,5 +1,6 @@
 /** Formats measured figures as Markdown, for docs/internals/performance.md. */
 import { cpus, totalmem } from 'node:os'
+import { groupBy } from '../common/group-by.ts'
 import type { Measured } from './marketplace/crowd.ts'
 import { type ProcessorUse, totalMs } from './processor-time.ts'
 
@@ -20,9 +21,7 @@ export const machineLine = (): string => `Machine: ${describeMachine()}.`
  * overview, and the middle run of each series by operation and by kind of process.
  */
 export function formatRuns(runs: readonly Run[]): string {
-  const series = [...new Set(runs.map(titleOf))].map((title) =>
-    runs.filter((run) => titleOf(run) === title),
-  )
+  const series = [...groupBy(runs, titleOf).values()]
   const middle = series.flatMap(
     (one) => one.toSorted((a, b) => speedOf(a) - speedOf(b))[(one.length - 1) >> 1] ?? [],
   )
@@ -110,6 +109,10 @@ export function table(header: readonly string[], rows: readonly (readonly string
     line(header.map((_, i) => (i === 0 ? '---' : '---:'))),
     ...rows.map(line),
   ].join('\n')
+}
+
+export function sum(values: readonly number[]): number {
+  return values.reduce((total, one) => total + one, 0)
 }
 
 export function median(values: readonly number[]): number {

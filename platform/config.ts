@@ -8,6 +8,7 @@ import { homedir } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import process from 'node:process'
 import { parseEnv } from 'node:util'
+import { messageOf } from '../common/errors.ts'
 import { isLoopback } from '../common/host-port.ts'
 import { isCurrency } from '../common/money.ts'
 import { assetPath, isPackage } from './assets.ts'
@@ -171,8 +172,7 @@ function readTls(read: ConfigReader): TlsFiles | undefined {
       try {
         readText(path)
       } catch (error) {
-        const reason = error instanceof Error ? error.message : String(error)
-        read.refuse(name, `a file that can be read (${reason})`)
+        read.refuse(name, `a file that can be read (${messageOf(error)})`)
       }
     } else if (given.length > 0) {
       read.refuse(name, `a file, because ${given.join(' and ')} is set (all three or none)`)

@@ -15,6 +15,7 @@ import type { Loader, MeasuredSystem, MemberLoad, Place } from '../group/load.ts
 import type { SystemOptions } from '../group/measure-group.ts'
 import { MemberProcess } from '../group/member-process.ts'
 import { processorMs } from '../processor-time.ts'
+import { sum } from '../report.ts'
 import { LoadProcess } from './load-process.ts'
 import { createNamespaces, type Namespaces } from '../namespaces.ts'
 
@@ -126,11 +127,9 @@ class Cluster {
   }
 
   processorTimes() {
-    const sum = (pids: readonly (number | undefined)[]): number =>
-      pids.reduce<number>((total, pid) => total + (pid === undefined ? 0 : processorMs(pid)), 0)
     return {
-      daemons: sum(this.#daemons.map(({ pid }) => pid)),
-      clients: sum(this.#loads.map(({ pid }) => pid)),
+      daemons: sum(this.#daemons.map(({ pid }) => processorMs(pid))),
+      clients: sum(this.#loads.map(({ pid }) => processorMs(pid))),
     }
   }
 

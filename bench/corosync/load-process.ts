@@ -1,5 +1,8 @@
 /** Runs the program cpg-load beside one daemon and reads its measurements. */
-import { type ChildProcess, spawn } from 'node:child_process'
+import { type ChildProcess, type ChildProcessByStdio, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import type { Readable } from 'node:stream'
+import { text } from 'node:stream/consumers'
 import type { Recording } from '../measure.ts'
 
 export class LoadProcess {
@@ -36,19 +39,12 @@ export class LoadProcess {
   }
 }
 
-function collect(child: ChildProcess): Promise<string> {
-  const texts = { out: '', err: '' }
-  child.stdout?.setEncoding('utf8').on('data', (text: string) => {
-    texts.out += text
-  })
-  child.stderr?.setEncoding('utf8').on('data', (text: string) => {
-    texts.err += text
-  })
-  return new Promise((resolve, reject) => {
-    child.once('error', reject)
-    child.once('close', (code) => {
-      if (code === 0) resolve(texts.out)
-      else reject(new Error(`the load on corosync failed (${code}): ${texts.err.trim()}`))
-    })
-  })
+async function collect(child: ChildProcessByStdio<null, Readable, Readable>): Promise<string> {
+  const [out, err, [code]] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, 'close'),
+  ])
+  if (code === 0) return out
+  throw new Error(`the load on corosync failed (${code}): ${err.trim()}`)
 }

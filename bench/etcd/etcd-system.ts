@@ -104,8 +104,7 @@ function measured(cluster: {
     processorTimes: async () => {
       const times = { leader: 0, followers: 0, databases: 0 }
       for (const member of members) {
-        const usedMs = member.process.pid === undefined ? 0 : processorMs(member.process.pid)
-        times[member === leader ? 'leader' : 'followers'] += usedMs
+        times[member === leader ? 'leader' : 'followers'] += processorMs(member.process.pid)
       }
       return times
     },

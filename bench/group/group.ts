@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { AppError } from '../../common/errors.ts'
-import { formatHostPort, type Member } from '../../common/host-port.ts'
+import { formatMember, type Member } from '../../common/host-port.ts'
 import { memberId } from '../../common/member.ts'
 import { nodeFlags } from '../../cluster/processes/runtime.ts'
 import { assetPath } from '../../platform/assets.ts'
@@ -177,10 +177,9 @@ function planMembers(
     host: '127.0.0.1',
     port: basePort + 5 * id,
   }))
-  const list = addresses.map((address) => `${address.id}-${formatHostPort(address)}`)
   const shared = {
     ...processEnvironment(),
-    [protocol.membersVariable]: list.join(','),
+    [protocol.membersVariable]: addresses.map(formatMember).join(','),
     CLUSTER_SECRET: secret,
     DATA_DIR: dir,
     DATABASE_URL: '',

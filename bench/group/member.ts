@@ -2,15 +2,13 @@
 import { rm } from 'node:fs/promises'
 import pg from 'pg'
 import type { Member } from '../../common/host-port.ts'
-import { sendSignal } from '../../cluster/processes/running.ts'
 import { clientConfig } from '../../platform/postgres/connections.ts'
 import {
   removePostgresData,
   stopPostgresIn,
 } from '../../platform/postgres/embedded/embedded-server.ts'
-import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
-import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
-import { isAlive, waitFor } from '../../platform/postgres/processes.ts'
+import { findPostmasterIn } from '../../platform/postgres/embedded/postmaster.ts'
+import { isAlive, sendSignal, waitFor } from '../../platform/postgres/processes.ts'
 import { childrenOf, databaseProcessorMs, processorMs } from '../processor-time.ts'
 import { createMemberClient, type MemberClient } from './member-client.ts'
 import { MemberProcess, type ProcessPlan } from './member-process.ts'
@@ -39,7 +37,7 @@ export class GroupMember extends MemberProcess {
 
   /** SIGKILL to the replica and to all processes of its PostgreSQL. */
   async killWithDatabase(): Promise<void> {
-    const server = await this.#postmaster()
+    const server = await findPostmasterIn(this.#dataDir)
     const gone = this.kill()
     const pids = server === undefined ? [] : [server.pid, ...childrenOf(server.pid)]
     for (const pid of pids) sendSignal(pid, 'SIGKILL')
@@ -57,7 +55,7 @@ export class GroupMember extends MemberProcess {
 
   /** A connection to its PostgreSQL, past the replica. The caller ends it. */
   async connect(): Promise<pg.Client> {
-    const server = await this.#postmaster()
+    const server = await findPostmasterIn(this.#dataDir)
     if (server === undefined) throw new Error(`PostgreSQL of member ${this.address.id} is down`)
     const target = { kind: 'socket', socketDir: server.socketDir } as const
     const connection = new pg.Client(clientConfig(target, 'bench'))
@@ -80,12 +78,6 @@ export class GroupMember extends MemberProcess {
 
   /** Processor time used so far. */
   async processorMs(): Promise<{ readonly replica: number; readonly database: number }> {
-    const replica = this.pid === undefined ? 0 : processorMs(this.pid)
-    return { replica, database: await databaseProcessorMs(this.#dataDir) }
-  }
-
-  async #postmaster() {
-    const place = await findCluster(this.#dataDir)
-    return place === undefined ? undefined : await findPostmaster(place)
+    return { replica: processorMs(this.pid), database: await databaseProcessorMs(this.#dataDir) }
   }
 }

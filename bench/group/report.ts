@@ -1,5 +1,5 @@
 /** Measured loads as Markdown, with ratios to another system where there is one. */
-import { formatRatios, median, table } from '../report.ts'
+import { formatRatios, median, sum, table } from '../report.ts'
 import type { Load, MeasuredLoad, Traffic } from './load.ts'
 
 /** Several runs of the same loads on one system. */
@@ -103,8 +103,4 @@ function medians(runs: SystemRuns['runs']): Row[] {
 
 function partsOf(runs: SystemRuns['runs']): string[] {
   return Object.keys(runs[0]?.[0]?.cost ?? {})
-}
-
-function sum(values: readonly number[]): number {
-  return values.reduce((total, one) => total + one, 0)
 }

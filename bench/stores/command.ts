@@ -6,7 +6,7 @@ import { createSellerClient } from '../../seller/api.ts'
 import { basePortOption, benchmark, type Report, type Scope } from '../benchmark.ts'
 import { positive, say } from '../command-line.ts'
 import { NewCluster } from '../marketplace/cluster.ts'
-import { machineLine, median, table } from '../report.ts'
+import { machineLine, median, sum, table } from '../report.ts'
 import { measureSpread, measureTill } from './measures.ts'
 import { Street } from './street.ts'
 
@@ -56,6 +56,5 @@ async function measure(flags: Flags, scope: Scope): Promise<Report> {
       `Of all ${2 * flags.sales} sales, ${counted} are counted.`,
     `Orders that each store has handed over: ${shares.join(', ')}.`,
   ]
-  const delivered = shares.reduce((sum, one) => sum + one, 0)
-  return { paragraphs, isFailed: counted !== 2 * flags.sales || delivered !== flags.orders }
+  return { paragraphs, isFailed: counted !== 2 * flags.sales || sum(shares) !== flags.orders }
 }

@@ -1,6 +1,6 @@
 /** `./agora kill|pause|resume|restart PROCESS` in a running cluster. */
 import { connectionProblem } from '../../platform/connection.ts'
-import { waitFor } from '../../platform/postgres/processes.ts'
+import { sendSignal, waitFor } from '../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../directory.ts'
@@ -10,7 +10,6 @@ import {
   runningParts,
   runningProcesses,
   runningSupervisor,
-  sendSignal,
   signalProcess,
   terminate,
 } from '../processes/running.ts'

@@ -6,7 +6,7 @@ import {
   removePostgresData,
   stopPostgresIn,
 } from '../../platform/postgres/embedded/embedded-server.ts'
-import { waitFor } from '../../platform/postgres/processes.ts'
+import { sendSignal, waitFor } from '../../platform/postgres/processes.ts'
 import { AlreadyRunning } from '../../platform/postgres/replica-lock.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -18,7 +18,6 @@ import {
   runningParts,
   runningProcesses,
   runningSupervisor,
-  sendSignal,
   signalProcess,
   terminate,
 } from '../processes/running.ts'

@@ -4,19 +4,15 @@
  */
 import { readFileSync, readlinkSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { isAlive, processIdentity, procStat, userOf } from '../../platform/postgres/processes.ts'
+import {
+  isAlive,
+  processIdentity,
+  procStat,
+  sendSignal,
+  userOf,
+} from '../../platform/postgres/processes.ts'
 import type { ClusterDirectory, ProcessRecord } from '../directory.ts'
 import { programs } from '../plan.ts'
-
-/** False if there is no such process. For recorded processes, use signalProcess(). */
-export function sendSignal(pid: number, signal: NodeJS.Signals): boolean {
-  try {
-    return process.kill(pid, signal)
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false
-    throw error
-  }
-}
 
 /** False if the recorded process does not run any more. Nothing else ever gets the signal. */
 export function signalProcess(

@@ -191,7 +191,7 @@ async function allReady(
   return notReady.every(({ isBlocked }) => isBlocked)
 }
 
-function readyReport(
+export function readyReport(
   { config, directory }: Cluster,
   processes: readonly ProcessRecord[],
   clusterPage: string,

@@ -4,6 +4,7 @@
 import type { OpenAPIRegistry, ResponseConfig } from '@asteasolutions/zod-to-openapi'
 import { type ZodType, z } from 'zod'
 import { type ErrorCode, errorTable } from '../../common/errors.ts'
+import { groupBy } from '../../common/group-by.ts'
 
 export type ApiReply = {
   readonly description: string
@@ -151,11 +152,7 @@ function problems(
   shared: readonly SharedHeader[],
 ): Record<string, ResponseConfig> {
   const codes = new Set<ErrorCode>([...common, ...sessionProblems(session), ...own])
-  const byStatus = new Map<number, ErrorCode[]>()
-  for (const code of codes) {
-    const status = errorTable[code].http
-    byStatus.set(status, [...(byStatus.get(status) ?? []), code])
-  }
+  const byStatus = groupBy(codes, (code) => errorTable[code].http)
   return Object.fromEntries(
     [...byStatus].map(([status, codes]) => [String(status), problem(status, codes, shared)]),
   )

@@ -6,6 +6,7 @@ import { promisify, TextDecoder } from 'node:util'
 import { brotliDecompress, gunzip, inflate } from 'node:zlib'
 import type { Request, RequestHandler } from 'express'
 import { AppError } from '../../common/errors.ts'
+import { jsonIn } from '../../common/json.ts'
 
 /**
  * `picture`: JSON, or the file itself, which the route gets as `{ base64 }`. `signed`: JSON, which
@@ -126,12 +127,8 @@ function decoderFor(charset: string): TextDecoder | undefined {
 
 /** An object or a list; or null, which some clients send instead of an empty body. */
 function parseJson(text: string): unknown {
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch {
-    // The parser's message repeats a part of the body, which may contain a password.
-  }
+  // Without the parser's message: it repeats a part of the body, which may contain a password.
+  const value = jsonIn(text)
   if (typeof value === 'object') return value
   throw new AppError('MALFORMED_BODY', { message: 'The body is not a JSON object' })
 }

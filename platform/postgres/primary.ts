@@ -1,6 +1,8 @@
 /** Finds the primary among the hosts of a PostgreSQL that replicates itself. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg from 'pg'
+import { messageOf } from '../../common/errors.ts'
+import { unlessAborted } from '../abort.ts'
 import { applicationName, clientConfig } from './connections.ts'
 import { hostOf, hostUrls, withDatabase } from './url.ts'
 
@@ -35,17 +37,13 @@ export async function findPrimary(search: Search, signal: AbortSignal): Promise<
   const answers = new Map<string, string>()
   const found = new AbortController()
   const end = AbortSignal.any([signal, found.signal])
-  const ended = new Promise<never>((_, reject) => {
-    end.addEventListener('abort', () => reject(end.reason), { once: true })
-  })
-  ended.catch(() => {})
   const askUntilPrimary = async (url: string): Promise<Primary> => {
     for (;;) {
       end.throwIfAborted()
       try {
-        return await Promise.race([ask(url, search), ended])
+        return await unlessAborted(ask(url, search), end)
       } catch (error) {
-        if (!end.aborted) answers.set(hostOf(url), messageOf(error))
+        if (!end.aborted) answers.set(hostOf(url), reasonOf(error))
       }
       await sleep(askEveryMs, undefined, { signal: end })
     }
@@ -119,7 +117,7 @@ async function createDatabase(url: string, runtimeName: string): Promise<void> {
   } catch (error) {
     // Another process was faster.
     if (isCode(error, ...existsAlready)) return
-    throw new Error(`there is no database ${name} (${messageOf(error)})`, { cause: error })
+    throw new Error(`there is no database ${name} (${reasonOf(error)})`, { cause: error })
   }
 }
 
@@ -172,7 +170,7 @@ function isCode(error: unknown, ...codes: readonly string[]): boolean {
   return error instanceof pg.DatabaseError && codes.includes(error.code ?? '')
 }
 
-function messageOf(error: unknown): string {
-  if (error instanceof AggregateError) return error.errors.map(messageOf).join(', ')
-  return error instanceof Error ? error.message : String(error)
+function reasonOf(error: unknown): string {
+  if (error instanceof AggregateError) return error.errors.map(reasonOf).join(', ')
+  return messageOf(error)
 }

@@ -6,11 +6,12 @@ import {
   type SpawnOptions,
   spawnSync,
 } from 'node:child_process'
-import { readFileSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { readFile, stat } from 'node:fs/promises'
 import { dirname, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { promisify } from 'node:util'
+import { readOrEmpty } from '../missing-files.ts'
 import type { ServerUser } from './embedded/server-user.ts'
 
 const run = promisify(execFile)
@@ -25,6 +26,16 @@ export function isAlive(pid: number): boolean {
   return !isZombie(pid)
 }
 
+/** False if there is no such process. */
+export function sendSignal(pid: number, signal: NodeJS.Signals): boolean {
+  try {
+    return process.kill(pid, signal)
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false
+    throw error
+  }
+}
+
 /** Whether the process has ended, but its parent has not yet collected its exit status. */
 export function isZombie(pid: number): boolean {
   return process.platform === 'linux' && procStat(pid)?.[0] === 'Z'
@@ -32,13 +43,9 @@ export function isZombie(pid: number): boolean {
 
 /** /proc/<pid>/stat from its third field (the state) on; undefined when it cannot be read. */
 export function procStat(pid: number): string[] | undefined {
-  try {
-    const text = readFileSync(`/proc/${pid}/stat`, 'utf8')
-    // The command name before it is in parentheses and may contain spaces.
-    return text.slice(text.lastIndexOf(')') + 2).split(' ')
-  } catch {
-    return undefined
-  }
+  const text = readOrEmpty(`/proc/${pid}/stat`)
+  // The command name before it is in parentheses and may contain spaces.
+  return text === '' ? undefined : text.slice(text.lastIndexOf(')') + 2).split(' ')
 }
 
 /**
@@ -49,7 +56,9 @@ export function processIdentity(pid: number): string | undefined {
   if (!isAlive(pid)) return undefined
   if (process.platform === 'linux') {
     const startedAt = procStat(pid)?.[19]
-    return startedAt === undefined ? undefined : `${pid} ${startedAt} ${bootId()}`
+    // Start times count from the boot. Some containers hide its id; then they must do.
+    const bootId = readOrEmpty('/proc/sys/kernel/random/boot_id').trim()
+    return startedAt === undefined ? undefined : `${pid} ${startedAt} ${bootId}`
   }
   // The language and time zone of the caller must not matter.
   const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' }
@@ -58,15 +67,6 @@ export function processIdentity(pid: number): string | undefined {
     encoding: 'utf8',
   })
   return stdout?.trim() ? `${pid} ${stdout.trim()}` : undefined
-}
-
-/** Start times count from the boot. Some containers hide the id; then they must do. */
-function bootId(): string {
-  try {
-    return readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim()
-  } catch {
-    return ''
-  }
 }
 
 /** With spaces between the arguments. Undefined when the process has ended. */

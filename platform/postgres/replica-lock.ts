@@ -9,6 +9,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg, { type Client, type ClientBase } from 'pg'
+import { messageOf } from '../../common/errors.ts'
 import { applicationName, applicationPrefix, clientConfig, type Target } from './connections.ts'
 import { waitFor } from './processes.ts'
 
@@ -102,7 +103,7 @@ async function tryToLock({ target, runtimeName, what }: ReplicaLockOptions): Pro
   } catch (cause) {
     isReleasing = true
     if (isEnded || (cause as pg.DatabaseError).code === adminShutdown) {
-      throw new ConnectionEnded(cause instanceof Error ? cause.message : String(cause), { cause })
+      throw new ConnectionEnded(messageOf(cause), { cause })
     }
     await client.end().catch(() => {})
     throw cause

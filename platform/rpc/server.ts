@@ -14,6 +14,7 @@ import {
 } from '@grpc/grpc-js'
 import { HealthImplementation } from 'grpc-health-check'
 import type { Logger } from 'pino'
+import { messageOf } from '../../common/errors.ts'
 import { formatHostPort } from '../../common/host-port.ts'
 import { createRequestLog, type RequestLog } from '../observability/request-log.ts'
 import { callerOf, type MayCall, refusalOf, rightsOf, type RpcService } from './authorization.ts'
@@ -110,8 +111,7 @@ async function bind(
   try {
     return await listen(address, { secret, connected })
   } catch (cause) {
-    const reason = cause instanceof Error ? cause.message : String(cause)
-    throw new Error(`cannot listen on ${formatHostPort(address)}: ${reason}`, { cause })
+    throw new Error(`cannot listen on ${formatHostPort(address)}: ${messageOf(cause)}`, { cause })
   }
 }
 

@@ -5,6 +5,7 @@
 import type { handleUnaryCall, Metadata } from '@grpc/grpc-js'
 import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, type ErrorCode } from '../../common/errors.ts'
+import { isRequestId } from '../../common/ids.ts'
 import { newRequestId, type RequestLog } from '../observability/request-log.ts'
 import { startSpan } from '../observability/traces.ts'
 import { statusOf } from './errors.ts'
@@ -89,5 +90,5 @@ export function requestIdIn(metadata: Metadata): string {
 
 /** The given id if it is safe in a log line, otherwise a new one. */
 export function toRequestId(given: unknown): string {
-  return typeof given === 'string' && /^[\x21-\x7e]{1,128}$/.test(given) ? given : newRequestId()
+  return typeof given === 'string' && isRequestId(given) ? given : newRequestId()
 }

@@ -4,7 +4,8 @@
  */
 import { appendFileSync, chmodSync } from 'node:fs'
 import { dirname } from 'node:path'
-import { createFolder, readState, writeState } from './state-folder.ts'
+import { readOrEmpty } from '../missing-files.ts'
+import { createFolder, writeState } from './state-folder.ts'
 
 export const historyMax = 500
 
@@ -17,7 +18,7 @@ export class HistoryFile {
 
   /** Newest first, as readline expects. Also shortens a file that has grown. */
   read(): string[] {
-    const lines = readState(this.#path)
+    const lines = readOrEmpty(this.#path)
       .split('\n')
       .filter((line) => line !== '')
     if (lines.length > 2 * historyMax) {

@@ -3,11 +3,13 @@
  * is one for each role, profile and marketplace.
  */
 import { createHash } from 'node:crypto'
-import { readdirSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
+import { jsonIn } from '../../common/json.ts'
 import { refuseNewer } from '../../common/newer-data.ts'
-import { readState, removeState, writeState } from './state-folder.ts'
+import { namesOrNone, readOrEmpty } from '../missing-files.ts'
+import { removeState, writeState } from './state-folder.ts'
 
 /** A file that names none is of version 1. */
 export const sessionFileVersion = 2
@@ -101,7 +103,7 @@ export class SessionFile {
   /** The sessions in this marketplace. There are several after logins at single servers. */
   #find(): Found[] {
     const { folder, servers } = this.#options
-    return namesIn(folder)
+    return namesOrNone(folder)
       .filter((name) => name.startsWith(this.#namePrefix()) && name.endsWith('.json'))
       .map((name) => join(folder, name))
       .concat(this.#formerPath)
@@ -116,21 +118,8 @@ export class SessionFile {
   }
 }
 
-function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder)
-  } catch {
-    return []
-  }
-}
-
 function storedAt(path: string): Stored | undefined {
-  let stored: Stored | null
-  try {
-    stored = JSON.parse(readState(path))
-  } catch {
-    return undefined
-  }
+  const stored = jsonIn(readOrEmpty(path)) as Stored | null | undefined
   refuseNewer(path, { found: stored?.version ?? 1, known: sessionFileVersion })
   return stored ?? undefined
 }

@@ -2,9 +2,10 @@
  * The folder in which the command lines keep sessions, history and seen ids for later runs. They
  * work without it.
  */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmdirSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, rmdirSync, rmSync } from 'node:fs'
 import { homedir, userInfo } from 'node:os'
 import { dirname, isAbsolute, join } from 'node:path'
+import { messageOf } from '../../common/errors.ts'
 import { writeFileAtomically } from '../atomic-file.ts'
 import { whyForeign } from '../private-folder.ts'
 
@@ -56,17 +57,8 @@ export function whyNotKept(folder: string): string | undefined {
 
 /** `/home/ann/.local/state/agora cannot be written (no space left on device)` */
 export function describeWriteError(folder: string, error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error)
+  const message = messageOf(error)
   return `${folder} cannot be written (${/^[A-Z]+: ([^,]*)/.exec(message)?.[1] ?? message})`
-}
-
-/** Empty if the file does not exist, or cannot be read. */
-export function readState(path: string): string {
-  try {
-    return readFileSync(path, 'utf8')
-  } catch {
-    return ''
-  }
 }
 
 export function writeState(path: string, text: string): void {

@@ -2,7 +2,8 @@
  * Remembers the ids that were shown, for completion. The prompt uses them, and shells read them
  * from a file that only its owner can read.
  */
-import { readState, removeState, writeState } from '../../platform/terminal/state-folder.ts'
+import { readOrEmpty } from '../../platform/missing-files.ts'
+import { removeState, writeState } from '../../platform/terminal/state-folder.ts'
 
 /** The names of operands in the help. */
 const kinds = ['item', 'purchase', 'seller', 'session', 'category'] as const
@@ -81,7 +82,7 @@ export class SeenIds {
     if (this.#isLoaded) return
     this.#isLoaded = true
     this.#ids.clear()
-    for (const line of readState(this.#path).split('\n').reverse()) {
+    for (const line of readOrEmpty(this.#path).split('\n').reverse()) {
       const [kind = '', id = ''] = line.split('\t')
       if (kinds.some((one) => one === kind) && plainId.test(id)) this.#put(kind, id)
     }

@@ -140,10 +140,6 @@ export function isCompleted({ state }: PurchaseBody): boolean {
   return state === 'completed'
 }
 
-export function unitsOf(lines: readonly { readonly quantity: number }[]): number {
-  return lines.reduce((sum, { quantity }) => sum + quantity, 0)
-}
-
 type Priced = { readonly quantity: number; readonly price: { readonly amount: number } }
 
 export function amountOf(lines: readonly Priced[]): number {

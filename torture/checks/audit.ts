@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
+import { unitsIn } from '../../common/money.ts'
 import { differences } from '../cluster/databases.ts'
 import { readLedger } from './ledger.ts'
 import { allPages } from '../../common/pages.ts'
@@ -22,7 +23,6 @@ import {
   isCompleted,
   paymentsAgree,
   settledInTime,
-  unitsOf,
 } from './agreement.ts'
 import { type Check, counted, explained } from './check.ts'
 import { auditConsortium } from './consortium.ts'
@@ -99,7 +99,7 @@ export async function audit(
     ],
     [
       'Units add up',
-      counted(unitsOf([...lines, ...orders.lines]), 'units sold online'),
+      counted(unitsIn([...lines, ...orders.lines]), 'units sold online'),
       [...units, ...held, ...counts],
     ],
     ['Money adds up', counted(amountOf(lines), 'cents charged'), [...payments, ...sales]],

@@ -1,10 +1,12 @@
 /** The books of two marketplaces that sell each other's goods: U1, U3, U5 and U11. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { PurchaseBody } from '../../buyer/api.ts'
+import { unitsIn } from '../../common/money.ts'
+import { monthOf } from '../../common/trades.ts'
 import type { Statement } from '../../consortium/views.ts'
 import type { Consortium, Side } from '../clients/consortium.ts'
 import { marketplaceNames, type Neighbour } from '../cluster/neighbour.ts'
-import { amountOf, expectEqual, isCompleted, unitsOf } from './agreement.ts'
+import { amountOf, expectEqual, isCompleted } from './agreement.ts'
 
 /** The owner learns an outcome in the background. After a fault, that may take a while. */
 const toldWithinMs = 120_000
@@ -48,7 +50,7 @@ async function compare(
   ] as const) {
     const [atHome, abroad] = [await keptBy(owner, owner.itemId), await keptBy(other, other.copyId)]
     const { name, quantity } = await owner.buyer.getItem(owner.itemId)
-    const all = quantity + unitsOf(atHome) + unitsOf(abroad)
+    const all = quantity + unitsIn(atHome) + unitsIn(abroad)
     expectEqual(wrong, `units of ${name}, left and sold at both marketplaces`, all, owner.putUp)
     const copy = await other.buyer.getItem(other.copyId)
     expectEqual(wrong, `units of ${name} that the other marketplace shows`, copy.quantity, quantity)
@@ -61,7 +63,7 @@ async function compare(
 /** As the neighbour's operator gets them. Each has the lists of both sides. */
 function readStatements({ agoraMeanwhile }: Neighbour): Promise<Statement[]> {
   const times = [performance.timeOrigin - clocksOffMaxMs, Date.now() + clocksOffMaxMs]
-  const months = new Set(times.map((atMs) => new Date(atMs).toISOString().slice(0, 7)))
+  const months = new Set(times.map(monthOf))
   return Promise.all(
     [...months].map(async (month) => {
       const words = ['consortium', 'statement', marketplaceNames.ours, '--month', month, '--json']

@@ -1,12 +1,13 @@
 /** The books of each item and each seller, over purchases, stores, the portals and refunds. */
 import { isDeepStrictEqual } from 'node:util'
 import type { PurchaseBody } from '../../buyer/api.ts'
+import { unitsIn } from '../../common/money.ts'
 import type { SaleBody } from '../../seller/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
 import { allPages } from '../../common/pages.ts'
 import type { Offer } from '../clients/people.ts'
 import type { Business } from '../clients/trade.ts'
-import { amountOf, expectEqual, isCompleted, unitsOf } from './agreement.ts'
+import { amountOf, expectEqual, isCompleted } from './agreement.ts'
 
 type Line = {
   readonly itemId: string
@@ -34,7 +35,7 @@ export async function unitsAddUp({ offers, purchases, delivered }: Books): Promi
   )
   for (const { id, seller, putUp } of offers) {
     const own = (lines: readonly Omit<Line, 'price'>[]): number =>
-      unitsOf(lines.filter(({ itemId }) => itemId === id))
+      unitsIn(lines.filter(({ itemId }) => itemId === id))
     const [{ shelves = [] } = {}] = (await seller.listStock({ item: id })).items
     const parts = {
       'for sale': (await seller.getItem(id)).item.quantity,
@@ -65,16 +66,16 @@ export async function salesAgree({ offers, purchases, delivered }: Books): Promi
     const isOwn = ({ itemId }: Pick<Line, 'itemId'>): boolean =>
       offers.some((offer) => offer.id === itemId && offer.seller === seller)
     const sold = [...bought, ...delivered].filter(isOwn)
-    const refunded = unitsOf(refundsOf(purchases).flatMap(({ lines }) => lines.filter(isOwn)))
+    const refunded = unitsIn(refundsOf(purchases).flatMap(({ lines }) => lines.filter(isOwn)))
     const sales = await allPages(await seller.listSales({ limit: 100 }), (next) =>
       seller.nextPage<SaleBody>(next),
     )
     const inSales = sales.reduce((sum, sale) => sum + sale.refunded, 0)
-    expectEqual(wrong, 'units in a seller’s sales', unitsOf(sales), unitsOf(sold))
+    expectEqual(wrong, 'units in a seller’s sales', unitsIn(sales), unitsIn(sold))
     expectEqual(wrong, 'cents in a seller’s sales', amountOf(sales), amountOf(sold))
     expectEqual(wrong, 'refunded units in a seller’s sales', inSales, refunded)
     const { itemsSold } = await seller.rating()
-    expectEqual(wrong, 'a seller’s items sold', itemsSold, unitsOf(sold) - refunded)
+    expectEqual(wrong, 'a seller’s items sold', itemsSold, unitsIn(sold) - refunded)
   }
   return wrong
 }

@@ -1,8 +1,9 @@
 /** The audit of the stores: no sale and no order has doubled or disappeared. */
 import type { PurchaseBody } from '../../buyer/api.ts'
+import { unitsIn } from '../../common/money.ts'
 import type { ReceiptBody, StoreOrderBody } from '../../common/stores.ts'
 import { allPages } from '../../common/pages.ts'
-import { expectEqual, isCompleted, unitsOf } from './agreement.ts'
+import { expectEqual, isCompleted } from './agreement.ts'
 import type { Stores } from '../clients/tills.ts'
 
 export type StoresAudit = {
@@ -61,7 +62,7 @@ type WithLines = {
 }
 
 const unitsOfItem = (id: string, all: readonly WithLines[]): number =>
-  unitsOf(all.flatMap(({ lines }) => lines.filter(({ itemId }) => itemId === id)))
+  unitsIn(all.flatMap(({ lines }) => lines.filter(({ itemId }) => itemId === id)))
 
 /** Each unit that was bought is in one order. It is delivered, or else refunded with a reason. */
 function ordersAgree(

@@ -3,8 +3,7 @@ import { join } from 'node:path'
 import pg from 'pg'
 import type { DatabaseGroup } from '../../cluster/plan.ts'
 import { clientConfig } from '../../platform/postgres/connections.ts'
-import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
-import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
+import { findPostmasterIn } from '../../platform/postgres/embedded/postmaster.ts'
 import { stateHash } from '../../replication/state-machine/state-hash.ts'
 import type { TestCluster } from './temporary-cluster.ts'
 
@@ -31,8 +30,7 @@ export async function withDatabase<T>(
 
 /** The directory of the socket of the replica's PostgreSQL. */
 export async function serverOf(dataDir: string, replica: string): Promise<string> {
-  const place = await findCluster(join(dataDir, replica))
-  const postmaster = place === undefined ? undefined : await findPostmaster(place)
+  const postmaster = await findPostmasterIn(join(dataDir, replica))
   if (postmaster === undefined) throw new Error(`No PostgreSQL runs for ${replica}`)
   return postmaster.socketDir
 }

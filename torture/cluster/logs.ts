@@ -1,6 +1,7 @@
 /** Saves logs from disks that are about to fail, or to be deleted. */
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, truncateSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
+import { namesOrNone } from '../../platform/missing-files.ts'
 
 /** Where a data directory, or the home of bootstrap.sh, has logs. */
 export const logPlaces = (folder: string): string[] =>
@@ -11,19 +12,11 @@ export function moveLogs(folder: string, to: string): void {
   mkdirSync(to, { recursive: true })
   for (const place of [folder, ...logPlaces(folder)]) {
     // Older parts have higher numbers.
-    for (const name of namesIn(place).sort().reverse()) {
+    for (const name of namesOrNone(place).sort().reverse()) {
       const [, log] = /^(.+\.log)(\.\d)?$/.exec(name) ?? []
       if (log === undefined) continue
       appendFileSync(join(to, log), readFileSync(join(place, name)))
       truncateSync(join(place, name))
     }
-  }
-}
-
-function namesIn(folder: string): string[] {
-  try {
-    return readdirSync(folder)
-  } catch {
-    return []
   }
 }

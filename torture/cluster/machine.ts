@@ -3,14 +3,15 @@
  * processes that deploy/cloudlab/bootstrap.sh starts there.
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Namespaces } from '../../bench/namespaces.ts'
 import { type PlannedProcess, programs } from '../../cluster/plan.ts'
-import { sendSignal } from '../../cluster/processes/running.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { processEnvironment } from '../../platform/config.ts'
+import { readOrEmpty } from '../../platform/missing-files.ts'
+import { sendSignal } from '../../platform/postgres/processes.ts'
 import { Disk } from './disk.ts'
 import { moveLogs } from './logs.ts'
 import { WrongClock } from './settings.ts'
@@ -128,7 +129,8 @@ export class Machine {
   pidOf({ group, argv }: PlannedProcess): number | undefined {
     const words = [programs[group], ...argv.slice(1)].join('\0')
     const { namespaces, index } = this.#options
-    return namespaces.pids(index).find((pid) => commandLineOf(pid).includes(`${words}\0`))
+    const isIt = (pid: number) => readOrEmpty(`/proc/${pid}/cmdline`).includes(`${words}\0`)
+    return namespaces.pids(index).find(isIt)
   }
 
   #spawn(shell: string): ChildProcess {
@@ -156,12 +158,4 @@ async function finished(child: ChildProcess): Promise<Finished> {
   }
   const code = await new Promise<number | null>((resolve) => child.once('exit', resolve))
   return { code, said }
-}
-
-function commandLineOf(pid: number): string {
-  try {
-    return readFileSync(`/proc/${pid}/cmdline`, 'utf8')
-  } catch {
-    return ''
-  }
 }

@@ -3,10 +3,11 @@ import { execFileSync } from 'node:child_process'
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Namespaces } from '../../bench/namespaces.ts'
+import { readyReport } from '../../cluster/start/up.ts'
 import { clusterSettings, parseHosts } from '../../deploy/cloudlab/hosts-file.ts'
 import { clusterConfig } from '../../cluster/config.ts'
 import { ClusterDirectory } from '../../cluster/directory.ts'
-import { isDatabaseGroup, planCluster, portalAddresses, serverUrls } from '../../cluster/plan.ts'
+import { isDatabaseGroup, planCluster } from '../../cluster/plan.ts'
 import { loadConfig, processEnvironment } from '../../platform/config.ts'
 import { type TortureCluster, readyOrThrow } from './cluster.ts'
 import { hostsFile, type Layout } from './layout.ts'
@@ -30,7 +31,8 @@ export async function startMachines(
   execFileSync('mount', ['--make-rshared', '/'])
   const planned = planNeighbour(namespaces.addresses.at(-1) ?? '')
   const hosts = hostsFile(layout, namespaces.addresses, { ...given, ...planned.settings })
-  const secret = new ClusterDirectory(folder).secret()
+  const directory = new ClusterDirectory(folder)
+  const secret = directory.secret()
   const all = layout.slice(0, -1).map((_, index) => {
     const home = join(folder, `machine-${index}`)
     return new Machine({ namespaces, index, home, hosts, secret })
@@ -48,17 +50,7 @@ export async function startMachines(
     // The audit finds all databases in one folder.
     if (isDatabaseGroup(group)) symlinkSync(join(machineOf(host).dataDir, name), join(folder, name))
   }
-  const at = ({ host, port }: { host: string; port: number }) => `${host}:${port}`
-  const report = {
-    ...serverUrls(config),
-    ...portalAddresses(config),
-    clusterPage: '',
-    payment: config.paymentUrl,
-    customers: config.customerDbs.map(at),
-    products: config.productDbs.map(at),
-    processes: [],
-    dataDir: folder,
-  }
+  const report = readyReport({ config, directory, environment: settings }, [], '')
   const [neighbour] = await Promise.all([planned.start(report), bootAll(all)])
   return {
     report,

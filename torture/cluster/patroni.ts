@@ -6,18 +6,20 @@ import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import {
   chmodSync,
   chownSync,
+  existsSync,
   mkdirSync,
   mkdtempSync,
   openSync,
-  readdirSync,
   readFileSync,
   rmSync,
   writeFileSync,
 } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { childrenOf } from '../../bench/processor-time.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
-import { waitFor } from '../../platform/postgres/processes.ts'
+import { namesOrNone } from '../../platform/missing-files.ts'
+import { sendSignal, waitFor } from '../../platform/postgres/processes.ts'
 import { until } from '../../platform/until.ts'
 
 const serverCount = 3
@@ -27,10 +29,7 @@ const programs = ['/usr/bin/patroni', '/usr/bin/etcd']
 
 /** As it follows the word "needs". Undefined if all programs are installed. */
 export function missingForPatroni(): string | undefined {
-  const missing = [...programs, binDir() ?? 'postgres'].filter(
-    (path) => spawnSync('test', ['-e', path]).status !== 0,
-  )
-  return missing.length === 0
+  return [...programs, binDir() ?? 'postgres'].every((path) => existsSync(path))
     ? undefined
     : 'Patroni, etcd and PostgreSQL (apt-get install patroni python3-etcd etcd-server postgresql)'
 }
@@ -38,9 +37,7 @@ export function missingForPatroni(): string | undefined {
 /** Of the newest PostgreSQL. */
 function binDir(): string | undefined {
   const root = '/usr/lib/postgresql'
-  const { stdout } = spawnSync('ls', [root], { encoding: 'utf8' })
-  const [newest] = stdout
-    .split('\n')
+  const [newest] = namesOrNone(root)
     .map(Number)
     .sort((a, b) => b - a)
   return newest ? join(root, String(newest), 'bin') : undefined
@@ -106,7 +103,7 @@ export class Patroni {
     if (machine) this.#processes.get(server.name)?.kill('SIGKILL')
     const postmaster = readFileSync(join(server.folder, 'data', 'postmaster.pid'), 'utf8')
     const pid = Number(postmaster.split('\n')[0])
-    for (const one of [pid, ...childrenOf(pid)]) tryToKill(one)
+    for (const one of [pid, ...childrenOf(pid)]) sendSignal(one, 'SIGKILL')
     return server.name
   }
 
@@ -221,27 +218,4 @@ function idsOf(user: string): { readonly uid: number; readonly gid: number } {
     Number(spawnSync('id', [flag, user], { encoding: 'utf8' }).stdout),
   )
   return { uid, gid }
-}
-
-function childrenOf(pid: number): number[] {
-  return readdirSync('/proc')
-    .filter((name) => /^\d+$/.test(name))
-    .map(Number)
-    .filter((other) => {
-      try {
-        return (
-          readFileSync(`/proc/${other}/stat`, 'utf8').split(') ')[1]?.split(' ')[1] === `${pid}`
-        )
-      } catch {
-        return false // It has just ended.
-      }
-    })
-}
-
-function tryToKill(pid: number): void {
-  try {
-    process.kill(pid, 'SIGKILL')
-  } catch {
-    // It has just ended.
-  }
 }

@@ -1,11 +1,9 @@
 /** Faults of single processes. */
 import { join } from 'node:path'
 import { pick, type Random, shuffled } from '../../common/random.ts'
-import { sendSignal } from '../../cluster/processes/running.ts'
 import { readReplication } from '../../cluster/status/status.ts'
-import { findCluster } from '../../platform/postgres/embedded/cluster-location.ts'
-import { findPostmaster } from '../../platform/postgres/embedded/postmaster.ts'
-import { waitFor } from '../../platform/postgres/processes.ts'
+import { findPostmasterIn } from '../../platform/postgres/embedded/postmaster.ts'
+import { sendSignal, waitFor } from '../../platform/postgres/processes.ts'
 import { type InjectedFault, namesIn, signal, type TortureCluster } from '../cluster/cluster.ts'
 
 const groups = ['buyers', 'sellers', 'payment', 'customers', 'products', 'partners'] as const
@@ -114,8 +112,7 @@ export function disturbNeighbour({ neighbour }: TortureCluster, random: Random):
 
 /** Does nothing if no PostgreSQL is running there. */
 async function killDatabaseOf({ report }: TortureCluster, name: string): Promise<void> {
-  const place = await findCluster(join(report.dataDir, name))
-  const postmaster = place === undefined ? undefined : await findPostmaster(place)
+  const postmaster = await findPostmasterIn(join(report.dataDir, name))
   if (postmaster !== undefined) sendSignal(postmaster.pid, 'SIGKILL')
 }
 

@@ -1,9 +1,11 @@
 /** What each process of a cluster uses at one moment, from Linux's /proc and from the databases. */
 import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs'
+import { readFileSync, readlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { childrenOf, postmasterIn, readMemoryMiB } from '../../bench/processor-time.ts'
+import { childrenOf, readMemoryMiB } from '../../bench/processor-time.ts'
 import { isDatabaseGroup } from '../../cluster/plan.ts'
+import { namesOrNone } from '../../platform/missing-files.ts'
+import { findPostmasterIn } from '../../platform/postgres/embedded/postmaster.ts'
 import { withDatabase } from '../cluster/databases.ts'
 import type { TortureCluster } from '../cluster/cluster.ts'
 
@@ -77,7 +79,7 @@ export async function takeSample(cluster: TortureCluster): Promise<Sample> {
     if (!supervisors.has(supervisor)) used[`supervisor of ${name}`] = usedBy([supervisor])
     supervisors.add(supervisor)
     const folder = join(cluster.report.dataDir, name)
-    const server = await postmasterIn(folder)
+    const server = (await findPostmasterIn(folder))?.pid
     if (server === undefined) continue
     const { recordsMiB = 0, walMiB = 0 } = kept[name] ?? {}
     const diskMiB = sizeMiB(join(folder, 'postgres')) - recordsMiB - walMiB
@@ -103,16 +105,14 @@ export function usedBy(pids: readonly number[]): Sample['used'][string] {
 }
 
 function openFilesOf(pid: number): string[] {
-  const unlessGone = (read: () => string[]): string[] => {
-    try {
-      return read()
-    } catch {
-      return []
-    }
-  }
   const folder = `/proc/${pid}/fd`
-  const numbers = unlessGone(() => readdirSync(folder))
-  return numbers.flatMap((number) => unlessGone(() => [readlinkSync(join(folder, number))]))
+  return namesOrNone(folder).flatMap((number) => {
+    try {
+      return readlinkSync(join(folder, number))
+    } catch {
+      return [] // It has just been closed.
+    }
+  })
 }
 
 export function sizeMiB(...paths: string[]): number {

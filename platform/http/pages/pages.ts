@@ -1,5 +1,4 @@
 /** Serves one of the sites that the build has made from web/: its HTML, scripts and styles. */
-import { timingSafeEqual } from 'node:crypto'
 import { readdirSync, readFileSync } from 'node:fs'
 import { extname } from 'node:path'
 import { gzipSync } from 'node:zlib'
@@ -9,6 +8,7 @@ import { assetPath } from '../../assets.ts'
 import type { Logger } from '../../observability/log.ts'
 import { createMetrics } from '../../observability/metrics.ts'
 import { createRequestLog } from '../../observability/request-log.ts'
+import { equalSecrets } from '../../secrets/cluster-key.ts'
 import { createHttpApp } from '../app.ts'
 import { type Head, withHead } from './head.ts'
 
@@ -82,9 +82,7 @@ export function createPageApp(
 
 /** For a page that gets a key with its address (web/kit/settings.ts). Throws FORBIDDEN. */
 export function requireKey(request: Request, key: string, message: string): void {
-  const given = Buffer.from(request.get('Authorization') ?? '')
-  const wanted = Buffer.from(`Bearer ${key}`)
-  if (given.length === wanted.length && timingSafeEqual(given, wanted)) return
+  if (equalSecrets(request.get('Authorization') ?? '', `Bearer ${key}`)) return
   throw new AppError('FORBIDDEN', { message })
 }
 

@@ -6,9 +6,22 @@ import { spawn } from 'node:child_process'
 import { lstat, open, readFile, rename, rm, stat } from 'node:fs/promises'
 import { connect } from 'node:net'
 import { join } from 'node:path'
-import { type ClusterLocation, removeSocketDirectory, socketFile } from './cluster-location.ts'
+import {
+  type ClusterLocation,
+  findCluster,
+  removeSocketDirectory,
+  socketFile,
+} from './cluster-location.ts'
 import type { Binaries } from './installation.ts'
-import { asUser, commandLine, isAlive, isZombie, userOf, waitFor } from '../processes.ts'
+import {
+  asUser,
+  commandLine,
+  isAlive,
+  isZombie,
+  sendSignal,
+  userOf,
+  waitFor,
+} from '../processes.ts'
 import { alreadyRunning } from '../replica-lock.ts'
 
 export type Postmaster = {
@@ -40,6 +53,12 @@ const ownerOf = (path: string): Promise<number | undefined> =>
 export async function findPostmaster(location: ClusterLocation): Promise<Postmaster | undefined> {
   const found = await readPidFile(location)
   return found !== undefined && (await isPostmaster(found.pid, location)) ? found : undefined
+}
+
+/** The same for a replica's data directory, which need not have a cluster. */
+export async function findPostmasterIn(dataDir: string): Promise<Postmaster | undefined> {
+  const location = await findCluster(dataDir)
+  return location && (await findPostmaster(location))
 }
 
 /**
@@ -187,12 +206,4 @@ export async function stopPostmaster(
     throw new Error(`PostgreSQL in ${location.cluster} (process ${pid}) cannot be stopped`)
   }
   await removeSocketDirectory(location, socketDir)
-}
-
-function sendSignal(pid: number, signal: NodeJS.Signals): void {
-  try {
-    process.kill(pid, signal)
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ESRCH') throw error
-  }
 }
