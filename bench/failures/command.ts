@@ -15,6 +15,7 @@ import { positive, positives, say } from '../command-line.ts'
 import { NewCluster, type Target } from '../marketplace/cluster.ts'
 import { Crowd } from '../marketplace/crowd.ts'
 import { mixes } from '../marketplace/mixes.ts'
+import { describeMachine } from '../report.ts'
 import { type Condition, conditions, type Scene } from './conditions.ts'
 import { type FailureRun, formatFailures, openPage } from './report.ts'
 
@@ -57,7 +58,8 @@ async function measure(flags: Flags, scope: Scope): Promise<Report> {
   // After the table is printed, so that an error in writing the page loses no result.
   scope.stops.add(() => page?.write(runs))
   const isFailed = runs.some(({ summary }) => summary.errorCount > 0)
-  return { paragraphs: [formatFailures(runs)], isFailed }
+  const machine = `Machine (${new Date().toISOString().slice(0, 10)}): ${describeMachine()}.`
+  return { paragraphs: [machine, formatFailures(runs)], isFailed }
 }
 
 async function measureLoad(target: Target, count: number, flags: Flags, signal: AbortSignal) {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { readText } from '../../platform/text-file.ts'
 import type { RunSummary } from '../measure.ts'
 import { drawChart } from '../picture.ts'
-import { describeMachine, table } from '../report.ts'
+import { sum, table } from '../report.ts'
 import { conditions } from './conditions.ts'
 
 export type FailureRun = {
@@ -13,21 +13,28 @@ export type FailureRun = {
   readonly summary: RunSummary
 }
 
-type Figure = { readonly title: string; readonly of: (summary: RunSummary) => number }
+type Figure = (summary: RunSummary) => number
+type Chart = { readonly title: string; readonly of: Figure }
 
-const figures = {
+/** The columns of the table, in order. */
+const figures: readonly Figure[] = [
+  ({ callsPerSecond }) => callsPerSecond,
+  ({ all }) => all.meanMs,
+  ({ all }) => all.worstMs,
+  ({ longestGapMs }) => longestGapMs,
+]
+
+/** By the name of their file. */
+const charts: Readonly<Record<string, Chart>> = {
   throughput: { title: 'Calls per second', of: ({ callsPerSecond }) => callsPerSecond },
-  'response-time': { title: 'Mean response time, ms', of: ({ all }) => all.meanMs },
-  'slowest-call': { title: 'The slowest call, ms', of: ({ all }) => all.worstMs },
   'longest-gap': { title: 'Longest time without an answer, ms', of: (one) => one.longestGapMs },
-} satisfies Record<string, Figure>
+}
 
 const loadsOf = (runs: readonly FailureRun[]) => [...new Set(runs.map(({ load }) => load))]
 
 const summariesOf = (runs: readonly FailureRun[], load: string, name: string): RunSummary[] =>
   runs.flatMap((run) => (run.load === load && run.condition === name ? [run.summary] : []))
 
-const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0)
 const mean = (values: readonly number[]): number => sum(values) / values.length
 
 /** `mean ± standard deviation` of a sample. */
@@ -43,7 +50,7 @@ export function formatFailures(runs: readonly FailureRun[]): string {
   const rows = loadsOf(runs).flatMap((load) =>
     conditions.map(({ name }) => {
       const own = summariesOf(runs, load, name)
-      const spreads = Object.values(figures).map(({ of }) => spread(own.map(of)))
+      const spreads = figures.map((figure) => spread(own.map(figure)))
       const errors = sum(own.map(({ errorCount }) => errorCount))
       return [`${load}, ${name}`, String(own.length), ...spreads, String(errors)]
     }),
@@ -59,14 +66,13 @@ export function formatFailures(runs: readonly FailureRun[]): string {
     'errors',
   ]
   return [
-    `Machine (${new Date().toISOString().slice(0, 10)}): ${describeMachine()}.`,
     table(header, rows),
     ...(errors.size === 0 ? [] : [`Errors: ${[...errors].join(', ')}.`]),
   ].join('\n\n')
 }
 
 /** One panel for each number of clients, because their figures are far apart. */
-function drawFigure(runs: readonly FailureRun[], { title, of }: Figure): Promise<string> {
+function drawFigure(runs: readonly FailureRun[], { title, of }: Chart): Promise<string> {
   const loads = loadsOf(runs)
   const [width, height] = [900, 280]
   const panel = width / loads.length
@@ -110,10 +116,10 @@ export function openPage(path: string): { write(runs: readonly FailureRun[]): Pr
     write: async (runs) => {
       const parts = [formatFailures(runs)]
       mkdirSync(join(dirname(path), 'pictures'), { recursive: true })
-      for (const [name, figure] of Object.entries(figures)) {
+      for (const [name, chart] of Object.entries(charts)) {
         const file = `pictures/failures-${name}.svg`
-        writeFileSync(join(dirname(path), file), await drawFigure(runs, figure))
-        parts.push(`![${figure.title}](${file})`)
+        writeFileSync(join(dirname(path), file), await drawFigure(runs, chart))
+        parts.push(`![${chart.title}](${file})`)
       }
       const [before, after] = around()
       writeFileSync(path, [before, ...parts, after].join('\n\n'))
