@@ -1,4 +1,4 @@
-"""A partner's program that knows only portals.proto: partner.py ADMIN ORDER BROKER KEY PREFIX."""
+"""A business's program that knows only portals.proto. Arguments: ADMIN ORDER BROKER KEY PREFIX."""
 import json
 import queue
 import sys
@@ -31,7 +31,7 @@ ok(admin.CreateProduct(pb.Product(PID=pid, data=json.dumps(pen)), **auth))
 heard = queue.Queue()
 version = [mqtt.CallbackAPIVersion.VERSION1] if hasattr(mqtt, "CallbackAPIVersion") else []
 subscriber = mqtt.Client(*version)
-subscriber.username_pw_set("partner", key)
+subscriber.username_pw_set("business", key)
 subscriber.on_connect = lambda client, *_: client.subscribe([("clients", 0), ("orders", 1)])
 subscriber.on_message = lambda _, __, message: heard.put(json.loads(message.payload))
 host, port = broker.split(":")

@@ -1,4 +1,4 @@
-/** A partner's program in Python, with grpcio and paho-mqtt, that knows only portals.proto. */
+/** A business's program in Python, with grpcio and paho-mqtt, that knows only portals.proto. */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { startCluster, type TestCluster } from '../../torture/cluster/temporary-
 import { uniqueName } from '../e2e/people.ts'
 import { need, needs } from '../needs.ts'
 
-const key = 'the-key-of-a-partner'
+const key = 'the-key-of-a-business'
 const python = '/usr/bin/python3'
 const plugin = spawnSync('sh', ['-c', 'command -v grpc_python_plugin'], {
   encoding: 'utf8',
@@ -35,7 +35,7 @@ describe('a Python program', needs(need('Python with grpc and paho', hasPython))
     const outputs = ['--python_out=.', '--grpc_out=.', `--plugin=protoc-gen-grpc=${plugin}`]
     execFileSync('protoc', [...outputs, 'portals.proto'], { cwd: folder })
     const addresses = [adminPortals, orderPortals, brokers].map(([first = '']) => first)
-    const words = [assetPath('test/system/partner.py'), ...addresses, key, uniqueName('py')]
+    const words = [assetPath('test/system/portal-client.py'), ...addresses, key, uniqueName('py')]
     const env = { ...process.env, PYTHONPATH: folder }
     const { stdout, stderr } = spawnSync(python, words, { env, encoding: 'utf8' })
     expect(stdout, stderr).toBe('done\n')
