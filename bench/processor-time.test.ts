@@ -1,8 +1,6 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, beforeEach, expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { ClusterDirectory } from '../cluster/directory.ts'
+import { temporaryFolder } from '../test/temporary-folder.ts'
 import {
   findProcesses,
   processorTimeIsKnown,
@@ -15,9 +13,8 @@ import { need, needs } from '../test/needs.ts'
 let directory: ClusterDirectory
 
 beforeEach(() => {
-  directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-use-')))
+  directory = new ClusterDirectory(temporaryFolder())
 })
-afterEach(() => rmSync(directory.path, { recursive: true, force: true }))
 
 test('the time used in between is added up by kind of process', () => {
   const before = new Map([

@@ -1,25 +1,13 @@
-import {
-  chmodSync,
-  chownSync,
-  mkdirSync,
-  mkdtempSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { chmodSync, chownSync, mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { folderForEach } from '../test/temporary-folder.ts'
 import { joinedCluster } from './cluster.ts'
 import { openDirectory, ownDirectory } from './directory.ts'
 import { needs, root } from '../test/needs.ts'
 
-let shared: string
-beforeEach(() => {
-  shared = mkdtempSync(join(tmpdir(), 'agora-directory-'))
-  chmodSync(shared, 0o1777)
-})
-afterEach(() => rmSync(shared, { recursive: true }))
+const shared = folderForEach()
+beforeEach(() => chmodSync(shared, 0o1777))
 
 it('keeps logs for their owner only, also those of an older version', () => {
   const directory = openDirectory(join(shared, 'data'))

@@ -1,10 +1,9 @@
 /** The former names of variables and of the portals' group mean the same as the present ones. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
-import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { writeFileSync } from 'node:fs'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { loadConfig } from '../platform/config.ts'
 import type { Environment } from '../platform/config-reader.ts'
+import { temporaryFolder } from '../test/temporary-folder.ts'
 import { existingCluster, newCluster } from './cluster.ts'
 import { clusterConfig } from './config.ts'
 import { ClusterDirectory } from './directory.ts'
@@ -58,8 +57,7 @@ it('./agora portal sends PORTAL_KEY or PARTNER_KEY', () => {
 })
 
 it('CONSORTIUM comes before the PARTNERS that are stored, and is stored under that name', () => {
-  const directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-former-')))
-  onTestFinished(() => rmSync(directory.path, { recursive: true }))
+  const directory = new ClusterDirectory(temporaryFolder())
   const stored = { MARKETPLACE_NAME: 'sud', PARTNERS: entry('nord') }
   writeFileSync(directory.trialSettings, JSON.stringify(stored))
   const trial = newCluster(directory.path, {})

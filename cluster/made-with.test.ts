@@ -1,9 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { memberId } from '../common/member.ts'
 import { secretDigest } from '../replication/replica/data-settings.ts'
+import { temporaryFolder } from '../test/temporary-folder.ts'
 import { existingCluster, newCluster } from './cluster.ts'
 import { ClusterDirectory } from './directory.ts'
 import { writeMemberChange } from './member-changes.ts'
@@ -12,12 +12,9 @@ import { dataProblems } from './start/data-problems.ts'
 
 let directory: ClusterDirectory
 beforeEach(() => {
-  directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-made-')))
+  directory = new ClusterDirectory(temporaryFolder())
 })
-afterEach(() => {
-  vi.unstubAllEnvs()
-  rmSync(directory.path, { recursive: true, force: true })
-})
+afterEach(() => void vi.unstubAllEnvs())
 
 const small = { customers: 3, products: 1, sellers: 2, buyers: 1, basePort: 23_000 }
 

@@ -1,9 +1,9 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import { parseMember } from '../common/host-port.ts'
 import { memberId } from '../common/member.ts'
+import { temporaryFolder } from '../test/temporary-folder.ts'
 import { ClusterDirectory } from './directory.ts'
 import {
   applyMemberChanges,
@@ -15,9 +15,8 @@ import {
 
 let directory: ClusterDirectory
 beforeEach(() => {
-  directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-changes-')))
+  directory = new ClusterDirectory(temporaryFolder())
 })
-afterEach(() => rmSync(directory.path, { recursive: true, force: true }))
 
 const configured = ['0-a:1', '1-a:3', '2-a:5'].map((text) => {
   const member = parseMember(text)

@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process'
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import manifest from '../package.json' with { type: 'json' }
 import { assetPath } from '../platform/assets.ts'
 import { stateVersion } from '../replication/state-machine/versions.ts'
 import { needs, program } from '../test/needs.ts'
+import { folderForEach } from '../test/temporary-folder.ts'
 import { describeCommit, describeVersion } from './version.ts'
 
 it('names the version, the commit and the data version', () => {
@@ -17,7 +17,7 @@ it('names the version, the commit and the data version', () => {
 })
 
 describe('the commit', needs(program('git')), () => {
-  let folder: string
+  const folder = folderForEach()
   const git = (...words: string[]): string => {
     const settings = ['user.name=test', 'user.email=test@example.com', 'commit.gpgSign=false']
     const argv = [...settings.flatMap((setting) => ['-c', setting]), ...words]
@@ -26,7 +26,6 @@ describe('the commit', needs(program('git')), () => {
   const head = (): string => git('rev-parse', 'HEAD').slice(0, 12)
 
   beforeEach(() => {
-    folder = mkdtempSync(join(tmpdir(), 'agora-version-'))
     for (const file of ['.gitattributes', 'launcher/version.ts']) {
       cpSync(assetPath(file), join(folder, file))
     }
@@ -34,7 +33,6 @@ describe('the commit', needs(program('git')), () => {
     git('add', '.')
     git('commit', '--quiet', '--message', 'first')
   })
-  afterEach(() => rmSync(folder, { recursive: true }))
 
   it('is that of the clone, whatever other files the user keeps there', () => {
     writeFileSync(join(folder, 'items.csv'), '')

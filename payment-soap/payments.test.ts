@@ -1,23 +1,18 @@
-import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { appendFile, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
+import { folderForEach } from '../test/temporary-folder.ts'
 import type { ChargeRequest } from './card.ts'
 import { ledgerVersion } from './ledger.ts'
 import { Payments, type PaymentsOptions } from './payments.ts'
 import { statusOf } from './records.ts'
 
-let folder: string
-let path: string
+const folder = folderForEach()
+const path = join(folder, 'payment', 'ledger.jsonl')
 const opened: Payments[] = []
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'agora-ledger-'))
-  path = join(folder, 'payment', 'ledger.jsonl')
-})
 afterEach(async () => {
   for (const payments of opened.splice(0)) await payments.close()
-  await rm(folder, { recursive: true })
 })
 
 async function open(options: Partial<PaymentsOptions> = {}): Promise<Payments> {

@@ -1,31 +1,26 @@
-import { mkdtemp, rm } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { inspect } from 'node:util'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import type { AppError } from '../common/errors.ts'
 import { type HttpServer, listenHttp } from '../platform/http/listen.ts'
 import { route } from '../platform/http/route.ts'
 import { serveApp } from '../platform/http/testing.ts'
 import { createLogger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
+import { folderForEach } from '../test/temporary-folder.ts'
 import { createPaymentApp } from './app.ts'
 import { createPaymentClient, type PaymentClient, type PaymentRequest } from './client.ts'
 import { Payments } from './payments.ts'
 
 const apiKey = 'a key for tests only'
-let folder: string
+const folder = folderForEach()
 const closing: (() => unknown)[] = []
 
-beforeEach(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'agora-soap-'))
-})
 afterEach(async () => {
   for (const close of closing.splice(0).reverse()) await close()
-  await rm(folder, { recursive: true })
 })
 
 type Running = { url: string; server: HttpServer; payments: Payments; logged: string[] }

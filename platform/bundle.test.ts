@@ -2,7 +2,6 @@ import { spawnSync } from 'node:child_process'
 import {
   chmodSync,
   chownSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   rmSync,
@@ -10,11 +9,11 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { needs, root } from '../test/needs.ts'
+import { temporaryFolder } from '../test/temporary-folder.ts'
 import { assetPath } from './assets.ts'
 
 let folder: string
@@ -34,7 +33,7 @@ function run(settings: object = { NODE_COMPILE_CACHE: at('cache') }): string {
 }
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'bundle-'))
+  folder = temporaryFolder()
   const runner = pathToFileURL(assetPath('dist/platform/bundle.js'))
   writeFileSync(at('package.json'), '{"type":"module"}')
   writeFileSync(
@@ -44,7 +43,6 @@ beforeEach(() => {
   )
   build("console.log('one')")
 })
-afterEach(() => rmSync(folder, { recursive: true }))
 
 it('compiles a program once, and again when it has changed or the cache is damaged', () => {
   expect(run()).toBe('one\n')

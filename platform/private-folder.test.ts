@@ -3,27 +3,21 @@ import {
   chmodSync,
   chownSync,
   mkdirSync,
-  mkdtempSync,
   readFileSync,
-  rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
+import { folderForEach } from '../test/temporary-folder.ts'
 import { writeFileAtomically } from './atomic-file.ts'
 import { loadConfig } from './config.ts'
 import { makePrivateFolder } from './private-folder.ts'
 import { needs, root } from '../test/needs.ts'
 
-let shared: string
-beforeEach(() => {
-  shared = mkdtempSync(join(tmpdir(), 'agora-shared-'))
-  chmodSync(shared, 0o1777)
-})
-afterEach(() => rmSync(shared, { recursive: true }))
+const shared = folderForEach()
+beforeEach(() => chmodSync(shared, 0o1777))
 
 const modeOf = (path: string): number => statSync(path).mode & 0o777
 

@@ -1,9 +1,9 @@
 /** What every process uses: assets, the log, keys, metrics and shutdown. */
 import { EventEmitter } from 'node:events'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { temporaryFolder } from '../test/temporary-folder.ts'
 import { assetPath, packageRoot } from './assets.ts'
 import { deriveKey, equalSecrets, signText } from './secrets/cluster-key.ts'
 import { createLogger, logFile } from './observability/log.ts'
@@ -64,7 +64,7 @@ it(
   'the log survives a full disk, and is completed later',
   needs(need('/dev/full', existsSync('/dev/full'))),
   () => {
-    const folder = mkdtempSync(join(tmpdir(), 'agora-log-'))
+    const folder = temporaryFolder()
     const path = join(folder, 'log')
     const stream = logFile('/dev/full')
     const logger = createLogger({ name: 'seller-5000', level: 'info', stream })
@@ -76,7 +76,6 @@ it(
       'second',
       'third',
     ])
-    rmSync(folder, { recursive: true })
   },
 )
 

@@ -1,14 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
+import { folderForAll } from '../test/temporary-folder.ts'
 import { EncodingError, readText } from './text-file.ts'
 
-let folder = ''
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-text-'))
-})
-afterAll(() => rmSync(folder, { recursive: true }))
+const folder = folderForAll()
 
 function read(bytes: Buffer): string {
   const path = join(folder, 'file')

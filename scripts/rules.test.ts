@@ -1,21 +1,19 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
+import { folderForEach } from '../test/temporary-folder.ts'
 
 const script = fileURLToPath(new URL('rules.mjs', import.meta.url))
-let root: string
+const root = folderForEach()
 
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'agora-rules-'))
   for (const folder of ['docs/using', 'test/e2e/deeper', 'test/integration', 'test/system']) {
     mkdirSync(join(root, folder), { recursive: true })
   }
   write('docs/using/rules.md', '- **A1.** One.\n- **A2.** Two.\n')
 })
-afterEach(() => rmSync(root, { recursive: true }))
 
 function write(path: string, text: string): void {
   writeFileSync(join(root, path), text)

@@ -1,27 +1,14 @@
-import {
-  appendFileSync,
-  cpSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { appendFileSync, cpSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { TillOrder } from '../common/stores.ts'
+import { folderForEach } from '../test/temporary-folder.ts'
 import { Journal, journalVersion } from './journal.ts'
 import { answerWith, lamp, stockedTill } from './testing.ts'
 import { Till } from './till.ts'
 import { statusOf } from './view.ts'
 
-let folder: string
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-till-'))
-})
-afterEach(() => rmSync(folder, { recursive: true }))
+const folder = folderForEach()
 
 const lamps = (quantity: number) => [{ itemId: '2-1', quantity }]
 const reopened = () => new Till(new Journal(folder))

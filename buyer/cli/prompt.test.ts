@@ -1,10 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { completeLine, filesLike } from '../../roles/cli/typed-line.ts'
 import { SeenIds } from '../../roles/cli/seen-ids.ts'
 import { validateWith } from '../../platform/terminal/secrets.ts'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { commands } from '../cli.ts'
 import { paymentCard } from '../api/payment-card.ts'
 
@@ -29,7 +29,7 @@ describe('completion at the buyer’s prompt', () => {
   })
 
   it('offers files and folders', () => {
-    const folder = mkdtempSync(join(tmpdir(), 'agora-tab-'))
+    const folder = temporaryFolder()
     writeFileSync(join(folder, 'card.json'), '')
     mkdirSync(join(folder, 'cards'))
     expect(filesLike(`${folder}/ca`).toSorted()).toEqual([
@@ -41,7 +41,6 @@ describe('completion at the buyer’s prompt', () => {
     expect(completeLine(tree, line, (_, partial) => filesLike(partial))[0]).toEqual([
       `${folder}/cards/`,
     ])
-    rmSync(folder, { recursive: true })
   })
 })
 

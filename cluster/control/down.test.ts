@@ -1,28 +1,16 @@
-import {
-  lstatSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { lstatSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { folderForEach } from '../../test/temporary-folder.ts'
 import { ClusterDirectory, openDirectory } from '../directory.ts'
 import { down } from './down.ts'
 
-let folder = ''
+const folder = folderForEach()
 let printed = vi.spyOn(process.stderr, 'write')
 beforeEach(() => {
   printed = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-  folder = mkdtempSync(join(tmpdir(), 'agora-down-'))
 })
-afterEach(() => {
-  vi.restoreAllMocks()
-  rmSync(folder, { recursive: true, force: true })
-})
+afterEach(() => void vi.restoreAllMocks())
 
 function write(...files: string[]): void {
   for (const file of files) {

@@ -2,16 +2,14 @@ import { execFileSync } from 'node:child_process'
 import {
   chmodSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { folderForAll } from '../../test/temporary-folder.ts'
 import { ClusterDirectory } from '../directory.ts'
 import type { ProcessStatus } from '../status/status.ts'
 import { checkCertificates, checkPems } from './certificates.ts'
@@ -23,14 +21,8 @@ import { checkMemory, checkNode, checkOpenFiles, checkReceiveBuffers } from './m
 import { needs, program } from '../../test/needs.ts'
 
 const mebibyte = 2 ** 20
-let folder: string
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-doctor-'))
-})
-afterAll(() => {
-  chmodSync(folder, 0o700)
-  rmSync(folder, { recursive: true, force: true })
-})
+const folder = folderForAll()
+afterAll(() => chmodSync(folder, 0o700))
 
 describe('the machine', () => {
   it.each([

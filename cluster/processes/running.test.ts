@@ -1,12 +1,12 @@
 import { type ChildProcess, spawn } from 'node:child_process'
-import { chownSync, cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { chownSync, cpSync } from 'node:fs'
 import { createServer } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { isAlive, processIdentity } from '../../platform/postgres/processes.ts'
 import { firstPort } from '../../test/ports.ts'
 import { until } from '../../platform/until.ts'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { newCluster } from '../cluster.ts'
 import { ClusterDirectory, type ProcessRecord } from '../directory.ts'
 import { controlProcess } from '../control/control.ts'
@@ -21,14 +21,13 @@ const started: ChildProcess[] = []
 
 beforeEach(() => {
   vi.spyOn(process.stderr, 'write').mockReturnValue(true)
-  directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-running-')))
+  directory = new ClusterDirectory(temporaryFolder())
   directory.create()
-  otherFolder = mkdtempSync(join(tmpdir(), 'agora-other-'))
+  otherFolder = temporaryFolder()
 })
 afterEach(() => {
   vi.restoreAllMocks()
   for (const child of started.splice(0)) child.kill('SIGKILL')
-  for (const folder of [directory.path, otherFolder]) rmSync(folder, { recursive: true })
 })
 
 /** A process with the program's name among its arguments, as `ps` shows it. */

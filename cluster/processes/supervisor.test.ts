@@ -1,7 +1,6 @@
 import {
   existsSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
   renameSync,
@@ -9,11 +8,11 @@ import {
   statSync,
   writeFileSync,
 } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { serverMessages } from '../../platform/next-process.ts'
 import { until } from '../../platform/until.ts'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { ClusterDirectory } from '../directory.ts'
 import type { PlannedProcess } from '../plan.ts'
 import { Supervisor } from './supervisor.ts'
@@ -33,7 +32,7 @@ let supervisor: Supervisor
 let messages: string[]
 
 beforeEach(() => {
-  directory = new ClusterDirectory(mkdtempSync(join(tmpdir(), 'agora-supervisor-')))
+  directory = new ClusterDirectory(temporaryFolder())
   directory.create()
   messages = []
   supervisor = new Supervisor({
@@ -46,10 +45,7 @@ beforeEach(() => {
   })
   supervisor.start([idle])
 })
-afterEach(async () => {
-  await supervisor.stop()
-  rmSync(directory.path, { recursive: true, force: true })
-})
+afterEach(() => supervisor.stop())
 
 const pid = (): number | undefined => supervisor.processes()[0]?.pid
 const kill = (): void => void process.kill(pid() ?? 0, 'SIGKILL')

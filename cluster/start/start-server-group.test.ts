@@ -1,8 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs'
-import { hostname, tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { hostname } from 'node:os'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { firstPort } from '../../test/ports.ts'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { joinedCluster } from '../cluster.ts'
 import { startServerGroup } from './start-server-group.ts'
 
@@ -10,7 +9,7 @@ let folder = ''
 let said = ''
 beforeEach(() => {
   vi.stubEnv('CLUSTER_SECRET', 'the same on all machines')
-  folder = mkdtempSync(join(tmpdir(), 'agora-server-group-'))
+  folder = temporaryFolder()
   said = ''
   vi.spyOn(process.stderr, 'write').mockImplementation((text) => {
     said += text
@@ -21,7 +20,6 @@ beforeEach(() => {
 afterEach(() => {
   vi.restoreAllMocks()
   vi.unstubAllEnvs()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 it('starts the servers whose names are those of this machine', async () => {

@@ -1,31 +1,17 @@
-import {
-  chmodSync,
-  chownSync,
-  existsSync,
-  mkdirSync,
-  mkdtempSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, describe, expect, it, vi } from 'vitest'
 import { firstPort } from '../../test/ports.ts'
 import { isAlive } from '../../platform/postgres/processes.ts'
+import { folderForEach } from '../../test/temporary-folder.ts'
 import { newCluster } from '../cluster.ts'
 import { ClusterDirectory } from '../directory.ts'
 import { runUntilStopped } from './run.ts'
 import { up } from './up.ts'
 import { needs, root } from '../../test/needs.ts'
 
-let folder = ''
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-up-'))
-})
-afterEach(() => {
-  vi.restoreAllMocks()
-  rmSync(folder, { recursive: true, force: true })
-})
+const folder = folderForEach()
+afterEach(() => void vi.restoreAllMocks())
 
 describe('up', () => {
   it('starts nothing if the ready file cannot be written', async () => {

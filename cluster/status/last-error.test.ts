@@ -1,11 +1,10 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { folderForAll } from '../../test/temporary-folder.ts'
 import { lastFatalError } from './last-error.ts'
 
-const directory = mkdtempSync(join(tmpdir(), 'agora-log-'))
-afterAll(() => rmSync(directory, { recursive: true }))
+const directory = folderForAll()
 
 const path = join(directory, 'products-1.log')
 const now = Date.parse('2030-01-01T00:01:00Z')

@@ -8,11 +8,11 @@
  */
 import { execFileSync, spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { clusterSettings, parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
 import { need, needs, program } from '../../test/needs.ts'
@@ -72,8 +72,7 @@ it(
   'publish-profile.sh pushes the project with profile.py at the top, again and again',
   needs(program('git')),
   () => {
-    const folder = mkdtempSync(join(tmpdir(), 'agora-profile-'))
-    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const folder = temporaryFolder()
     // Git may not know who uses this machine.
     const env = {
       ...process.env,

@@ -1,15 +1,11 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { folderForEach } from '../../test/temporary-folder.ts'
 import { BackupWriter, type Header, type Line, readBackup, type RowsLine } from './file.ts'
 
-let folder: string
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-backup-file-'))
-})
-afterEach(() => rmSync(folder, { recursive: true }))
+const folder = folderForEach()
 
 const header: Header = {
   format: 'agora backup',

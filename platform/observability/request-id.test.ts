@@ -1,6 +1,6 @@
 /** A request has one id, in the response and in the logs of all processes. */
 import type { Express } from 'express'
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import type { HttpServer } from '../http/listen.ts'
 import { route } from '../http/route.ts'
@@ -15,11 +15,6 @@ import {
   type Say,
   startEcho,
 } from '../rpc/testing/echo.ts'
-
-const closing: (() => Promise<void> | void)[] = []
-afterEach(async () => {
-  for (const close of closing.splice(0).reverse()) await close()
-})
 
 type Line = { readonly name: string; readonly requestId?: string; readonly msg: string }
 
@@ -53,7 +48,7 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
   // If its first answer is slow, a health check must not call it a failure.
   replica.setServing(say !== unavailable)
   if (isGone) await replica.close(0)
-  else closing.push(() => replica.close(20))
+  else onTestFinished(() => replica.close(20))
   const client = createReplicaClient<EchoDefinition>({
     members: [{ host: '127.0.0.1', port: replica.port }],
     serviceDefinition: echoDefinition,
@@ -61,7 +56,7 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
     group: 'customers',
     logger: loggerOf('rest'),
   })
-  closing.push(() => client.close())
+  onTestFinished(() => client.close())
   const ask = route({}, async ({ deadline }) => {
     const soon = Object.assign(limit, { requestId: deadline.requestId })
     return { body: await client.call('Say', {}, { deadline: soon, idempotent: true }) }
@@ -70,7 +65,7 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
     app.get('/', ask)
   }
   const server = await serveApp(addRoutes, { requestLog: createRequestLog(loggerOf('rest')) })
-  closing.push(() => server.close(0))
+  onTestFinished(() => server.close(0))
   const world: World = { server, lines }
   return world
 }

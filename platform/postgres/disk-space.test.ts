@@ -1,15 +1,11 @@
-import { appendFile, mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { appendFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { DatabaseError } from 'pg'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { folderForAll } from '../../test/temporary-folder.ts'
 import { DiskFull, explainFailure, requireSpace, watchDisk } from './disk-space.ts'
 
-let directory: string
-beforeAll(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'agora-space-'))
-})
-afterAll(() => rm(directory, { recursive: true }))
+const directory = folderForAll()
 
 const elsewhere = { directory: undefined, log: undefined }
 

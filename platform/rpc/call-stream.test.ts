@@ -1,20 +1,15 @@
 import { createServer } from 'node:net'
 import type { MethodDefinition } from '@grpc/grpc-js'
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { CallStream } from './call-stream.ts'
 import { createClient, MESSAGE_MAX_BYTES } from './channel.ts'
 import type { RpcServer } from './server.ts'
 import { echoDefinition, SECRET, type Say, startEcho } from './testing/echo.ts'
 
-const closing: (() => Promise<void> | void)[] = []
-afterEach(async () => {
-  for (const close of closing.splice(0).reverse()) await close()
-})
-
 async function serve(say: Say, port = 0): Promise<RpcServer> {
   const server = await startEcho(say, { port })
-  closing.push(() => server.close(20))
+  onTestFinished(() => server.close(20))
   return server
 }
 
@@ -27,7 +22,7 @@ function connect(port: number) {
     'grpc.keepalive_time_ms': 3_600_000,
   })
   const stream = new CallStream(client)
-  closing.push(() => {
+  onTestFinished(() => {
     stream.close()
     client.close()
   })
@@ -166,7 +161,7 @@ describe('a stream', () => {
   it('is closed if the replica has stopped answering, and stays open otherwise', async () => {
     const hanging = createServer((socket) => socket.on('error', () => {}).resume())
     await new Promise<void>((resolve) => hanging.listen(0, '127.0.0.1', resolve))
-    closing.push(() => void hanging.close())
+    onTestFinished(() => void hanging.close())
     const silent = connect((hanging.address() as { port: number }).port)
     const unheard = silent.say('')
     silent.stream.closeIfSilent(performance.now())

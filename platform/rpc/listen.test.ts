@@ -1,20 +1,15 @@
 import { once } from 'node:events'
 import { connect, type Socket } from 'node:net'
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { createClient } from './channel.ts'
 import { isServing } from './client.ts'
 import { listen, type ListenOptions } from './listen.ts'
 import { SECRET, startEcho } from './testing/echo.ts'
 
-const closing: (() => Promise<void> | void)[] = []
-afterEach(async () => {
-  for (const close of closing.splice(0).reverse()) await close()
-})
-
 /** Begins a TLS handshake and never goes on. */
 async function stranger(port: number): Promise<Socket> {
   const socket = connect(port, '127.0.0.1').on('error', () => undefined)
-  closing.push(() => void socket.destroy())
+  onTestFinished(() => void socket.destroy())
   await once(socket, 'connect')
   socket.write(Buffer.from([0x16, 0x03, 0x01]))
   return socket.resume()
@@ -26,14 +21,14 @@ const closed = (socket: Socket) => new Promise((resolve) => socket.once('close',
 async function open(options: Partial<ListenOptions>): Promise<number> {
   const address = { host: '127.0.0.1', port: 0 }
   const { port, stop } = await listen(address, { secret: SECRET, connected: () => {}, ...options })
-  closing.push(stop)
+  onTestFinished(stop)
   return port
 }
 
 describe('connections without a certificate', () => {
   it('do not add up, and do not keep others out', async () => {
     const server = await startEcho(async () => ({}))
-    closing.push(() => server.close(0))
+    onTestFinished(() => server.close(0))
     server.setServing(true)
     const strangers = await Promise.all(Array.from({ length: 1_100 }, () => stranger(server.port)))
     const refused = () => strangers.filter((socket) => socket.closed).length
@@ -42,7 +37,7 @@ describe('connections without a certificate', () => {
       { host: '127.0.0.1', port: server.port },
       { secret: SECRET, group: 'products' },
     )
-    closing.push(() => client.close())
+    onTestFinished(() => client.close())
     expect(await isServing(client, 10_000)).toBe(true)
   })
 

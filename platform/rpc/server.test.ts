@@ -9,7 +9,7 @@ import {
 } from '@grpc/grpc-js'
 import { service as health } from 'grpc-health-check'
 import descriptor from 'protobufjs/ext/descriptor/index.js'
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { secretFor } from '../secrets/cluster-secret.ts'
 import { CallStream } from './call-stream.ts'
@@ -19,21 +19,16 @@ import { loadService } from './proto.ts'
 import type { RpcServer } from './server.ts'
 import { echoDefinition, SECRET, type Say, startEcho } from './testing/echo.ts'
 
-const closing: (() => Promise<void> | void)[] = []
-afterEach(async () => {
-  for (const close of closing.splice(0).reverse()) await close()
-})
-
 async function start(say: Say): Promise<{ server: RpcServer; client: Client }> {
   const server = await startEcho(say)
-  closing.push(() => server.close(50))
+  onTestFinished(() => server.close(50))
   return { server, client: connect(server.port) }
 }
 
 /** `secret`: what the caller knows. */
 function connect(port: number, secret = SECRET, group = 'customers'): Client {
   const client = createClient({ host: '127.0.0.1', port }, { secret, group })
-  closing.push(() => client.close())
+  onTestFinished(() => client.close())
   return client
 }
 
@@ -69,7 +64,7 @@ describe('authorization', () => {
 
   it('makes callers tell nothing to a replica of another group', async () => {
     const server = await startEcho(repeat, { secret: secretFor('products', SECRET) })
-    closing.push(() => server.close(50))
+    onTestFinished(() => server.close(50))
     const buyers = secretFor('buyers', SECRET)
     const asking = (group: string) => call(connect(server.port, buyers, group), say, { text: 'hi' })
     await expect(asking('products')).resolves.toMatchObject({ text: 'hi' })
@@ -94,7 +89,7 @@ describe('authorization', () => {
     const error = await new Promise<ServiceError>((resolve) => stream.on('error', resolve))
     expect(error).toMatchObject(refused)
     const shared = new CallStream(client)
-    closing.push(() => shared.close())
+    onTestFinished(() => shared.close())
     const outcome = await shared.call(say as never, {}, { atUnixMs: Date.now() + 5_000 })
     expect(outcome).toMatchObject({ kind: 'refused', error: { code: 'FORBIDDEN' } })
     expect(reached).toBe(false)
@@ -104,7 +99,7 @@ describe('authorization', () => {
     const { server } = await start(repeat)
     const client = connect(server.port, secretFor('buyers', SECRET))
     const shared = new CallStream(client)
-    closing.push(() => shared.close())
+    onTestFinished(() => shared.close())
     const within = { atUnixMs: Date.now() + 5_000 }
     const outcome = await shared.call(echoDefinition.Stop as never, {}, within)
     expect(outcome).toMatchObject({ kind: 'refused', error: { code: 'FORBIDDEN' } })
@@ -139,7 +134,7 @@ describe('a client', () => {
       })
     })
     await new Promise<void>((resolve) => thief.listen(0, '127.0.0.1', resolve))
-    closing.push(() => void thief.close())
+    onTestFinished(() => void thief.close())
     const { port } = thief.address() as { port: number }
     await receivedBy(port, () => received.filter((bytes) => bytes.includes('Say')).length)
     expect(received.length).toBeGreaterThan(0)
@@ -152,7 +147,7 @@ describe('a client', () => {
       return {}
     }
     const thief = await startEcho(count, { secret: secretFor('sellers', SECRET) })
-    closing.push(() => thief.close(0))
+    onTestFinished(() => thief.close(0))
     await receivedBy(thief.port, () => calls)
   })
 })

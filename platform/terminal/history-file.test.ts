@@ -1,19 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { HistoryFile, historyMax, isKept } from './history-file.ts'
 
-const folders: string[] = []
-afterEach(() => {
-  for (const folder of folders.splice(0)) rmSync(folder, { recursive: true })
-})
-
-function newPath(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-history-'))
-  folders.push(folder)
-  return join(folder, 'state', 'buyer-default.history')
-}
+const newPath = (): string => join(temporaryFolder(), 'state', 'buyer-default.history')
 
 describe('a history file', () => {
   it('returns the lines of earlier runs, newest first, and is private', () => {

@@ -1,19 +1,11 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  rmSync,
-  statSync,
-  utimesSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { SessionFile } from './session-file.ts'
 
 it('each role, marketplace and profile has its own session', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-session-'))
+  const folder = temporaryFolder()
   const options = { folder, role: 'buyer', servers: ['http://a:1'], profile: 'default' } as const
   const file = new SessionFile(options)
   expect(file.read()).toBeUndefined()
@@ -37,11 +29,10 @@ it('each role, marketplace and profile has its own session', () => {
   expect(file.read()).toMatchObject({ token: 'second', username: 'ann', shownCart })
   file.removeIfOf('second')
   expect(file.read()).toBeUndefined()
-  rmSync(folder, { recursive: true })
 })
 
 it('a session stays while servers come and go, and for each of them', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-session-'))
+  const folder = temporaryFolder()
   const at = (...servers: string[]) =>
     new SessionFile({ folder, role: 'buyer', servers, profile: 'default' })
   at('http://a:1', 'http://a:2').write({ token: 'first', username: 'bob' })
@@ -58,14 +49,13 @@ it('a session stays while servers come and go, and for each of them', () => {
   at('http://a:2').removeIfOf('second')
   expect(at('http://a:3').read()).toBeUndefined()
   expect(at('http://b:1').read()).toMatchObject({ token: 'elsewhere' })
-  rmSync(folder, { recursive: true })
 })
 
 it.each([
   ['0.1.0', 'buyer-579a7c751cd7-my%20shop.json', {}],
   ['0.2.0', 'buyer-my%20shop@579a7c751cd7.json', { servers: ['http://a:1', 'http://a:2'] }],
 ])('a login of %s is kept until it ends or is replaced', (_, name, more) => {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-session-'))
+  const folder = temporaryFolder()
   const servers = ['http://a:1', 'http://a:2']
   const options = { folder, role: 'buyer', servers, profile: 'my shop' } as const
   const [file, old] = [new SessionFile(options), { token: 'old', username: 'bob' }]
@@ -82,11 +72,10 @@ it.each([
   file.write({ token: 'new', username: 'ann' })
   file.removeIfOf('new')
   expect(file.read()).toBeUndefined()
-  rmSync(folder, { recursive: true })
 })
 
 it('of several logins at single servers, the last one used counts', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-session-'))
+  const folder = temporaryFolder()
   const at = (...servers: string[]) =>
     new SessionFile({ folder, role: 'buyer', servers, profile: 'default' })
   const [one, two] = [at('http://a:1'), at('http://a:2')]
@@ -99,11 +88,10 @@ it('of several logins at single servers, the last one used counts', () => {
   expect(both.read()).toMatchObject({ token: 'first' })
   both.write({ token: 'third', username: 'bob' })
   expect(readdirSync(folder)).toHaveLength(1)
-  rmSync(folder, { recursive: true })
 })
 
 it('a session that cannot be stored lasts as long as the process, and replaces the one before', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'agora-session-'))
+  const folder = temporaryFolder()
   const onWriteError = vi.fn()
   const options = { folder, role: 'buyer', servers: ['a'], profile: 'x', onWriteError } as const
   const file = new SessionFile(options)
@@ -120,5 +108,4 @@ it('a session that cannot be stored lasts as long as the process, and replaces t
   // A crash may have left a part of the file.
   writeFileSync(file.path, '{"token":"fir')
   expect(new SessionFile(options).read()).toBeUndefined()
-  rmSync(folder, { recursive: true })
 })

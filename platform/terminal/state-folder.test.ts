@@ -1,20 +1,16 @@
-import { chmodSync, chownSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { chmodSync, chownSync, mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { folderForEach } from '../../test/temporary-folder.ts'
 import { stateFolder, whyNotKept, writeState } from './state-folder.ts'
 import { needs, root } from '../../test/needs.ts'
 
-let home = ''
+const home = folderForEach()
 beforeEach(() => {
-  home = mkdtempSync(join(tmpdir(), 'agora-home-'))
   vi.stubEnv('HOME', home)
   vi.stubEnv('XDG_STATE_HOME', undefined)
 })
-afterEach(() => {
-  vi.unstubAllEnvs()
-  rmSync(home, { recursive: true })
-})
+afterEach(() => void vi.unstubAllEnvs())
 
 it('is in the home, or in XDG_STATE_HOME', () => {
   const inHome = join(home, '.local', 'state', 'agora')

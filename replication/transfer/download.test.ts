@@ -1,13 +1,11 @@
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { download } from './download.ts'
 import { sourceOrder } from './fetcher.ts'
 import { RateLimiter } from './rate-limiter.ts'
 import { Spool } from './spool.ts'
-import { Directories, index, sampleExport } from './transfer.fixture.ts'
-
-const directories = new Directories()
-afterAll(() => directories.clean())
+import { index, sampleExport } from './transfer.fixture.ts'
 
 type Answer = (number: number, right: Buffer, attempt: number) => Buffer | undefined
 
@@ -22,7 +20,7 @@ async function start(
   } = {},
 ) {
   const { manifest, contents } = sampleExport(chunks)
-  const spool = await Spool.open(await directories.make())
+  const spool = await Spool.open(temporaryFolder())
   await spool.begin(manifest)
   const contentOf = (number: number) => contents[number] ?? Buffer.alloc(0)
   for (const number of present) await spool.store(number, contentOf(number))

@@ -1,15 +1,14 @@
 import { readdir, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { pino } from 'pino'
-import { afterAll, afterEach, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
 import { assert } from '../../common/assert.ts'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { decodeManifest, writeChunk } from './export-files.ts'
 import { Exports } from './exports.ts'
-import { Directories, index, sampleExport } from './transfer.fixture.ts'
+import { index, sampleExport } from './transfer.fixture.ts'
 
 const minuteMs = 60_000
-const directories = new Directories()
-afterAll(() => directories.clean())
 let rigs: Rig[] = []
 afterEach(async () => {
   await Promise.all(rigs.map(({ exports }) => exports.close()))
@@ -36,7 +35,7 @@ class Rig {
   }
 
   static async open(): Promise<Rig> {
-    const rig = new Rig(await directories.make())
+    const rig = new Rig(temporaryFolder())
     await writeFile(join(rig.directory, 'left by an earlier process'), '')
     rig.#exports = await Exports.open({
       directory: rig.directory,

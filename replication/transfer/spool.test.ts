@@ -1,16 +1,15 @@
 import { mkdir, readdir, readFile, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { CorruptChunk } from './export-files.ts'
 import { Spool } from './spool.ts'
-import { Directories, index, sampleExport, type SampleExport } from './transfer.fixture.ts'
+import { index, sampleExport, type SampleExport } from './transfer.fixture.ts'
 
-const directories = new Directories()
-afterAll(() => directories.clean())
 const never = new AbortController().signal
 
 async function begun({ manifest, contents }: SampleExport, stored: readonly number[]) {
-  const directory = await directories.make()
+  const directory = temporaryFolder()
   const spool = await Spool.open(directory)
   await spool.begin(manifest)
   for (const number of stored) await spool.store(number, contents[number] ?? Buffer.alloc(0))
@@ -77,7 +76,7 @@ describe('the spool', () => {
   })
 
   it('is emptied when its manifest is missing or damaged', async () => {
-    const directory = await directories.make()
+    const directory = temporaryFolder()
     await mkdir(join(directory, 'empty'))
     await mkdir(join(directory, 'torn'))
     await writeFile(join(directory, 'torn', 'manifest'), 'torn')

@@ -1,8 +1,5 @@
-/** Exports of random bytes, and temporary directories for them. */
+/** Exports of random bytes. */
 import { randomBytes } from 'node:crypto'
-import { mkdtemp, realpath, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { memberId } from '../../common/member.ts'
 import type { LogIndex } from '../replicated-log.ts'
 import { checksumOf, type Manifest } from './export-files.ts'
@@ -33,19 +30,4 @@ export function sampleExport(
     ],
   }
   return { manifest, contents }
-}
-
-/** Directories that clean() deletes. */
-export class Directories {
-  readonly #made: string[] = []
-
-  async make(): Promise<string> {
-    const path = await mkdtemp(join(await realpath(tmpdir()), 'agora-transfer-'))
-    this.#made.push(path)
-    return path
-  }
-
-  async clean(): Promise<void> {
-    for (const path of this.#made.splice(0)) await rm(path, { recursive: true, force: true })
-  }
 }

@@ -1,14 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
+import { folderForEach } from '../../test/temporary-folder.ts'
 import { idsMax, SeenIds } from './seen-ids.ts'
 
-let folder = ''
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-ids-'))
-})
-afterEach(() => rmSync(folder, { recursive: true, force: true }))
+const folder = folderForEach()
 
 const path = (): string => join(folder, 'state', 'buyer-default.ids')
 

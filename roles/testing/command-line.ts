@@ -1,14 +1,12 @@
 /** Test support: runs a command line in this process, against a server with prepared answers. */
 import { once } from 'node:events'
-import { mkdtempSync, rmSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { stripVTControlCharacters } from 'node:util'
 import { onTestFinished, vi } from 'vitest'
 import { SessionFile } from '../../platform/terminal/session-file.ts'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 import type { ItemBody } from '../api/bodies.ts'
 import type { Role } from '../cli/context.ts'
 import type { CliEnvironment } from '../cli/run.ts'
@@ -78,11 +76,8 @@ export async function commandLine(role: Role, runCli: RunCli, answers: Answers) 
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const servers = [`http://127.0.0.1:${(server.address() as AddressInfo).port}`]
-  const folder = mkdtempSync(join(tmpdir(), 'agora-cli-'))
-  onTestFinished(() => {
-    server.close().closeAllConnections()
-    rmSync(folder, { recursive: true })
-  })
+  const folder = temporaryFolder()
+  onTestFinished(() => server.close().closeAllConnections())
   const place = { folder, role, servers, profile: 'default', onWriteError: () => undefined }
   new SessionFile(place).write({ token: 'T'.repeat(43), username: 'ann', currency: 'USD' })
   const environment = { stateDir: folder, locate: () => ({ servers, ca: undefined }) }

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
+import { temporaryFolder } from '../../test/temporary-folder.ts'
 
 const tables = 'scripts/lint/borders.mjs'
 const ourTables = readFileSync(join(import.meta.dirname, 'borders.mjs'), 'utf8')
@@ -11,8 +11,7 @@ type Import = readonly [file: string, imported: string, form?: string]
 
 /** The complaints about a project that has nothing but these imports. */
 function check(imports: readonly Import[], changeOfTables = ''): string[] {
-  const root = mkdtempSync(join(tmpdir(), 'agora-borders-'))
-  onTestFinished(() => rmSync(root, { recursive: true }))
+  const root = temporaryFolder()
   const append = (file: string, text: string): void => {
     mkdirSync(dirname(join(root, file)), { recursive: true })
     writeFileSync(join(root, file), `${text}\n`, { flag: 'a' })

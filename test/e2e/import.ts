@@ -1,12 +1,12 @@
 /** The rules of docs/using/rules.md about `./agora seller import` and `export`. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import type { CatalogueItem, SellerClient } from '../../seller/api.ts'
 import { listOwnItems } from '../../seller/import/run.ts'
 import { plainPicture, servePictures } from '../picture-server.ts'
 import type { TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import { folderForAll } from '../temporary-folder.ts'
 import { command } from './commands.ts'
 import { lamp, password, usd } from '../../demo/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from './people.ts'
@@ -16,11 +16,7 @@ import { shopifyExport } from './shopify-export.ts'
 export const itemsMax = 700
 
 export function importTests(cluster: () => TestCluster): void {
-  let folder: string
-  beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'agora-import-'))
-  })
-  afterAll(() => rmSync(folder, { recursive: true }))
+  const folder = folderForAll()
 
   /** A new seller, who is also logged in at the command line. */
   async function logIn(): Promise<SellerClient> {

@@ -1,10 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it } from 'vitest'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { History } from '../../torture/clients/history.ts'
 import { parseFlags } from '../../torture/command-line.ts'
+import { temporaryFolder } from '../temporary-folder.ts'
 import { type DrillFlags, drillPurchases } from './drill.ts'
 
 /** The flags of each run of torture, which ends with the next of `exitCodes`. */
@@ -27,8 +27,7 @@ it('the drill tortures several machines, or one if that does not work', async ()
 })
 
 it('the report of the drill counts what torture has recorded', async () => {
-  const out = mkdtempSync(join(tmpdir(), 'agora-drill-'))
-  onTestFinished(() => rmSync(out, { recursive: true }))
+  const out = temporaryFolder()
   const history = new History()
   const problems = [
     new ApiProblem(503, { code: 'UNAVAILABLE', detail: '' }),

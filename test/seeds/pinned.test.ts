@@ -1,20 +1,18 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { beforeEach, expect, it, vi } from 'vitest'
+import { folderForEach } from '../temporary-folder.ts'
 import { checkPinned } from './pinned.ts'
 
-let folder = ''
+const folder = folderForEach()
 const file = (): string => join(folder, 'a.seeds.json')
 const pinned = (): unknown => JSON.parse(readFileSync(file(), 'utf8'))
 const check = (bug: string, finds: (seed: number) => boolean, maySearch: boolean) =>
   checkPinned({ testPath: join(folder, 'a.test.ts'), bug, finds, maySearch })
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-seeds-'))
   writeFileSync(file(), '{ "one": 7, "other": 9 }')
 })
-afterEach(() => rmSync(folder, { recursive: true }))
 
 it.each([false, true])(
   'runs only the pinned seed if it finds the bug (search: %s)',

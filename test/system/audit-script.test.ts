@@ -1,12 +1,12 @@
 /** scripts/audit.mjs with the real npm, and a registry of the test's own. */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { rmSync, writeFileSync } from 'node:fs'
 import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { temporaryFolder } from '../temporary-folder.ts'
 
 const script = fileURLToPath(new URL('../../scripts/audit.mjs', import.meta.url))
 let folder: string
@@ -14,7 +14,7 @@ let registry: Server | undefined
 
 /** A package that needs `sold` to run, and `tried` to be tested. */
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-audit-'))
+  folder = temporaryFolder()
   const needs = { dependencies: { sold: '1.0.0' }, devDependencies: { tried: '1.0.0' } }
   write('package.json', { name: 'shop', version: '1.0.0', ...needs })
   write('package-lock.json', {
@@ -29,7 +29,6 @@ beforeEach(() => {
 afterEach(() => {
   registry?.close()
   registry = undefined
-  rmSync(folder, { recursive: true })
 })
 
 const write = (name: string, content: unknown): void =>

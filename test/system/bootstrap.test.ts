@@ -1,18 +1,18 @@
 /** deploy/cloudlab/bootstrap.sh on one machine that has all processes, as CloudLab starts it. */
 import { execFile } from 'node:child_process'
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { chmodSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, it } from 'vitest'
+import { afterAll, expect, it } from 'vitest'
 import { firstPort } from '../ports.ts'
+import { folderForAll } from '../temporary-folder.ts'
 
 const script = resolve('deploy/cloudlab/bootstrap.sh')
 /** The ports are fixed, so each test run has an address of its own. */
 const address = `127.81.${firstPort / 2_000}.1`
 const processes = ['customers-0', 'products-0', 'seller-0', 'buyer-0', 'payment']
 
-let folder = ''
+const folder = folderForAll()
 const home = (): string => join(folder, 'home')
 const read = (name: string): string => readFileSync(join(home(), name), 'utf8')
 
@@ -37,12 +37,8 @@ function answerGeniGet(manifest: string): void {
   chmodSync(join(folder, 'geni-get'), 0o755)
 }
 
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-bootstrap-'))
-})
 afterAll(async () => {
   await bootstrap('stop')
-  rmSync(folder, { recursive: true, force: true })
 })
 
 it('says why it failed', async () => {

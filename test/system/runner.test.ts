@@ -1,16 +1,12 @@
 /** Runs Vitest on made-up tests, with our reporter and watchdog, and then the summary of CI. */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { assetPath } from '../../platform/assets.ts'
+import { folderForEach } from '../temporary-folder.ts'
 
-let folder: string
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-runner-'))
-})
-afterEach(() => rmSync(folder, { recursive: true }))
+const folder = folderForEach()
 
 function node(...args: string[]) {
   const env = { ...process.env, NO_COLOR: '1', TEST_RESULTS: join(folder, 'results') }

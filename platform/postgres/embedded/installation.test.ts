@@ -1,26 +1,11 @@
-import {
-  chmod,
-  chown,
-  mkdir,
-  mkdtemp,
-  readdir,
-  readFile,
-  rm,
-  stat,
-  utimes,
-  writeFile,
-} from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { chmod, chown, mkdir, readdir, readFile, stat, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
+import { folderForEach } from '../../../test/temporary-folder.ts'
 import { buildOnce, directoryProblem } from './installation.ts'
 import { needs, root } from '../../../test/needs.ts'
 
-let directory: string
-beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'agora-cache-test-'))
-})
-afterEach(() => rm(directory, { recursive: true }))
+const directory = folderForEach()
 
 it('builds once when many callers ask at the same time', async () => {
   const path = join(directory, 'thing')

@@ -1,11 +1,11 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { temporaryFolder } from '../../../test/temporary-folder.ts'
 import { postgresLogPath, startPostmaster } from './postmaster.ts'
 
 it('reports what a server that did not start has logged, but no earlier lines', async () => {
-  const dataDir = await mkdtemp(join(tmpdir(), 'agora-postmaster-'))
+  const dataDir = temporaryFolder()
   const cluster = join(dataDir, 'postgres')
   await mkdir(cluster)
   // Its length in bytes is greater than in characters.
@@ -16,5 +16,4 @@ it('reports what a server that did not start has logged, but no earlier lines', 
   const user = { uid: process.getuid?.() ?? 0, gid: process.getgid?.() ?? 0, switches: false }
   const start = startPostmaster({ dataDir, entry: cluster, cluster, user }, binaries, cluster)
   await expect(start).rejects.toThrow(/did not start \(exit 1\): FATAL: no shared memory$/)
-  await rm(dataDir, { recursive: true })
 })

@@ -1,14 +1,10 @@
-import { chmod, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
+import { folderForEach } from '../../../test/temporary-folder.ts'
 import { findSystemPrograms } from './system-programs.ts'
 
-let root: string
-beforeEach(async () => {
-  root = await mkdtemp(join(tmpdir(), 'agora-programs-'))
-})
-afterEach(() => rm(root, { recursive: true }))
+const root = folderForEach()
 
 /** An installation as conda lays it out. No distribution has PostgreSQL 99. */
 async function install(name: string, version: string, extension = 'pg_trgm'): Promise<string> {

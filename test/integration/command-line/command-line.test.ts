@@ -3,13 +3,13 @@
  * streams matter, and else in this process, which is much quicker.
  */
 import { spawn, spawnSync } from 'node:child_process'
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { createServer, type IncomingMessage, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { needs } from '../../needs.ts'
+import { temporaryFolder } from '../../temporary-folder.ts'
 import { openTerminal, pseudoTerminal, type Terminal } from '../../terminal.ts'
 import { hurried } from '../hurried.ts'
 import { buyerHere } from './buyer-here.ts'
@@ -164,7 +164,7 @@ beforeEach(async () => {
   ;[units, buying, isOpen, haveSessionsEnded, price] = [0, 'at once', false, false, item.price]
   ;[accepted, isUpgrading] = [item.price, false]
   ;[servers, terminals] = [[], []]
-  folder = mkdtempSync(join(tmpdir(), 'agora-cli-'))
+  folder = temporaryFolder()
   writeFileSync(join(folder, 'password'), `${password}\n`)
   const card = { name: 'B', number: '4242424242424242', expiration: '12/39', securityCode: '123' }
   writeFileSync(join(folder, 'card.json'), JSON.stringify(card))
@@ -181,7 +181,6 @@ afterEach(async () => {
     server.closeAllConnections()
     server.close()
   }
-  rmSync(folder, { recursive: true, force: true })
 })
 
 const stateFiles = (): string[] => readdirSync(join(folder, 'state', 'agora')).toSorted()

@@ -1,17 +1,16 @@
 /** Real processes of a till that has no marketplace, and that die in the middle of their sales. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { lamp, stockedTill } from '../../../till/testing.ts'
 import { until } from '../../../platform/until.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 import { salesIn, startSelling, stock } from './till-process.ts'
 
-const root = mkdtempSync(join(tmpdir(), 'agora-till-'))
-afterAll(() => rmSync(root, { recursive: true }))
+const root = folderForAll()
 
 it('a receipt has the whole of a long name, within 80 columns', () => {
   const folder = join(root, 'long')

@@ -1,11 +1,11 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto'
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { issueCertificate } from '../../../platform/secrets/certificates.ts'
 import { needs, program } from '../../needs.ts'
+import { temporaryFolder } from '../../temporary-folder.ts'
 
 const secret = 'a secret of the tests'
 const names = ['payment.agora', '127.0.0.1']
@@ -26,13 +26,12 @@ describe('a certificate', () => {
   })
 
   it('passes the strictest check', needs(program('openssl')), () => {
-    const folder = mkdtempSync(join(tmpdir(), 'agora-certificates-'))
+    const folder = temporaryFolder()
     const { ca, certificate } = issueCertificate(secret, 'payment', names)
     const files = [join(folder, 'ca.pem'), join(folder, 'certificate.pem')] as const
     writeFileSync(files[0], ca)
     writeFileSync(files[1], certificate)
     const verify = ['verify', '-x509_strict', '-purpose', 'sslserver', '-CAfile', ...files]
     expect(execFileSync('openssl', verify, { encoding: 'utf8' })).toContain('OK')
-    rmSync(folder, { recursive: true })
   })
 })

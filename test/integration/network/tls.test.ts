@@ -1,13 +1,12 @@
 /** TLS with certificates of the operator, for REST and SOAP. */
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import type { RequestListener } from 'node:http'
 import { connect as connectTcp } from 'node:net'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { connect as connectTls } from 'node:tls'
 import axios from 'axios'
 import express from 'express'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { createPaymentApp } from '../../../payment-soap/app.ts'
 import { createPaymentClient } from '../../../payment-soap/client.ts'
 import { Payments } from '../../../payment-soap/payments.ts'
@@ -18,20 +17,15 @@ import { silent } from '../../../platform/rpc/testing/echo.ts'
 import { createApiClient } from '../../../roles/api/http-client.ts'
 import { makeCertificates } from '../../certificates.ts'
 import { needs, program } from '../../needs.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 
-let folder: string
+const folder = folderForAll()
 let ours: TlsFiles
 let theirs: TlsFiles
-const closing: (() => Promise<void> | void)[] = []
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-tls-'))
   ours = makeCertificates(join(folder, 'ours'))
   theirs = makeCertificates(join(folder, 'theirs'))
-})
-afterAll(async () => {
-  for (const close of closing.reverse()) await close()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 const here = { host: '127.0.0.1', port: 0 }
@@ -41,7 +35,7 @@ describe('REST', needs(program('openssl')), () => {
     const app = express()
     app.get('/', (_request, response) => void response.json({ fine: true }))
     const server = await listenHttp(app, { ...here, tls: readCredentials(ours) })
-    closing.push(() => server.close(0))
+    onTestFinished(() => server.close(0))
     expect(server.url).toMatch(/^https:/)
     const ask = (trusted: TlsFiles, giveUpAfterMs: number) =>
       createApiClient({
@@ -61,7 +55,7 @@ describe('REST', needs(program('openssl')), () => {
       tls: readCredentials(ours),
       requestTimeoutMs: 1_000,
     })
-    closing.push(() => server.close(0))
+    onTestFinished(() => server.close(0))
     const silentClient = connectTcp(server.port, here.host)
     const flood = connectTls({ ...here, port: server.port, ca: readFileSync(ours.caPath) })
     // The server may close it while the client still sends.
@@ -94,15 +88,13 @@ describe('SOAP', needs(program('openssl')), () => {
       metrics: createMetrics({ process: 'payment', defaults: false }),
     })
     const server = await listenHttp(app, { ...here, tls: readCredentials(ours) })
-    closing.push(
-      () => payments.close(),
-      () => server.close(0),
-    )
+    onTestFinished(() => payments.close())
+    onTestFinished(() => server.close(0))
     const pay = async ({ caPath }: TlsFiles) => {
       const trusted = { ca: readFileSync(caPath, 'utf8') }
       const url = `${server.url}/payment`
       const client = createPaymentClient({ url, apiKey, timeoutMs: 60_000, trusted })
-      closing.push(() => client.close())
+      onTestFinished(() => client.close())
       return await client.processPayment({
         reference: 'p1',
         card: { name: 'A', number: '4242424242424242', expiration: '12/39', securityCode: '123' },

@@ -1,5 +1,5 @@
 /** The operators' service and client over real gRPC, with logs that answer as the test says. */
-import { afterEach, describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { createRequestLog } from '../../../platform/observability/request-log.ts'
@@ -12,10 +12,6 @@ import type { GroupAction, GroupStatus } from '../../../replication/replicated-l
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'test', level: 'silent' })
-const closing: (() => Promise<void> | void)[] = []
-afterEach(async () => {
-  for (const close of closing.splice(0).reverse()) await close()
-})
 
 /** A group of three whose leader the test chooses. */
 class FakeGroup {
@@ -36,7 +32,7 @@ class FakeGroup {
       }
       const services = [groupService({ log, requestLog: createRequestLog(logger) })]
       const server = await startGrpcServer({ host: '127.0.0.1', port: 0, services, secret, logger })
-      closing.push(() => server.close(0))
+      onTestFinished(() => server.close(0))
       this.servers.push(server)
     }
   }
@@ -58,7 +54,7 @@ class FakeGroup {
   operator(ids: readonly number[], otherSecret = secret): GroupAdmin {
     const members = ids.map((id) => ({ host: '127.0.0.1', port: this.port(id) }))
     const operator = new GroupAdmin({ group: 'products', members, secret: otherSecret })
-    closing.push(() => operator.close())
+    onTestFinished(() => operator.close())
     return operator
   }
 }
@@ -159,7 +155,7 @@ it('a member says which addresses it cannot reach', async () => {
     { host: '127.0.0.1', port: group.port(0) },
     { group: 'products', secret },
   )
-  closing.push(() => client.close())
+  onTestFinished(() => client.close())
   const addresses = [1, 2].map((id) => ({ host: '127.0.0.1', port: group.port(id) }))
   const { CheckConnections } = groupDefinition()
   expect(await client.call(CheckConnections, { addresses }, within(60_000))).toEqual({

@@ -1,9 +1,6 @@
 /**
  * A replica gives its state to callers with the secret, and reports the transfer in its status.
  */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
@@ -19,6 +16,7 @@ import {
   type Manifest,
 } from '../../../replication/transfer/export-files.ts'
 import { connectToSource, type StateSource } from '../../../replication/transfer/rpc.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'transfer-test', level: 'error' })
@@ -26,11 +24,10 @@ const never = new AbortController().signal
 const wanted = (atLeast: number) => ({ atLeast: atLeast as LogIndex, resume: '' })
 const sources: StateSource[] = []
 
-let dataDir: string
+const dataDir = folderForAll()
 let replica: Replica
 
 beforeAll(async () => {
-  dataDir = await mkdtemp(join(tmpdir(), 'agora-transfer-'))
   const self = { id: memberId(0), host: '127.0.0.1', port: 0 }
   const config = {
     ...loadConfig(productsReplicaConfig, { CLUSTER_SECRET: secret, DATA_DIR: dataDir }),
@@ -46,7 +43,6 @@ beforeAll(async () => {
 afterAll(async () => {
   for (const source of sources) source.close()
   await replica.stop()
-  await rm(dataDir, { recursive: true, force: true })
 })
 
 function sourceFor(group: string, itsSecret = secret): StateSource {

@@ -2,8 +2,6 @@
  * A customers group of one replica: real PostgreSQL, gRPC and UDP, and the servers' own client.
  */
 import { createHash, randomUUID } from 'node:crypto'
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { AppError, type ErrorCode } from '../../../common/errors.ts'
@@ -25,12 +23,13 @@ import { backupDefinition } from '../../../replication/backup/service.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { freePort } from '../../ports.ts'
 import { until } from '../../../platform/until.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'customers-test', level: 'error' })
 const usd = (amount: number) => ({ amount, currency: 'USD' })
 
-let dataDir: string
+const dataDir = folderForAll()
 let port: number
 let replica: Replica
 let client: CustomersClient
@@ -61,14 +60,12 @@ async function stop(): Promise<void> {
 }
 
 beforeAll(async () => {
-  dataDir = await mkdtemp(join(tmpdir(), 'agora-customers-'))
   port = await freePort()
   await start()
 })
 
 afterAll(async () => {
   await stop()
-  await rm(dataDir, { recursive: true, force: true })
   expect(fatal).toEqual([])
 })
 

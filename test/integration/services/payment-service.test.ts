@@ -1,6 +1,4 @@
 /** The payment service as a process: called over SOAP, and killed. */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import {
@@ -11,6 +9,7 @@ import {
 import { paymentConfig } from '../../../payment-soap/config.ts'
 import { PAYMENT_NAMESPACE, requestFields, SOAP_1_1 } from '../../../payment-soap/envelope.ts'
 import { loadConfig } from '../../../platform/config.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 import { type PaymentProcess, startPayment } from './payment-process.ts'
 
 const apiKey = 'a key for tests only'
@@ -18,7 +17,7 @@ const apiKey = 'a key for tests only'
 const ordinaryCard = '4111111111111111'
 const running: PaymentProcess[] = []
 const clients: PaymentClient[] = []
-let folder: string
+const folder = folderForAll()
 let payment: PaymentProcess
 
 async function start(name: string, settings: Record<string, string> = {}): Promise<PaymentProcess> {
@@ -35,13 +34,11 @@ function connect({ url }: PaymentProcess, key = apiKey): PaymentClient {
 }
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'agora-payment-'))
   payment = await start('main', { PAYMENT_APPROVAL_RATE: '0' })
 })
 afterAll(async () => {
   for (const client of clients) client.close()
   for (const one of running) await one.kill()
-  await rm(folder, { recursive: true, force: true })
 })
 
 const card = {

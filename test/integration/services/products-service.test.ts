@@ -1,9 +1,6 @@
 /**
  * One replica of the products group: real PostgreSQL, real gRPC, a Raft group of one member.
  */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { memberId } from '../../../common/member.ts'
@@ -20,6 +17,7 @@ import { loadConfig } from '../../../platform/config.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'products-test', level: 'error' })
@@ -27,7 +25,7 @@ const seller = 7
 const buyer = 4
 const anyReplica = { local: false }
 
-let dataDir: string
+const dataDir = folderForAll()
 let replica: Replica
 let client: ProductsClient
 let requests = 0
@@ -52,15 +50,8 @@ async function stop(): Promise<void> {
   await replica.stop()
 }
 
-beforeAll(async () => {
-  dataDir = await mkdtemp(join(tmpdir(), 'agora-products-'))
-  await start()
-})
-
-afterAll(async () => {
-  await stop()
-  await rm(dataDir, { recursive: true, force: true })
-})
+beforeAll(() => start())
+afterAll(() => stop())
 
 const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
 const usd = (amount: number) => ({ amount, currency: 'USD' })

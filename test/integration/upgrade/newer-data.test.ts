@@ -1,9 +1,8 @@
 /** What a newer Agora has stored is refused in one sentence. old-data.test.ts has the databases. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { crc32, gzipSync } from 'node:zlib'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { NewerData } from '../../../common/newer-data.ts'
 import { readContents } from '../../../operator/backup/restore.ts'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
@@ -16,14 +15,11 @@ import * as sequencer from '../../../replication/sequencer/log/disk-format.ts'
 import { decodeEntries } from '../../../replication/storage/framing.ts'
 import { Journal as LogJournal } from '../../../replication/storage/journal.ts'
 import { Journal as TillJournal } from '../../../till/journal.ts'
+import { folderForEach } from '../../temporary-folder.ts'
 import { formats, samples } from './formats.ts'
 import { oldFile } from './old-data.ts'
 
-let folder: string
-beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-newer-'))
-})
-afterEach(() => rmSync(folder, { recursive: true }))
+const folder = folderForEach()
 
 const next = (format: string): number => (formats[format]?.version ?? 0) + 1
 

@@ -1,11 +1,11 @@
 /** A backup of a busy marketplace, restored into others of another size. */
-import { mkdtempSync, rmSync, statSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { until } from '../../../platform/until.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
 import { begin, cardNumber, offer } from '../../e2e/checkout/market.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
@@ -14,11 +14,10 @@ import { goodCard, lamp, password } from '../../../demo/people.ts'
 import { png, newBuyer, newSeller, uniqueName } from '../../e2e/people.ts'
 import { startWorkload } from '../../e2e/workload.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'agora-backups-'))
+const folder = folderForAll()
 const clusters: TestCluster[] = []
 afterAll(async () => {
   for (const cluster of clusters) await cluster.remove()
-  rmSync(folder, { recursive: true })
 })
 
 async function start(customers: number, products: number): Promise<TestCluster> {

@@ -1,6 +1,4 @@
 /** A replica whose stored log is damaged, or whose last write was interrupted. */
-import { mkdtemp, rm } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
@@ -15,12 +13,13 @@ import { type Replica, startReplica } from '../../../replication/replica/start.t
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../../platform/until.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 
 const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'damaged-test', level: 'silent' })
 const member = { id: memberId(0), host: '127.0.0.1', port: firstPort }
 
-let root: string
+const root = folderForAll()
 let client: ProductsClient
 let replica: Replica | undefined
 let failures: unknown[]
@@ -80,7 +79,6 @@ async function tamper(sql: string): Promise<number | null> {
 }
 
 beforeAll(async () => {
-  root = await mkdtemp(join(tmpdir(), 'agora-damaged-'))
   await start()
   for (let at = 0; at < 5; at += 1) await putUp(`lamp-number-${at}`)
   await stop()
@@ -88,7 +86,6 @@ beforeAll(async () => {
 afterAll(async () => {
   await stop()
   await removePostgresData(join(root, 'products-0'))
-  await rm(root, { recursive: true, force: true })
 })
 
 const latest = 'append_id = (SELECT max(append_id) FROM replica.log WHERE length(entries) > 20)'

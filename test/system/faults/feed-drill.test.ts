@@ -1,17 +1,16 @@
 /** A short `npm run drill:feed`: one fault of each kind. */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, expect, it } from 'vitest'
+import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import type { FeedDrillReport } from '../../feed-drill/main.ts'
 import { mosquitto } from '../../feed-drill/processes.ts'
 import { need, needs } from '../../needs.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 
-const folder = mkdtempSync(join(tmpdir(), 'agora-drill-report-'))
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
+const folder = folderForAll()
 
 /** With this seed, one admin portal is paused early, and the other is killed 20 s later. */
 const flags = ['--seed', '19', '--minutes', '0', '--replicas', '3', '--rate', '25']

@@ -1,7 +1,5 @@
 /** Commands for the processes that `./agora start-server-group` runs, here without databases. */
 import { execFile } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
@@ -9,11 +7,12 @@ import { packageRoot } from '../../../platform/assets.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { freePort } from '../../ports.ts'
 import { until } from '../../../platform/until.ts'
+import { temporaryFolder } from '../../temporary-folder.ts'
 
 let dataDir = ''
 let environment: Record<string, string> = {}
 beforeEach(async () => {
-  dataDir = mkdtempSync(join(tmpdir(), 'agora-group-'))
+  dataDir = temporaryFolder()
   const address = async (): Promise<string> => `127.0.0.1:${await freePort()}`
   environment = {
     DATA_DIR: dataDir,
@@ -23,7 +22,6 @@ beforeEach(async () => {
 })
 afterEach(async ({ task }) => {
   if (task.result?.state === 'fail') await agora('down')
-  rmSync(dataDir, { recursive: true, force: true })
 })
 
 function agora(...args: string[]): Promise<{ code: number; said: string }> {

@@ -1,17 +1,16 @@
 /** ./agora completion in real shells: types lines and Tab, and reads the completed lines. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { beforeAll, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 import { openTerminal, pseudoTerminal } from '../../terminal.ts'
 import { needs, program } from '../../needs.ts'
 
-let folder = ''
+const folder = folderForAll()
 
 beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-completion-'))
   for (const shell of ['bash', 'zsh', 'fish']) {
     const argv = [assetPath('dist/launcher/main.js'), 'completion', shell]
     const { status, stdout } = spawnSync(process.execPath, argv, { encoding: 'utf8' })
@@ -29,7 +28,6 @@ beforeAll(() => {
     writeFileSync(join(folder, 'state', 'agora', `${name}.ids`), ids)
   }
 })
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 /** Ids that the command lines have stored, by role and profile. */
 const seen = {

@@ -1,24 +1,23 @@
 /** What stops a group of processes, and what does not. The payment service needs no database. */
 import { spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { packageRoot } from '../../../platform/assets.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { freePort } from '../../ports.ts'
 import { needs, program } from '../../needs.ts'
+import { temporaryFolder } from '../../temporary-folder.ts'
 import { openTerminal, pseudoTerminal } from '../../terminal.ts'
 import { until } from '../../../platform/until.ts'
 
 let folder = ''
 let environment: Record<string, string> = {}
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-signals-'))
+  folder = temporaryFolder()
   const url = `http://127.0.0.1:${await freePort()}/payment`
   environment = { DATA_DIR: join(folder, 'data'), PAYMENT_URL: url }
 })
-afterEach(() => rmSync(folder, { recursive: true }))
 
 const read = (name: string): string =>
   existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : ''

@@ -1,18 +1,17 @@
 /** ./agora start-clients, with a tmux server of its own. */
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { until } from '../../../platform/until.ts'
 import { needs, program } from '../../needs.ts'
+import { temporaryFolder } from '../../temporary-folder.ts'
 
 let folder = ''
 let environment: NodeJS.ProcessEnv = {}
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-clients-'))
+  folder = temporaryFolder()
   const { TMUX: _, ...inherited } = process.env
   environment = {
     ...inherited,
@@ -24,7 +23,6 @@ beforeEach(() => {
 })
 afterEach(() => {
   spawnSync('tmux', ['kill-server'], { env: environment })
-  rmSync(folder, { recursive: true, force: true })
 })
 
 const launcher = assetPath('dist/launcher/main.js')

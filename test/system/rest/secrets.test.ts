@@ -3,9 +3,8 @@
  * can be followed through all of them, and no secret is in logs, databases or files.
  */
 import { randomInt, randomUUID } from 'node:crypto'
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { Agent } from 'node:https'
-import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Client, credentials, Metadata, status } from '@grpc/grpc-js'
 import axios from 'axios'
@@ -24,6 +23,7 @@ import { makeCertificates } from '../../certificates.ts'
 import { eventually } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { dumpThroughSql } from '../../e2e/dump.ts'
+import { folderForAll } from '../../temporary-folder.ts'
 import { anywhere, asWholeValue, filesHolding, openToOthers } from './leaks.ts'
 import { goodCard, lamp } from '../../../demo/people.ts'
 import { uniqueName } from '../../e2e/people.ts'
@@ -34,7 +34,7 @@ import { needs, program } from '../../needs.ts'
 
 const withOpenssl = needs(program('openssl'))
 
-let folder: string
+const folder = folderForAll()
 let cluster: TestCluster
 let ca: Buffer
 let tlsFiles: Readonly<Record<string, string>>
@@ -68,7 +68,6 @@ const ownCard = {
 const username = uniqueName('whose')
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'agora-tls-'))
   const { caPath, certPath, keyPath } = makeCertificates(join(folder, 'ours'))
   ca = readFileSync(caPath)
   tlsFiles = { TLS_CA: caPath, TLS_CERT: certPath, TLS_KEY: keyPath }
@@ -84,7 +83,6 @@ beforeAll(async () => {
 })
 afterAll(async () => {
   await cluster?.remove()
-  rmSync(folder, { recursive: true, force: true })
 })
 
 /** Creates an account and logs in. */
