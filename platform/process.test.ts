@@ -10,6 +10,7 @@ import { createLogger, logFile } from './observability/log.ts'
 import { createMetrics } from './observability/metrics.ts'
 import { onShutdown } from './shutdown.ts'
 import { need, needs } from '../test/needs.ts'
+import { silent } from './testing/log.ts'
 
 describe('assets', () => {
   it('are in the package', () => {
@@ -119,8 +120,7 @@ describe('shutdown', () => {
       this.exited = new Promise((resolve) => {
         this.exit = resolve
       })
-      const logger = createLogger({ name: 'test', level: 'silent' })
-      onShutdown(stop, logger, { timeoutMs, target: this })
+      onShutdown(stop, silent, { timeoutMs, target: this })
     }
   }
 

@@ -1,10 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { createHttpClient } from './http/client.ts'
 import { serveApp } from './http/testing.ts'
-import { createLogger } from './observability/log.ts'
 import { createClient } from './rpc/channel.ts'
 import { isServing } from './rpc/client.ts'
 import { startGrpcServer } from './rpc/server.ts'
+import { silent as logger } from './testing/log.ts'
 
 afterEach(() => void vi.unstubAllEnvs())
 
@@ -24,7 +24,6 @@ it('calls between our own parts ignore every proxy', async () => {
   close()
   await server.close(0)
 
-  const logger = createLogger({ name: 'test', level: 'silent' })
   const options = { host: '127.0.0.1', port: 0, services: [], secret: 'sixteen letters!', logger }
   const replica = await startGrpcServer(options)
   replica.setServing(true)

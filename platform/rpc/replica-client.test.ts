@@ -3,16 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
+import { silent } from '../testing/log.ts'
 import { createReplicaClient } from './replica-client.ts'
 import type { RpcServer } from './server.ts'
-import {
-  type EchoDefinition,
-  echoDefinition,
-  SECRET,
-  type Say,
-  silent,
-  startEcho,
-} from './testing/echo.ts'
+import { type EchoDefinition, echoDefinition, SECRET, type Say, startEcho } from './testing/echo.ts'
 
 const closing: (() => Promise<void> | void)[] = []
 async function closeAll(): Promise<void> {

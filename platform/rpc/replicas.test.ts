@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { seededRandom } from '../../common/random.ts'
+import { silent } from '../testing/log.ts'
 import { Replicas } from './replicas.ts'
-import { silent } from './testing/echo.ts'
 
 let serving: boolean[]
 let checks: number[]

@@ -1,7 +1,7 @@
 import type { Pool } from 'pg'
-import { pino } from 'pino'
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
+import { silent } from '../../platform/testing/log.ts'
 import { ManualClock } from '../driver/manual-clock.fixture.ts'
 import type { LogIndex } from '../replicated-log.ts'
 import type { Command } from '../state-machine/application.ts'
@@ -32,7 +32,7 @@ function replica(own: string) {
   const check = new ConsistencyCheck({
     self: memberId(2),
     clock: new ManualClock(),
-    logger: pino({ level: 'silent' }),
+    logger: silent,
   })
   check.start({
     log,

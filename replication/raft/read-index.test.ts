@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Envelope, Group, type GroupEvent } from '../../test/scenarios/raft/group.ts'
+import { ofKind } from './group.fixture.ts'
 import { asIncarnation, asIndex, type ReadToken } from './types.ts'
-
-const ofKind =
-  (kind: string) =>
-  ({ message }: Envelope) =>
-    message.kind === kind
 
 type Passed = Extract<GroupEvent, { kind: 'passed' }>
 type Rejected = Extract<GroupEvent, { kind: 'rejected' }>

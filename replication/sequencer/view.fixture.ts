@@ -1,6 +1,7 @@
-/** Views for tests. */
+/** Views and request ids for tests. */
 import { memberId } from '../../common/member.ts'
-import type { GlobalSequence, Incarnation, View, ViewId } from './view.ts'
+import type { GlobalSequence, Incarnation, LocalSequence, View, ViewId } from './view.ts'
+import type { RequestId } from './wire/message.ts'
 
 export function viewId(number: number, representative = 0, incarnation = 1): ViewId {
   return {
@@ -19,4 +20,10 @@ export function viewOf(members: readonly number[], incarnation = 7, firstGlobal 
     }),
     firstGlobal: firstGlobal as GlobalSequence,
   }
+}
+
+/** A request of member 1 in its incarnation 8. */
+export function requestId(localSequence: number): RequestId {
+  const stream = { sender: memberId(1), incarnation: 8 as Incarnation }
+  return { ...stream, localSequence: localSequence as LocalSequence }
 }

@@ -1,8 +1,8 @@
 import { readdir, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import { pino } from 'pino'
 import { afterEach, describe, expect, it } from 'vitest'
 import { assert } from '../../common/assert.ts'
+import { silent } from '../../platform/testing/log.ts'
 import { temporaryFolder } from '../../test/temporary-folder.ts'
 import { decodeManifest, writeChunk } from './export-files.ts'
 import { Exports } from './exports.ts'
@@ -39,7 +39,7 @@ class Rig {
     await writeFile(join(rig.directory, 'left by an earlier process'), '')
     rig.#exports = await Exports.open({
       directory: rig.directory,
-      logger: pino({ level: 'silent' }),
+      logger: silent,
       nowMs: () => rig.nowMs,
       position: async () => ({ index: index(rig.applied), context: undefined }),
       make: async ({ exportId, directory, signal, onSnapshot, onWritten }) => {

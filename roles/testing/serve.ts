@@ -2,8 +2,8 @@
 import axios, { type AxiosInstance } from 'axios'
 import type { Api } from '../../platform/http/api.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
-import { createLogger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
+import { silent as logger } from '../../platform/testing/log.ts'
 import { createShopApp, type ShopAppConfig } from '../server/process.ts'
 
 export type Served = { readonly http: AxiosInstance; readonly url: string; close(): Promise<void> }
@@ -16,7 +16,6 @@ export async function serve(
   config: Pick<ShopAppConfig, 'rateLimits' | 'requestsMax'> & Partial<ShopAppConfig>,
   addOperations: (api: Api) => void,
 ): Promise<Served> {
-  const logger = createLogger({ name: 'test', level: 'silent' })
   const metrics = createMetrics({ process: 'test', defaults: false })
   const readiness = async () => ({ ready: true, checks: {} })
   const options = {

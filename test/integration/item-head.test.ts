@@ -5,8 +5,8 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { loadConfig } from '../../platform/config.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
-import { createLogger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
+import { silent } from '../../platform/testing/log.ts'
 import { shopConfig } from '../../roles/config.ts'
 import type { Products } from '../../roles/server/groups.ts'
 import { createShopApp } from '../../roles/server/process.ts'
@@ -29,7 +29,7 @@ async function shopWith(getItems: Products['getItems']) {
   const config = loadConfig(shopConfig, { CLUSTER_SECRET: 's'.repeat(43) })
   const options = {
     role: 'buyer',
-    logger: createLogger({ name: 'test', level: 'silent' }),
+    logger: silent,
     metrics: createMetrics({ process: 'test', defaults: false }),
     readiness: async () => ({ ready: true, checks: {} }),
     config,

@@ -5,8 +5,8 @@ import type {
   UntypedServiceImplementation,
 } from '@grpc/grpc-js'
 import type { MethodDefinition } from '@grpc/proto-loader'
-import { createLogger } from '../../observability/log.ts'
 import { createRequestLog } from '../../observability/request-log.ts'
+import { silent } from '../../testing/log.ts'
 import { loadService } from '../proto.ts'
 import { type GrpcServerOptions, type RpcServer, startGrpcServer } from '../server.ts'
 import { type UnaryCall, unary } from '../unary.ts'
@@ -24,7 +24,6 @@ export interface EchoDefinition extends ServiceDefinition {
 export const SECRET = 'a secret for tests only'
 const ECHO_PROTO = 'platform/rpc/testing/echo.proto'
 export const echoDefinition = loadService<EchoDefinition>(ECHO_PROTO, 'agora.echo.v1.Echo')
-export const silent = createLogger({ name: 'test', level: 'silent' })
 
 export type Say = (request: SayRequest, call: UnaryCall) => Promise<SayReply>
 

@@ -1,13 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { type Envelope, Group } from '../../../test/scenarios/raft/group.ts'
+import { Group } from '../../../test/scenarios/raft/group.ts'
+import { ofKind } from '../group.fixture.ts'
 import { decodeHardState } from '../hard-state.ts'
 import { asIndex, asTerm, type Vote } from '../types.ts'
-
-const ofKind =
-  (...kinds: string[]) =>
-  ({ message }: Envelope) =>
-    kinds.includes(message.kind)
 
 const voteFrom = (lastIndex: number, lastTerm: number, term = 9): Vote => ({
   kind: 'vote',

@@ -1,14 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { Group, type GroupEvent } from '../../../test/scenarios/raft/group.ts'
-
-function groupOfFive() {
-  const events: GroupEvent[] = []
-  const group = new Group({ members: 5, onEvent: (event) => events.push(event) })
-  group.elect(0)
-  group.heartbeat(0)
-  events.length = 0
-  return { group, events }
-}
+import type { GroupEvent } from '../../../test/scenarios/raft/group.ts'
+import { groupOfFive } from '../group.fixture.ts'
 
 const sentAtOnce = (events: readonly GroupEvent[]) =>
   events.flatMap((event) =>

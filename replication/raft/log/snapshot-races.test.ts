@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { Group, type GroupEvent } from '../../../test/scenarios/raft/group.ts'
+import { Group } from '../../../test/scenarios/raft/group.ts'
+import { live, watch } from '../group.fixture.ts'
 import { noopEntry } from './entry.ts'
 import { asIndex, asTerm } from '../types.ts'
 
 /** Member 2 was down, and leader 0 has trimmed entries that it needs. */
 function behind() {
-  const events: GroupEvent[] = []
   const options = { retainEntriesMax: 8, trimStepEntries: 2 }
-  const group = new Group({ members: 3, options, onEvent: (event) => events.push(event) })
+  const { group, events } = watch({ members: 3, options })
   group.elect(0)
   group.isolate(2)
   for (let count = 0; count < 40; count += 1) {
@@ -21,13 +21,6 @@ function behind() {
   const requests = () =>
     events.flatMap((event) => (event.kind === 'fetching' ? [event.wanted] : []))
   return { group, events, installs, requests }
-}
-
-function live(group: Group, ticks: number): void {
-  for (let tick = 0; tick < ticks; tick += 1) {
-    for (const { id, core } of group.members) if (core !== undefined) group.tick(id)
-    group.settle()
-  }
 }
 
 /** A leader of term 1 with a longer log sends the entries from `first` to `last`. */

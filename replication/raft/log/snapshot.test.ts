@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { Group, type GroupEvent } from '../../../test/scenarios/raft/group.ts'
+import { live, watch } from '../group.fixture.ts'
 import { asIndex } from '../types.ts'
 
 const small = { retainEntriesMax: 8, trimStepEntries: 2, promoteLagEntries: 1 }
 
 function behind(options = small, prepare: (group: Group) => void = () => undefined) {
-  const events: GroupEvent[] = []
-  const group = new Group({ members: 3, options, onEvent: (event) => events.push(event) })
+  const { group, events } = watch({ members: 3, options })
   prepare(group)
   group.elect(0)
   group.propose(0, 'first')
@@ -18,13 +18,6 @@ function behind(options = small, prepare: (group: Group) => void = () => undefin
     live(group, 1)
   }
   return { group, events }
-}
-
-function live(group: Group, ticks: number): void {
-  for (let tick = 0; tick < ticks; tick += 1) {
-    for (const { id, core } of group.members) if (core !== undefined) group.tick(id)
-    group.settle()
-  }
 }
 
 const installs = (events: readonly GroupEvent[]) =>

@@ -1,32 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import {
-  addressOf,
-  type Envelope,
-  Group,
-  type GroupEvent,
-} from '../../../test/scenarios/raft/group.ts'
-import { configurationOf } from '../state.ts'
-
-const seatsAt = (group: Group, id: number): readonly string[] =>
-  configurationOf(group.core(id).state)?.seats.map((seat) => `${seat.id} ${seat.role}`) ?? []
-
-function watch(setup: ConstructorParameters<typeof Group>[0]) {
-  const events: GroupEvent[] = []
-  const group = new Group({ ...setup, onEvent: (event) => events.push(event) })
-  const refusals = () =>
-    events.flatMap((event) => (event.kind === 'administered' ? [event.refusal ?? 'done'] : []))
-  const rejected = () => events.filter(({ kind }) => kind === 'rejected')
-  const passed = () => events.filter(({ kind }) => kind === 'passed').length
-  return { group, refusals, rejected, passed }
-}
-
-function live(group: Group, ticks: number): void {
-  for (let tick = 0; tick < ticks; tick += 1) {
-    for (const { id, core } of group.members) if (core !== undefined) group.tick(id)
-    group.settle()
-  }
-}
+import { addressOf, type Envelope, Group } from '../../../test/scenarios/raft/group.ts'
+import { live, seatsAt, watch } from '../group.fixture.ts'
 
 /** Leader 0 appends the removal of `id`. Nobody else gets the entry, and 0 restarts. */
 function removedBeforeAnybodyKnows(group: Group, id: number): void {
@@ -59,14 +34,14 @@ describe('a removal that only the removed leader has in its log', () => {
 
 describe('a leader that removes itself', () => {
   it('takes proposals and reads until its removal is committed', () => {
-    const { group, rejected } = watch({ members: 3 })
+    const { group, events } = watch({ members: 3 })
     group.elect(0)
     live(group, 20)
     group.administer(0, { kind: 'remove', id: memberId(0) })
     group.propose(0, 'meanwhile')
     group.read(0)
     group.tick(0)
-    expect(rejected()).toEqual([])
+    expect(events.filter(({ kind }) => kind === 'rejected')).toEqual([])
     live(group, 100)
     expect(group.texts(1)).toEqual(['meanwhile'])
   })
@@ -150,14 +125,14 @@ describe('a removed member', () => {
 
 describe('a read round', () => {
   it('ends if the members that have not answered lose their vote', () => {
-    const { group, passed } = watch({ members: 2 })
+    const { group, events } = watch({ members: 2 })
     group.elect(0)
     live(group, 20)
     group.read(0)
     group.drop(({ from }) => from === 0)
     group.administer(0, { kind: 'remove', id: memberId(1) })
     live(group, 20)
-    expect(passed()).toBe(1)
+    expect(events.filter(({ kind }) => kind === 'passed').length).toBe(1)
   })
 })
 

@@ -1,27 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { addressOf, Group, type GroupEvent } from '../../../test/scenarios/raft/group.ts'
-import { configurationOf } from '../state.ts'
-
-const seatsAt = (group: Group, id: number): readonly string[] =>
-  configurationOf(group.core(id).state)?.seats.map((seat) => `${seat.id} ${seat.role}`) ?? []
-
-/** Events of one kind, as they come. */
-function watch(setup: ConstructorParameters<typeof Group>[0]) {
-  const events: GroupEvent[] = []
-  const group = new Group({ ...setup, onEvent: (event) => events.push(event) })
-  const refusals = () =>
-    events.flatMap((event) => (event.kind === 'administered' ? [event.refusal ?? 'done'] : []))
-  return { group, events, refusals }
-}
-
-/** Ticks all members, and delivers everything after each tick. */
-function live(group: Group, ticks: number): void {
-  for (let tick = 0; tick < ticks; tick += 1) {
-    for (const { id, core } of group.members) if (core !== undefined) group.tick(id)
-    group.settle()
-  }
-}
+import { addressOf, Group } from '../../../test/scenarios/raft/group.ts'
+import { live, seatsAt, watch } from '../group.fixture.ts'
 
 describe('the formation of a group', () => {
   it('waits for all configured members', () => {

@@ -1,14 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { InvariantError } from '../../../common/assert.ts'
-import { type Envelope, Group } from '../../../test/scenarios/raft/group.ts'
+import { Group } from '../../../test/scenarios/raft/group.ts'
 import type { ProposalId } from '../../protocol.ts'
+import { ofKind } from '../group.fixture.ts'
 import { noopEntry } from '../log/entry.ts'
 import { type Append, asIndex, asTerm } from '../types.ts'
-
-const ofKind =
-  (kind: string) =>
-  ({ message }: Envelope) =>
-    message.kind === kind
 
 function append(term: number, prev: readonly [number, number], terms: readonly number[]): Append {
   const [prevIndex, prevTerm] = prev

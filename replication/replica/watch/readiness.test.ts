@@ -2,6 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
+import { silent } from '../../../platform/testing/log.ts'
 import type { Clock } from '../../ports.ts'
 import type { GroupStatus } from '../../replicated-log.ts'
 import { serveWhenReady, watchWritable } from './readiness.ts'
@@ -27,7 +28,6 @@ class ManualClock implements Clock {
   }
 }
 
-const silent = createLogger({ name: 'test', level: 'silent' })
 const status = (more: Partial<GroupStatus> = {}) =>
   ({ writable: true, protocolDetails: {}, ...more }) as GroupStatus
 const databaseWatch = { problem: () => undefined }

@@ -1,25 +1,23 @@
 import { describe, expect, it } from 'vitest'
 import { InvariantError } from '../../../common/assert.ts'
-import { memberId } from '../../../common/member.ts'
 import { defaultSequencerConfig } from '../config.ts'
 import { decodeEntry, encodeEntry } from './disk-format.ts'
-import type { RequestId, SequenceMessage } from '../wire/message.ts'
+import type { SequenceMessage } from '../wire/message.ts'
 import { runOf } from '../wire/message.ts'
 import { RequestPool } from '../ordering/request-pool.ts'
 import { SenderOrder } from '../ordering/sender-order.ts'
 import { SequenceLog } from './sequence-log.ts'
-import type { GlobalSequence, Incarnation, LocalSequence } from '../view.ts'
-import { viewId, viewOf } from '../view.fixture.ts'
+import type { GlobalSequence } from '../view.ts'
+import { viewId, viewOf, requestId } from '../view.fixture.ts'
 
 const view = viewOf([0, 1, 2])
 
-function id(localSequence: number): RequestId {
-  const stream = { sender: memberId(1), incarnation: 8 as Incarnation }
-  return { ...stream, localSequence: localSequence as LocalSequence }
-}
-
 function sequence(k: number, first: number, count = 1): SequenceMessage {
-  return { viewId: view.id, globalSequence: k as GlobalSequence, names: [runOf(id(first), count)] }
+  return {
+    viewId: view.id,
+    globalSequence: k as GlobalSequence,
+    names: [runOf(requestId(first), count)],
+  }
 }
 
 function create() {
@@ -32,15 +30,15 @@ function create() {
     sequenceWindow: 4,
   })
   const hold = (localSequence: number): void => {
-    pool.hold(id(localSequence), Buffer.from(`request ${localSequence}`))
-    log.requestHeld(id(localSequence))
+    pool.hold(requestId(localSequence), Buffer.from(`request ${localSequence}`))
+    log.requestHeld(requestId(localSequence))
   }
   return { pool, log, hold }
 }
 
 function orderAfter(next: number): SenderOrder {
   const order = new SenderOrder()
-  order.add(runOf(id(0), next))
+  order.add(runOf(requestId(0), next))
   return order
 }
 
@@ -55,8 +53,8 @@ describe('the sequence log', () => {
     log.offer(sequence(1, 1))
     expect([log.orderedUpTo, log.completeUpTo]).toEqual([2, 0])
     expect(log.missingRequests(10)).toEqual([
-      { id: id(1), k: 1 },
-      { id: id(2), k: 2 },
+      { id: requestId(1), k: 1 },
+      { id: requestId(2), k: 2 },
     ])
     hold(2)
     expect(log.completeUpTo).toBe(0)
@@ -94,7 +92,7 @@ describe('the sequence log', () => {
     expect(log.offer(sequence(0, 0))).toBe(false)
     log.takeUnpersisted(1_000)
     log.persisted()
-    expect(log.trim(0 as GlobalSequence)).toEqual([runOf(id(0), 1)])
+    expect(log.trim(0 as GlobalSequence)).toEqual([runOf(requestId(0), 1)])
     expect(log.offer(sequence(0, 0))).toBe(false)
     expect(log.size).toBe(0)
   })
@@ -121,7 +119,7 @@ describe('the sequence log', () => {
     log.offer(sequence(2, 2))
     log.cutTo(0 as GlobalSequence, { upTo: 0 as GlobalSequence, order: orderAfter(1) })
     expect([log.receivedUpTo, log.completeUpTo, log.orderedUpTo]).toEqual([0, 0, 0])
-    expect([0, 1, 2].map((one) => pool.has(id(one)))).toEqual([true, false, false])
+    expect([0, 1, 2].map((one) => pool.has(requestId(one)))).toEqual([true, false, false])
     hold(1)
     expect(log.offer({ ...sequence(1, 1), viewId: viewId(2) })).toBe(true)
     expect(log.completeUpTo).toBe(1)
@@ -177,8 +175,8 @@ describe('the sequence log', () => {
     const { log, pool } = create()
     log.restore(stored.map(decodeEntry), -1 as GlobalSequence)
     expect([log.receivedUpTo, log.orderedUpTo]).toEqual([1, 1])
-    expect(pool.payload(id(1))).toEqual(new Uint8Array(Buffer.from('request 1')))
-    expect(log.order.next(id(0).sender, id(0).incarnation)).toBe(2)
+    expect(pool.payload(requestId(1))).toEqual(new Uint8Array(Buffer.from('request 1')))
+    expect(log.order.next(requestId(0).sender, requestId(0).incarnation)).toBe(2)
     expect(log.offer(sequence(2, 2))).toBe(true)
   })
 })

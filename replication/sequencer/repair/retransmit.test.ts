@@ -2,33 +2,28 @@ import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { Retransmitter } from './retransmit.ts'
 import { defaultSequencerConfig } from '../config.ts'
-import type { Part, RequestId, RetransmitRequestPart, SequenceMessage } from '../wire/message.ts'
+import type { Part, RetransmitRequestPart, SequenceMessage } from '../wire/message.ts'
 import { runOf } from '../wire/message.ts'
 import { zeroRepairCounters } from './repair.ts'
 import { RequestPool } from '../ordering/request-pool.ts'
-import type { GlobalSequence, Incarnation, LocalSequence } from '../view.ts'
-import { viewOf } from '../view.fixture.ts'
+import type { GlobalSequence } from '../view.ts'
+import { viewOf, requestId } from '../view.fixture.ts'
 
 const view = viewOf([0, 1, 2])
-
-function id(localSequence: number): RequestId {
-  const stream = { sender: memberId(1), incarnation: 8 as Incarnation }
-  return { ...stream, localSequence: localSequence as LocalSequence }
-}
 
 const asked: RetransmitRequestPart = {
   kind: 'retransmitRequest',
   sequences: [{ first: 0 as GlobalSequence, count: 3 }],
-  requests: [runOf(id(0), 3)],
+  requests: [runOf(requestId(0), 3)],
 }
 
 function create(retransmitMaxBytes = 10_000) {
   const pool = new RequestPool(defaultSequencerConfig)
-  for (const local of [0, 1]) pool.hold(id(local), new Uint8Array(100))
+  for (const local of [0, 1]) pool.hold(requestId(local), new Uint8Array(100))
   const sequence = (k: GlobalSequence): SequenceMessage => ({
     viewId: view.id,
     globalSequence: k,
-    names: [runOf(id(k), 1)],
+    names: [runOf(requestId(k), 1)],
   })
   const log = { get: (k: GlobalSequence) => (k < 2 ? sequence(k) : undefined) }
   const counters = zeroRepairCounters()

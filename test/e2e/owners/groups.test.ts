@@ -6,7 +6,7 @@ import type { SearchQuery } from '../../../buyer/api/bodies.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import { createProductsFeed, follow } from '../../../db-products/api.ts'
 import { parseMember } from '../../../common/host-port.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
+import { silent } from '../../../platform/testing/log.ts'
 import type { SellerClient } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { eventually, until } from '../../../platform/until.ts'
@@ -239,7 +239,7 @@ it('the feed has a position for each group, and sellers follow their own [H7]', 
       list.split(',').flatMap((one) => parseMember(one) ?? []),
     ),
     secret: cluster.directory.readSecret() ?? '',
-    logger: createLogger({ name: 'test', level: 'silent' }),
+    logger: silent,
   })
   const { cursor } = await feed.read({ cursor: 'now' }, { atUnixMs: Date.now() + 60_000 })
   const own = await sellers[1].listChanges({ cursor: 'now' })

@@ -4,7 +4,7 @@ import { connect, type IClientOptions } from 'mqtt'
 import { expect, it } from 'vitest'
 import { type HostPort, parseHostPort } from '../../../common/host-port.ts'
 import { createPortalsGroupClient } from '../../../db-products/api.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
+import { silent } from '../../../platform/testing/log.ts'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp } from '../../../demo/people.ts'
@@ -147,7 +147,7 @@ export function operatorFeedRules(cluster: () => TestCluster): void {
         ...(parseHostPort(one) as HostPort),
       })),
       secret: cluster().directory.secret(),
-      logger: createLogger({ name: 'test', level: 'silent' }),
+      logger: silent,
     })
     const request = { context: { requestId: uniqueName('r') }, name, cursor }
     await group.putBookmark(request, { deadline: { atUnixMs: Date.now() + 60_000 } })

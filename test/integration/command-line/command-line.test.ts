@@ -8,6 +8,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { usd } from '../../../demo/people.ts'
 import { needs } from '../../needs.ts'
 import { temporaryFolder } from '../../temporary-folder.ts'
 import { openTerminal, pseudoTerminal, type Terminal } from '../../terminal.ts'
@@ -16,7 +17,6 @@ import { buyerHere } from './buyer-here.ts'
 import { finished, launcher, type Run } from './launcher-process.ts'
 
 const password = 'a secret that nobody writes down'
-const usd = (amount: number) => ({ amount, currency: 'USD' })
 const item = {
   id: '2-17',
   sellerId: 7,

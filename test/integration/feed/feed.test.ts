@@ -1,12 +1,11 @@
 /** The feed of the products group in real databases, without a protocol: two replicas, one log. */
 import type { Client, QueryConfig } from 'pg'
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { afterEach, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { pick, type Random, seededRandom } from '../../../common/random.ts'
 import { productsApplication } from '../../../db-products/application.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { productsFeed } from '../../../db-products/feed.ts'
-import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { ReadSource } from '../../../platform/postgres/tables/committed-rows.ts'
 import { type Feed, usuallyKept } from '../../../replication/feed/feed.ts'
 import { type Change, type PageQuery, readPage } from '../../../replication/feed/page.ts'
@@ -21,20 +20,15 @@ import type { RestoreBody } from '../../../replication/state-machine/restore.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
-import { emptiedDatabase, Places } from '../postgres/postgres-fixture.ts'
+import { emptiedDatabase, scratchPostgres } from '../postgres/postgres-fixture.ts'
 import { command, ordered } from '../postgres/state-machine-fixture.ts'
 
 type Body = ProductsCommand | RestoreBody
 type Any = Command<Body | GroupBody>
 
-const places = new Places()
-let postgres: Postgres
+const postgres = scratchPostgres()
 const clients: Client[] = []
-beforeAll(async () => {
-  postgres = await places.scratch()
-})
 afterEach(() => Promise.all(clients.splice(0).map((client) => client.end())))
-afterAll(() => places.clean())
 
 const { kinds } = productsFeed('USD')
 const startMs = 1_800_000_000_000
@@ -44,7 +38,7 @@ const newClient = (id: string) => write({ type: 'putClient', id, isNew: true, fi
 
 async function openReplica(limits: Partial<Feed['kept']> = {}) {
   const kept = { ...usuallyKept, ...limits }
-  const database = await emptiedDatabase(postgres, `replica_${clients.length}`)
+  const database = await emptiedDatabase(postgres(), `replica_${clients.length}`)
   clients.push(database)
   const application = { ...productsApplication('USD'), feed: { ...productsFeed('USD'), kept } }
   const machine = await SqlStateMachine.open(database, application as Application<Body>)

@@ -7,10 +7,10 @@ import { memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { type RpcServer, startGrpcServer } from '../../../platform/rpc/server.ts'
 import { memoryInUse } from '../../../platform/testing/garbage.ts'
+import { silent } from '../../../platform/testing/log.ts'
 import { GrpcPeers, type GrpcPeersOptions } from '../../../replication/transport/grpc/peers.ts'
 import { eventually } from '../../../platform/until.ts'
 
-const silent = pino({ level: 'silent' })
 const closers: (() => Promise<void>)[] = []
 
 afterEach(async () => {

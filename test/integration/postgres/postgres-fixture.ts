@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import pg from 'pg'
 import type { Client } from 'pg'
+import { afterAll, beforeAll } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { clientConfig } from '../../../platform/postgres/connections.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
@@ -88,6 +89,17 @@ export class Places {
       await rm(root, { recursive: true, force: true })
     }
   }
+}
+
+/** Starts one scratch server for the tests of a file or `describe`. The result gives it to them. */
+export function scratchPostgres(): () => Postgres {
+  const places = new Places()
+  let postgres: Postgres
+  beforeAll(async () => {
+    postgres = await places.scratch()
+  })
+  afterAll(() => places.clean())
+  return () => postgres
 }
 
 /** kill -9; resolves when the process is gone. */

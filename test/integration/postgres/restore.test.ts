@@ -1,10 +1,9 @@
 /** Fills the tables of an empty group with the rows of a backup. */
 import type { Client } from 'pg'
-import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest'
+import { beforeEach, expect, it } from 'vitest'
 import { productsApplication } from '../../../db-products/application.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { IndexFollower } from '../../../db-products/search/follower.ts'
-import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { ApplyQueue } from '../../../replication/driver/apply-queue.ts'
 import { defaultDriverLimits } from '../../../replication/driver/options.ts'
 import { systemClock } from '../../../replication/driver/timers.ts'
@@ -14,15 +13,10 @@ import { jsonCommandCodec } from '../../../replication/state-machine/command-cod
 import { endsBatch } from '../../../replication/state-machine/group-commands.ts'
 import { type RestoreBody, storedRowsId } from '../../../replication/state-machine/restore.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
-import { emptiedDatabase, Places } from './postgres-fixture.ts'
+import { emptiedDatabase, scratchPostgres } from './postgres-fixture.ts'
 import { application, type Body, command, ordered } from './state-machine-fixture.ts'
 
-const places = new Places()
-let postgres: Postgres
-beforeAll(async () => {
-  postgres = await places.scratch()
-})
-afterAll(() => places.clean())
+const postgres = scratchPostgres()
 
 const backupId = '0123456789abcdef'
 const numbered: Application<Body | RestoreBody> = {
@@ -49,7 +43,7 @@ let client: Client
 let machine: SqlStateMachine<Body | RestoreBody>
 let index = 0
 beforeEach(async () => {
-  client = await emptiedDatabase(postgres, 'restored')
+  client = await emptiedDatabase(postgres(), 'restored')
   machine = await SqlStateMachine.open(client, numbered)
   index = 0
   return () => client.end()
@@ -113,7 +107,7 @@ it('refuses rows that do not fit, and goes on', async () => {
 
 it('a replica that was down finds the restored items in searches, too', async () => {
   type Any = ProductsCommand | RestoreBody
-  const database = await emptiedDatabase(postgres, 'products')
+  const database = await emptiedDatabase(postgres(), 'products')
   const products = productsApplication('USD') as Application<Any>
   const stateMachine = await SqlStateMachine.open(database, products)
   const follower = new IndexFollower({ pool: database as never, rows: stateMachine.committedRows })

@@ -9,13 +9,13 @@ import { customersReplica } from '../../../db-customers/replica.ts'
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
+import { silent } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { firstPort } from '../../ports.ts'
 
 const options = {
-  logger: createLogger({ name: 'identity-test', level: 'silent' }),
+  logger: silent,
   onFatal: () => undefined,
 }
 const secret = { CLUSTER_SECRET: 'a secret for this test only' }

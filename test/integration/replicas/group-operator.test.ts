@@ -1,17 +1,16 @@
 /** The operators' service and client over real gRPC, with logs that answer as the test says. */
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import { createRequestLog } from '../../../platform/observability/request-log.ts'
 import { RpcClient } from '../../../platform/rpc/client.ts'
 import { type RpcServer, startGrpcServer } from '../../../platform/rpc/server.ts'
+import { silent as logger } from '../../../platform/testing/log.ts'
 import { GroupAdmin } from '../../../replication/operator/client.ts'
 import { statusJson } from '../../../replication/operator/report.fixture.ts'
 import { groupDefinition, groupService } from '../../../replication/operator/service.ts'
 import type { GroupAction, GroupStatus } from '../../../replication/replicated-log.ts'
 
 const secret = 'a secret for this test only'
-const logger = createLogger({ name: 'test', level: 'silent' })
 
 /** A group of three whose leader the test chooses. */
 class FakeGroup {

@@ -1,10 +1,10 @@
 /** Drivers, Raft cores and gRPC streams together, with disks and databases in memory. */
-import { pino } from 'pino'
 import { afterEach, describe, expect, it } from 'vitest'
 import type { Member } from '../../../common/host-port.ts'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
 import { type RpcServer, startGrpcServer } from '../../../platform/rpc/server.ts'
+import { silent as logger } from '../../../platform/testing/log.ts'
 import type { Driver } from '../../../replication/driver/driver.ts'
 import { openDriver } from '../../../replication/driver/open.ts'
 import type { LogStorage } from '../../../replication/ports.ts'
@@ -22,7 +22,6 @@ import { systemClock } from '../../../replication/driver/timers.ts'
 import { GrpcPeers } from '../../../replication/transport/grpc/peers.ts'
 import { eventually } from '../../../platform/until.ts'
 
-const logger = pino({ level: 'silent' })
 const secret = 'a secret of the cluster'
 
 /** Survives its member. */

@@ -20,16 +20,14 @@ import {
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
+import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import type { ReplicaStatus } from '../../../replication/replica/status.ts'
 import { firstPort } from '../../ports.ts'
+import { secret, soon } from './replica-fixture.ts'
 
-export const secret = 'a secret for this test only'
-export const logger = createLogger({ name: 'three-replicas', level: 'silent' })
 const ids = [0, 1, 2]
-const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
 
 type Once = { requestId: string; fingerprint: string; keepForADay: boolean }
 export type GroupName = 'products' | 'customers'

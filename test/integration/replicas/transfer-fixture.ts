@@ -1,11 +1,11 @@
 /** Replicas that can send and receive their state, without a group. */
-import { pino } from 'pino'
 import type { Client } from 'pg'
 import type { HostPort } from '../../../common/host-port.ts'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { RpcService } from '../../../platform/rpc/authorization.ts'
 import { type RpcServer, startGrpcServer } from '../../../platform/rpc/server.ts'
+import { silent as logger } from '../../../platform/testing/log.ts'
 import type { FetchSnapshot } from '../../../replication/protocol.ts'
 import { openDatabase, type ReplicaDatabase } from '../../../replication/replica/database.ts'
 import type { LogIndex, Position } from '../../../replication/replicated-log.ts'
@@ -20,7 +20,6 @@ import { emptiedDatabase, urlOf } from '../postgres/postgres-fixture.ts'
 
 const secret = 'a secret of the cluster'
 const group = 'products'
-const logger = pino({ level: 'silent' })
 
 /** Small chunks, so that a few hundred rows make many. */
 const bytesPerSecond = 32 * 1024 * 1024

@@ -2,13 +2,9 @@
  * A replica gives its state to callers with the secret, and reports the transfer in its status.
  */
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { memberId } from '../../../common/member.ts'
 import { createProductsClient } from '../../../db-products/api.ts'
-import { productsReplicaConfig } from '../../../db-products/config.ts'
-import { productsReplica } from '../../../db-products/replica.ts'
-import { loadConfig } from '../../../platform/config.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
-import { type Replica, startReplica } from '../../../replication/replica/start.ts'
+import { type Replica } from '../../../replication/replica/start.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import {
   chunksOf,
@@ -17,8 +13,8 @@ import {
 } from '../../../replication/transfer/export-files.ts'
 import { connectToSource, type StateSource } from '../../../replication/transfer/rpc.ts'
 import { folderForAll } from '../../temporary-folder.ts'
+import { secret, startProductsReplica } from './replica-fixture.ts'
 
-const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'transfer-test', level: 'error' })
 const never = new AbortController().signal
 const wanted = (atLeast: number) => ({ atLeast: atLeast as LogIndex, resume: '' })
@@ -28,16 +24,7 @@ const dataDir = folderForAll()
 let replica: Replica
 
 beforeAll(async () => {
-  const self = { id: memberId(0), host: '127.0.0.1', port: 0 }
-  const config = {
-    ...loadConfig(productsReplicaConfig, { CLUSTER_SECRET: secret, DATA_DIR: dataDir }),
-    productDbs: [self],
-  }
-  const onFatal = (error: unknown) => {
-    throw error
-  }
-  replica = await startReplica(productsReplica(config, self), { logger, onFatal })
-  await replica.serving
+  replica = await startProductsReplica(dataDir, logger)
 })
 
 afterAll(async () => {

@@ -16,6 +16,7 @@ import {
 } from '../../../db-customers/api.ts'
 import { customersReplicaConfig } from '../../../db-customers/config.ts'
 import { customersReplica } from '../../../db-customers/replica.ts'
+import { usd } from '../../../demo/people.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { RpcClient } from '../../../platform/rpc/client.ts'
@@ -24,10 +25,9 @@ import { type Replica, startReplica } from '../../../replication/replica/start.t
 import { freePort } from '../../ports.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../temporary-folder.ts'
+import { secret, soon } from '../replicas/replica-fixture.ts'
 
-const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'customers-test', level: 'error' })
-const usd = (amount: number) => ({ amount, currency: 'USD' })
 
 const dataDir = folderForAll()
 let port: number
@@ -69,7 +69,6 @@ afterAll(async () => {
   expect(fatal).toEqual([])
 })
 
-const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
 const write = (requestId: string = randomUUID(), fingerprint = '') => ({
   context: { requestId, fingerprint, keepForADay: false },
 })

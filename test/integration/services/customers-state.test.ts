@@ -4,20 +4,19 @@
  */
 import { createHash } from 'node:crypto'
 import type { Client } from 'pg'
-import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test } from 'vitest'
 import { memberId } from '../../../common/member.ts'
 import { type Random, seededRandom } from '../../../common/random.ts'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { sessionExpiresAtMs } from '../../../db-customers/sessions/idle.ts'
 import { EXPIRED_KEPT_MS, SWEEP_ROWS_MAX } from '../../../db-customers/sweep.ts'
 import type { CustomersCommand } from '../../../db-customers/calls.ts'
-import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { LogIndex, Ordered } from '../../../replication/replicated-log.ts'
 import type { AppliedResult, Command } from '../../../replication/state-machine/application.ts'
 import { type ClockBody, clockCommand } from '../../../replication/state-machine/group-commands.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
-import { emptiedDatabase, Places } from '../postgres/postgres-fixture.ts'
+import { emptiedDatabase, scratchPostgres } from '../postgres/postgres-fixture.ts'
 
 type AdvancePurchase = Extract<CustomersCommand, { type: 'advancePurchase' }>
 
@@ -36,7 +35,7 @@ class Database {
   }
 
   static async open(name = 'one'): Promise<Database> {
-    const client = await emptiedDatabase(postgres, name)
+    const client = await emptiedDatabase(postgres(), name)
     onTestFinished(() => client.end())
     return new Database(client, await SqlStateMachine.open(client, customersApplication()))
   }
@@ -55,12 +54,7 @@ class Database {
   }
 }
 
-const places = new Places()
-let postgres: Postgres
-beforeAll(async () => {
-  postgres = await places.scratch()
-})
-afterAll(() => places.clean())
+const postgres = scratchPostgres()
 
 const hashOf = (token: string) => createHash('sha256').update(token).digest('hex')
 

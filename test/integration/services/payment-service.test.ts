@@ -1,6 +1,7 @@
 /** The payment service as a process: called over SOAP, and killed. */
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { usd } from '../../../demo/people.ts'
 import {
   createPaymentClient,
   type PaymentClient,
@@ -47,7 +48,6 @@ const card = {
   expiration: '12/49',
   securityCode: '737',
 }
-const usd = (amount: number) => ({ amount, currency: 'USD' })
 const charge = (reference: string, change: Partial<typeof card> = {}) => ({
   reference,
   card: { ...card, ...change },

@@ -3,7 +3,6 @@
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { AppError } from '../../../common/errors.ts'
-import { memberId } from '../../../common/member.ts'
 import {
   type CreateItemRequest,
   createProductsClient,
@@ -11,15 +10,13 @@ import {
   type ProductsClient,
   type SearchRequest,
 } from '../../../db-products/api.ts'
-import { productsReplicaConfig } from '../../../db-products/config.ts'
-import { productsReplica } from '../../../db-products/replica.ts'
-import { loadConfig } from '../../../platform/config.ts'
+import { usd } from '../../../demo/people.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
-import { type Replica, startReplica } from '../../../replication/replica/start.ts'
+import { type Replica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { folderForAll } from '../../temporary-folder.ts'
+import { secret, soon, startProductsReplica } from '../replicas/replica-fixture.ts'
 
-const secret = 'a secret for this test only'
 const logger = createLogger({ name: 'products-test', level: 'error' })
 const seller = 7
 const buyer = 4
@@ -31,17 +28,8 @@ let client: ProductsClient
 let requests = 0
 
 async function start(): Promise<void> {
-  const self = { id: memberId(0), host: '127.0.0.1', port: 0 }
-  const config = {
-    ...loadConfig(productsReplicaConfig, { CLUSTER_SECRET: secret, DATA_DIR: dataDir }),
-    productDbs: [self],
-  }
-  const onFatal = (error: unknown) => {
-    throw error
-  }
-  replica = await startReplica(productsReplica(config, self), { logger, onFatal })
-  await replica.serving
-  const members = [{ host: self.host, port: replica.port }]
+  replica = await startProductsReplica(dataDir, logger)
+  const members = [{ host: '127.0.0.1', port: replica.port }]
   client = createProductsClient({ members, secret, logger })
 }
 
@@ -52,9 +40,6 @@ async function stop(): Promise<void> {
 
 beforeAll(() => start())
 afterAll(() => stop())
-
-const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
-const usd = (amount: number) => ({ amount, currency: 'USD' })
 
 function once(requestId?: string) {
   requests += 1

@@ -13,18 +13,17 @@ import { createProductsClient, type ProductsClient } from '../../../db-products/
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import { DiskFull } from '../../../platform/postgres/disk-space.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
+import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
 import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../../platform/until.ts'
 import { need, needs } from '../../needs.ts'
 
-const secret = 'a secret for this test only'
-const logger = createLogger({ name: 'full-disk-test', level: 'silent' })
 const member = { id: memberId(0), host: '127.0.0.1', port: firstPort }
 const disk = mountSmallDisk()
 afterAll(() => disk?.unmount())
@@ -75,9 +74,7 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
       const item = { sellerId: 7, name: 'Lamp', category: 1, keywords, quantity: 3 }
       const request = { context, ...item, condition: 'NEW', price } as const
       try {
-        const reply = await client.createItem(request, {
-          deadline: { atUnixMs: Date.now() + 60_000 },
-        })
+        const reply = await client.createItem(request, soon())
         acknowledged.push(reply.item?.id ?? '')
       } catch {
         return
@@ -95,9 +92,7 @@ describe('a replica whose disk is full', needs(need('a small disk', disk !== und
     for (let at = 0; at < acknowledged.length; at += 20) {
       const ids = acknowledged.slice(at, at + 20)
       const question = { context: { local: false }, ids }
-      const { items } = await client.getItems(question, {
-        deadline: { atUnixMs: Date.now() + 60_000 },
-      })
+      const { items } = await client.getItems(question, soon())
       expect(items.map(({ id }) => id).sort()).toEqual([...ids].sort())
     }
   }

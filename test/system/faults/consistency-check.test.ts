@@ -1,8 +1,7 @@
 /** Groups of three replicas compare their rows, and find one whose rows were changed. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client } from 'pg'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import type { Postgres } from '../../../platform/postgres/postgres.ts'
+import { beforeAll, describe, expect, it } from 'vitest'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import {
   type OpenedState,
@@ -16,7 +15,11 @@ import { SqlStateMachine } from '../../../replication/state-machine/sql-state-ma
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { eventually, until } from '../../../platform/until.ts'
-import { connectTo, emptiedDatabase, Places } from '../../integration/postgres/postgres-fixture.ts'
+import {
+  connectTo,
+  emptiedDatabase,
+  scratchPostgres,
+} from '../../integration/postgres/postgres-fixture.ts'
 import {
   application,
   type Body,
@@ -84,12 +87,7 @@ describe.each(['products', 'customers'] as const)('replicas of %s', (name) => {
 })
 
 describe('the hash of a position', () => {
-  const places = new Places()
-  let postgres: Postgres
-  beforeAll(async () => {
-    postgres = await places.scratch()
-  })
-  afterAll(() => places.clean())
+  const postgres = scratchPostgres()
 
   /** Opens the state like a replica does, and keeps it open. */
   class Watcher implements CheckObserver {
@@ -124,7 +122,7 @@ describe('the hash of a position', () => {
       await machine.apply(ordered(last - 49, adds(100 * batch)), upTo)
     }
     // Another replica, which has applied only the commands up to that position.
-    const other = await emptiedDatabase(postgres, 'other')
+    const other = await emptiedDatabase(postgres(), 'other')
     const without = await SqlStateMachine.open(other, application)
     const upTo = { index: 51 as LogIndex, context: undefined }
     await without.apply(ordered(1, first.slice(0, 51)), upTo)
@@ -144,6 +142,6 @@ describe('the hash of a position', () => {
   })
 
   async function twoConnections(): Promise<[Client, Client]> {
-    return [await emptiedDatabase(postgres, 'one'), await connectTo(postgres, 'one')]
+    return [await emptiedDatabase(postgres(), 'one'), await connectTo(postgres(), 'one')]
   }
 })

@@ -6,17 +6,16 @@ import { createProductsClient, type ProductsClient } from '../../../db-products/
 import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
+import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
+import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../temporary-folder.ts'
 
-const secret = 'a secret for this test only'
-const logger = createLogger({ name: 'damaged-test', level: 'silent' })
 const member = { id: memberId(0), host: '127.0.0.1', port: firstPort }
 
 const root = folderForAll()
@@ -45,8 +44,6 @@ async function stop(): Promise<void> {
   await replica?.stop().catch(() => undefined)
   replica = undefined
 }
-
-const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
 
 async function putUp(name: string): Promise<void> {
   const context = { requestId: name, fingerprint: '', keepForADay: true }

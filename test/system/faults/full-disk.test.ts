@@ -24,10 +24,11 @@ import { type PlannedProcess, planCluster } from '../../../cluster/plan.ts'
 import { probe } from '../../../cluster/processes/readiness.ts'
 import { Supervisor } from '../../../cluster/processes/supervisor.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { createLogger } from '../../../platform/observability/log.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
+import { silent as logger } from '../../../platform/testing/log.ts'
 import { GroupAdmin } from '../../../replication/operator/client.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
+import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
 import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
 import { firstPort } from '../../ports.ts'
 import { until } from '../../../platform/until.ts'
@@ -35,12 +36,8 @@ import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { need, needs } from '../../needs.ts'
 
 const victim = 1
-const secret = 'a secret for this test only'
-const logger = createLogger({ name: 'full-disk-e2e', level: 'silent' })
 const disk = mountSmallDisk()
 afterAll(() => disk?.unmount())
-
-const soon = (ms = 60_000) => ({ deadline: { atUnixMs: Date.now() + ms } })
 
 /** A client that creates items one after the other. */
 class Writer {

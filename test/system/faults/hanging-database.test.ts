@@ -7,9 +7,9 @@ import { createClient } from '../../../platform/rpc/channel.ts'
 import { callUnary, isServing } from '../../../platform/rpc/client.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { until } from '../../../platform/until.ts'
+import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
 import {
   type GroupName,
-  secret,
   startThree,
   type ThreeReplicas,
 } from '../../integration/replicas/three-replicas.ts'
@@ -47,11 +47,10 @@ function clientOf({ members, name: group }: ThreeReplicas, id: number): Client {
 }
 
 function read(client: Client, name: GroupName): Promise<unknown> {
-  const soon = { deadline: { atUnixMs: Date.now() + 60_000 } }
   const stalled = { context: {}, idleMs: 86_400_000, limit: 1 }
   return name === 'customers'
-    ? callUnary(client, customersDefinition().ListStalledPurchases, stalled, soon)
-    : callUnary(client, productsDefinition().GetSellerRating, { context: {}, sellerId: 1 }, soon)
+    ? callUnary(client, customersDefinition().ListStalledPurchases, stalled, soon())
+    : callUnary(client, productsDefinition().GetSellerRating, { context: {}, sellerId: 1 }, soon())
 }
 
 /** The one that matters most to its group. */

@@ -1,12 +1,11 @@
 /** Data of older versions under this program, without a group. */
 import type { Client } from 'pg'
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
 import { NewerData } from '../../../common/newer-data.ts'
 import { customersApplication } from '../../../db-customers/application.ts'
 import { productsApplication } from '../../../db-products/application.ts'
 import { fillCommand, rowsCommands } from '../../../operator/backup/commands.ts'
 import { readContents } from '../../../operator/backup/restore.ts'
-import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { Application } from '../../../replication/state-machine/application.ts'
 import { migrationsAfter } from '../../../replication/state-machine/migrations.ts'
@@ -14,7 +13,7 @@ import { isRestored, oldestRestorable } from '../../../replication/state-machine
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { stateVersion } from '../../../replication/state-machine/versions.ts'
-import { emptiedDatabase, Places } from '../../integration/postgres/postgres-fixture.ts'
+import { emptiedDatabase, scratchPostgres } from '../../integration/postgres/postgres-fixture.ts'
 import { command, ordered } from '../../integration/postgres/state-machine-fixture.ts'
 import {
   type Group,
@@ -24,17 +23,12 @@ import {
   oldVersions,
 } from '../../integration/upgrade/old-data.ts'
 
-const places = new Places()
-let postgres: Postgres
+const postgres = scratchPostgres()
 const clients: Client[] = []
-beforeAll(async () => {
-  postgres = await places.scratch()
-})
 afterEach(() => Promise.all(clients.splice(0).map((client) => client.end())))
-afterAll(() => places.clean())
 
 async function emptyDatabase(): Promise<Client> {
-  const client = await emptiedDatabase(postgres, `migrated_${clients.length}`)
+  const client = await emptiedDatabase(postgres(), `migrated_${clients.length}`)
   clients.push(client)
   return client
 }
