@@ -1,7 +1,8 @@
 /** For the tests of calls: parses requests, and applies commands to tables in memory. */
 import { expect } from 'vitest'
 import type { z } from 'zod'
-import { AppError, type Outcome } from '../common/errors.ts'
+import { type Outcome } from '../common/errors.ts'
+import { thrownBy } from '../platform/testing/errors.ts'
 import { withDeclaredRefusals } from '../replication/replica/declarations.fixture.ts'
 import {
   type AnyCommand,
@@ -35,14 +36,9 @@ export function parse<Call extends AnyCommand<Context> | AnyQuery<Context>>(
 
 /** The error that `action` throws, as a code and the paths of its fields. */
 export function refusalOf(action: () => unknown): { code: string; paths: string[] } {
-  try {
-    action()
-  } catch (error) {
-    if (!(error instanceof AppError)) throw error
-    expect(error.definite).toBe(true)
-    return { code: error.code, paths: error.fields.map((field) => field.path) }
-  }
-  throw new Error('nothing was refused')
+  const { code, definite, fields } = thrownBy(action)
+  expect(definite).toBe(true)
+  return { code, paths: fields.map((field) => field.path) }
 }
 
 export const invalid = (...paths: string[]) => ({ code: 'INVALID_ARGUMENT', paths })

@@ -1,5 +1,4 @@
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { inspect } from 'node:util'
@@ -10,6 +9,7 @@ import { route } from '../platform/http/route.ts'
 import { serveApp } from '../platform/http/testing.ts'
 import { createLogger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
+import { listenLocally } from '../platform/testing/listen.ts'
 import { folderForEach } from '../test/temporary-folder.ts'
 import { createPaymentApp } from './app.ts'
 import { createPaymentClient, type PaymentClient, type PaymentRequest } from './client.ts'
@@ -168,9 +168,9 @@ describe('an outage', () => {
 
     for (const body of ['<html>Bad gateway</html>', 'oops', '', '<a>']) {
       const nonsense = createServer((_, response) => response.writeHead(502).end(body))
-      await new Promise<void>((resolve) => nonsense.listen(0, '127.0.0.1', resolve))
+      const port = await listenLocally(nonsense)
       closing.push(() => nonsense.close())
-      const at = `http://127.0.0.1:${(nonsense.address() as AddressInfo).port}/payment`
+      const at = `http://127.0.0.1:${port}/payment`
       expect(await failure(connect(at).processPayment(request('p1')))).toMatchObject(unavailable)
     }
   })

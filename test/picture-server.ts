@@ -1,8 +1,7 @@
 /** Pictures, and a server on loopback that has them, as the old shop of a seller would. */
-import { once } from 'node:events'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import sharp from 'sharp'
+import { listenLocally } from '../platform/testing/listen.ts'
 
 /** A PNG of one colour, such as `red`. */
 export function plainPicture(background: string, width = 40): Promise<Buffer> {
@@ -18,9 +17,9 @@ export async function servePictures(files: Record<string, Buffer | string | null
     if (typeof file === 'string') response.writeHead(302, { location: file }).end()
     else if (file !== null) response.writeHead(file ? 200 : 404).end(file)
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenLocally(server)
   return {
-    origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    origin: `http://127.0.0.1:${port}`,
     close: () => server.close().closeAllConnections(),
   }
 }

@@ -1,6 +1,6 @@
 import { createServer, type Server } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
+import { listenLocally } from '../../platform/testing/listen.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { createBuyerClient } from '../api.ts'
 import type { PurchaseBody } from './bodies.ts'
@@ -30,8 +30,8 @@ async function serverWith(later: readonly PurchaseBody[]): Promise<string> {
     response.writeHead(isOpening ? 202 : 200, { 'content-type': 'application/json' })
     response.end(JSON.stringify(isOpening ? open : answers.shift()))
   })
-  await new Promise<void>((resolve) => server?.listen(0, '127.0.0.1', resolve))
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const port = await listenLocally(server)
+  return `http://127.0.0.1:${port}`
 }
 
 afterEach(() => {

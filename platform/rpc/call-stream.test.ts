@@ -2,6 +2,7 @@ import { createServer } from 'node:net'
 import type { MethodDefinition } from '@grpc/grpc-js'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { AppError } from '../../common/errors.ts'
+import { listenLocally } from '../testing/listen.ts'
 import { CallStream } from './call-stream.ts'
 import { createClient, MESSAGE_MAX_BYTES } from './channel.ts'
 import type { RpcServer } from './server.ts'
@@ -160,9 +161,9 @@ describe('a stream', () => {
 
   it('is closed if the replica has stopped answering, and stays open otherwise', async () => {
     const hanging = createServer((socket) => socket.on('error', () => {}).resume())
-    await new Promise<void>((resolve) => hanging.listen(0, '127.0.0.1', resolve))
+    const port = await listenLocally(hanging)
     onTestFinished(() => void hanging.close())
-    const silent = connect((hanging.address() as { port: number }).port)
+    const silent = connect(port)
     const unheard = silent.say('')
     silent.stream.closeIfSilent(performance.now())
     expect(await unheard).toEqual({ kind: 'timeout' })

@@ -3,6 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
+import { listenLocally } from '../testing/listen.ts'
 import { silent } from '../testing/log.ts'
 import { createReplicaClient } from './replica-client.ts'
 import type { RpcServer } from './server.ts'
@@ -58,12 +59,12 @@ async function freePort(): Promise<number> {
 async function hangingPort(): Promise<number> {
   const sockets = new Set<Socket>()
   const server = createServer((socket) => sockets.add(socket.on('error', () => {}).resume()))
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const port = await listenLocally(server)
   closing.push(() => {
     server.close()
     for (const socket of sockets) socket.destroy()
   })
-  return (server.address() as { port: number }).port
+  return port
 }
 
 type Wire = {
@@ -93,9 +94,8 @@ async function wire(port: number): Promise<Wire> {
     far.on('error', () => {}).on('data', (bytes) => near.write(self.toClient(bytes, connection)))
     far.on('end', () => near.end())
   })
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const own = await listenLocally(server)
   closing.push(() => void server.close())
-  const own = (server.address() as { port: number }).port
   const self: Wire = { port: own, open, toReplica: (bytes) => bytes, toClient: (bytes) => bytes }
   return self
 }

@@ -12,6 +12,7 @@ import descriptor from 'protobufjs/ext/descriptor/index.js'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { AppError } from '../../common/errors.ts'
 import { secretFor } from '../secrets/cluster-secret.ts'
+import { listenLocally } from '../testing/listen.ts'
 import { CallStream } from './call-stream.ts'
 import { createClient } from './channel.ts'
 import { errorFromStatus } from './errors.ts'
@@ -133,9 +134,8 @@ describe('a client', () => {
         socket.write(Buffer.from('000000040000000000', 'hex'))
       })
     })
-    await new Promise<void>((resolve) => thief.listen(0, '127.0.0.1', resolve))
+    const port = await listenLocally(thief)
     onTestFinished(() => void thief.close())
-    const { port } = thief.address() as { port: number }
     await receivedBy(port, () => received.filter((bytes) => bytes.includes('Say')).length)
     expect(received.length).toBeGreaterThan(0)
   })

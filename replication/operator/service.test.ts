@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { AppError } from '../../common/errors.ts'
 import { memberId } from '../../common/member.ts'
+import { thrownBy } from '../../platform/testing/errors.ts'
 import type { GroupAction } from '../replicated-log.ts'
 import { decodeAction, encodeAction, groupDefinition } from './service.ts'
 
@@ -42,18 +42,8 @@ describe('a change of the group as a message', () => {
       'replace.address',
     ],
   ])('is refused with %s', (_what, message, path) => {
-    const refusal = refusalOf(() => decodeAction(overTheWire(message)))
+    const refusal = thrownBy(() => decodeAction(overTheWire(message)))
     expect(refusal).toMatchObject({ code: 'INVALID_ARGUMENT', definite: true })
     expect(refusal.fields.map((field) => field.path)).toContainEqual(expect.stringContaining(path))
   })
 })
-
-function refusalOf(work: () => unknown): AppError {
-  try {
-    work()
-  } catch (error) {
-    if (error instanceof AppError) return error
-    throw error
-  }
-  return expect.unreachable('the action should have been refused')
-}

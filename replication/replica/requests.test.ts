@@ -1,18 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { AppError } from '../../common/errors.ts'
+import { thrownBy } from '../../platform/testing/errors.ts'
 import { contextOfCommand, resultOf } from './requests.ts'
 
 const context = { requestId: 'r-1', fingerprint: 'f', keepForADay: true }
-
-function thrownBy(action: () => unknown): AppError {
-  try {
-    action()
-  } catch (error) {
-    if (error instanceof AppError) return error
-    throw error
-  }
-  throw new Error('nothing was thrown')
-}
 
 describe('the context of a command', () => {
   test('says when it was submitted and how long its result is kept', () => {

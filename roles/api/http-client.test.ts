@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { afterEach, describe, expect, it } from 'vitest'
+import { listenLocally } from '../../platform/testing/listen.ts'
 import { ApiProblem } from './api-problem.ts'
 import { createApiClient, pathWithQuery, type ServerChange } from './http-client.ts'
 
@@ -20,8 +20,8 @@ async function serverThat(behave: Behaviour): Promise<{ url: string; seen: Incom
     response.end(JSON.stringify(answer.body ?? {}))
   })
   servers.push(server)
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, seen }
+  const port = await listenLocally(server)
+  return { url: `http://127.0.0.1:${port}`, seen }
 }
 
 afterEach(() => {
@@ -154,12 +154,11 @@ describe('a client for people', () => {
       release = () => void response.writeHead(200).end('{}')
     })
     servers.push(server)
-    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+    const port = await listenLocally(server)
     let probes = 0
     server.on('request', ({ url }) => {
       if (url === '/livez' && ++probes === 3) release?.()
     })
-    const { port } = server.address() as AddressInfo
     const api = createApiClient({ servers: [`http://127.0.0.1:${port}`], probeIntervalMs: 20 })
     expect(await api.request({ method: 'get', path: '/slow' })).toMatchObject({ attempts: 1 })
     api.close()

@@ -1,11 +1,10 @@
 /** Test support: runs a command line in this process, against a server with prepared answers. */
-import { once } from 'node:events'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { stripVTControlCharacters } from 'node:util'
 import { onTestFinished, vi } from 'vitest'
 import { SessionFile } from '../../platform/terminal/session-file.ts'
+import { listenLocally } from '../../platform/testing/listen.ts'
 import { temporaryFolder } from '../../test/temporary-folder.ts'
 import type { ItemBody } from '../api/bodies.ts'
 import type { Role } from '../cli/context.ts'
@@ -74,8 +73,8 @@ export async function commandLine(role: Role, runCli: RunCli, answers: Answers) 
     response.writeHead(answer.status ?? 200, { 'content-type': 'application/json', etag: '"3"' })
     response.end(JSON.stringify(answer))
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const servers = [`http://127.0.0.1:${(server.address() as AddressInfo).port}`]
+  const port = await listenLocally(server)
+  const servers = [`http://127.0.0.1:${port}`]
   const folder = temporaryFolder()
   onTestFinished(() => server.close().closeAllConnections())
   const place = { folder, role, servers, profile: 'default', onWriteError: () => undefined }

@@ -2,10 +2,10 @@
 import { execFile } from 'node:child_process'
 import { rmSync, writeFileSync } from 'node:fs'
 import { createServer, type RequestListener, type Server } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { listenLocally } from '../../platform/testing/listen.ts'
 import { temporaryFolder } from '../temporary-folder.ts'
 
 const script = fileURLToPath(new URL('../../scripts/audit.mjs', import.meta.url))
@@ -39,10 +39,10 @@ async function audit(
 ): Promise<{ status: number | string | null | undefined; stdout: string; stderr: string }> {
   const server = createServer(answer)
   registry = server
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const port = await listenLocally(server)
   const environment = {
     ...process.env,
-    npm_config_registry: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`,
+    npm_config_registry: `http://127.0.0.1:${port}/`,
     npm_config_cache: join(folder, 'cache'),
     npm_config_fetch_retries: '0',
   }

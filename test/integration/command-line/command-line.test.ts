@@ -9,6 +9,7 @@ import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { usd } from '../../../demo/people.ts'
+import { listenLocally } from '../../../platform/testing/listen.ts'
 import { needs } from '../../needs.ts'
 import { temporaryFolder } from '../../temporary-folder.ts'
 import { openTerminal, pseudoTerminal, type Terminal } from '../../terminal.ts'
@@ -129,8 +130,8 @@ async function startServer(): Promise<string> {
     })
   })
   servers.push(server)
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  return `127.0.0.1:${(server.address() as AddressInfo).port}`
+  const port = await listenLocally(server)
+  return `127.0.0.1:${port}`
 }
 
 function kill(address: string | undefined): void {

@@ -1,9 +1,8 @@
 /** A buyer server with prepared answers. Its prices are in yen, which have no decimals. */
-import { once } from 'node:events'
 import { createServer, type RequestListener } from 'node:http'
 import { createServer as createTlsServer, type ServerOptions } from 'node:https'
-import type { AddressInfo } from 'node:net'
 import { onTestFinished } from 'vitest'
+import { listenLocally } from '../../../platform/testing/listen.ts'
 
 export const password = 'pässwörd of Zoë'
 export const card = {
@@ -40,9 +39,9 @@ type YenShop = {
 export async function startYenShop(tls?: ServerOptions): Promise<YenShop> {
   const asked: string[] = []
   const server = tls ? createTlsServer(tls, answer(asked)) : createServer(answer(asked))
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenLocally(server)
   onTestFinished(() => server.close().closeAllConnections())
-  return { server: `127.0.0.1:${(server.address() as AddressInfo).port}`, asked }
+  return { server: `127.0.0.1:${port}`, asked }
 }
 
 function answer(asked: string[]): RequestListener {

@@ -1,11 +1,12 @@
 /** Transfer of a replica's state to another one, with real PostgreSQL and real gRPC. */
 import { readdir, readFile, truncate, writeFile } from 'node:fs/promises'
-import { type AddressInfo, createServer } from 'node:net'
+import { createServer } from 'node:net'
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { HostPort } from '../../../common/host-port.ts'
 import { type MemberId, memberId } from '../../../common/member.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
+import { listenLocally } from '../../../platform/testing/listen.ts'
 import {
   closeSnapshot,
   hashSnapshot,
@@ -225,8 +226,7 @@ describe('an interrupted transfer', () => {
     await other.serve()
     // Like a paused process: the system accepts the connection, and nobody answers.
     const silent = createServer()
-    await new Promise<void>((done) => silent.listen(0, '127.0.0.1', done))
-    const { port } = silent.address() as AddressInfo
+    const port = await listenLocally(silent)
     addresses.set(memberId(3), { host: '127.0.0.1', port })
     source.beforeChunk = (asked) => (asked < 10 ? Promise.resolve() : new Promise(() => {}))
     await receiver.reopen({ patienceMs: 1_000 })

@@ -4,7 +4,7 @@
 import { createHash, randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { AppError, type ErrorCode } from '../../../common/errors.ts'
+import { type ErrorCode } from '../../../common/errors.ts'
 import { memberId } from '../../../common/member.ts'
 import {
   type AdvancePurchaseRequest,
@@ -20,6 +20,7 @@ import { usd } from '../../../demo/people.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { RpcClient } from '../../../platform/rpc/client.ts'
+import { errorOf } from '../../../platform/testing/errors.ts'
 import { backupDefinition } from '../../../replication/backup/service.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { freePort } from '../../ports.ts'
@@ -74,15 +75,6 @@ const write = (requestId: string = randomUUID(), fingerprint = '') => ({
 })
 const read = { context: { local: false } }
 const hashOf = (token: string) => createHash('sha256').update(token).digest()
-
-async function errorOf(call: Promise<unknown>): Promise<AppError> {
-  const error = await call.then(
-    () => new Error('the call succeeded'),
-    (thrown: unknown) => thrown,
-  )
-  if (error instanceof AppError) return error
-  throw error
-}
 
 async function codeOf(call: Promise<unknown>): Promise<ErrorCode> {
   return (await errorOf(call)).code

@@ -2,7 +2,6 @@
  * One replica of the products group: real PostgreSQL, real gRPC, a Raft group of one member.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { AppError } from '../../../common/errors.ts'
 import {
   type CreateItemRequest,
   createProductsClient,
@@ -12,6 +11,7 @@ import {
 } from '../../../db-products/api.ts'
 import { usd } from '../../../demo/people.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
+import { errorOf } from '../../../platform/testing/errors.ts'
 import { type Replica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { folderForAll } from '../../temporary-folder.ts'
@@ -87,14 +87,8 @@ const vote = (id: string, up: boolean, buyerId = buyer) =>
 
 /** The fields of the AppError that a call must end with. */
 async function refusal(call: Promise<unknown>) {
-  try {
-    await call
-  } catch (error) {
-    if (!(error instanceof AppError)) throw error
-    const { code, definite, fields, details } = error
-    return { code, definite, fields: fields.map(({ path }) => path), details }
-  }
-  throw new Error('nothing was refused')
+  const { code, definite, fields, details } = await errorOf(call)
+  return { code, definite, fields: fields.map(({ path }) => path), details }
 }
 
 describe('items', () => {

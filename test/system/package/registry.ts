@@ -3,12 +3,11 @@
  * cache, where installing this project has left them.
  */
 import { execFileSync } from 'node:child_process'
-import { once } from 'node:events'
 import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { assetPath, packageRoot } from '../../../platform/assets.ts'
+import { listenLocally } from '../../../platform/testing/listen.ts'
 import { type Lack, need } from '../../needs.ts'
 
 /** The lockfile has all fields of a manifest that npm needs to choose and place a package. */
@@ -65,8 +64,8 @@ export async function startRegistry(): Promise<Registry> {
       response.writeHead(404).end()
     }
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  const port = await listenLocally(server)
+  const url = `http://127.0.0.1:${port}/`
   return { url, close: () => server.close().closeAllConnections() }
 }
 
