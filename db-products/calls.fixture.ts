@@ -1,7 +1,7 @@
 /** For the tests of calls: parses requests, and applies commands to tables in memory. */
 import { expect } from 'vitest'
 import type { z } from 'zod'
-import { type Outcome } from '../common/errors.ts'
+import type { Outcome } from '../common/errors.ts'
 import { thrownBy } from '../platform/testing/errors.ts'
 import { withDeclaredRefusals } from '../replication/replica/declarations.fixture.ts'
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { Group } from '../../../test/scenarios/raft/group.ts'
+import type { Group } from '../../../test/scenarios/raft/group.ts'
 import { live, watch } from '../group.fixture.ts'
 import { noopEntry } from './entry.ts'
 import { asIndex, asTerm } from '../types.ts'

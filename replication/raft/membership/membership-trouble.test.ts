@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { addressOf, type Envelope, Group } from '../../../test/scenarios/raft/group.ts'
+import { addressOf, type Envelope, type Group } from '../../../test/scenarios/raft/group.ts'
 import { live, seatsAt, watch } from '../group.fixture.ts'
 
 /** Leader 0 appends the removal of `id`. Nobody else gets the entry, and 0 restarts. */

@@ -4,7 +4,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { createProductsClient } from '../../../db-products/api.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
-import { type Replica } from '../../../replication/replica/start.ts'
+import type { Replica } from '../../../replication/replica/start.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import {
   chunksOf,

@@ -4,7 +4,7 @@
 import { createHash, randomUUID } from 'node:crypto'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type ErrorCode } from '../../../common/errors.ts'
+import type { ErrorCode } from '../../../common/errors.ts'
 import { memberId } from '../../../common/member.ts'
 import {
   type AdvancePurchaseRequest,

@@ -12,7 +12,7 @@ import {
 import { usd } from '../../../demo/people.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
-import { type Replica } from '../../../replication/replica/start.ts'
+import type { Replica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { folderForAll } from '../../temporary-folder.ts'
 import { secret, soon, startProductsReplica } from '../replicas/replica-fixture.ts'
