@@ -27,7 +27,12 @@ const first: Random = { next: () => 0, integer: (min) => min }
 
 function connect(
   ports: readonly number[],
-  options: { secret?: string; attemptTimeoutMs?: number; connectMaxMs?: number } = {},
+  options: {
+    secret?: string
+    attemptTimeoutMs?: number
+    connectMaxMs?: number
+    random?: Random
+  } = {},
 ) {
   const client = createReplicaClient<EchoDefinition>({
     members: ports.map((port) => ({ host: '127.0.0.1', port })),
@@ -309,7 +314,9 @@ describe.concurrent('a call that takes long', () => {
 
   it('is UNAVAILABLE when every copy of the request was too old', async ({ expect }) => {
     const late = await serve(() => Promise.reject(new AppError('REQUEST_TOO_OLD')))
-    const call = connect([late.port]).call('Say', {}, within(2_000))
+    // The third pause lasts until the deadline. An attempt that ran into it would be indefinite.
+    const random: Random = { ...first, integer: (min) => (min < 40 ? min : 2_000) }
+    const call = connect([late.port], { random }).call('Say', {}, within(2_000))
     await expect(call).rejects.toMatchObject({ code: 'UNAVAILABLE', definite: true })
   })
 
