@@ -79,17 +79,17 @@ export function connectToProductGroups(options: GroupsOptions) {
   }
 }
 
-export const partnersProto = 'db-products/portals/partners.proto'
+export const portalsGroupProto = 'db-products/portals/partners.proto'
 
 /** For the portals. */
 export type PortalsGroupClient = GroupClient<PartnersDefinition>
 
 export function createPortalsGroupClient(options: GroupClientOptions): PortalsGroupClient {
-  return createGroupClient(partnersDefinition(), { ...options, group: 'products' })
+  return createGroupClient(portalsGroupDefinition(), { ...options, group: 'products' })
 }
 
-export function partnersDefinition(): PartnersDefinition {
-  return loadService<PartnersDefinition>(partnersProto, 'agora.products.v1.Partners')
+export function portalsGroupDefinition(): PartnersDefinition {
+  return loadService<PartnersDefinition>(portalsGroupProto, 'agora.products.v1.Partners')
 }
 
 /** One for each group. */

@@ -4,7 +4,7 @@ import { productGroupName } from '../common/product-groups.ts'
 import type { RaftMessage } from '../replication/raft/types.ts'
 import type { ReplicaPlan } from '../replication/replica/plan.ts'
 import { openRaft } from '../replication/transport/grpc-raft.ts'
-import { partnersProto, productsProto } from './api.ts'
+import { portalsGroupProto, productsProto } from './api.ts'
 import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './calls.ts'
 import type { ProductsReplicaConfig } from './config.ts'
@@ -39,6 +39,6 @@ export function productsReplica(
     openProtocol: (seat) => openRaft(group, seat, config),
     service: (parts) => productsService(parts, config.currency, number),
     readSettings,
-    protoFiles: [productsProto, partnersProto, consortiumProto],
+    protoFiles: [productsProto, portalsGroupProto, consortiumProto],
   }
 }

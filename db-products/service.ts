@@ -3,7 +3,7 @@ import { slotStart } from '../common/product-groups.ts'
 import { CostlyReads } from '../replication/replica/costly-reads.ts'
 import { serviceOf } from '../replication/replica/handlers.ts'
 import type { ReplicaService, ServiceContext } from '../replication/replica/plan.ts'
-import { partnersDefinition, productsDefinition } from './api.ts'
+import { portalsGroupDefinition, productsDefinition } from './api.ts'
 import { consortiumCalls, portalCalls, productsCalls, type ProductsCommand } from './calls.ts'
 import { consortiumDefinition } from './consortium/books.ts'
 import type { Context } from './declare.ts'
@@ -20,7 +20,7 @@ export function productsService(
   return {
     ...serviceOf(productsDefinition(), productsCalls, serving),
     others: [
-      serviceOf(partnersDefinition(), portalCalls, serving),
+      serviceOf(portalsGroupDefinition(), portalCalls, serving),
       serviceOf(consortiumDefinition(), consortiumCalls, serving),
     ],
     upkeep: { run: () => follower.catchUp(), isReady: () => follower.isBuilt },

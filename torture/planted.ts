@@ -36,7 +36,7 @@ export const plantedBugs = {
     about: 'reads do not wait for their barrier',
     edits: [
       {
-        file: 'replication/replica/calls.ts',
+        file: 'replication/replica/write-and-read.ts',
         find: 'if (!local) await inSpan(',
         replace: 'if (!local && deadline.atUnixMs < 0) await inSpan(',
       },

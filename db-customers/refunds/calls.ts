@@ -20,7 +20,10 @@ import { refundReply } from './messages.ts'
 import { refundView, type RefundView } from './outcomes.ts'
 import { type RefundRow, refunds } from './tables.ts'
 
-/** Without lines: all that is left of the purchase. sellerId 0: the operator. */
+/**
+ * Without lines: all that is left of the purchase. sellerId 0: the operator. Only the servers give
+ * a `reason`, for goods that nobody can deliver: the lines then count as far as they are left.
+ */
 const newRefund = z
   .object({
     refundId: field.purchaseId,

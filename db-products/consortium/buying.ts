@@ -27,7 +27,6 @@ export const buyingCalls = {
   noteHold: command('noteHold', {
     since: 9,
     callers: ['buyers'],
-    route: 'chosen',
     refusals: ['PURCHASE_NOT_FOUND'],
     shape: fromJson(holdAnswer),
     apply: noteHold,
@@ -37,7 +36,6 @@ export const buyingCalls = {
   noteDelivery: command('noteDelivery', {
     since: 9,
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(delivery),
     apply: noteDelivery,
     reply: asJson,
@@ -47,7 +45,6 @@ export const buyingCalls = {
   noteRefund: command('noteRefund', {
     since: 9,
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(ofTrade.extend({ refundId: field.purchaseId })),
     async apply({ partner, purchaseId, refundId }, tables) {
       const trade = await tables.get(trades, buyingKey(partner, purchaseId))

@@ -33,7 +33,6 @@ export const offerCalls = {
   takeOffers: command('takeOffers', {
     since: 9,
     callers: ['buyers'],
-    route: 'chosen',
     refusals: ['STALE_CLAIM'],
     shape: fromJson(catalogueStep),
     prefetch({ partner, changes }, keys) {

@@ -33,7 +33,6 @@ const sumsSql = `
 export const consortiumQueries = {
   getCatalogue: query({
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(z.object({ partner })),
     async answer(key, source, context) {
       const groupTimeMs = context.groupTimeMs()
@@ -45,7 +44,6 @@ export const consortiumQueries = {
   /** All that were ever followed. */
   listPartners: query({
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(z.object({})),
     async answer(_asked, { pool }) {
       const sql = 'SELECT partner FROM state.catalogues ORDER BY partner'
@@ -56,14 +54,12 @@ export const consortiumQueries = {
 
   getTrade: query({
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(z.object({ partner, side, purchase_id: field.purchaseId })),
     answer: async (key, source) => asJson((await findRows(source, trades, [key]))[0] ?? null),
   }),
 
   listDue: query({
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(z.object({ partner, after })),
     answer: async (asked, { pool }) =>
       asJson(await selectRows<Trade>(pool, 'due trades', dueSql, valuesOf(asked))),
@@ -71,7 +67,6 @@ export const consortiumQueries = {
 
   listMonth: query({
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(z.object({ partner, month, after })),
     async answer(asked, { pool }) {
       const values = [...valuesOf(asked), asked.month]
@@ -82,7 +77,6 @@ export const consortiumQueries = {
   /** The units that the partner holds now, and the amounts of a month. */
   getBalance: query({
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(z.object({ partner, month })),
     async answer(asked, source) {
       const [held] = await findRows(source, counters, [{ name: heldBy(asked.partner) }])

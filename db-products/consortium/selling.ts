@@ -51,7 +51,6 @@ export const sellingCalls = {
   holdUnits: command('holdUnits', {
     since: 9,
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(holdRequest),
     prefetch({ partner, purchaseId, lines }, keys) {
       keys.add(trades, keyOf(partner, purchaseId))
@@ -65,7 +64,6 @@ export const sellingCalls = {
   settleHold: command('settleHold', {
     since: 9,
     callers: ['buyers'],
-    route: 'chosen',
     shape: fromJson(settlement),
     apply: settleHold,
     reply: asJson,
@@ -75,7 +73,6 @@ export const sellingCalls = {
     since: 9,
     // Only the operator.
     callers: [],
-    route: 'chosen',
     shape: fromJson(revocation),
     apply: revoke,
     reply: asJson,

@@ -1,4 +1,4 @@
-/** Which products group gets a call, if there are several. Each declaration has such a route. */
+/** Which products group gets a call, if there are several. Each call of products.proto has a route. */
 import type { Deadline } from '../../common/deadline.ts'
 import type { GroupClient } from '../../replication/replica/group-client.ts'
 import type { ProductsDefinition } from '../gen/index.ts'
@@ -42,4 +42,4 @@ export type Routes = {
 }
 
 /** The calls of a service that has no router. */
-export type Unrouted = Readonly<Record<string, { readonly route: 'chosen' }>>
+export type Unrouted = Readonly<Record<string, { readonly route: undefined }>>

@@ -40,7 +40,7 @@ describe('createItem', () => {
     ['21 keywords', { keywords: [...'abcdefghijklmnopqrstu'] }, ['keywords']],
     ['a 41-character keyword', { keywords: ['ok', 'x'.repeat(41)] }, ['keywords.1']],
     ['a description with U+0000', { details: { description: 'a\0' } }, ['details.description']],
-    ['a detail of a later version', { details: { brand: 'Acme' } }, ['details']],
+    ['a detail of a later version', { details: { ofTheFuture: 'x' } }, ['details']],
     ['an empty keyword', { keywords: [''] }, ['keywords.0']],
     ['category 100', { category: 100 }, ['category']],
     ['category −1, as uint32', { category: 4294967295 }, ['category']],

@@ -71,6 +71,7 @@ export const pictureCalls = {
           return refuse('QUANTITY_LIMIT', { message })
         }
         await storePicture(command.picture, tables)
+        // Results show the fields of data version 10 only for an item that has details.
         const detailed = { ...item, details: item.details ?? {} }
         return withPictures(detailed, [...item.pictures, hash], command, tables)
       }),

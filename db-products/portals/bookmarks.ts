@@ -18,7 +18,6 @@ export const bookmarkCalls = {
   putBookmark: command('putBookmark', {
     since: 5,
     callers: ['partners'],
-    route: 'chosen',
     refusals: ['STALE_CLAIM'],
     shape: z.object({
       name: label,
@@ -47,7 +46,6 @@ export const bookmarkCalls = {
 
   getBookmarks: query({
     callers: ['partners'],
-    route: 'chosen',
     shape: z.object({ names: z.array(label).max(100) }),
     async answer({ names }, source) {
       const keys = names.map((name) => ({ name }))

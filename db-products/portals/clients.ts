@@ -15,7 +15,6 @@ export const clientCalls = {
   putClient: command('putClient', {
     since: 5,
     callers: ['partners'],
-    route: 'chosen',
     refusals: ['ID_TAKEN', 'CLIENT_NOT_FOUND'],
     shape: putFields,
     async apply({ id, isNew, fields }, tables) {
@@ -34,7 +33,6 @@ export const clientCalls = {
   deleteClient: command('deleteClient', {
     since: 5,
     callers: ['partners'],
-    route: 'chosen',
     refusals: ['CLIENT_NOT_FOUND'],
     shape: z.object({ id: chosenId }),
     async apply({ id }, tables) {

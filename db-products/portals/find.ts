@@ -37,7 +37,6 @@ export function queryById<Row>(
 ) {
   return query({
     callers: ['partners'],
-    route: 'chosen',
     shape: z.object({ id: z.string() }),
     async answer({ id }, source, { currency }) {
       const row = portalIdProblem(id) === undefined ? await find(id, rowsOf(source)) : undefined

@@ -39,7 +39,6 @@ export const orderCalls = {
   putOrder: command('putOrder', {
     since: 5,
     callers: ['partners'],
-    route: 'chosen',
     refusals: [
       'ID_TAKEN',
       'ORDER_NOT_FOUND',
@@ -63,7 +62,6 @@ export const orderCalls = {
   deleteOrder: command('deleteOrder', {
     since: 5,
     callers: ['partners'],
-    route: 'chosen',
     refusals: ['ORDER_NOT_FOUND', 'ILLEGAL_TRANSITION'],
     shape: z.object({ id: chosenId }),
     async apply({ id }, tables, groupTimeMs) {
@@ -81,7 +79,6 @@ export const orderCalls = {
 
   listOrders: query({
     callers: ['partners'],
-    route: 'chosen',
     shape: z.object({ clientId: chosenId, afterId: label }),
     async answer({ clientId, afterId }, { pool }, { currency }) {
       const found = await selectRows<OrderRow>(pool, 'orders', ordersSql, [clientId, afterId])

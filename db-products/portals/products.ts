@@ -41,7 +41,6 @@ export const productCalls = {
   putProduct: command('putProduct', {
     since: 5,
     callers: ['partners'],
-    route: 'chosen',
     refusals: ['ID_TAKEN', 'ITEM_NOT_FOUND', 'QUANTITY_LIMIT'],
     shape: givenProduct,
     apply: putProduct,
@@ -52,7 +51,6 @@ export const productCalls = {
   deleteProduct: command('deleteProduct', {
     since: 5,
     callers: ['partners'],
-    route: 'chosen',
     refusals: ['ITEM_NOT_FOUND'],
     shape: z.object({ id: ownProductId }),
     async apply({ id }, tables) {

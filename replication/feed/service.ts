@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { z } from 'zod'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
-import { type ReadContext, type ReadRequest, readCall } from '../replica/calls.ts'
+import { type Reader, type ReadRequest, readCall } from '../replica/write-and-read.ts'
 import { integer } from '../replica/requests.ts'
 import { feedDefinition, pageChangesMax, waitMs } from './client.ts'
 import type { Feed, Kind } from './feed.ts'
@@ -13,7 +13,7 @@ import { readExtent } from './read.ts'
 /** How often a replica looks for new changes, as long as a reader waits. */
 const lookEveryMs = 50
 
-export function feedService(context: ReadContext, feed: Feed): RpcService {
+export function feedService(context: Reader, feed: Feed): RpcService {
   let looking: Promise<number> | undefined
   /** Waits a moment, then reads the number of the latest change. Waiting readers share this. */
   const latestSoon = (): Promise<number> => {

@@ -21,7 +21,7 @@ type Shape<Fields, Context> = z.ZodType<Fields> | ((context: Context) => z.ZodTy
 
 /** What commands and queries have in common. */
 type Common<Fields, Context> = {
-  /** The operator may call everything. */
+  /** Name only those that need it. The operator may call everything; `partners` are the portals. */
   readonly callers: readonly Role[]
   /**
    * The codes with which it refuses a valid request. Tests hold the effects and the REST documents
@@ -61,6 +61,35 @@ export type QueryDeclaration<Fields, Reply, Context> = Common<Fields, Context> &
   /** Its cost depends on what is asked for, so clients share the time for it (costly-reads.ts). */
   readonly isCostly?: true
   readonly answer: (asked: NoInfer<Fields>, source: ReadSource, context: Context) => Promise<Reply>
+}
+
+/** `route` says which group gets the call, if there are several of a kind. */
+type Declarers<Context, Route> = {
+  /**
+   * `type` is its name in the log. Without the default for `Fields`, TypeScript would refuse a
+   * named function next to an inline shape, because it checks the former first.
+   */
+  command<
+    Type extends string,
+    Reply,
+    Value,
+    Fields extends object = never,
+    Where extends Route | undefined = undefined,
+  >(
+    type: Type,
+    declaration: CommandDeclaration<Fields, Value, Reply, Context> & { readonly route?: Where },
+  ): typeof declaration & { readonly type: Type; readonly route: Where }
+  query<Reply, Fields = never, Where extends Route | undefined = undefined>(
+    declaration: QueryDeclaration<Fields, Reply, Context> & { readonly route?: Where },
+  ): typeof declaration & { readonly route: Where }
+}
+
+/** The functions with which a group declares its calls. They only infer types. */
+export function declarersFor<Context, Route = never>(): Declarers<Context, Route> {
+  return {
+    command: (type, declaration) => ({ type, ...declaration }) as never,
+    query: (declaration) => declaration as never,
+  }
 }
 
 export type AnyCommand<Context = never, Reply = unknown> = Omit<

@@ -5,7 +5,7 @@ import { assert } from '../../common/assert.ts'
 import { roles } from '../../platform/secrets/cluster-secret.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { unary } from '../../platform/rpc/unary.ts'
-import { readCall, writeCall } from './calls.ts'
+import { readCall, writeCall } from './write-and-read.ts'
 import type { CostlyReads } from './costly-reads.ts'
 import { type AnyCommand, type AnyQuery, type Calls, shapeOf } from './declarations.ts'
 import { methodNameOf, type RpcName } from './group-client.ts'
@@ -49,6 +49,7 @@ export function serviceOf<
     }
     const call = calls[methodNameOf(name)]
     assert(call !== undefined, `the rpc ${name} is declared`)
+    assert(!('isCostly' in call) || costlyReads !== undefined, `${name} has costlyReads`)
     const shape = shapeOf(call, context)
     const handler =
       'type' in call

@@ -46,10 +46,7 @@ export function writeCall<
   )
 }
 
-export type ReadContext = Pick<
-  ServiceContext<never>,
-  'log' | 'reads' | 'databaseWatch' | 'requestLog'
->
+export type Reader = Pick<ServiceContext<never>, 'log' | 'reads' | 'databaseWatch' | 'requestLog'>
 
 /**
  * `shape` turns the request into a query, and `answer` looks it up: in the rows that are in memory,
@@ -58,7 +55,7 @@ export type ReadContext = Pick<
  * of date. With `costlyReads`, clients share the time, because the cost depends on what they ask for.
  */
 export function readCall<Request extends ReadRequest, Query, Reply>(
-  { log, reads, databaseWatch, requestLog }: ReadContext,
+  { log, reads, databaseWatch, requestLog }: Reader,
   shape: z.ZodType<Query>,
   answer: (reads: ReadSource, query: Query) => Promise<Reply>,
   costlyReads?: CostlyReads,

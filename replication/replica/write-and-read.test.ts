@@ -2,7 +2,7 @@ import { DatabaseError } from 'pg'
 import { expect, test } from 'vitest'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
-import { readCall } from './calls.ts'
+import { readCall } from './write-and-read.ts'
 import { CostlyReads } from './costly-reads.ts'
 
 const deadline = { atUnixMs: Date.now() + 600_000, requestId: 'r' }
