@@ -2,13 +2,14 @@
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
+import { detailRules } from '../../../common/item-details.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import {
   oldestRolling,
   stateShape,
   stateVersion,
 } from '../../../replication/state-machine/versions.ts'
-import { formats } from './formats.ts'
+import { commands, formats } from './formats.ts'
 
 /** The hash of each shape, by format and version. Add lines; a landed version keeps its shape. */
 const shapes: Readonly<Record<string, string>> = {
@@ -57,6 +58,21 @@ it('the changelog has the same releases', () => {
   const numbers = changelog.match(/(?<=^## )\d+\.\d+\.\d+/gm) ?? []
   expect(releases().map(({ release }) => release)).toEqual(numbers.toReversed())
   expect(JSON.parse(readFileSync(assetPath('package.json'), 'utf8')).version).toBe(numbers[0])
+})
+
+/** How many commands and details each data version has added, from version 1 on. */
+const added = [20, 3, 0, 1, 7, 3, 6, 6, 7, 5]
+
+it('nothing new claims a data version that a release has had', () => {
+  const latest = releases().findLast(({ commit }) => commit !== 'unreleased')
+  expect(added.length, 'Extend `added` for the release').toBeGreaterThanOrEqual(
+    Number(latest?.databases),
+  )
+  const versions = [...commands, ...Object.values(detailRules)].map(({ since }) => since)
+  const found = added.map((_, place) => versions.filter((since) => since === place + 1).length)
+  expect(found, 'Older replicas would stop at it. Its `since` is the new stateVersion').toEqual(
+    added,
+  )
 })
 
 it('a rolling restart can begin at the latest release', () => {

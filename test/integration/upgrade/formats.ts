@@ -6,6 +6,8 @@ import { detailNames } from '../../../common/item-details.ts'
 import { memberId } from '../../../common/member.ts'
 import { formatVersion as backupVersion } from '../../../operator/backup/file.ts'
 import { directoryVersion } from '../../../cluster/directory.ts'
+import { customersCalls } from '../../../db-customers/calls.ts'
+import * as products from '../../../db-products/calls.ts'
 import { ledgerVersion } from '../../../payment-soap/ledger.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { sessionFileVersion } from '../../../platform/terminal/session-file.ts'
@@ -22,6 +24,13 @@ import { encodeEntries } from '../../../replication/storage/framing.ts'
 import { journalVersion } from '../../../till/journal.ts'
 
 type Format = { readonly version: number; readonly shape: readonly string[] }
+
+/** Of both groups, each once. */
+export const commands = [
+  ...new Set(
+    [customersCalls, ...Object.values(products)].flatMap((calls: Calls) => Object.values(calls)),
+  ),
+].filter((call) => 'type' in call)
 
 /** The first byte of each is its version. */
 export const samples = {
@@ -43,7 +52,7 @@ export const samples = {
 
 /** By their columns in the table of docs/operating/upgrade.md. */
 export const formats: Readonly<Record<string, Format>> = {
-  databases: { version: stateVersion, shape: await shapeOfDatabases() },
+  databases: { version: stateVersion, shape: shapeOfDatabases() },
   Raft: binary(samples.raft, typesIn('replication/raft/hard-state.ts')),
   sequencer: binary(samples.sequencer, typesIn('replication/sequencer/log/disk-format.ts')),
   log: binary(samples.log, []),
@@ -77,7 +86,7 @@ function binary(sample: Uint8Array, types: readonly string[]): Format {
 }
 
 /** Tables, the values in their JSON columns, stored results, and the fields of all commands. */
-async function shapeOfDatabases(): Promise<string[]> {
+function shapeOfDatabases(): string[] {
   const files = ['db-customers', 'db-products']
     .flatMap((folder) =>
       readdirSync(assetPath(folder), { recursive: true }).map((name) => `${folder}/${name}`),
@@ -85,9 +94,6 @@ async function shapeOfDatabases(): Promise<string[]> {
     .sort()
   const named = (pattern: RegExp): string[] => files.filter((path) => pattern.test(path))
   const sql = [stateSchemaSql, feedSchemaSql, ...named(/\/schema\.sql$/).map(read)]
-  const groups = await Promise.all(
-    named(/^db-\w+\/calls\.ts$/).map((path) => import(assetPath(path))),
-  )
   return [
     ...sql.map((text) => text.replace(/--.*|\s/g, '')),
     // Sorted, so that a type may move to another capability.
@@ -96,36 +102,32 @@ async function shapeOfDatabases(): Promise<string[]> {
       .sort(),
     ...typesIn('replication/state-machine/group-commands.ts', /Body$/),
     ...typesIn('replication/state-machine/application.ts', /^RequestContext$/),
-    ...[
-      ...new Set(groups.flatMap((group) => Object.values<Calls>(group).flatMap(declaredIn))),
-    ].sort(),
+    ...commands
+      .flatMap((call) => shapeIn(shapeOf(call, { currency: 'USD' } as never), call.type))
+      .sort(),
     ...detailNames,
   ]
 }
 
-/** As `addToCart.quantity`. */
-function declaredIn(calls: Calls): string[] {
-  return Object.values(calls).flatMap((call) => {
-    if (!('type' in call)) return []
-    return stagesOf(shapeOf(call, { currency: 'USD' } as never)).flatMap((stage) =>
-      fieldsIn(z.toJSONSchema(stage, { io: 'input', unrepresentable: 'any' }), call.type),
+/**
+ * The fields of a request, as `addToCart.quantity`, and the code of each transform that makes a
+ * command of them.
+ */
+function shapeIn(shape: z.core.$ZodType, path: string): string[] {
+  const { def } = (shape as z.core.$ZodTypes)._zod
+  if (def.type === 'transform') {
+    const code = String(def.transform).replace(/\/\*[\s\S]*?\*\/|\/\/.*|__vi\w+/g, '')
+    return [`${path}: ${code.match(/\w+/g)?.join(' ')}`]
+  }
+  if (def.type === 'object') {
+    const fields = Object.entries(def.shape).map(
+      ([name, inner]) => [`${path}.${name}`, inner] as const,
     )
-  })
-}
-
-/** A command that is sent as JSON in a string has its fields only in a later stage of its shape. */
-function stagesOf(shape: z.core.$ZodType): z.core.$ZodType[] {
-  if (shape instanceof z.ZodPipe) return [shape.in, shape.out].flatMap(stagesOf)
-  return shape instanceof z.ZodTransform ? [] : [shape]
-}
-
-function fieldsIn(schema: unknown, path: string): string[] {
-  const { properties = {}, items, anyOf = [], oneOf = [], allOf = [] } = Object(schema)
-  return [
-    path,
-    ...Object.entries(properties).flatMap(([name, inner]) => fieldsIn(inner, `${path}.${name}`)),
-    ...[items ?? [], anyOf, oneOf, allOf].flat().flatMap((inner) => fieldsIn(inner, path)),
-  ]
+    return fields.flatMap(([named, inner]) => [named, ...shapeIn(inner, named)])
+  }
+  // Pipes, arrays, unions and wrappers hold their parts in fields of their own.
+  const parts = Object.values(def).flat()
+  return parts.flatMap((part) => (part instanceof z.ZodType ? shapeIn(part, path) : []))
 }
 
 /** The declarations of the types with such names, without comments and layout. */
