@@ -55,7 +55,7 @@ export async function openMarket(cluster: TestCluster) {
   const store = (await sell('openStore', { body: { name: 'Main Street' } })).body
   const [params, tillKey] = [{ id: String(store.id) }, store.key as string]
 
-  /** Correct options of each operation. */
+  /** Correct options of each operation that needs more than the id of an item. */
   const good: Readonly<Record<string, () => CallOptions>> = {
     createAccount: () => ({ body: { username: `u${newKey()}`.slice(0, 30), password } }),
     logIn: () => ({ body: { username: 'nobody', password } }),
@@ -66,15 +66,11 @@ export async function openMarket(cluster: TestCluster) {
     createItems: () => ({ body: { items: [lamp] } }),
     editItems: () => ({ body: { edits: [{ id: itemId, price: usd(4_490) }] } }),
     addPicture: () => ({ params: { id: itemId }, body: { base64: png('red') } }),
-    showItem: () => ({ params: { id: itemId } }),
     changePrice: () => ({ params: { id: itemId }, body: { price: usd(4_490) } }),
     changeUnits: () => ({ params: { id: itemId }, body: { change: 1 } }),
     setPicture: () => ({ params: { id: itemId }, body: { base64: png('red') } }),
-    removePicture: () => ({ params: { id: itemId } }),
     removeItems: () => ({ body: { ids: ['1-999999'] } }),
-    showFeedback: () => ({ params: { id: itemId } }),
     addToCart: () => ({ body: { itemId, quantity: 1 } }),
-    removeFromCart: () => ({ params: { id: itemId } }),
     giveFeedback: () => ({ params: { id: itemId }, body: { vote: 'up' } }),
     showSellerRating: () => ({ params: { id: '1' } }),
     buyCart: () => ({ body: { card: goodCard } }),
@@ -91,7 +87,11 @@ export async function openMarket(cluster: TestCluster) {
     sendReports: () => ({ params, token: tillKey, body: { epoch: 0, position: 0, reports: [] } }),
     showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
   }
-  const goodOptions = (id: string): CallOptions => good[id]?.() ?? {}
+  const ofItem = [seller, buyer]
+    .flatMap(({ contract }) => contract.operations)
+    .flatMap(({ id, path }) => (path.includes('/items/{id}') ? id : []))
+  const goodOptions = (id: string): CallOptions =>
+    good[id]?.() ?? (ofItem.includes(id) ? { params: { id: itemId } } : {})
   const sides = [
     { call: sell, caller: seller, server: sellerServer },
     { call: buy, caller: buyer, server: buyerServer },
