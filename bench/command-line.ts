@@ -33,3 +33,8 @@ export function someOf<Name extends string>(names: readonly Name[]): (text: stri
 export function say(line: string): void {
   process.stderr.write(`${line}\n`)
 }
+
+export function whole(text: string): number {
+  if (!/^\d{1,15}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
+  return Number(text)
+}

@@ -1,6 +1,7 @@
 /** `./agora buyer`. The commands that buyers and sellers share are in roles/cli. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
+import { unitsIn } from '../common/money.ts'
 import { addAccountCommands } from '../roles/cli/accounts.ts'
 import { addCategoriesCommand, learnCategories } from '../roles/cli/categories.ts'
 import type { CliContext } from '../roles/cli/context.ts'
@@ -8,7 +9,7 @@ import { addNextCommand } from '../roles/cli/lists.ts'
 import { commandsOf } from '../roles/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { type BuyerClient, createBuyerClient } from './api.ts'
-import { addCartCommands, unitsIn } from './cli/cart.ts'
+import { addCartCommands } from './cli/cart.ts'
 import { addCatalogCommands } from './cli/catalog.ts'
 import { addPurchaseCommands, printPurchases } from './cli/purchases.ts'
 import { addSearchCommand, printOffers } from './cli/search.ts'
@@ -64,7 +65,7 @@ async function countCart(context: CliContext<BuyerClient>): Promise<void> {
   if (username === undefined || unitsInCart !== undefined) return
   const asked = client.cart().then(
     (cart) => {
-      context.unitsInCart = unitsIn(cart)
+      context.unitsInCart = unitsIn(cart.lines)
     },
     // The prompt then shows no number. The next command will report the problem.
     () => undefined,

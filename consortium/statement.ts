@@ -1,7 +1,7 @@
 /** What two marketplaces owe each other for a month, as each of them has recorded it. */
 import type { Deadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
-import { formatMoney } from '../common/money.ts'
+import { formatMoney, unitsIn } from '../common/money.ts'
 import type { Side } from '../common/trades.ts'
 import { deliveredOf, type TradeKey } from '../db-products/api.ts'
 import { deadlineOf, type Home, type Link } from './link.ts'
@@ -116,7 +116,7 @@ function totalsOf(list: List): Statement['ours'] {
     const lines = sold.flatMap((entry) => entry.lines)
     return {
       purchases: sold.length,
-      units: lines.reduce((sum, { quantity }) => sum + quantity, 0),
+      units: unitsIn(lines),
       amount: lines.reduce((sum, { quantity, price }) => sum + quantity * price, 0),
     }
   }

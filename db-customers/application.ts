@@ -3,7 +3,6 @@ import { readFileSync } from 'node:fs'
 import { assetPath } from '../platform/assets.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
-import { prefetchWith } from '../replication/state-machine/prefetch.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
 import { customersFeed } from './feed.ts'
 import { postpone, sweep } from './sweep.ts'
@@ -21,7 +20,7 @@ export function customersApplication(): Application<CustomersCommand> {
     formerSchemaSql: (version) =>
       readFileSync(assetPath(`db-customers/schemas/${version}.sql`), 'utf8'),
     translations: [...dispatch.gate, ...translations],
-    prefetch: prefetchWith(dispatch),
+    prefetch: dispatch.prefetch,
     apply,
     groupTimeMoved: sweep,
     groupTimeCorrected: postpone,

@@ -5,7 +5,6 @@ import { assetPath } from '../platform/assets.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
 import { lastNumber, nextNumber } from '../replication/state-machine/counters.ts'
-import { prefetchWith } from '../replication/state-machine/prefetch.ts'
 import { type ProductsCommand, services } from './calls.ts'
 import { productsFeed } from './feed.ts'
 import { keepCounterInMemory } from './search/follower.ts'
@@ -37,7 +36,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     formerSchemaSql: (version) =>
       readFileSync(assetPath(`db-products/schemas/${version}.sql`), 'utf8'),
     translations: [...commands.gate, ...translations],
-    prefetch: prefetchWith(commands),
+    prefetch: commands.prefetch,
     apply: applyInGroup(group),
     // Only offers to stores expire. Reservations wait for a confirm or a release.
     async groupTimeMoved(tables, groupTimeMs) {

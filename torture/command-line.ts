@@ -1,7 +1,7 @@
 /** The flags of `./agora torture`. */
 import { randomInt } from 'node:crypto'
-import { Command, InvalidArgumentError, Option } from 'commander'
-import { positive, someOf } from '../bench/command-line.ts'
+import { Command, Option } from 'commander'
+import { positive, someOf, whole } from '../bench/command-line.ts'
 import { layouts } from './cluster/layout.ts'
 import { kindNames } from './faults/kinds.ts'
 import { type BugName, plantedBugs } from './planted.ts'
@@ -16,11 +16,6 @@ export type Flags = RunOptions & {
   /** These two are for the program that this one starts. */
   readonly inside?: string
   readonly planted?: true
-}
-
-function whole(text: string): number {
-  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
-  return Number(text)
 }
 
 const list = (lines: readonly string[]): string => lines.map((line) => `  ${line}\n`).join('')

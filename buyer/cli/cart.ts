@@ -1,6 +1,6 @@
 /** The commands that show and change the cart. */
 import type { Command } from 'commander'
-import { formatMoney } from '../../common/money.ts'
+import { formatMoney, unitsIn } from '../../common/money.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
@@ -80,10 +80,6 @@ async function shownPrices({ client, shownCart }: Context): Promise<SeenCart> {
   return cart
 }
 
-export function unitsIn({ lines }: CartBody): number {
-  return lines.reduce((sum, { quantity }) => sum + quantity, 0)
-}
-
 export function sayProblems({ problems }: CartBody): void {
   for (const { message } of problems) say(`! ${oneLine(message)}`)
 }
@@ -116,7 +112,7 @@ export async function lookUpBoughtTogether(context: Context, itemIds: string[]):
 }
 
 function printCart(context: Context, cart: CartBody): void {
-  context.unitsInCart = unitsIn(cart)
+  context.unitsInCart = unitsIn(cart.lines)
   context.shownCart = cart
   printTable(context, cart, cart.lines, cartColumns, 'The cart is empty.')
   if (context.json) return

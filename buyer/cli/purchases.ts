@@ -2,7 +2,7 @@
 import type { Command } from 'commander'
 import type { ZodType } from 'zod'
 import type { Card } from '../../common/card.ts'
-import { formatMoney } from '../../common/money.ts'
+import { formatMoney, unitsIn } from '../../common/money.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { readSecret, validateWith } from '../../platform/terminal/secrets.ts'
 import { readTextOrInput } from '../../platform/text-file.ts'
@@ -20,7 +20,7 @@ import {
 } from '../../roles/cli/output.ts'
 import { examples } from '../../roles/cli/program.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from '../api.ts'
-import { needsAccepting, sayBoughtTogether, sayProblems, unitsIn } from './cart.ts'
+import { needsAccepting, sayBoughtTogether, sayProblems } from './cart.ts'
 import { buyWithProgress, waitingFor } from './waiting.ts'
 
 type Context = CliContext<BuyerClient>
@@ -100,7 +100,7 @@ async function showWhatIsBought(context: Context): Promise<SeenCart> {
   }
   if (shownCart !== undefined && shownCart.version !== cart.version) throw cartChanged()
   context.shownCart = cart
-  const units = unitsIn(cart)
+  const units = unitsIn(cart.lines)
   say(`Buying ${units} ${units === 1 ? 'unit' : 'units'} for ${formatMoney(cart.total)}.`)
   sayProblems(cart)
   if (cart.problems.some(({ renamed }) => renamed)) {

@@ -6,6 +6,7 @@
  */
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import { unitsIn } from '../../common/money.ts'
 import type { Activity__Output } from '../../db-customers/api.ts'
 import type { Products } from '../../roles/server/groups.ts'
 import type { Purchase, PurchaseLine } from '../purchase/ports.ts'
@@ -47,7 +48,7 @@ const sources: {
 } = {
   purchase: async ({ purchase }) => ({
     total: purchase.total.amount,
-    units: purchase.lines.reduce((sum, { quantity }) => sum + quantity, 0),
+    units: unitsIn(purchase.lines),
     lines: purchase.lines.length,
     highestPrice: priceOf(dearestLine(purchase)),
   }),

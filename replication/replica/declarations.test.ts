@@ -5,7 +5,6 @@ import { z } from 'zod'
 import { refuse, succeed } from '../../common/errors.ts'
 import { roles } from '../../platform/secrets/cluster-secret.ts'
 import { MemoryTables } from '../state-machine/memory-tables.fixture.ts'
-import { prefetchWith } from '../state-machine/prefetch.ts'
 import { inGroupVersion, oldestRolling, stateVersion } from '../state-machine/versions.ts'
 import { withDeclaredRefusals } from './declarations.fixture.ts'
 import { type AnyCommand, type AnyQuery, type Calls, dispatchTo, shapeOf } from './declarations.ts'
@@ -50,7 +49,7 @@ describe('the dispatch', () => {
       prefetchFound: async ({ n }: Numbered) => void steps.push(`found ${n}`),
     })
     const batch = ['take', 'add', 'take'].map((type, n) => ({ type, n }))
-    await prefetchWith(dispatchTo<Numbered>({ add, take }))(batch, new MemoryTables())
+    await dispatchTo<Numbered>({ add, take }).prefetch(batch, new MemoryTables())
     expect(steps).toEqual(['named 0', 'named 2', 'found 0', 'found 2'])
   })
 })

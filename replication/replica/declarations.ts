@@ -10,7 +10,7 @@ import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { Translation } from '../state-machine/application.ts'
-import type { PrefetchOptions, RowKeys } from '../state-machine/prefetch.ts'
+import { RowKeys } from '../state-machine/prefetch.ts'
 import { oldestRolling, stateVersion } from '../state-machine/versions.ts'
 
 /**
@@ -137,7 +137,9 @@ export function shapeOf<Context>(
 }
 
 /** What an Application needs of the commands. */
-export type Dispatch<Command> = PrefetchOptions<Command> & {
+export type Dispatch<Command> = {
+  /** In two round trips. It may miss rows: those are loaded when a command asks for them. */
+  prefetch(commands: readonly Command[], tables: TableSession): Promise<void>
   apply(command: Command, tables: TableSession, groupTimeMs: number): Promise<Outcome<unknown>>
   /** Refuses commands that some replicas do not know yet. */
   readonly gate: readonly Translation<Command>[]
@@ -163,9 +165,14 @@ export function dispatchTo<Command extends { readonly type: string }>(
   // TypeScript cannot see that a command belongs to the declaration of its type.
   return {
     apply: (command, tables, nowMs) => declared(command).apply(command as never, tables, nowMs),
-    addNamed: (command, keys) => byType.get(command.type)?.prefetch?.(command as never, keys),
-    addFound: async (command, keys, tables) =>
-      byType.get(command.type)?.prefetchFound?.(command as never, keys, tables),
+    async prefetch(commands, tables) {
+      for (const round of ['prefetch', 'prefetchFound'] as const) {
+        const keys = new RowKeys()
+        for (const one of commands)
+          await byType.get(one.type)?.[round]?.(one as never, keys, tables)
+        await keys.load(tables)
+      }
+    },
     // Still older replicas are never in one group with this one.
     gate: [...versions]
       .filter((from) => from >= oldestRolling)

@@ -1,5 +1,5 @@
 /** For whoever has opened a refund: waits for its end, and says what has happened. */
-import { formatMoney } from '../../common/money.ts'
+import { formatMoney, unitsIn } from '../../common/money.ts'
 import { isRefundOpen } from '../../common/purchase-states.ts'
 import { ApiProblem } from './api-problem.ts'
 import type { RefundBody } from './bodies.ts'
@@ -30,7 +30,7 @@ export async function followRefund(
 }
 
 export function refundText({ id, state, total, lines, restock }: RefundBody): string {
-  const units = lines.reduce((sum, { quantity }) => sum + quantity, 0)
+  const units = unitsIn(lines)
   const what = `${formatMoney(total)} for ${units} ${units === 1 ? 'unit' : 'units'}`
   if (state === 'completed')
     return `Refunded ${what}${restock ? ', to be sold again' : ', without restocking'}; refund ${id}.`

@@ -15,7 +15,7 @@ import { kill, memberWithRole, untilReady } from './outages.ts'
 import { goodCard, lamp, password, usd } from '../../demo/people.ts'
 import { readLedger } from '../../torture/checks/ledger.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from './people.ts'
-import { startWorkload, type Workload } from './workload.ts'
+import { startWorkload, type Workload, moreWork } from './workload.ts'
 
 let cluster: TestCluster
 let workload: Workload | undefined
@@ -41,11 +41,6 @@ async function expectNothingLost(): Promise<void> {
   expect(workload?.failures).toEqual([])
   expect(await workload?.audit()).toEqual([])
   await expectEqualReplicas()
-}
-
-async function moreWork(): Promise<void> {
-  const before = workload?.acknowledged ?? 0
-  await until(() => (workload?.acknowledged ?? 0) > before + 40, 'the clients go on')
 }
 
 describe('without faults', () => {
@@ -139,12 +134,12 @@ describe('while clients work', () => {
     for (const name of names) cluster.signal(name, 'SIGKILL')
     // The supervisor starts them again.
     await untilReady(cluster, ...names)
-    await moreWork()
+    await moreWork(workload, 40)
   }
 
   it('kill -9 of the Raft leader, then of one process of each kind, only delays calls, and nothing is lost', async () => {
     workload = await startWorkload(cluster.report, traders)
-    await moreWork()
+    await moreWork(workload, 40)
     await crash(await memberWithRole(cluster, 'leader'))
     const follower = await memberWithRole(cluster, 'follower')
     await crash('customers-2', follower, 'seller-0', 'buyer-1', 'payment')

@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
 import { pick, seededRandom } from '../../common/random.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
+import { until } from '../../platform/until.ts'
 import type { SaleBody, SellerClient } from '../../seller/api.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { goodCard, lamp, usd } from '../../demo/people.ts'
@@ -198,4 +199,10 @@ async function audit(
     if (itemsSold !== sold) wrong.push(`a seller has ${itemsSold} units counted, buyers ${sold}`)
   }
   return wrong
+}
+
+/** Waits until this many more calls are acknowledged. */
+export async function moreWork(workload: Workload | undefined, calls = 20): Promise<void> {
+  const before = workload?.acknowledged ?? 0
+  await until(() => (workload?.acknowledged ?? 0) > before + calls, 'the clients go on')
 }

@@ -2,19 +2,15 @@
  * npm run fuzz:datagrams -- [--count N] [--seed S]: attacks a member's UDP transport, and prints
  * what each kind of attack costs. Exits with 1 if an attack had an effect.
  */
-import { Command, InvalidArgumentError } from 'commander'
+import { Command } from 'commander'
+import { whole } from '../../bench/command-line.ts'
 import { effectsOf, slowRefusalsOf } from './bounds.ts'
 import { fuzzDatagrams } from './datagrams.ts'
 
-function integer(text: string): number {
-  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
-  return Number(text)
-}
-
 const { count, seed } = new Command('fuzz:datagrams')
   .description('forged, replayed, cut and random datagrams: none may have an effect')
-  .option('--count <datagrams>', 'how many', integer, 1_000_000)
-  .option('--seed <seed>', 'the same seed makes the same attacks', integer, 1)
+  .option('--count <datagrams>', 'how many', whole, 1_000_000)
+  .option('--seed <seed>', 'the same seed makes the same attacks', whole, 1)
   .parse()
   .opts<{ count: number; seed: number }>()
 

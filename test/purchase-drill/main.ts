@@ -1,12 +1,8 @@
 /** `npm run drill:purchases`: an alias of `./agora torture`, with flags and a report of its own. */
 import { randomInt } from 'node:crypto'
-import { Command, InvalidArgumentError } from 'commander'
+import { Command } from 'commander'
+import { whole } from '../../bench/command-line.ts'
 import { type DrillFlags, drillPurchases } from './drill.ts'
-
-function whole(text: string): number {
-  if (!/^\d{1,9}$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
-  return Number(text)
-}
 
 const program = new Command('drill:purchases')
   .description('Runs ./agora torture, with --hosts where that works. It gets all other flags.')

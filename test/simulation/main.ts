@@ -3,6 +3,7 @@
  * Runs simulations until a check fails. Then prints the failure and exits with 1.
  */
 import { Command, InvalidArgumentError, Option } from 'commander'
+import { whole } from '../../bench/command-line.ts'
 import { seededRandom } from '../../common/random.ts'
 import type { ProtocolCore } from '../../replication/protocol.ts'
 import { describeFailure, totalsOf } from './report.ts'
@@ -19,11 +20,6 @@ type Flags = {
   readonly with: Partial<SimulationOptions>
   readonly invariants: boolean
   readonly verbose: boolean
-}
-
-function integer(text: string): number {
-  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('must be a whole number')
-  return Number(text)
 }
 
 /** Parses for example `loss=0.2`. Only options with numbers can be set. */
@@ -47,9 +43,9 @@ const command = new Command('sim')
       .choices(['raft', 'sequencer', 'toy'])
       .makeOptionMandatory(),
   )
-  .option('--seeds <count>', 'number of seeds to run', integer, 100)
-  .option('--from <seed>', 'first seed', integer, 1)
-  .option('--seed <seed>', 'run only this seed', integer)
+  .option('--seeds <count>', 'number of seeds to run', whole, 100)
+  .option('--from <seed>', 'first seed', whole, 1)
+  .option('--seed <seed>', 'run only this seed', whole)
   .option('--bug <name>', 'plant a bug, to see a check fail')
   .option(
     '--with <name=value>',

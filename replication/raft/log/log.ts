@@ -199,7 +199,7 @@ export class RaftLog {
   }
 }
 
-function sizeOf(entries: readonly Entry[]): number {
+export function sizeOf(entries: readonly Entry[]): number {
   let sizeBytes = 0
   for (const { bytes } of entries) sizeBytes += bytes.length
   return sizeBytes

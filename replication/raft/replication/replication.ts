@@ -7,6 +7,7 @@ import { assert } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
 import type { LogIndex } from '../../replicated-log.ts'
 import { announceCommit, noteHeldByAll, noteProposers } from '../election/heartbeat.ts'
+import { sizeOf } from '../log/log.ts'
 import { sendInstallSnapshot } from '../log/snapshot.ts'
 import type { Leader, Raft } from '../state.ts'
 import { type Append, type AppendAccepted, type AppendRefused, asIndex } from '../types.ts'
@@ -91,7 +92,7 @@ function sendTo(
     const append = built.get(progress.nextIndex) ?? appendFrom(raft, progress.nextIndex)
     built.set(progress.nextIndex, append)
     const lastIndex = asIndex(append.prevIndex + append.entries.length)
-    noteAppendSent(progress, { lastIndex, sizeBytes: sizeOf(append), sentTick: raft.now })
+    noteAppendSent(progress, { lastIndex, sizeBytes: sizeOf(append.entries), sentTick: raft.now })
     progress.toldCommit = raft.commitIndex
     appends.push(append)
   }
@@ -106,12 +107,6 @@ function appendFrom(raft: Raft, nextIndex: LogIndex, countMax?: number): Append 
   const count = countMax ?? options.appendEntriesMax
   const entries = log.batchFrom(nextIndex, count, options.appendSizeMaxBytes)
   return { kind: 'append', term, prevIndex, prevTerm, commitIndex, entries }
-}
-
-function sizeOf(append: Append): number {
-  let sizeBytes = 0
-  for (const { bytes } of append.entries) sizeBytes += bytes.length
-  return sizeBytes
 }
 
 /** If all followers get the same appends, they are sent to `others` and encoded once. */

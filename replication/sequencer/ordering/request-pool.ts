@@ -7,7 +7,7 @@
  */
 import { assert } from '../../../common/assert.ts'
 import type { MemberId } from '../../../common/member.ts'
-import { Slab } from '../../../common/bytes.ts'
+import { Slab, joined } from '../../../common/bytes.ts'
 import { type Incarnation, type LocalSequence, step } from '../view.ts'
 import {
   chunkBytes,
@@ -245,14 +245,4 @@ function advance(stream: Stream, next: LocalSequence): void {
 
 function closeGap(stream: Stream): void {
   while (stream.held.has(stream.firstGap)) stream.firstGap = step(stream.firstGap, 1)
-}
-
-function joined(chunks: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.length, 0))
-  let at = 0
-  for (const chunk of chunks) {
-    whole.set(chunk, at)
-    at += chunk.length
-  }
-  return whole
 }

@@ -2,19 +2,15 @@
  * npm run fuzz:rest -- [--count N] [--seed S]
  * Starts a marketplace and attacks its REST servers. Exits with 1 when something breaks.
  */
-import { Command, InvalidArgumentError } from 'commander'
+import { Command } from 'commander'
+import { whole } from '../../../bench/command-line.ts'
 import { attackMarketplace } from './marketplace.ts'
-
-function integer(text: string): number {
-  if (!/^\d+$/.test(text)) throw new InvalidArgumentError('Expected a whole number.')
-  return Number(text)
-}
 
 const options = new Command('fuzz:rest')
   .description('Send random requests to the REST servers, and check all responses.')
-  .option('--count <requests>', 'number of requests', integer, 20_000)
-  .option('--seed <seed>', 'the same seed generates the same requests', integer, 1)
-  .option('--base-port <port>', 'first port of the marketplace', integer, 31_000)
+  .option('--count <requests>', 'number of requests', whole, 20_000)
+  .option('--seed <seed>', 'the same seed generates the same requests', whole, 1)
+  .option('--base-port <port>', 'first port of the marketplace', whole, 31_000)
   .parse()
   .opts<{ count: number; seed: number; basePort: number }>()
 

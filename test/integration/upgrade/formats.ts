@@ -28,7 +28,7 @@ type Format = { readonly version: number; readonly shape: readonly string[] }
 /** Of both groups, each once. */
 export const commands = [
   ...new Set(
-    [customersCalls, ...Object.values(products)].flatMap((calls: Calls) => Object.values(calls)),
+    [customersCalls, ...Object.values(products)].flatMap((calls) => Object.values(calls as Calls)),
   ),
 ].filter((call) => 'type' in call)
 

@@ -1,10 +1,11 @@
 /** Runs `./agora bench` for one test, and finds what it leaves behind. That needs Linux's /proc. */
 import { spawn } from 'node:child_process'
-import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
+import { chmodSync, mkdtempSync, readdirSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
+import { readOrEmpty } from '../../../platform/missing-files.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'
 import { firstPort } from '../../ports.ts'
 
@@ -68,12 +69,4 @@ function processesNaming(folder: string): string[] {
   return pids.filter((pid) =>
     ['environ', 'cmdline'].some((file) => readOrEmpty(`/proc/${pid}/${file}`).includes(folder)),
   )
-}
-
-function readOrEmpty(path: string): string {
-  try {
-    return readFileSync(path, 'utf8')
-  } catch {
-    return '' // The process is gone.
-  }
 }

@@ -20,7 +20,7 @@ import {
 import { differences } from '../../../torture/cluster/databases.ts'
 import { lamp } from '../../../demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
-import { startWorkload, type Workload } from '../../e2e/workload.ts'
+import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'
 
 let cluster: TestCluster
 let workload: Workload | undefined
@@ -58,14 +58,9 @@ async function succeeds(...words: string[]): Promise<AgoraRun> {
   return run
 }
 
-async function moreWork(): Promise<void> {
-  const before = workload?.acknowledged ?? 0
-  await until(() => (workload?.acknowledged ?? 0) > before + 20, 'the clients go on')
-}
-
 it('members die, return and lose their disks, and no call fails', async () => {
   workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 200 })
-  await moreWork()
+  await moreWork(workload)
 
   await succeeds('kill', 'customers-2')
   await until(() => areTheView([0, 1]), 'the others go on without it', seldom)
@@ -79,19 +74,19 @@ it('members die, return and lose their disks, and no call fails', async () => {
   // It loses its disk while it is held down. It returns by itself once it is started.
   expect((await succeeds('wipe', 'customers-2')).stderr).toContain('It stays down')
   expect(cluster.process('customers-2').state).toBe('down')
-  await moreWork()
+  await moreWork(workload)
   await succeeds('restart', 'customers-2')
   await until(() => areTheView([0, 1, 2]), 'it is in the view again', seldom)
   const reasons = (await member(2)).transitions.map(({ to, reason }) => `${to}: ${reason}`)
   expect(reasons).toContain('rebuild: the group exists, and this disk is empty')
   expect(reasons).toContainEqual(expect.stringMatching(/^gather: the disk is restored, as of/))
-  await moreWork()
+  await moreWork(workload)
 
   // Now a running member, which has formed the present view.
   const wiped = await succeeds('wipe', 'customers-0')
   expect(wiped.stderr).toMatch(/customers-0 has returned to its group after [\d.]+ s/)
   await until(() => areTheView([0, 1, 2]), 'all are in one view', seldom)
-  await moreWork()
+  await moreWork(workload)
 
   await workload.stop()
   expect(workload.failures).toEqual([])

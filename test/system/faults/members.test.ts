@@ -12,7 +12,7 @@ import { firstPort } from '../../ports.ts'
 import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
-import { startWorkload, type Workload } from '../../e2e/workload.ts'
+import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'
 
 const addedAddress = `127.0.0.1:${firstPort + 1_500}`
 
@@ -59,19 +59,14 @@ async function follower(): Promise<number> {
   return [0, 1, 2].find((id) => id !== led) ?? 0
 }
 
-async function moreWork(): Promise<void> {
-  const before = workload?.acknowledged ?? 0
-  await until(() => (workload?.acknowledged ?? 0) > before + 20, 'the clients go on')
-}
-
 it('members are added, removed and replaced, and leadership moves; no call fails', async () => {
   workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 200 })
-  await moreWork()
+  await moreWork(workload)
 
   expect(await change('add', `3-${addedAddress}`)).toContain('member 3 is a voter')
   expect(cluster.process('products-3').state).toBe('running')
   expect(await shownIds()).toEqual([0, 1, 2, 3])
-  await moreWork()
+  await moreWork(workload)
 
   const led = await leader()
   const restart = await cluster.agoraMeanwhile(['restart', `products-${led}`])
@@ -80,20 +75,20 @@ it('members are added, removed and replaced, and leadership moves; no call fails
     /"handover":"complete".*this replica is stopping/,
   )
   expect(await leader()).not.toBe(led)
-  await moreWork()
+  await moreWork(workload)
 
   await change('transfer-leadership', '--to', '3')
   expect(await leader()).toBe(3)
-  await moreWork()
+  await moreWork(workload)
 
   const wiped = await follower()
   const wipe = await cluster.agoraMeanwhile(['wipe', `products-${wiped}`])
   expect(wipe, wipe.stderr).toMatchObject({ status: 0 })
   const lost = ({ id, state }: RaftMemberStatus) => id === wiped && state === 'disk lost'
   await until(async () => (await view()).members.some(lost), 'the group sees the loss')
-  await moreWork()
+  await moreWork(workload)
   expect(await change('replace', String(wiped))).toContain(`member ${wiped} is a voter`)
-  await moreWork()
+  await moreWork(workload)
 
   // The leader itself. Member 3 stays, so that the group differs from the one that was configured.
   await change('transfer-leadership', '--to', String(wiped))
@@ -101,7 +96,7 @@ it('members are added, removed and replaced, and leadership moves; no call fails
   await change('remove', String(removed), '--purge')
   expect(cluster.processes().map(({ name }) => name)).not.toContain(`products-${removed}`)
   expect(existsSync(join(cluster.report.dataDir, `products-${removed}`))).toBe(false)
-  await moreWork()
+  await moreWork(workload)
 
   await workload.stop()
   expect(workload.failures).toEqual([])

@@ -1,7 +1,7 @@
 /** Turns bytes into text in one pass: UTF-8, UTF-16 or Windows-1252. Lines end with U+000A. */
+import { joined } from '../../../../common/bytes.ts'
 import { UnreadableFile } from '../catalogue.ts'
 import type { Report } from '../report.ts'
-import { joined } from './sheet.ts'
 
 type Utf16 = 'utf-16le' | 'utf-16be'
 

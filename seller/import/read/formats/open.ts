@@ -1,9 +1,10 @@
 /** Opens a file of any format as sheets of rows. Its first bytes tell the format, not its name. */
+import { joined } from '../../../../common/bytes.ts'
 import { type CatalogueFile, FILE_BYTES_MAX, UnreadableFile } from '../catalogue.ts'
 import type { Report } from '../report.ts'
 import { type CountKnownColumns, delimitedSheet } from './delimited.ts'
 import { decode, utf16Of } from './encoding.ts'
-import { joined, type Sheet } from './sheet.ts'
+import type { Sheet } from './sheet.ts'
 import { WORKBOOK_BYTES_MAX, workbookSheets } from './workbook.ts'
 
 /** Pieces are this small, so that a wrong header is found before much is parsed. */
