@@ -3,6 +3,7 @@
  * replicas expect. New calls use typed messages.
  */
 import { z } from 'zod'
+import { jsonIn } from '../../common/json.ts'
 
 /** `value` is never set. It lets books.ts see the type of what is in `json`. */
 export type Json<Value> = { readonly json: string; readonly value?: Value }
@@ -12,12 +13,8 @@ export function asJson<Value>(value: Value): Json<Value> {
 }
 
 export function fromJson<Parsed>(shape: z.ZodType<Parsed>): z.ZodType<Parsed> {
-  const parse = ({ json }: { readonly json: string }): unknown => {
-    try {
-      return JSON.parse(json)
-    } catch {
-      return undefined
-    }
-  }
-  return z.object({ json: z.string() }).transform(parse).pipe(shape)
+  return z
+    .object({ json: z.string() })
+    .transform(({ json }) => jsonIn(json))
+    .pipe(shape)
 }

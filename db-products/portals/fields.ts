@@ -1,6 +1,7 @@
 /** Fields that the calls of the portals share. */
 import { z } from 'zod'
 import { portalIdProblem } from '../../common/ids.ts'
+import { jsonIn } from '../../common/json.ts'
 import { isPlainText } from '../../common/unicode.ts'
 
 /** Of a client, a product or an order. The business chooses it. */
@@ -17,11 +18,8 @@ export const freeFields = z
   .refine(isJsonObject, { error: 'must be a JSON object, nested at most 16 deep' })
 
 function isJsonObject(text: string): boolean {
-  try {
-    return text.startsWith('{') && !/[\p{Cs}\0]/u.test(text) && isShallow(JSON.parse(text), 16)
-  } catch {
-    return false
-  }
+  const value = text.startsWith('{') && !/[\p{Cs}\0]/u.test(text) ? jsonIn(text) : undefined
+  return value !== undefined && isShallow(value, 16)
 }
 
 function isShallow(value: unknown, levels: number): boolean {

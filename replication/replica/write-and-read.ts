@@ -24,16 +24,11 @@ export type ReadRequest = {
 }
 
 /** `shape` turns the request into a command, and `reply` gets the command's value. */
-export function writeCall<
-  Body extends { readonly type: string },
-  Request extends WriteRequest,
-  Value,
-  Reply,
->(
+export function writeCall<Body extends { readonly type: string }, Value, Reply>(
   { log, groupTimeMs, databaseWatch, requestLog }: ServiceContext<Body>,
   shape: z.ZodType<Body>,
   reply: (value: Value, replayed: boolean) => Reply,
-): UnaryMethod<Request, Reply> {
+): UnaryMethod<WriteRequest, Reply> {
   return unary(
     async (message, { deadline }) => {
       const body = parseRequest(shape, message)
