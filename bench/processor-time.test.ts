@@ -1,6 +1,6 @@
 import { beforeEach, expect, test } from 'vitest'
 import { ClusterDirectory } from '../cluster/directory.ts'
-import { temporaryFolder } from '../test/temporary-folder.ts'
+import { temporaryFolder } from '../platform/testing/temporary-folder.ts'
 import {
   findProcesses,
   processorTimeIsKnown,
@@ -8,7 +8,7 @@ import {
   totalMs,
   usedBetween,
 } from './processor-time.ts'
-import { need, needs } from '../test/needs.ts'
+import { need, needs } from '../platform/testing/needs.ts'
 
 let directory: ClusterDirectory
 

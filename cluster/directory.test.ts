@@ -1,10 +1,10 @@
 import { chmodSync, chownSync, mkdirSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { folderForEach } from '../test/temporary-folder.ts'
+import { folderForEach } from '../platform/testing/temporary-folder.ts'
 import { joinedCluster } from './cluster.ts'
 import { openDirectory, ownDirectory } from './directory.ts'
-import { needs, root } from '../test/needs.ts'
+import { needs, root } from '../platform/testing/needs.ts'
 
 const shared = folderForEach()
 beforeEach(() => chmodSync(shared, 0o1777))

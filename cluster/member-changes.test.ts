@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { parseMember } from '../common/host-port.ts'
 import { memberId } from '../common/member.ts'
-import { temporaryFolder } from '../test/temporary-folder.ts'
+import { temporaryFolder } from '../platform/testing/temporary-folder.ts'
 import { ClusterDirectory } from './directory.ts'
 import {
   applyMemberChanges,

@@ -5,8 +5,8 @@ import { beforeEach, describe, expect, it } from 'vitest'
 import manifest from '../package.json' with { type: 'json' }
 import { assetPath } from '../platform/assets.ts'
 import { stateVersion } from '../replication/state-machine/versions.ts'
-import { needs, program } from '../test/needs.ts'
-import { folderForEach } from '../test/temporary-folder.ts'
+import { needs, program } from '../platform/testing/needs.ts'
+import { folderForEach } from '../platform/testing/temporary-folder.ts'
 import { describeCommit, describeVersion } from './version.ts'
 
 it('names the version, the commit and the data version', () => {

@@ -1,7 +1,7 @@
 import { appendFile, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it } from 'vitest'
-import { folderForEach } from '../test/temporary-folder.ts'
+import { folderForEach } from '../platform/testing/temporary-folder.ts'
 import type { ChargeRequest } from './card.ts'
 import { ledgerVersion } from './ledger.ts'
 import { Payments, type PaymentsOptions } from './payments.ts'

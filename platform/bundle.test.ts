@@ -12,8 +12,8 @@ import {
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { beforeEach, expect, it } from 'vitest'
-import { needs, root } from '../test/needs.ts'
-import { temporaryFolder } from '../test/temporary-folder.ts'
+import { needs, root } from './testing/needs.ts'
+import { temporaryFolder } from './testing/temporary-folder.ts'
 import { assetPath } from './assets.ts'
 
 let folder: string

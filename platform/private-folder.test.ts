@@ -10,11 +10,11 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { folderForEach } from '../test/temporary-folder.ts'
+import { folderForEach } from './testing/temporary-folder.ts'
 import { writeFileAtomically } from './atomic-file.ts'
 import { loadConfig } from './config.ts'
 import { makePrivateFolder } from './private-folder.ts'
-import { needs, root } from '../test/needs.ts'
+import { needs, root } from './testing/needs.ts'
 
 const shared = folderForEach()
 beforeEach(() => chmodSync(shared, 0o1777))

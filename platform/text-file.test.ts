@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { folderForAll } from '../test/temporary-folder.ts'
+import { folderForAll } from './testing/temporary-folder.ts'
 import { EncodingError, readText } from './text-file.ts'
 
 const folder = folderForAll()

@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { beforeEach, expect, it } from 'vitest'
-import { folderForEach } from '../test/temporary-folder.ts'
+import { folderForEach } from '../platform/testing/temporary-folder.ts'
 
 const script = fileURLToPath(new URL('rules.mjs', import.meta.url))
 const root = folderForEach()

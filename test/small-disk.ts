@@ -18,7 +18,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { expect, it } from 'vitest'
-import { need, needs } from './needs.ts'
+import { need, needs } from '../platform/testing/needs.ts'
 
 export type SmallDisk = {
   readonly path: string

@@ -4,7 +4,7 @@
  */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process'
 import { stripVTControlCharacters } from 'node:util'
-import { type Lack, need } from './needs.ts'
+import { type Lack, need } from '../platform/testing/needs.ts'
 import { until } from '../platform/until.ts'
 
 /** Other systems have a script(1) with other flags. */

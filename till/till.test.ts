@@ -2,7 +2,7 @@ import { appendFileSync, cpSync, readFileSync, statSync, symlinkSync, writeFileS
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { TillOrder } from '../common/stores.ts'
-import { folderForEach } from '../test/temporary-folder.ts'
+import { folderForEach } from '../platform/testing/temporary-folder.ts'
 import { Journal, journalVersion } from './journal.ts'
 import { answerWith, lamp, stockedTill } from './testing.ts'
 import { Till } from './till.ts'

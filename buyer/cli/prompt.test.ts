@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { completeLine, filesLike } from '../../roles/cli/typed-line.ts'
 import { SeenIds } from '../../roles/cli/seen-ids.ts'
 import { validateWith } from '../../platform/terminal/secrets.ts'
-import { temporaryFolder } from '../../test/temporary-folder.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { commands } from '../cli.ts'
 import { paymentCard } from '../api/payment-card.ts'
 

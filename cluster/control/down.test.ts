@@ -1,7 +1,7 @@
 import { lstatSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { folderForEach } from '../../test/temporary-folder.ts'
+import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { ClusterDirectory, openDirectory } from '../directory.ts'
 import { down } from './down.ts'
 

@@ -9,7 +9,7 @@ import {
 } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { folderForAll } from '../../test/temporary-folder.ts'
+import { folderForAll } from '../../platform/testing/temporary-folder.ts'
 import { ClusterDirectory } from '../directory.ts'
 import type { ProcessStatus } from '../status/status.ts'
 import { checkCertificates, checkPems } from './certificates.ts'
@@ -18,7 +18,7 @@ import { describePaths, type Path } from './connections.ts'
 import { checkDataDirectory, checkSecrets, checkSpace, checkSync } from './data-directory.ts'
 import { doctorExitCode, error, findingsAsJson, formatFindings, ok, warning } from './finding.ts'
 import { checkMemory, checkNode, checkOpenFiles, checkReceiveBuffers } from './machine.ts'
-import { needs, program } from '../../test/needs.ts'
+import { needs, program } from '../../platform/testing/needs.ts'
 
 const mebibyte = 2 ** 20
 const folder = folderForAll()

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it } from 'vitest'
-import { linux, needs, program } from '../../test/needs.ts'
+import { linux, needs, program } from '../../platform/testing/needs.ts'
 import { doctorExitCode, formatFindings } from './finding.ts'
 import { checkSystem, type System, thisSystem } from './system.ts'
 

@@ -1,6 +1,6 @@
 import { hostname, networkInterfaces } from 'node:os'
 import { expect, it } from 'vitest'
-import { freePort } from '../../test/ports.ts'
+import { freePort } from '../../platform/testing/ports.ts'
 import type { PlannedProcess } from '../plan.ts'
 import { isThisMachine, portProblems } from './ports.ts'
 

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { firstPort } from '../../test/ports.ts'
-import { temporaryFolder } from '../../test/temporary-folder.ts'
+import { firstPort } from '../../platform/testing/ports.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { joinedCluster } from '../cluster.ts'
 import { startServerGroup } from './start-server-group.ts'
 

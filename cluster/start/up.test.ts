@@ -1,14 +1,14 @@
 import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
-import { firstPort } from '../../test/ports.ts'
+import { firstPort } from '../../platform/testing/ports.ts'
 import { isAlive } from '../../platform/postgres/processes.ts'
-import { folderForEach } from '../../test/temporary-folder.ts'
+import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { newCluster } from '../cluster.ts'
 import { ClusterDirectory } from '../directory.ts'
 import { runUntilStopped } from './run.ts'
 import { up } from './up.ts'
-import { needs, root } from '../../test/needs.ts'
+import { needs, root } from '../../platform/testing/needs.ts'
 
 const folder = folderForEach()
 afterEach(() => void vi.restoreAllMocks())

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { folderForAll } from '../../test/temporary-folder.ts'
+import { folderForAll } from '../../platform/testing/temporary-folder.ts'
 import { lastFatalError } from './last-error.ts'
 
 const directory = folderForAll()

@@ -7,7 +7,7 @@ import * as fs from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { linux, needs, program } from '../../test/needs.ts'
+import { linux, needs, program } from '../../platform/testing/needs.ts'
 
 /** `status-codes` has the exit codes of the next calls of `./agora status`. After those, it is 0. */
 const programs = {

@@ -12,10 +12,10 @@ import { cpSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
-import { temporaryFolder } from '../../test/temporary-folder.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { clusterSettings, parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
-import { need, needs, program } from '../../test/needs.ts'
+import { need, needs, program } from '../../platform/testing/needs.ts'
 
 const path = (name: string): string => fileURLToPath(new URL(name, import.meta.url))
 const profile = readFileSync(path('profile.py'))

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
-import { folderForEach } from '../../test/temporary-folder.ts'
+import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { BackupWriter, type Header, type Line, readBackup, type RowsLine } from './file.ts'
 
 const folder = folderForEach()

@@ -2,7 +2,7 @@ import { appendFile, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { DatabaseError } from 'pg'
 import { describe, expect, it } from 'vitest'
-import { folderForAll } from '../../test/temporary-folder.ts'
+import { folderForAll } from '../testing/temporary-folder.ts'
 import { DiskFull, explainFailure, requireSpace, watchDisk } from './disk-space.ts'
 
 const directory = folderForAll()

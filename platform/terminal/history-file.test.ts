@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { temporaryFolder } from '../../test/temporary-folder.ts'
+import { temporaryFolder } from '../testing/temporary-folder.ts'
 import { HistoryFile, historyMax, isKept } from './history-file.ts'
 
 const newPath = (): string => join(temporaryFolder(), 'state', 'buyer-default.history')

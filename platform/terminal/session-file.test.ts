@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, statSync, utimesSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, vi } from 'vitest'
-import { temporaryFolder } from '../../test/temporary-folder.ts'
+import { temporaryFolder } from '../testing/temporary-folder.ts'
 import { SessionFile } from './session-file.ts'
 
 it('each role, marketplace and profile has its own session', () => {

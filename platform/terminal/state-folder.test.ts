@@ -1,9 +1,9 @@
 import { chmodSync, chownSync, mkdirSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { folderForEach } from '../../test/temporary-folder.ts'
+import { folderForEach } from '../testing/temporary-folder.ts'
 import { stateFolder, whyNotKept, writeState } from './state-folder.ts'
-import { needs, root } from '../../test/needs.ts'
+import { needs, root } from '../testing/needs.ts'
 
 const home = folderForEach()
 beforeEach(() => {

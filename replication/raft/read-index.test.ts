@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type Envelope, Group, type GroupEvent } from '../../test/scenarios/raft/group.ts'
-import { ofKind } from './group.fixture.ts'
+import { type Envelope, Group, type GroupEvent } from './testing/group.ts'
+import { ofKind } from './testing/openings.ts'
 import { asIncarnation, asIndex, type ReadToken } from './types.ts'
 
 type Passed = Extract<GroupEvent, { kind: 'passed' }>

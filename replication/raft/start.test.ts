@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
-import { Group } from '../../test/scenarios/raft/group.ts'
+import { Group } from './testing/group.ts'
 import { encodeAppliedContext } from './hard-state.ts'
 import { noopEntry } from './log/entry.ts'
 import { configurationOf } from './state.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../common/member.ts'
-import { temporaryFolder } from '../../test/temporary-folder.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { download } from './download.ts'
 import { sourceOrder } from './fetcher.ts'
 import { RateLimiter } from './rate-limiter.ts'

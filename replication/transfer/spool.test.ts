@@ -1,7 +1,7 @@
 import { mkdir, readdir, readFile, truncate, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { temporaryFolder } from '../../test/temporary-folder.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { CorruptChunk } from './export-files.ts'
 import { Spool } from './spool.ts'
 import { index, sampleExport, type SampleExport } from './transfer.fixture.ts'

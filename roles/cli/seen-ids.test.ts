@@ -1,7 +1,7 @@
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { folderForEach } from '../../test/temporary-folder.ts'
+import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { idsMax, SeenIds } from './seen-ids.ts'
 
 const folder = folderForEach()

@@ -47,7 +47,7 @@ export const mayImport = {
     ...['cluster/page', 'replication/recording', 'docs'],
   ],
   index: ['common', ...clients],
-  scripts: [],
+  scripts: ['platform/testing'],
 }
 
 const ofRoles = (part) => ['buyer', 'seller', 'roles'].map((folder) => `${folder}/${part}`)

@@ -1,5 +1,5 @@
 // Checks the imports of all source files against the tables of borders.mjs. Tests beside the code
-// may import what their top-level folder may, and test/. Those in test/ may import everything.
+// may import what their top-level folder may. Those in test/ may import everything.
 // Usage: node scripts/lint/check-borders.mjs [ROOT]
 import { readdirSync, readFileSync } from 'node:fs'
 import { join, posix, resolve } from 'node:path'
@@ -45,7 +45,7 @@ function importsOf(file) {
 function isAllowed(file, imported) {
   const top = topOf(file)
   if (isTest(file)) {
-    return imported === 'package.json' || isIn(imported, [top, ...mayImport[top], 'test'])
+    return imported === 'package.json' || isIn(imported, [top, ...mayImport[top]])
   }
   const [row] = Object.keys(mayImport)
     .filter((name) => isIn(file, [name]))

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { expect, it } from 'vitest'
-import { temporaryFolder } from '../../test/temporary-folder.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 
 const tables = 'scripts/lint/borders.mjs'
 const ourTables = readFileSync(join(import.meta.dirname, 'borders.mjs'), 'utf8')
@@ -31,9 +31,9 @@ it('accepts what the table allows, and tests that import test support', () => {
     ['seller/server/items.ts', 'db-products/api.ts'],
     ['seller/cli/items.ts', 'roles/api/bodies.ts'],
     ['replication/raft/core.ts', 'replication/protocol.ts'],
-    ['replication/raft/core.test.ts', 'test/needs.ts'],
+    ['replication/raft/core.test.ts', 'platform/testing/needs.ts'],
     ['replication/raft/core.fixture.ts', 'replication/driver/driver.ts'],
-    ['roles/testing/server.ts', 'test/needs.ts'],
+    ['roles/testing/server.ts', 'platform/testing/needs.ts'],
     ['test/e2e/people.ts', 'db-products/tables.ts'],
   ]
   expect(check(imports)).toEqual([])
@@ -44,6 +44,7 @@ it('refuses imports across a border, of whatever form', () => {
     ['buyer/cli/cart.ts', 'roles/server/groups.ts'],
     ['buyer/server.ts', 'buyer/cli.ts', 'export { a } from PATH'],
     ['common/ids.test.ts', 'platform/config.ts'],
+    ['platform/config.test.ts', 'test/e2e/people.ts'],
     ['replication/raft/core.ts', 'replication/sequencer/core.ts', 'import type { A } from PATH'],
     ['seller/server/items.ts', 'db-products/api-of-tables.ts', 'await import(\n  PATH\n)'],
     ['web/shop/main.tsx', 'platform/config.ts', 'import PATH'],
@@ -56,7 +57,7 @@ it('refuses imports across a border, of whatever form', () => {
 it('refuses product code that imports test code, whatever the table says', () => {
   const imports: Import[] = [
     ['roles/config.ts', 'roles/testing/server.ts'],
-    ['torture/run.ts', 'test/needs.ts'],
+    ['torture/run.ts', 'test/e2e/people.ts'],
   ]
   expect(check(imports, `mayImport.torture.push('test')`)).toEqual(
     imports.map(([file, imported]) => `${file} is no test, and imports ${imported}.`),

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { History } from '../../torture/clients/history.ts'
 import { parseFlags } from '../../torture/command-line.ts'
-import { temporaryFolder } from '../temporary-folder.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 import { type DrillFlags, drillPurchases } from './drill.ts'
 
 /** The flags of each run of torture, which ends with the next of `exitCodes`. */

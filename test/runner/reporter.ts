@@ -16,7 +16,7 @@ type FileResult = {
   readonly skips: readonly string[]
 }
 
-const noReason = 'no reason is given (see test/needs.ts)'
+const noReason = 'no reason is given (see platform/testing/needs.ts)'
 
 export class SkipReporter implements Reporter {
   #isFiltered = false

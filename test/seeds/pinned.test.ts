@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { folderForEach } from '../temporary-folder.ts'
+import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { checkPinned } from './pinned.ts'
 
 const folder = folderForEach()

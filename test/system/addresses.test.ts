@@ -2,12 +2,12 @@
 import { hostname } from 'node:os'
 import { afterEach, describe, expect, it } from 'vitest'
 import { formatHostPort } from '../../common/host-port.ts'
-import { firstPort } from '../ports.ts'
+import { firstPort } from '../../platform/testing/ports.ts'
 import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { lamp } from '../../demo/people.ts'
 import { readLedger } from '../../torture/checks/ledger.ts'
 import { buyCart, newBuyer, newSeller } from '../e2e/people.ts'
-import { ipv6, needs } from '../needs.ts'
+import { ipv6, needs } from '../../platform/testing/needs.ts'
 
 let cluster: TestCluster | undefined
 afterEach(async () => {

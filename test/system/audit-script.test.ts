@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, it } from 'vitest'
 import { listenLocally } from '../../platform/testing/listen.ts'
-import { temporaryFolder } from '../temporary-folder.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
 
 const script = fileURLToPath(new URL('../../scripts/audit.mjs', import.meta.url))
 let folder: string

@@ -4,8 +4,8 @@ import { chmodSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, expect, it } from 'vitest'
-import { firstPort } from '../ports.ts'
-import { folderForAll } from '../temporary-folder.ts'
+import { firstPort } from '../../platform/testing/ports.ts'
+import { folderForAll } from '../../platform/testing/temporary-folder.ts'
 
 const script = resolve('deploy/cloudlab/bootstrap.sh')
 /** The ports are fixed, so each test run has an address of its own. */

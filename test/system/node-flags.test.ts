@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
 import { nodeAdvice, nodeFlags } from '../../cluster/processes/runtime.ts'
-import { need, needs } from '../needs.ts'
+import { need, needs } from '../../platform/testing/needs.ts'
 
 const isRecommended = nodeAdvice(process.versions.node) === undefined
 

@@ -8,8 +8,8 @@ import type { ReadyReport } from '../../cluster/start/up.ts'
 import manifest from '../../package.json' with { type: 'json' }
 import { assetPath } from '../../platform/assets.ts'
 import { stateVersion } from '../../replication/state-machine/versions.ts'
-import { need, needs, program, root } from '../needs.ts'
-import { firstPort } from '../ports.ts'
+import { need, needs, program, root } from '../../platform/testing/needs.ts'
+import { firstPort } from '../../platform/testing/ports.ts'
 import { commitWorkingTree, Folder } from './package/folder.ts'
 import { cachedPackages, type Registry, startRegistry } from './package/registry.ts'
 

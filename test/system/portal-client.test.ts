@@ -7,7 +7,7 @@ import { portalsProto } from '../../portals/protos.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { uniqueName } from '../e2e/people.ts'
-import { need, needs } from '../needs.ts'
+import { need, needs } from '../../platform/testing/needs.ts'
 
 const key = 'the-key-of-a-business'
 const python = '/usr/bin/python3'

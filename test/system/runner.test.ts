@@ -4,7 +4,7 @@ import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { assetPath } from '../../platform/assets.ts'
-import { folderForEach } from '../temporary-folder.ts'
+import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 
 const folder = folderForEach()
 
@@ -23,7 +23,7 @@ function vitest(tests: string, options: object = {}) {
      const own = { globals: true, cache: false, reporters: ['default', new SkipReporter()] }
      export default { test: { ...own, ...${JSON.stringify(options)} } }`,
   )
-  const header = `import { need, needs, program } from ${imported('test/needs.ts')}\n`
+  const header = `import { need, needs, program } from ${imported('platform/testing/needs.ts')}\n`
   writeFileSync(join(folder, 'a.test.ts'), header + tests)
   return node(assetPath('node_modules/vitest/vitest.mjs'), 'run', '--configLoader', 'runner')
 }

@@ -8,7 +8,7 @@ import { ClusterDirectory } from '../../cluster/directory.ts'
 import { localAddresses } from '../../cluster/plan.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { startCluster, type TestCluster } from './temporary-cluster.ts'
-import { firstPort } from './port-block.ts'
+import { firstPort } from '../../platform/port-block.ts'
 import { type Settings, tortureSettings } from './settings.ts'
 
 export type Neighbour = TestCluster

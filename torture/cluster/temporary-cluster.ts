@@ -9,7 +9,7 @@ import { replicaFolders, stopLeftovers } from '../../cluster/control/down.ts'
 import type { ReadyReport } from '../../cluster/start/up.ts'
 import { assetPath } from '../../platform/assets.ts'
 import { removePostgresData } from '../../platform/postgres/embedded/embedded-server.ts'
-import { firstPort } from './port-block.ts'
+import { firstPort } from '../../platform/port-block.ts'
 
 const launcherPath = 'dist/launcher/main.js'
 const launcher = assetPath(launcherPath)

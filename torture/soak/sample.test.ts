@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { expect, it, onTestFinished } from 'vitest'
 import { usedBy } from './sample.ts'
-import { linux, needs } from '../../test/needs.ts'
+import { linux, needs } from '../../platform/testing/needs.ts'
 
 /** Node.js makes its pipes from sockets, so each is both a file and a connection. */
 async function processWithPipes(count: number): Promise<number> {

@@ -1,9 +1,9 @@
 import { chmod, chown, mkdir, readdir, readFile, stat, utimes, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { folderForEach } from '../../../test/temporary-folder.ts'
+import { folderForEach } from '../../testing/temporary-folder.ts'
 import { buildOnce, directoryProblem } from './installation.ts'
-import { needs, root } from '../../../test/needs.ts'
+import { needs, root } from '../../testing/needs.ts'
 
 const directory = folderForEach()
 

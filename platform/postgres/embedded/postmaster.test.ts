@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { temporaryFolder } from '../../../test/temporary-folder.ts'
+import { temporaryFolder } from '../../testing/temporary-folder.ts'
 import { postgresLogPath, startPostmaster } from './postmaster.ts'
 
 it('reports what a server that did not start has logged, but no earlier lines', async () => {

@@ -1,7 +1,7 @@
 import { chmod, mkdir, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { folderForEach } from '../../../test/temporary-folder.ts'
+import { folderForEach } from '../../testing/temporary-folder.ts'
 import { findSystemPrograms } from './system-programs.ts'
 
 const root = folderForEach()

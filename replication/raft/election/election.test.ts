@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { Group } from '../../../test/scenarios/raft/group.ts'
-import { ofKind } from '../group.fixture.ts'
+import { Group } from '../testing/group.ts'
+import { ofKind } from '../testing/openings.ts'
 import { decodeHardState } from '../hard-state.ts'
 import { asIndex, asTerm, type Vote } from '../types.ts'
 

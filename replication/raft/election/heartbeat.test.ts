@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { GroupEvent } from '../../../test/scenarios/raft/group.ts'
-import { groupOfFive } from '../group.fixture.ts'
+import type { GroupEvent } from '../testing/group.ts'
+import { groupOfFive } from '../testing/openings.ts'
 
 const sentAtOnce = (events: readonly GroupEvent[]) =>
   events.flatMap((event) =>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import type { Group } from '../../../test/scenarios/raft/group.ts'
-import { live, watch } from '../group.fixture.ts'
+import type { Group } from '../testing/group.ts'
+import { live, watch } from '../testing/openings.ts'
 import { noopEntry } from './entry.ts'
 import { asIndex, asTerm } from '../types.ts'
 

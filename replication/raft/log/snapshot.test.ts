@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { Group, type GroupEvent } from '../../../test/scenarios/raft/group.ts'
-import { live, watch } from '../group.fixture.ts'
+import { Group, type GroupEvent } from '../testing/group.ts'
+import { live, watch } from '../testing/openings.ts'
 import { asIndex } from '../types.ts'
 
 const small = { retainEntriesMax: 8, trimStepEntries: 2, promoteLagEntries: 1 }

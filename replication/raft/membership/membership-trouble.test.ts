@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { addressOf, type Envelope, type Group } from '../../../test/scenarios/raft/group.ts'
-import { live, seatsAt, watch } from '../group.fixture.ts'
+import { addressOf, type Envelope, type Group } from '../testing/group.ts'
+import { live, seatsAt, watch } from '../testing/openings.ts'
 
 /** Leader 0 appends the removal of `id`. Nobody else gets the entry, and 0 restarts. */
 function removedBeforeAnybodyKnows(group: Group, id: number): void {

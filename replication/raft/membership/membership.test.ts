@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { memberId } from '../../../common/member.ts'
-import { addressOf, Group } from '../../../test/scenarios/raft/group.ts'
-import { live, seatsAt, watch } from '../group.fixture.ts'
+import { addressOf, Group } from '../testing/group.ts'
+import { live, seatsAt, watch } from '../testing/openings.ts'
 
 describe('the formation of a group', () => {
   it('waits for all configured members', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { Group, GroupEvent } from '../../../test/scenarios/raft/group.ts'
-import { groupOfFive } from '../group.fixture.ts'
+import type { Group, GroupEvent } from '../testing/group.ts'
+import { groupOfFive } from '../testing/openings.ts'
 
 /** The members that were sent entries since the last call. */
 function appendedTo(events: GroupEvent[]): readonly number[] {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Envelope, Group, type GroupEvent } from '../../../test/scenarios/raft/group.ts'
+import { type Envelope, Group, type GroupEvent } from '../testing/group.ts'
 
 const isForward = ({ message }: Envelope) => message.kind === 'forward'
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { InvariantError } from '../../../common/assert.ts'
-import { Group } from '../../../test/scenarios/raft/group.ts'
+import { Group } from '../testing/group.ts'
 import type { ProposalId } from '../../protocol.ts'
-import { ofKind } from '../group.fixture.ts'
+import { ofKind } from '../testing/openings.ts'
 import { noopEntry } from '../log/entry.ts'
 import { type Append, asIndex, asTerm } from '../types.ts'
 

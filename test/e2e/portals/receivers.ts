@@ -4,7 +4,7 @@ import { createServer as createHttpServer } from 'node:http'
 import { createServer, type Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { Aedes } from 'aedes'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 
 const host = '127.0.0.1'
 /** Beyond those of a cluster. */

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { findServers } from '../../../cluster/servers.ts'
 import { makeCertificates } from '../../certificates.ts'
-import { needs, program } from '../../needs.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
 import { emptyMachine } from './empty-machine.ts'
 import { startYenShop } from './yen-shop.ts'
 

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { lamp, stockedTill } from '../../../till/testing.ts'
 import { until } from '../../../platform/until.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { salesIn, startSelling, stock } from './till-process.ts'
 
 const root = folderForAll()

@@ -4,8 +4,8 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { issueCertificate } from '../../../platform/secrets/certificates.ts'
-import { needs, program } from '../../needs.ts'
-import { temporaryFolder } from '../../temporary-folder.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
+import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 
 const secret = 'a secret of the tests'
 const names = ['payment.agora', '127.0.0.1']

@@ -16,8 +16,8 @@ import { createMetrics } from '../../../platform/observability/metrics.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { createApiClient } from '../../../roles/api/http-client.ts'
 import { makeCertificates } from '../../certificates.ts'
-import { needs, program } from '../../needs.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 
 const folder = folderForAll()
 let ours: TlsFiles

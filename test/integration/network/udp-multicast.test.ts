@@ -2,7 +2,7 @@
 import { createSocket } from 'node:dgram'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterEach, describe, expect, it } from 'vitest'
-import { need, needs } from '../../needs.ts'
+import { need, needs } from '../../../platform/testing/needs.ts'
 import { until } from '../../../platform/until.ts'
 import {
   at,

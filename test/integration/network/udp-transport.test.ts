@@ -15,7 +15,7 @@ import {
   secret,
   station,
 } from './udp-stations.ts'
-import { ipv6, needs } from '../../needs.ts'
+import { ipv6, needs } from '../../../platform/testing/needs.ts'
 
 afterEach(closeStations)
 

@@ -27,7 +27,7 @@ import { startPostmaster } from '../../../platform/postgres/embedded/postmaster.
 import { giveTo, isAlive } from '../../../platform/postgres/processes.ts'
 import { chooseServerUser } from '../../../platform/postgres/embedded/server-user.ts'
 import { kill, Places } from './postgres-fixture.ts'
-import { needs, root } from '../../needs.ts'
+import { needs, root } from '../../../platform/testing/needs.ts'
 
 const places = new Places()
 const children: ChildProcess[] = []

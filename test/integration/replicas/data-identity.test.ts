@@ -12,7 +12,7 @@ import { loadConfig } from '../../../platform/config.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 
 const options = {
   logger: silent,

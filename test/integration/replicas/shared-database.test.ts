@@ -6,7 +6,7 @@ import { connectTo, Places, urlOf } from '../postgres/postgres-fixture.ts'
 import { checkSharedDatabase } from '../../../cluster/doctor/shared-database.ts'
 import { clientConfig } from '../../../platform/postgres/connections.ts'
 import { findPrimary } from '../../../platform/postgres/primary.ts'
-import { freePort } from '../../ports.ts'
+import { freePort } from '../../../platform/testing/ports.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import { type GroupName, startThree, type ThreeReplicas } from './three-replicas.ts'
 

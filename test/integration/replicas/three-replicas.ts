@@ -24,7 +24,7 @@ import { removePostgresData } from '../../../platform/postgres/embedded/embedded
 import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import type { ReplicaStatus } from '../../../replication/replica/status.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { secret, soon } from './replica-fixture.ts'
 
 const ids = [0, 1, 2]

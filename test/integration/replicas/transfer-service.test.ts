@@ -12,7 +12,7 @@ import {
   type Manifest,
 } from '../../../replication/transfer/export-files.ts'
 import { connectToSource, type StateSource } from '../../../replication/transfer/rpc.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { secret, startProductsReplica } from './replica-fixture.ts'
 
 const logger = createLogger({ name: 'transfer-test', level: 'error' })

@@ -23,9 +23,9 @@ import { RpcClient } from '../../../platform/rpc/client.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import { backupDefinition } from '../../../replication/backup/service.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
-import { freePort } from '../../ports.ts'
+import { freePort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { secret, soon } from '../replicas/replica-fixture.ts'
 
 const logger = createLogger({ name: 'customers-test', level: 'error' })

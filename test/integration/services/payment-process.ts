@@ -1,7 +1,7 @@
 /** Runs the payment service as a process. */
 import { type ChildProcess, spawn } from 'node:child_process'
 import { assetPath } from '../../../platform/assets.ts'
-import { freePort } from '../../ports.ts'
+import { freePort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 
 export type PaymentProcess = {

@@ -10,7 +10,7 @@ import {
 import { paymentConfig } from '../../../payment-soap/config.ts'
 import { PAYMENT_NAMESPACE, requestFields, SOAP_1_1 } from '../../../payment-soap/envelope.ts'
 import { loadConfig } from '../../../platform/config.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { type PaymentProcess, startPayment } from './payment-process.ts'
 
 const apiKey = 'a key for tests only'

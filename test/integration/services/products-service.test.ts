@@ -14,7 +14,7 @@ import { createLogger } from '../../../platform/observability/log.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import type { Replica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { secret, soon, startProductsReplica } from '../replicas/replica-fixture.ts'
 
 const logger = createLogger({ name: 'products-test', level: 'error' })

@@ -15,7 +15,7 @@ import * as sequencer from '../../../replication/sequencer/log/disk-format.ts'
 import { decodeEntries } from '../../../replication/storage/framing.ts'
 import { Journal as LogJournal } from '../../../replication/storage/journal.ts'
 import { Journal as TillJournal } from '../../../till/journal.ts'
-import { folderForEach } from '../../temporary-folder.ts'
+import { folderForEach } from '../../../platform/testing/temporary-folder.ts'
 import { formats, samples } from './formats.ts'
 import { oldFile } from './old-data.ts'
 

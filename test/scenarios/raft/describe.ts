@@ -9,8 +9,8 @@ import { decodeHardState } from '../../../replication/raft/hard-state.ts'
 import { decodeEntry } from '../../../replication/raft/log/entry.ts'
 import { configurationOf } from '../../../replication/raft/state.ts'
 import type { Configuration, DiskId, Entry, RaftMessage } from '../../../replication/raft/types.ts'
-import type { Envelope, GroupEvent } from './group-event.ts'
-import { diskOf, type GroupMember } from './group-member.ts'
+import type { Envelope, GroupEvent } from '../../../replication/raft/testing/group-event.ts'
+import { diskOf, type GroupMember } from '../../../replication/raft/testing/group-member.ts'
 
 export function describeMessage({ from, to, message }: Envelope): string {
   return `${nameOf(from, message.disk)}>${to} ${message.kind} ${fields(message)}`.trimEnd()

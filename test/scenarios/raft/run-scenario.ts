@@ -15,7 +15,12 @@ import {
   describeSeats,
   describeStanding,
 } from './describe.ts'
-import { addressOf, type Envelope, Group, type GroupEvent } from './group.ts'
+import {
+  addressOf,
+  type Envelope,
+  Group,
+  type GroupEvent,
+} from '../../../replication/raft/testing/group.ts'
 
 /** Returns the text with new traces. `Core` may have a planted bug. */
 export function runScenario(text: string, Core = RaftCore): string {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { manifestOf } from './checkout.ts'
 
 /** `createBuyerClient`, `createBuyerClient().buy`, `type Money` */

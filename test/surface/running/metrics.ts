@@ -1,7 +1,7 @@
 /** The metrics of all processes of a cluster, as Prometheus gets them. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { launcherOf } from '../read/checkout.ts'
 
 /** `agora_http_requests_total: counter`, `agora_http_requests_total{route}` */

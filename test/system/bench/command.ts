@@ -7,7 +7,7 @@ import { expect, onTestFinished } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { readOrEmpty } from '../../../platform/missing-files.ts'
 import { waitFor } from '../../../platform/postgres/processes.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 
 export type Bench = {
   readonly said: { readonly out: string; readonly err: string }

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { DoneDrill } from '../../../bench/drills/report.ts'
 import type { MeasuredLoad } from '../../../bench/group/load.ts'
-import { linux, needs } from '../../needs.ts'
+import { linux, needs } from '../../../platform/testing/needs.ts'
 import { until } from '../../../platform/until.ts'
 import { type Bench, bench } from './command.ts'
 

@@ -1,7 +1,7 @@
 /** `./agora bench` of a marketplace, of search and of datagrams: it reports, and leaves nothing. */
 import { describe, expect, it } from 'vitest'
-import { linux, needs } from '../../needs.ts'
-import { firstPort } from '../../ports.ts'
+import { linux, needs } from '../../../platform/testing/needs.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { bench } from './command.ts'
 
 describe('./agora bench', needs(linux), () => {

@@ -20,9 +20,9 @@ import { type Replica, startReplica } from '../../../replication/replica/start.t
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
 import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
-import { need, needs } from '../../needs.ts'
+import { need, needs } from '../../../platform/testing/needs.ts'
 
 const member = { id: memberId(0), host: '127.0.0.1', port: firstPort }
 const disk = mountSmallDisk()

@@ -12,9 +12,9 @@ import { silent as logger } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 
 const member = { id: memberId(0), host: '127.0.0.1', port: firstPort }
 

@@ -7,8 +7,8 @@ import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import type { FeedDrillReport } from '../../feed-drill/main.ts'
 import { mosquitto } from '../../feed-drill/processes.ts'
-import { need, needs } from '../../needs.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { need, needs } from '../../../platform/testing/needs.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 
 const folder = folderForAll()
 

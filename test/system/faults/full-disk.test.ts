@@ -30,10 +30,10 @@ import { GroupAdmin } from '../../../replication/operator/client.ts'
 import { stateHash } from '../../../replication/state-machine/state-hash.ts'
 import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
 import { mountSmallDisk, testInNamespace } from '../../small-disk.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
-import { need, needs } from '../../needs.ts'
+import { need, needs } from '../../../platform/testing/needs.ts'
 
 const victim = 1
 const disk = mountSmallDisk()

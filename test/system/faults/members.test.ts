@@ -8,7 +8,7 @@ import type {
   RaftGroupStatus,
   RaftMemberStatus,
 } from '../../../replication/operator/raft-status.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { missingForPatroni } from '../../../torture/cluster/patroni.ts'
 import { torture } from '../../run-torture.ts'
-import { needs } from '../../needs.ts'
+import { needs } from '../../../platform/testing/needs.ts'
 
 it(
   'a marketplace on a highly available PostgreSQL loses and doubles nothing when the primary dies',

@@ -5,9 +5,9 @@ import { afterEach, beforeEach, expect, it } from 'vitest'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
-import { freePort } from '../../ports.ts'
+import { freePort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
-import { temporaryFolder } from '../../temporary-folder.ts'
+import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 
 let dataDir = ''
 let environment: Record<string, string> = {}

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import { needs, program } from '../../needs.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
 
 it('the model of the view change has no violation, and each planted bug causes one', {
   ...needs(program('spin'), program('gcc')),

@@ -1,6 +1,6 @@
 /** Two minutes of `./agora torture`. It goes on until each kind of fault has had its turn. */
 import { expect, it } from 'vitest'
-import { needs } from '../../needs.ts'
+import { needs } from '../../../platform/testing/needs.ts'
 import { missingForHosts } from '../../../torture/cluster/namespaces.ts'
 import { kindNames, kindsAnywhere } from '../../../torture/faults/kinds.ts'
 import { torture } from '../../run-torture.ts'

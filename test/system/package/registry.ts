@@ -8,7 +8,7 @@ import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { assetPath, packageRoot } from '../../../platform/assets.ts'
 import { listenLocally } from '../../../platform/testing/listen.ts'
-import { type Lack, need } from '../../needs.ts'
+import { type Lack, need } from '../../../platform/testing/needs.ts'
 
 /** The lockfile has all fields of a manifest that npm needs to choose and place a package. */
 type Locked = {

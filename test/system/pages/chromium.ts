@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { type Browser, chromium } from 'playwright-core'
-import { need } from '../../needs.ts'
+import { need } from '../../../platform/testing/needs.ts'
 
 /** The headless shell is the same engine without the browser around it, and so costs least. */
 const names = ['chromium-headless-shell', 'chromium', 'chromium-browser']

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { createAccount, follow, look, press, see, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
-import { needs } from '../../needs.ts'
+import { needs } from '../../../platform/testing/needs.ts'
 import { uniqueName } from '../../e2e/people.ts'
 import { startThree, type Three, whileDown } from '../../e2e/owners/three.ts'
 

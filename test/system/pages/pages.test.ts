@@ -1,7 +1,7 @@
 /** The shop and the seller's desk in Chromium. Each has two servers, so that one can fail. */
 import { afterAll, beforeAll, describe } from 'vitest'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { needs } from '../../needs.ts'
+import { needs } from '../../../platform/testing/needs.ts'
 import { useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { deskTests } from './desk.ts'

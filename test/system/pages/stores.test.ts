@@ -1,11 +1,11 @@
 /** The page of a till, and the stores at the seller's desk. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { serveTillPage } from '../../../till/page-server.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 import { follow, logIn, look, press, see, seeLater, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
-import { needs } from '../../needs.ts'
+import { needs } from '../../../platform/testing/needs.ts'
 import { lamp, usd } from '../../../demo/people.ts'
 import { openTown, type Town } from '../../e2e/stores/town.ts'
 

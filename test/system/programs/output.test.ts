@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { SessionFile } from '../../../platform/terminal/session-file.ts'
-import { linux, needs, program } from '../../needs.ts'
+import { linux, needs, program } from '../../../platform/testing/needs.ts'
 import { openTerminal, pseudoTerminal } from '../../terminal.ts'
 import { emptyMachine } from '../../integration/command-line/empty-machine.ts'
 import { launcher } from '../../integration/command-line/launcher-process.ts'

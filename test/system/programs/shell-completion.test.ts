@@ -4,9 +4,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { openTerminal, pseudoTerminal } from '../../terminal.ts'
-import { needs, program } from '../../needs.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
 
 const folder = folderForAll()
 

@@ -4,8 +4,8 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
 import { until } from '../../../platform/until.ts'
-import { needs, program } from '../../needs.ts'
-import { temporaryFolder } from '../../temporary-folder.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
+import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 
 let folder = ''
 let environment: NodeJS.ProcessEnv = {}

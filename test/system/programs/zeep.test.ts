@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { type PaymentProcess, startPayment } from '../../integration/services/payment-process.ts'
-import { need, needs } from '../../needs.ts'
+import { need, needs } from '../../../platform/testing/needs.ts'
 import { pythonWithZeep, takeSteps, type ZeepResult, type ZeepStep } from './zeep.ts'
 
 const apiKey = 'a key for tests only'

@@ -1,7 +1,7 @@
 /** Requests made from the OpenAPI documents. `npm run fuzz:rest` makes more of them. */
 import { expect, it } from 'vitest'
 import { attackMarketplace } from '../../fuzz/rest/marketplace.ts'
-import { firstPort } from '../../ports.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
 
 it('1,500 odd requests get documented answers below 500, and no process dies', async () => {
   const flags = ['--sellers', '1', '--buyers', '1', '--customers', '1', '--products', '1']

@@ -23,14 +23,14 @@ import { makeCertificates } from '../../certificates.ts'
 import { eventually } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { dumpThroughSql } from '../../e2e/dump.ts'
-import { folderForAll } from '../../temporary-folder.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { anywhere, asWholeValue, filesHolding, openToOthers } from './leaks.ts'
 import { goodCard, lamp } from '../../../demo/people.ts'
 import { uniqueName } from '../../e2e/people.ts'
 import { portalTests } from './portal-tls.ts'
 import { linesAboutCalls, readLogs } from './request-lines.ts'
 import { methodPaths } from './rpc-methods.ts'
-import { needs, program } from '../../needs.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
 
 const withOpenssl = needs(program('openssl'))
 

@@ -18,7 +18,7 @@ import { formatPartner } from '../../../consortium/config.ts'
 import { identityOf } from '../../../consortium/signatures.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import type { ClusterOptions, TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { type Lack, need } from '../../needs.ts'
+import { type Lack, need } from '../../../platform/testing/needs.ts'
 
 export type Release = {
   readonly folder: string

@@ -14,7 +14,7 @@ import {
   type Marketplace,
   type Release,
 } from '../../../system/upgrade/release.ts'
-import { firstPort } from '../../../ports.ts'
+import { firstPort } from '../../../../platform/testing/ports.ts'
 import { groups, oldFile, oldSecret } from '../old-data.ts'
 import { dumpReplica } from './dump.ts'
 import { type Scene, type Traded, trade } from './trade.ts'

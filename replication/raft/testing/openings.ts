@@ -1,12 +1,7 @@
 /** Common openings and steps of the tests that run a Raft group. */
-import {
-  type Envelope,
-  Group,
-  type GroupEvent,
-  type GroupSetup,
-} from '../../test/scenarios/raft/group.ts'
-import { configurationOf } from './state.ts'
-import type { RaftMessage } from './types.ts'
+import { type Envelope, Group, type GroupEvent, type GroupSetup } from './group.ts'
+import { configurationOf } from '../state.ts'
+import type { RaftMessage } from '../types.ts'
 
 export type WatchedGroup = {
   readonly group: Group

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { Group } from '../../../test/scenarios/raft/group.ts'
-import { raftCoreWith } from '../../../test/simulation/raft/bugs.ts'
-import { RaftCore } from '../core.ts'
+import { Group } from '../../../replication/raft/testing/group.ts'
+import { raftCoreWith } from './bugs.ts'
+import { RaftCore } from '../../../replication/raft/core.ts'
 
 /**
  * Figure 8 of the paper, (c): member 0 leads term 4. Its entry 2, of term 2, has reached members 1

@@ -7,10 +7,10 @@ import type {
   LogWrite,
   Outgoing,
   StoredEntry,
-} from '../../../replication/protocol.ts'
-import { configurationFrom } from '../../../replication/raft/membership/configuration.ts'
-import type { RaftCore } from '../../../replication/raft/core.ts'
-import { encodeHardState } from '../../../replication/raft/hard-state.ts'
+} from '../../protocol.ts'
+import { configurationFrom } from '../membership/configuration.ts'
+import type { RaftCore } from '../core.ts'
+import { encodeHardState } from '../hard-state.ts'
 import {
   asDisk,
   asIndex,
@@ -18,7 +18,7 @@ import {
   type DiskId,
   type RaftMessage,
   type Term,
-} from '../../../replication/raft/types.ts'
+} from '../types.ts'
 
 export type GroupMember = {
   readonly id: MemberId

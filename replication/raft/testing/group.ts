@@ -4,18 +4,12 @@
  */
 import { type MemberId, memberId } from '../../../common/member.ts'
 import { seededRandom } from '../../../common/random.ts'
-import type {
-  ActionId,
-  BarrierId,
-  Outgoing,
-  ProposalId,
-  Ready,
-} from '../../../replication/protocol.ts'
-import { raftCodec } from '../../../replication/raft/codec.ts'
-import { RaftCore } from '../../../replication/raft/core.ts'
-import { decodeHardState } from '../../../replication/raft/hard-state.ts'
-import { noopEntry } from '../../../replication/raft/log/entry.ts'
-import type { RaftOptions } from '../../../replication/raft/options.ts'
+import type { ActionId, BarrierId, Outgoing, ProposalId, Ready } from '../../protocol.ts'
+import { raftCodec } from '../codec.ts'
+import { RaftCore } from '../core.ts'
+import { decodeHardState } from '../hard-state.ts'
+import { noopEntry } from '../log/entry.ts'
+import type { RaftOptions } from '../options.ts'
 import {
   asIncarnation,
   asIndex,
@@ -23,8 +17,8 @@ import {
   type Configuration,
   type RaftBody,
   type RaftMessage,
-} from '../../../replication/raft/types.ts'
-import type { GroupAction } from '../../../replication/replicated-log.ts'
+} from '../types.ts'
+import type { GroupAction } from '../../replicated-log.ts'
 import { type Envelope, eventsOf, type GroupEvent, textOf } from './group-event.ts'
 import {
   addressOf,

@@ -7,8 +7,8 @@ import type {
   ProposalId,
   Ready,
   Rejected,
-} from '../../../replication/protocol.ts'
-import type { RaftMessage } from '../../../replication/raft/types.ts'
+} from '../../protocol.ts'
+import type { RaftMessage } from '../types.ts'
 
 export type Envelope = {
   readonly from: MemberId
