@@ -74,7 +74,9 @@ export function buildRelease(name: string): Release {
 /** As that commit builds itself, but without checking types, and without its tests. */
 function build(name: string, folder: string): void {
   // With -m, no file seems to be from the future, whatever the date of the commit is.
-  shell('git archive "$1" | tar -xm -C "$2" && rm -r "$2/test" "$2/bench"', name, folder)
+  shell('git archive "$1" | tar -xm -C "$2" && rm -r "$2/test"', name, folder)
+  // Until torture had a folder of its own, the benchmarks imported the tests.
+  if (!existsSync(join(folder, 'torture'))) rmSync(join(folder, 'bench'), { recursive: true })
   const compiler = 'node_modules/typescript/bin/tsc -p tsconfig.build.json --noCheck'
   const bundler = existsSync(join(folder, 'scripts/bundle.mjs')) ? '"$1" scripts/bundle.mjs' : ''
   shell(`cd "$2"; "$1" ${compiler}; ${bundler}`, process.execPath, folder)
