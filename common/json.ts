@@ -6,3 +6,21 @@ export function jsonIn(text: string): unknown {
     return undefined
   }
 }
+
+/** Far more than Agora's own files have, and far less than overflows a stack. */
+export const JSON_DEPTH_MAX = 32
+
+/** Finds out without parsing, which needs memory for every level. */
+export function nestsDeeperThan(json: string, depthMax: number): boolean {
+  let depth = 0
+  let isInString = false
+  for (let at = 0; at < json.length; at += 1) {
+    const character = json[at]
+    if (character === '"') isInString = !isInString
+    else if (isInString) at += character === '\\' ? 1 : 0
+    else if (character === '[' || character === '{') depth += 1
+    else if (character === ']' || character === '}') depth -= 1
+    if (depth > depthMax) return true
+  }
+  return false
+}

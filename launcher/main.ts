@@ -5,7 +5,7 @@ import { NewerData } from '../common/newer-data.ts'
 import { PartialSecretError } from '../platform/secrets/cluster-key.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { allowClosedOutput, exitAfterOutput } from '../platform/terminal/output-end.ts'
-import { EncodingError } from '../platform/text-file.ts'
+import { RefusedFile } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
 import { say } from '../roles/cli/output.ts'
 import { createProgram } from './program.ts'
@@ -23,7 +23,7 @@ function reportError(error: unknown): number {
   if (error instanceof CommanderError) return error.exitCode === 0 ? exitCodes.ok : exitCodes.usage
   if (
     error instanceof UsageError ||
-    error instanceof EncodingError ||
+    error instanceof RefusedFile ||
     error instanceof NewerData ||
     error instanceof PartialSecretError
   ) {

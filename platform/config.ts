@@ -17,7 +17,7 @@ import { ConfigError, ConfigReader, type Environment } from './config-reader.ts'
 import { otherName } from './former-names.ts'
 import { logLevels } from './observability/log.ts'
 import { whyForeign } from './private-folder.ts'
-import { EncodingError, readText } from './text-file.ts'
+import { RefusedFile, readText } from './text-file.ts'
 
 export type TlsFiles = {
   readonly caPath: string
@@ -78,7 +78,7 @@ export function loadConfigOrExit<Own extends object>(
   try {
     return loadConfig(declare, environment)
   } catch (error) {
-    if (!(error instanceof ConfigError || error instanceof EncodingError)) throw error
+    if (!(error instanceof ConfigError || error instanceof RefusedFile)) throw error
     const example = isPackage ? assetPath('.env.example') : '.env.example'
     process.stderr.write(`${error.message}\nSee ${example} for what each variable means.\n`)
     process.exit(2)

@@ -1,14 +1,26 @@
 /**
- * Reads text that people wrote, on whatever machine: UTF-8, or UTF-16 with a byte order mark, as
- * Windows saves it. Files that only Agora writes need none of this.
+ * Reads files and standard input up to a limit. Text may come from whatever machine: UTF-8, or
+ * UTF-16 with a byte order mark, as Windows saves it. docs/operating/security.md lists the limits.
  */
-import { readFileSync } from 'node:fs'
-import { buffer } from 'node:stream/consumers'
+import { closeSync, constants, fstatSync, openSync, readSync } from 'node:fs'
 import { TextDecoder } from 'node:util'
+import { JSON_DEPTH_MAX, jsonIn, nestsDeeperThan } from '../common/json.ts'
+
+/** For settings, keys, certificates, and a line of a script. */
+export const TEXT_MAX_BYTES = 2 ** 20
+const PIECE_BYTES = 2 ** 16
+/** The program that fills a named pipe may start a moment later than we do. */
+const WRITER_WAIT_MS = 2_000
+const POLL_MS = 10
 
 const lineEnd = /\r\n|\r|\n/g
 
-export class EncodingError extends Error {
+/** The message is one sentence that names the file. Commands print it and exit with code 2. */
+export class RefusedFile extends Error {
+  override readonly name: string = 'RefusedFile'
+}
+
+export class EncodingError extends RefusedFile {
   override readonly name = 'EncodingError'
 
   constructor(source: string) {
@@ -16,16 +28,97 @@ export class EncodingError extends Error {
   }
 }
 
-/** Lines end in \n, whatever the file has. Throws EncodingError. */
-export function readText(path: string): string {
-  return decodeText(readFileSync(path), path)
+class FolderError extends RefusedFile {
+  /** As in the error of the file system. */
+  readonly code = 'EISDIR'
+}
+
+function tooLarge(source: string, maxBytes: number): RefusedFile {
+  const limit = maxBytes < 2 ** 20 ? `${maxBytes / 2 ** 10} KiB` : `${maxBytes / 2 ** 20} MiB`
+  return new RefusedFile(`${source} is larger than the limit of ${limit}.`)
+}
+
+/**
+ * A pipe counts as a file, because `<(pass show agora)` is one. Throws RefusedFile, or the error of
+ * the file system.
+ */
+export function readBytes(path: string, maxBytes: number): Buffer {
+  // Otherwise opening a pipe that nothing writes to would never return.
+  const file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK)
+  try {
+    const about = fstatSync(file)
+    if (about.isDirectory()) throw new FolderError(`${path} is a directory, not a file.`)
+    if (about.size > maxBytes) throw tooLarge(path, maxBytes)
+    const first = about.isFIFO() ? firstPieceOfPipe(file, path) : nextPiece(file)
+    const pieces: Buffer[] = []
+    let sizeBytes = 0
+    for (let piece = first; piece.length > 0; piece = nextPiece(file)) {
+      sizeBytes += piece.length
+      if (sizeBytes > maxBytes) throw tooLarge(path, maxBytes)
+      pieces.push(piece)
+    }
+    return Buffer.concat(pieces)
+  } finally {
+    closeSync(file)
+  }
+}
+
+function firstPieceOfPipe(file: number, path: string): Buffer {
+  for (let waitedMs = 0; waitedMs < WRITER_WAIT_MS; waitedMs += POLL_MS) {
+    const piece = nextPiece(file)
+    if (piece.length > 0) return piece
+    pause()
+  }
+  throw new RefusedFile(`${path} is a pipe that nothing writes to.`)
+}
+
+const scratch = Buffer.allocUnsafe(PIECE_BYTES)
+
+/** Empty at the end. Waits as long as a pipe has a writer, which may be asking for a password. */
+function nextPiece(file: number): Buffer {
+  for (;;) {
+    try {
+      return Buffer.from(scratch.subarray(0, readSync(file, scratch)))
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error
+      pause()
+    }
+  }
+}
+
+function pause(): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_MS)
+}
+
+/** Lines end in \n, whatever the file has. Throws like readBytes. */
+export function readText(path: string, maxBytes = TEXT_MAX_BYTES): string {
+  return decodeText(readBytes(path, maxBytes), path)
+}
+
+/** The caller checks the shape. Throws like readBytes. */
+export function readJson(path: string): unknown {
+  const text = readText(path)
+  if (nestsDeeperThan(text, JSON_DEPTH_MAX)) {
+    throw new RefusedFile(`${path} is nested deeper than the limit of ${JSON_DEPTH_MAX} levels.`)
+  }
+  const value = jsonIn(text)
+  // Not with the message of the parser, which quotes the text, and so perhaps a secret.
+  if (value === undefined) throw new RefusedFile(`${path} is not JSON.`)
+  return value
 }
 
 /** Like readText; `-` is standard input. */
 export async function readTextOrInput(path: string): Promise<string> {
   if (path !== '-') return readText(path)
+  const pieces: Buffer[] = []
+  let sizeBytes = 0
   // Not through its file descriptor, which fails if the input has not arrived yet.
-  return decodeText(await buffer(process.stdin), 'Standard input')
+  for await (const piece of process.stdin as AsyncIterable<Buffer>) {
+    sizeBytes += piece.length
+    if (sizeBytes > TEXT_MAX_BYTES) throw tooLarge('Standard input', TEXT_MAX_BYTES)
+    pieces.push(piece)
+  }
+  return decodeText(Buffer.concat(pieces), 'Standard input')
 }
 
 /** The lines of a script on standard input, each as soon as it has arrived. */
@@ -38,6 +131,7 @@ export async function* inputLines(): AsyncGenerator<string> {
     const lines = rest.split(lineEnd)
     rest = lines.pop() ?? ''
     yield* lines
+    if (rest.length > TEXT_MAX_BYTES) throw tooLarge('A line of standard input', TEXT_MAX_BYTES)
   }
   if (decoder !== undefined) rest += decode(decoder, 'Standard input')
   if (rest !== '') yield rest

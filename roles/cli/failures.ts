@@ -4,7 +4,7 @@ import { NewerData } from '../../common/newer-data.ts'
 import { type ExitCode, exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { NoTerminalError } from '../../platform/terminal/secrets.ts'
 import { styled } from '../../platform/terminal/style.ts'
-import { EncodingError } from '../../platform/text-file.ts'
+import { RefusedFile } from '../../platform/text-file.ts'
 import { ApiProblem } from '../api/api-problem.ts'
 import { asTyped, type TypedContext } from './context.ts'
 import { printResult, say } from './output.ts'
@@ -31,7 +31,7 @@ export function reportFailure(error: unknown, context: ReportContext): ExitCode 
   }
   if (
     error instanceof NoTerminalError ||
-    error instanceof EncodingError ||
+    error instanceof RefusedFile ||
     error instanceof NewerData ||
     error instanceof UsageError
   ) {
