@@ -17,7 +17,7 @@ export const ledgerPath = '/ledger'
 const PAYMENTS_AT_ONCE = 500
 
 const time = z.number().int().nullable()
-const listedPayment = z.strictObject({
+export const listedPayment = z.strictObject({
   reference: z.string().min(1),
   status: z.enum(['AUTHORIZED', 'APPROVED', 'DECLINED', 'VOIDED']),
   reason: z.string().optional(),

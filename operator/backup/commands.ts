@@ -8,8 +8,9 @@ import {
   storedRowsId,
 } from '../../replication/state-machine/restore.ts'
 import type { ReplicaGroup } from '../../cluster/plan.ts'
-import { type Header, readBackup, stateVersionOf, type Totals } from './file.ts'
+import { type Header, stateVersionOf, type Totals } from './file.ts'
 import type { Row } from './lines.ts'
+import { readBackup } from './read.ts'
 
 type Group = ReplicaGroup['name']
 

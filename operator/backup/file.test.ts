@@ -3,10 +3,12 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, it } from 'vitest'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
-import { BackupWriter, type Header, type Line, readBackup, type RowsLine } from './file.ts'
+import { BackupWriter, type Header, type Line, type RowsLine } from './file.ts'
+import { readBackup } from './read.ts'
 
 const folder = folderForEach()
 
+const columns = ['id', 'name'].map((name) => ({ name, type: 'text' }))
 const header: Header = {
   format: 'agora backup',
   version: 1,
@@ -14,7 +16,7 @@ const header: Header = {
   takenAt: '2026-01-01T00:00:00.000Z',
   stateVersion: 3,
   currency: 'USD',
-  tables: { customers: [], products: [] },
+  tables: { customers: [], products: [{ name: 'items', columns }] },
 }
 const rows: RowsLine = {
   group: 'products',

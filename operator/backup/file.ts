@@ -3,19 +3,17 @@
  * header, then rows and payments in any order, at the end how many there are.
  */
 import { once } from 'node:events'
-import { createReadStream, existsSync, statSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { type FileHandle, open, rename, rm, stat } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import process from 'node:process'
-import { pipeline as pipelineFrom } from 'node:stream'
 import { pipeline } from 'node:stream/promises'
-import { createGunzip, createGzip } from 'node:zlib'
-import { refuseNewer } from '../../common/newer-data.ts'
+import { createGzip } from 'node:zlib'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import type { TableShape } from '../../replication/transfer/export-files.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import type { ReplicaGroup } from '../../cluster/plan.ts'
-import { linesOf, type Row } from './lines.ts'
+import type { Row } from './lines.ts'
 
 export const formatVersion = 1
 
@@ -114,32 +112,4 @@ export class BackupWriter {
 
 function refuseExisting(path: string): void {
   if (existsSync(path)) throw new UsageError(`${path} exists already, and stays as it is.`)
-}
-
-/** Throws NewerData, or UsageError if the file is no backup, or not complete. */
-export async function* readBackup(path: string): AsyncGenerator<Line> {
-  if (!statSync(path, { throwIfNoEntry: false })?.isFile())
-    throw new UsageError(`There is no file ${path}.`)
-  let last: Line | undefined
-  const unpacked = pipelineFrom(createReadStream(path), createGunzip(), () => undefined)
-  try {
-    for await (const text of linesOf(unpacked)) {
-      const line = JSON.parse(text) as Line
-      if (last === undefined && (line as Header | null)?.format !== 'agora backup') break
-      if ('format' in line) refuseNewer(path, { found: line.version, known: formatVersion })
-      last = line
-      yield line
-    }
-  } catch (error) {
-    if (!isDamage(error)) throw error
-    throw new UsageError(`${path} is damaged, or no backup of Agora: ${error.message}`)
-  }
-  if (last === undefined || !('totals' in last)) {
-    throw new UsageError(`${path} is no complete backup of Agora.`)
-  }
-}
-
-function isDamage(error: unknown): error is Error {
-  if (error instanceof SyntaxError) return true
-  return /^Z_/.test(String((error as NodeJS.ErrnoException).code))
 }

@@ -11,7 +11,7 @@ it('lines are put together from chunks that end anywhere', async () => {
     }
     const lines: string[] = []
     for await (const line of linesOf(Readable.from(chunks))) lines.push(line)
-    expect(lines).toEqual(['one', '', 'zwölf'])
+    expect(lines).toEqual(['one', '', 'zwölf', 'rest'])
   }
 })
 

@@ -3,18 +3,34 @@
 /** As PostgreSQL writes them as text. */
 export type Row = readonly (string | null)[]
 
-/** Without the line feeds. Text after the last one is not a line. */
-export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+export class LineTooLong extends Error {
+  override readonly name = 'LineTooLong'
+}
+
+/** Without the line feeds. Throws LineTooLong as soon as a line has more than `maxBytes`. */
+export async function* linesOf(
+  chunks: AsyncIterable<Uint8Array>,
+  maxBytes = Number.POSITIVE_INFINITY,
+): AsyncGenerator<string> {
   let begun: Uint8Array[] = []
+  let sizeBytes = 0
+  const add = (part: Uint8Array): void => {
+    sizeBytes += part.length
+    if (sizeBytes > maxBytes) throw new LineTooLong()
+    begun.push(part)
+  }
   for await (const chunk of chunks) {
     let from = 0
     for (let end = chunk.indexOf(0x0a); end >= 0; end = chunk.indexOf(0x0a, from)) {
-      yield Buffer.concat([...begun, chunk.subarray(from, end)]).toString('utf8')
+      add(chunk.subarray(from, end))
+      yield Buffer.concat(begun).toString('utf8')
       begun = []
+      sizeBytes = 0
       from = end + 1
     }
-    begun.push(chunk.subarray(from))
+    add(chunk.subarray(from))
   }
+  if (sizeBytes > 0) yield Buffer.concat(begun).toString('utf8')
 }
 
 /** `\N` is null. Tabs, line ends and backslashes in a value are written as in C. */

@@ -13,10 +13,11 @@ import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { summaryOf } from './backup.ts'
 import { fillCommand, rowsCommands } from './commands.ts'
-import { type Header, readBackup, type Totals } from './file.ts'
+import type { Header, Totals } from './file.ts'
 import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from './group-calls.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
+import { readBackup } from './read.ts'
 
 type Contents = {
   readonly header: Header
@@ -71,7 +72,7 @@ export async function readContents(path: string): Promise<Contents> {
   const payments: ListedPayment[] = []
   for await (const line of readBackup(path)) {
     if ('format' in line) header = line
-    else if ('payments' in line) payments.push(...line.payments)
+    else if ('payments' in line) for (const one of line.payments) payments.push(one)
     else if ('totals' in line) totals = line.totals
   }
   assert(header !== undefined, 'a backup begins with its header')

@@ -2,7 +2,7 @@
 import type { PurchaseState } from '../../../common/purchase-states.ts'
 import type { PurchaseRow } from '../../../db-customers/purchases/tables.ts'
 import type { ReservationRow } from '../../../db-products/reservations/tables.ts'
-import { readBackup } from '../../../operator/backup/file.ts'
+import { readBackup } from '../../../operator/backup/read.ts'
 import type { Row } from '../../../operator/backup/lines.ts'
 import type { DatabaseGroup } from '../../../cluster/plan.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
