@@ -9,6 +9,7 @@ import type { Cluster } from '../cluster.ts'
 import { isDatabaseGroup, teamOf, type PlannedProcess } from '../plan.ts'
 import { portProblems } from '../start/ports.ts'
 import { describeProcess } from '../status/format-status.ts'
+import { groupsWithoutMajority, salvageAdvice } from '../status/lost-majority.ts'
 import { type ProcessStatus, readStatus, statusExitCode } from '../status/status.ts'
 import { checkConnections } from './connections.ts'
 import { error, type Finding, ok, warning } from './finding.ts'
@@ -34,6 +35,9 @@ export async function checkCluster(
     ...ports,
     ...rules,
     ...checkProcesses(status),
+    ...groupsWithoutMajority(status).map((group) =>
+      error(group, 'too few members have their data', `start the others. ${salvageAdvice}`),
+    ),
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
     ...(await checkConnections(cluster, status)),
     ...checkClocks(status),

@@ -8,6 +8,7 @@ import type {
   SequencerGroupStatus,
 } from '../../replication/operator/sequencer-status.ts'
 import { formatDuration, formatList, numberColumn } from '../format.ts'
+import { lacksMajority, salvageAdvice } from '../status/lost-majority.ts'
 
 const defaultWidth = 80
 const transitionsShown = 6
@@ -42,6 +43,8 @@ function headlines(view: SequencerGroupStatus): string[] {
     }
   }
   if (!writable) lines.push(`The group takes no writes: ${reason}`)
+  const members = view.members.map(({ appliedUpTo = -1 }) => ({ appliedIndex: appliedUpTo + 1 }))
+  if (lacksMajority({ writable, members })) lines.push(salvageAdvice)
   return lines
 }
 

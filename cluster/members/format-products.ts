@@ -2,12 +2,14 @@
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import type { RaftGroupStatus, RaftMemberStatus } from '../../replication/operator/raft-status.ts'
 import { formatDuration, numberColumn } from '../format.ts'
+import { lacksMajority, salvageAdvice } from '../status/lost-majority.ts'
 
 export function formatProducts(view: RaftGroupStatus, width?: number, name = 'products'): string {
   const lines = [`${name}: ${headline(view)}`]
   if (view.changing) lines.push('A change of the members is in progress.')
   if (view.transferring) lines.push('The leadership is being transferred.')
   if (!view.writable) lines.push(`The group takes no writes: ${view.reason}`)
+  if (lacksMajority(view)) lines.push(salvageAdvice)
   return [...lines, '', formatTable(view.members, columns, { width })].join('\n')
 }
 

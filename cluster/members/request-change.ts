@@ -8,6 +8,7 @@ import { type Change, progressOf } from '../../replication/operator/progress.ts'
 import type { RaftGroupStatus } from '../../replication/operator/raft-status.ts'
 import type { GroupAction } from '../../replication/replicated-log.ts'
 import { say } from '../../roles/cli/output.ts'
+import { lacksMajority, salvageAdvice } from '../status/lost-majority.ts'
 import type { ProductsConnection } from './group.ts'
 
 export type WaitOptions = {
@@ -109,6 +110,7 @@ async function refused(
   } else {
     say(`Nothing was changed: ${message}`)
     if (!view.writable) say(`The group takes no writes: ${view.reason}`)
+    if (lacksMajority(view)) say(salvageAdvice)
   }
   const isDown = code === 'UNAVAILABLE' || code === 'DEADLINE_EXCEEDED'
   return { kind: 'refused', exitCode: isDown ? exitCodes.unavailable : exitCodes.error }

@@ -7,6 +7,8 @@ import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
 import { aboutProducts, type Cluster } from '../cluster.ts'
 import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
 import { formatList } from '../format.ts'
+import { groupsWithoutMajority, tooFewMembers } from '../status/lost-majority.ts'
+import { readStatus } from '../status/status.ts'
 
 /** Most starts are over by then, and looking slows them down. */
 const firstLookMs = 6_000
@@ -27,11 +29,17 @@ export function watchGroups(
   timeoutMs: number,
 ): GroupWatch {
   const { engines } = cluster.config
+  let isStopped = false
+  const tell = async (name: string, problem: string): Promise<void> => {
+    say(`${name}: ${problem}`)
+    const isBroken = groupsWithoutMajority(await readStatus(cluster)).includes(name)
+    if (isBroken && !isStopped) say(tooFewMembers(name))
+  }
   const products = groupNumbers(cluster.config.productGroups.length).map((number) => {
     const name = productGroupName(number)
     const report = problemReporter((reason, missing) => {
       const who = missing.length === 0 ? '' : ` No answer from ${formatList('member', missing)}.`
-      say(`${name}: ${reason}${who}`)
+      void tell(name, `${reason}${who}`)
     })
     return { name, report, ...connectToProducts(aboutProducts(cluster, number)) }
   })
@@ -39,9 +47,8 @@ export function watchGroups(
     engines.customers === 'postgres'
       ? connectToSharing(cluster, 'customers')
       : connectToCustomers(cluster)
-  const reportCustomers = problemReporter((reason) => say(`customers: ${reason}`))
+  const reportCustomers = problemReporter((reason) => void tell('customers', reason))
   const outside = new Map<string, string | undefined>()
-  let isStopped = false
   const look = async (): Promise<void> => {
     const [customersState, productsStates] = await Promise.all([
       customers.look(),

@@ -25,6 +25,8 @@ import { waitUntilReady } from '../processes/readiness.ts'
 import { recordIn, runUntilStopped } from './run.ts'
 import { runningParts, runningSupervisor } from '../processes/running.ts'
 import { nodeAdvice } from '../processes/runtime.ts'
+import { groupsWithoutMajority, tooFewMembers } from '../status/lost-majority.ts'
+import { readStatus } from '../status/status.ts'
 
 /** What `--json` and `--ready-file` print. */
 export type ReadyReport = {
@@ -84,9 +86,8 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
           return supervisor.update(planCluster(changed.config))
         },
       })
-      if (!(await allReady(cluster, plans, { timeoutMs: options.readyTimeoutMs, signal }))) {
-        return false
-      }
+      const start = await awaitStart(cluster, plans, { timeoutMs: options.readyTimeoutMs, signal })
+      if (start !== 'ready') return start === 'without majority'
       page = await openClusterPage(cluster)
       if (cluster.config.partners.length > 0) {
         consortiumPage = await (await import('../consortium/page.ts')).serveConsortiumPage(cluster)
@@ -157,12 +158,15 @@ function whyUnwritable(file: string): string | undefined {
   }
 }
 
-/** Tells the user how far the start is. False if a process is not ready in time. */
-async function allReady(
+/**
+ * Tells the user how far the start is. A cluster in which a group has lost its majority never gets
+ * ready, but must go on running: only then can the data of the survivors be salvaged.
+ */
+async function awaitStart(
   cluster: Cluster,
   plans: readonly PlannedProcess[],
   waiting: { readonly timeoutMs: number; readonly signal: AbortSignal },
-): Promise<boolean> {
+): Promise<'ready' | 'failed' | 'without majority'> {
   const { directory } = cluster
   const heldDown = plans.filter(({ name }) => directory.isHeldDown(name))
   for (const { name } of heldDown) {
@@ -183,12 +187,18 @@ async function allReady(
   )
   groups.stop()
   if (isTTY) process.stderr.write('\r\u001b[K')
-  if (waiting.signal.aborted) return true
+  if (waiting.signal.aborted) return 'ready'
+  const broken = notReady.length === 0 ? [] : groupsWithoutMajority(await readStatus(cluster))
+  if (broken.length > 0) {
+    for (const group of broken) say(tooFewMembers(group))
+    say('Agora is not ready. Its processes go on running for that. Ctrl-C stops everything.')
+    return 'without majority'
+  }
   for (const { plan, reason, isBlocked } of notReady) {
     if (isBlocked) say(`${plan.name} runs, but does not belong to its group. ${reason}`)
     else say(`${plan.name} is not ready: ${reason}. Its log: ${directory.logPath(plan.name)}`)
   }
-  return notReady.every(({ isBlocked }) => isBlocked)
+  return notReady.every(({ isBlocked }) => isBlocked) ? 'ready' : 'failed'
 }
 
 export function readyReport(

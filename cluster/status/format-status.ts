@@ -6,6 +6,7 @@ import { styled } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { notMemberReason, type ReplicaStatus } from '../../replication/replica/status.ts'
 import { teamOf } from '../plan.ts'
+import { groupsWithoutMajority, tooFewMembers } from './lost-majority.ts'
 import type { ProcessStatus } from './status.ts'
 
 type Row = ProcessStatus & { readonly state: string; readonly details: string }
@@ -40,6 +41,7 @@ export function formatStatus(processes: readonly ProcessStatus[], width = Infini
   const table = isTooWide ? formatTable(rows, withoutPid) : full
   const notes = [
     ...new Set([...processes.flatMap(describeComparison), ...processes.flatMap(describeWaiting)]),
+    ...groupsWithoutMajority(processes).map(tooFewMembers),
   ]
   return notes.length === 0 ? table : `${table}\n\n${notes.join('\n')}`
 }

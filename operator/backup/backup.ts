@@ -2,11 +2,13 @@
 import { randomBytes } from 'node:crypto'
 import { constants } from 'node:os'
 import process from 'node:process'
+import { AppError, errorTable } from '../../common/errors.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
-import { allReady, GroupCopy } from './copy-group.ts'
-import { BackupWriter, formatVersion, type Totals } from './file.ts'
+import { salvageAdvice } from '../../cluster/status/lost-majority.ts'
+import { allReady, GroupCopy, type GroupRows } from './copy-group.ts'
+import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts'
 import { callAllGroups } from './group-calls.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { takeSnapshots } from './snapshots.ts'
@@ -14,21 +16,32 @@ import { takeSnapshots } from './snapshots.ts'
 /** Throws UsageError, AppError, or the error of the file system. Then there is no file. */
 export async function backup(cluster: Cluster, path: string): Promise<void> {
   const startedAtMs = performance.now()
+  const written = await intoFile(path, (writer) => copyAll(cluster, writer))
+  // Whoever started it from cron wants to hear of failures only.
+  if (!process.stderr.isTTY) return
+  const { totals, sizeBytes, result: pausedMs } = written
+  const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+  const size = `${(sizeBytes / 1e6).toFixed(1)} MB`
+  say(`${path}: ${summaryOf(totals)}; ${size} in ${seconds} s.`)
+  say(`Writes waited for ${Math.round(pausedMs)} ms.`)
+}
+
+/** Leaves no file if `fill` rejects, or somebody stops this process. */
+export async function intoFile<Result>(
+  path: string,
+  fill: (writer: BackupWriter) => Promise<Result>,
+): Promise<{ readonly result: Result; readonly totals: Totals; readonly sizeBytes: number }> {
   const writer = await BackupWriter.open(path)
   const stopped = onStop(() => writer.discard())
+  const done = progress.begin(() => `Copying the marketplace: ${writer.rows} rows`)
   try {
-    const pausedMs = await copyAll(cluster, writer)
-    const { totals, sizeBytes } = await writer.finish()
-    // Whoever started it from cron wants to hear of failures only.
-    if (!process.stderr.isTTY) return
-    const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
-    const size = `${(sizeBytes / 1e6).toFixed(1)} MB`
-    say(`${path}: ${summaryOf(totals)}; ${size} in ${seconds} s.`)
-    say(`Writes waited for ${Math.round(pausedMs)} ms.`)
+    const result = await fill(writer)
+    return { result, ...(await writer.finish()) }
   } catch (error) {
     await writer.discard()
     throw error
   } finally {
+    done()
     stopped()
   }
 }
@@ -38,40 +51,43 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
   const groups = callAllGroups(cluster)
   const ledger = new PaymentLedger(cluster)
   const opened: { close(): void }[] = [...groups, ledger]
-  let rows = 0
-  const done = progress.begin(() => `Copying the marketplace: ${rows} rows`)
   try {
     const snapshots = await takeSnapshots({ groups, ledger })
     const takenAt = new Date().toISOString()
     const copies = snapshots.groups.map((snapshot) => new GroupCopy(cluster, snapshot))
     opened.push(...copies)
     await allReady(copies)
-    await writer.write({
-      format: 'agora backup',
-      version: formatVersion,
-      id: randomBytes(8).toString('hex'),
-      takenAt,
-      stateVersion: Math.max(...snapshots.groups.map(({ stateVersion }) => stateVersion)),
-      stateVersions: Object.fromEntries(
-        snapshots.groups.map(({ of, stateVersion }) => [of.group, stateVersion]),
-      ),
-      currency: cluster.config.currency,
-      tables: Object.fromEntries(copies.map((copy) => copy.shapes())),
-    })
-    const copyRows = async (copy: GroupCopy): Promise<void> => {
-      for await (const line of copy.rows()) {
-        await writer.write(line)
-        rows += line.rows.length
-      }
-    }
-    // At the same time, because a replica soon deletes an export that nobody fetches.
-    await Promise.all(copies.map(copyRows))
+    await writeGroups(writer, copies, { takenAt, currency: cluster.config.currency })
     for (const payments of inBatches(await snapshots.payments)) await writer.write({ payments })
     return snapshots.pausedMs
+  } catch (error) {
+    if (!(error instanceof AppError && errorTable[error.code].retry === 'elsewhere')) throw error
+    throw new AppError(error.code, { message: `${error.message}\n${salvageAdvice}`, cause: error })
   } finally {
-    done()
     for (const one of opened) one.close()
   }
+}
+
+/** Writes the header, and all rows. */
+export async function writeGroups(
+  writer: BackupWriter,
+  groups: readonly GroupRows[],
+  about: Pick<Header, 'takenAt' | 'currency' | 'salvaged'>,
+): Promise<void> {
+  await writer.write({
+    format: 'agora backup',
+    version: formatVersion,
+    id: randomBytes(8).toString('hex'),
+    ...about,
+    stateVersion: Math.max(...groups.map(({ stateVersion }) => stateVersion)),
+    stateVersions: Object.fromEntries(groups.map((one) => [one.group, one.stateVersion])),
+    tables: Object.fromEntries(groups.map(({ group, tables }) => [group, tables])),
+  })
+  const copyRows = async (group: GroupRows): Promise<void> => {
+    for await (const line of group.rows()) await writer.write(line)
+  }
+  // At the same time, because a replica soon deletes an export that nobody fetches.
+  await Promise.all(groups.map(copyRows))
 }
 
 export function summaryOf(totals: Totals): string {

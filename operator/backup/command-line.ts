@@ -13,14 +13,23 @@ Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does n
 export function addBackupCommands(program: Command): void {
   addClusterCommand(program, 'backup', 'copy the whole marketplace into a file while it is used')
     .argument('<file>', 'a new file; the usual ending is .gz')
+    .option('--salvage', 'after a group has lost a majority of its disks: copy what is left')
+    .option('--fill-from <backup>', 'with --salvage: take from this file what has no survivor')
+    .option('--json', 'with --salvage: print the report as JSON')
     .addHelpText(
       'after',
-      `\nSays nothing when it succeeds, unless a person is watching.${exitCodesHelp}`,
+      `\nWithout --salvage, it says nothing when it succeeds, unless a person is watching.${exitCodesHelp}`,
     )
-    .action(async (file: string, { dataDir }) => {
+    .action(async (file: string, { dataDir, salvage: isSalvage, fillFrom, json = false }) => {
+      if (!isSalvage && (json || fillFrom !== undefined)) {
+        throw new UsageError(`${json ? '--json' : '--fill-from'} needs --salvage.`)
+      }
       const { backup } = await import('./backup.ts')
+      const { salvage } = await import('./salvage/salvage.ts')
       const cluster = clusterWithReplicas(dataDir)
-      process.exitCode = await exitCodeOf(() => backup(cluster, file))
+      process.exitCode = await exitCodeOf(() =>
+        isSalvage ? salvage(cluster, file, { fillFrom, json }) : backup(cluster, file),
+      )
     })
   addClusterCommand(program, 'restore', 'fill a new, running marketplace from a backup')
     .argument('<file>', 'what ./agora backup has written')

@@ -21,15 +21,31 @@ const pollMs = 100
 const pollMaxMs = 10_000
 const attempts = 5
 
-export class GroupCopy {
-  readonly #group: RowsLine['group']
-  readonly #snapshot: GroupSnapshot
+/** What a backup has of one group. */
+export type GroupRows = {
+  readonly group: RowsLine['group']
+  readonly stateVersion: number
+  readonly tables: readonly TableShape[]
+  rows(): AsyncGenerator<RowsLine>
+}
+
+/** Without `exportId`, any export will do that has at least this index. */
+type Wanted = Pick<GroupSnapshot, 'member' | 'index' | 'stateVersion'> & {
+  readonly of: Pick<GroupSnapshot['of'], 'group' | 'kind'>
+  readonly exportId?: string
+}
+
+export class GroupCopy implements GroupRows {
+  readonly group: RowsLine['group']
+  readonly stateVersion: number
+  #snapshot: Wanted
   readonly #source: StateSource
   readonly #signal = new AbortController().signal
   #tables: readonly ExportedTable[] = []
 
-  constructor({ config }: Cluster, snapshot: GroupSnapshot) {
-    this.#group = snapshot.of.group
+  constructor({ config }: Cluster, snapshot: Wanted) {
+    this.stateVersion = snapshot.stateVersion
+    this.group = snapshot.of.group
     this.#snapshot = snapshot
     const options = {
       group: snapshot.of.kind,
@@ -42,18 +58,32 @@ export class GroupCopy {
   /** Whether the replica has written all files. Nothing else works before. */
   async isReady(): Promise<boolean> {
     const { exportId, index } = this.#snapshot
-    const request = { atLeast: index, resume: exportId }
+    const request = { atLeast: index, resume: exportId ?? '' }
     const offer = await repeated(() => this.#source.describe(request, this.#signal))
     if (offer.kind === 'preparing') return false
     const manifest = decodeManifest(offer.manifest)
-    if (manifest.exportId !== exportId) throw this.#lost()
+    if (exportId !== undefined && manifest.exportId !== exportId) throw this.#lost()
+    this.#snapshot = {
+      ...this.#snapshot,
+      index: manifest.position.index,
+      exportId: manifest.exportId,
+    }
     this.#tables = manifest.tables
     return true
   }
 
-  /** With the name of the group. */
-  shapes(): [string, readonly TableShape[]] {
-    return [this.#group, this.#tables.map(({ name, columns }) => ({ name, columns }))]
+  get tables(): readonly TableShape[] {
+    return this.#tables.map(({ name, columns }) => ({ name, columns }))
+  }
+
+  /** How far these rows have applied the log. */
+  get index(): number {
+    return this.#snapshot.index
+  }
+
+  /** Whether the group has numbered nothing: no account, no item. */
+  get isEmpty(): boolean {
+    return !this.#tables.some(({ name, rows }) => name === 'counters' && rows > 0)
   }
 
   async *rows(): AsyncGenerator<RowsLine> {
@@ -69,7 +99,7 @@ export class GroupCopy {
   }
 
   async *#rowsOf(table: ExportedTable, firstChunk: number): AsyncGenerator<RowsLine> {
-    const about = { group: this.#group, table: table.name }
+    const about = { group: this.group, table: table.name }
     let rows: Row[] = []
     let sizeBytes = 0
     for await (const line of linesOf(this.#contentOf(table, firstChunk))) {
@@ -88,7 +118,7 @@ export class GroupCopy {
     for (const [place, expected] of chunks.entries()) {
       const number = firstChunk + place
       yield await repeated(async () => {
-        const { exportId } = this.#snapshot
+        const { exportId = '' } = this.#snapshot
         const content = await this.#source.fetchChunk(exportId, number, this.#signal)
         if (content === undefined) throw this.#lost()
         verifyChunk(number, content, expected)
@@ -98,7 +128,7 @@ export class GroupCopy {
   }
 
   #lost(): AppError {
-    const name = `${this.#group}-${this.#snapshot.member.id}`
+    const name = `${this.group}-${this.#snapshot.member.id}`
     const message = `${name} has lost its snapshot. Make the backup again`
     return new AppError('INTERNAL', { message })
   }

@@ -27,6 +27,8 @@ export type Header = {
   /** Of each group's rows. They differ during an upgrade. Version 9 has not written them. */
   readonly stateVersions?: Readonly<Partial<Record<ReplicaGroup['name'], number>>>
   readonly currency: string
+  /** Only if its parts are not of one moment: that of each group, ISO 8601. */
+  readonly salvaged?: Readonly<Partial<Record<ReplicaGroup['name'], string>>>
   readonly tables: Readonly<Partial<Record<ReplicaGroup['name'], readonly TableShape[]>>>
 }
 
@@ -70,6 +72,11 @@ export class BackupWriter {
     if (!existsSync(dirname(path))) throw new UsageError(`There is no folder ${dirname(path)}.`)
     const draft = `${path}.${process.pid}.new`
     return new BackupWriter(path, draft, await open(draft, 'wx', 0o600))
+  }
+
+  /** How many are written so far, payments included. */
+  get rows(): number {
+    return Object.values(this.#totals).reduce((sum, count) => sum + count, 0)
   }
 
   async write(line: Header | RowsLine | PaymentsLine): Promise<void> {

@@ -19,7 +19,7 @@ import { callAllGroups, type GroupCalls } from './group-calls.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { readBackup } from './read.ts'
 
-type Contents = {
+export type Contents = {
   readonly header: Header
   readonly totals: Totals
   readonly payments: readonly ListedPayment[]

@@ -1,0 +1,136 @@
+/** Finds the member of a group that has come furthest. It needs no majority. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { z } from 'zod'
+import type { Cluster } from '../../../cluster/cluster.ts'
+import { formatList } from '../../../cluster/format.ts'
+import { planCluster, type ReplicaGroup, teamOf } from '../../../cluster/plan.ts'
+import { askReplica } from '../../../cluster/status/status.ts'
+import { AppError } from '../../../common/errors.ts'
+import type { Member } from '../../../common/host-port.ts'
+import type { ReplicaStatus } from '../../../replication/replica/status.ts'
+import { UsageError } from '../../../roles/cli/failures.ts'
+
+export type Answer = {
+  readonly name: string
+  readonly member: Member
+  /** Undefined: it does not answer. */
+  readonly status: ReplicaStatus | undefined
+}
+
+export type Survivor = Answer & { readonly status: ReplicaStatus }
+
+/** The lists have the names of members. */
+export type Survey = {
+  readonly best: Survivor | undefined
+  readonly takesWrites: boolean
+  /** The end of the longest log. */
+  readonly loggedIndex: number
+  readonly silent: readonly string[]
+  readonly empty: readonly string[]
+  readonly diverged: readonly string[]
+  /** Tables in which the members differ, without a majority that says who is right. */
+  readonly disputed: readonly string[]
+}
+
+const statusTimeoutMs = 5_000
+const applyWithinMs = 30_000
+const pollMs = 300
+
+/** First lets the survivors apply what they know to be agreed on. Throws UsageError. */
+export async function surveyGroup(cluster: Cluster, group: ReplicaGroup): Promise<Survey> {
+  for (const giveUpAtMs = performance.now() + applyWithinMs; ; await sleep(pollMs)) {
+    const answers = await askAll(cluster, group)
+    const survey = surveyOf(answers)
+    const isApplying = answers.some(
+      ({ status }) => status && agreedIn(status) > status.appliedIndex,
+    )
+    if (survey.takesWrites || !isApplying || performance.now() > giveUpAtMs) return survey
+  }
+}
+
+function askAll({ config }: Cluster, group: ReplicaGroup): Promise<Answer[]> {
+  const plans = planCluster(config).filter((plan) => teamOf(plan) === group.name)
+  return Promise.all(
+    plans.map(async (plan, place) => {
+      const about = { name: plan.name, member: group.members[place] as Member }
+      try {
+        const { json } = await askReplica(plan, { metrics: false, timeoutMs: statusTimeoutMs })
+        return { ...about, status: JSON.parse(json) as ReplicaStatus }
+      } catch (error) {
+        if (!(error instanceof AppError)) throw error
+        return { ...about, status: undefined }
+      }
+    }),
+  )
+}
+
+/**
+ * A member applies only what its group has agreed on. So of two members of one group, the one with
+ * the higher position has all that the other has. Throws UsageError if they are not of one group.
+ */
+export function surveyOf(answers: readonly Answer[]): Survey {
+  const heard = answers.filter((answer): answer is Survivor => answer.status !== undefined)
+  const checks = heard.flatMap(({ status }) => status.lastCheck ?? [])
+  const outvoted = new Set(checks.flatMap(({ differing }) => differing.map(({ member }) => member)))
+  const withData = heard.filter(({ status }) => status.appliedIndex > 0)
+  const sound = withData
+    .filter(({ status }) => !outvoted.has(status.self))
+    .sort((a, b) => b.status.appliedIndex - a.status.appliedIndex)
+  refuseTwoGroups(sound)
+  const without = (all: readonly Answer[], some: readonly Answer[]): string[] =>
+    all.filter((one) => !some.includes(one)).map(({ name }) => name)
+  const split = checks.filter(({ outcome }) => outcome === 'split')
+  return {
+    best: sound[0],
+    takesWrites: sound.some(({ status }) => status.writable),
+    loggedIndex: Math.max(0, ...sound.map(({ status }) => loggedIn(status))),
+    silent: without(answers, heard),
+    empty: without(heard, withData),
+    diverged: without(withData, sound),
+    disputed: [...new Set(split.flatMap(({ tables }) => tables))],
+  }
+}
+
+/** Raft's names first. The sequencer counts from 0. */
+const details = z.object({
+  lastIndex: z.number().optional(),
+  commitIndex: z.number().optional(),
+  configuration: z.array(z.object({ disk: z.unknown() })).nullish(),
+  receivedUpTo: z.number().default(-1),
+  deliveredUpTo: z.number().default(-1),
+})
+
+function agreedIn({ protocolDetails }: ReplicaStatus): number {
+  const { commitIndex, deliveredUpTo } = details.parse(protocolDetails)
+  return commitIndex ?? deliveredUpTo + 1
+}
+
+function loggedIn({ protocolDetails }: ReplicaStatus): number {
+  const { lastIndex, receivedUpTo } = details.parse(protocolDetails)
+  return lastIndex ?? receivedUpTo + 1
+}
+
+/** Members of one group have one of these in common: a disk in Raft, or else the list of ids. */
+function marksOf({ protocolDetails, madeWith }: ReplicaStatus): unknown[] {
+  const { configuration } = details.parse(protocolDetails)
+  return configuration?.map(({ disk }) => disk) ?? [String(madeWith?.members)]
+}
+
+/** Empty disks form a group of their own if they are started with a list that has only them. */
+function refuseTwoGroups(survivors: readonly Survivor[]): void {
+  const [first] = survivors
+  if (first === undefined) return
+  const marks = marksOf(first.status)
+  const own = survivors.filter(({ status }) => marksOf(status).some((one) => marks.includes(one)))
+  const others = survivors.filter((one) => !own.includes(one))
+  if (others.length === 0) return
+  const [one, other] = [own, others].map((some) => {
+    const names = some.map(({ name }) => name)
+    const time = new Date(some[0]?.status.groupTimeMs ?? 0).toISOString()
+    return `${formatList('replica', names)} with data of ${time}`
+  })
+  throw new UsageError(
+    `These are two different groups: ${one}, and ${other}. One was formed anew, from empty disks. ` +
+      'Stop its replicas with ./agora kill NAME, and repeat this command.',
+  )
+}
