@@ -10,6 +10,11 @@ export function jsonIn(text: string): unknown {
 /** Far more than Agora's own files have, and far less than overflows a stack. */
 export const JSON_DEPTH_MAX = 32
 
+/** Like jsonIn. Undefined also if it is nested deeper than JSON_DEPTH_MAX. */
+export function shallowJsonIn(text: string): unknown {
+  return nestsDeeperThan(text, JSON_DEPTH_MAX) ? undefined : jsonIn(text)
+}
+
 /** Finds out without parsing, which needs memory for every level. */
 export function nestsDeeperThan(json: string, depthMax: number): boolean {
   let depth = 0

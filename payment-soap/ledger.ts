@@ -5,8 +5,11 @@
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { AppError } from '../common/errors.ts'
+import { shallowJsonIn } from '../common/json.ts'
 import { refuseNewer } from '../common/newer-data.ts'
+import { fileLines } from '../platform/file-lines.ts'
 import { makePrivateFolder } from '../platform/private-folder.ts'
+import { RefusedFile } from '../platform/text-file.ts'
 
 /** Of the file and of its records (records.ts). */
 export const ledgerVersion = 2
@@ -16,6 +19,8 @@ const versionLine: VersionLine = { type: 'version', version: ledgerVersion }
 
 /** Records that wait for the disk. Further ones are refused. */
 const PENDING_MAX = 10_000
+/** A record has a few hundred bytes. But a power cut can turn all that waited into one line. */
+const LINE_MAX_BYTES = 16 * 2 ** 20
 
 type Waiting = {
   readonly line: string
@@ -43,18 +48,19 @@ export class Ledger<LineRecord> {
    * Opens or creates the file and reads its records. An incomplete last line was never
    * acknowledged, so it is cut off; any other damage is an error. `failed` is called once, when a
    * write fails. Then it is unknown what is on the disk, and the process has to stop.
-   * Throws NewerData.
+   * `accepts` sees the records in their order. Throws NewerData or RefusedFile.
    */
   static async open<LineRecord>(
     path: string,
     failed: (error: Error) => void,
+    accepts: (record: unknown) => boolean = () => true,
   ): Promise<{ readonly ledger: Ledger<LineRecord>; readonly records: LineRecord[] }> {
     makePrivateFolder(dirname(path))
     const file = await open(path, 'a+', 0o600)
     try {
-      const content = await file.readFile()
-      const { records, version, soundBytes } = parseLines<LineRecord>(content, path)
-      if (soundBytes < content.length) await file.truncate(soundBytes)
+      const { size } = await file.stat()
+      const { records, version, soundBytes } = parseLines<LineRecord>(file, { path, size, accepts })
+      if (soundBytes < size) await file.truncate(soundBytes)
       // The last process may have died before its fsync. We are about to answer from its records.
       await file.sync()
       await syncDirectory(dirname(path))
@@ -120,42 +126,35 @@ export class Ledger<LineRecord> {
   }
 }
 
-function parseLines<LineRecord>(content: Buffer, path: string) {
+type Parsing = {
+  readonly path: string
+  readonly size: number
+  readonly accepts: (record: unknown) => boolean
+}
+
+function parseLines<LineRecord>({ fd }: FileHandle, { path, size, accepts }: Parsing) {
   const records: LineRecord[] = []
   let version = 1
   let soundBytes = 0
   let lineNumber = 0
-  while (soundBytes < content.length) {
-    const end = content.indexOf(0x0a, soundBytes)
-    // Without a line feed, the last write was incomplete.
-    if (end === -1) break
+  for (const { text, end, isEnded } of fileLines(fd, { path, lineMaxBytes: LINE_MAX_BYTES })) {
     lineNumber += 1
-    const record = parseLine<LineRecord>(content.toString('utf8', soundBytes, end))
-    if (record === undefined) {
-      // The blocks of a write can reach the disk in any order, so the last line may have its end
-      // only.
-      if (end === content.length - 1) break
-      throw new Error(`${path}, line ${lineNumber}: not a record. Restore the file from a backup.`)
-    }
+    const record = shallowJsonIn(text)
+    // The last write was incomplete. Its blocks can reach the disk in any order, so the line may
+    // also have its end only.
+    if (!isEnded || (record === undefined && end === size)) break
     if (isVersionLine(record)) version = record.version
-    else records.push(record)
+    else if (record !== undefined && accepts(record)) records.push(record as LineRecord)
+    else throw new RefusedFile(`${path}, line ${lineNumber}: not a record, so restore a backup.`)
     refuseNewer(path, { found: version, known: ledgerVersion })
-    soundBytes = end + 1
+    soundBytes = end
   }
   return { records, version, soundBytes }
 }
 
 function isVersionLine(line: unknown): line is VersionLine {
-  return Object(line).type === 'version'
-}
-
-function parseLine<LineRecord>(line: string): LineRecord | undefined {
-  try {
-    return JSON.parse(line) as LineRecord
-  } catch (error) {
-    if (!(error instanceof SyntaxError)) throw error
-    return undefined
-  }
+  const { type, version } = Object(line)
+  return type === 'version' && Number.isInteger(version)
 }
 
 /** Makes the name of a new file durable. */

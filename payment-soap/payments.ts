@@ -21,6 +21,7 @@ import {
   type ChargeRecord,
   canFollow,
   findRefund,
+  isLedgerRecord,
   type LedgerRecord,
   type Payment,
   type RefundRecord,
@@ -48,21 +49,29 @@ export type PaymentsOptions = {
 export class Payments {
   readonly #options: PaymentsOptions
   readonly #ledger: Ledger<LedgerRecord>
-  readonly #payments = new Map<string, Payment>()
+  readonly #payments: Map<string, Payment>
 
   private constructor(
     options: PaymentsOptions,
     ledger: Ledger<LedgerRecord>,
-    records: readonly LedgerRecord[],
+    payments: Map<string, Payment>,
   ) {
     this.#options = options
     this.#ledger = ledger
-    for (const record of records) this.#apply(record)
+    this.#payments = payments
   }
 
+  /** Throws NewerData or RefusedFile. */
   static async open(options: PaymentsOptions): Promise<Payments> {
-    const { ledger, records } = await Ledger.open<LedgerRecord>(options.path, options.failed)
-    return new Payments(options, ledger, records)
+    const payments = new Map<string, Payment>()
+    const { ledger } = await Ledger.open<LedgerRecord>(options.path, options.failed, (record) => {
+      if (!isLedgerRecord(record)) return false
+      const before = payments.get(record.reference)
+      if (!canFollow(before, record)) return false
+      payments.set(record.reference, withRecord(before, record))
+      return true
+    })
+    return new Payments(options, ledger, payments)
   }
 
   /**

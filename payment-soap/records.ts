@@ -7,6 +7,7 @@
  *
  * A card may be DECLINED instead. Everything but a decline can be VOIDED.
  */
+import { z } from 'zod'
 import { assert } from '../common/assert.ts'
 import type { DeclineReason } from './card.ts'
 
@@ -38,6 +39,30 @@ export type RefundRecord = Line<'refund'> & {
 export type VoidRecord = Line<'void'>
 
 export type LedgerRecord = ChargeRecord | CaptureRecord | RefundRecord | VoidRecord
+
+const line = z.object({ reference: z.string(), atMs: z.number() })
+const amount = z.int()
+const recordShape = z.discriminatedUnion('type', [
+  line.extend({
+    type: z.literal('charge'),
+    decision: z.object({ approved: z.boolean() }),
+    amount,
+    currency: z.string(),
+    last4: z.string(),
+  }),
+  line.extend({ type: z.literal('capture'), amount }),
+  line.extend({
+    type: z.literal('refund'),
+    refundReference: z.string(),
+    amount,
+    approved: z.boolean(),
+  }),
+  line.extend({ type: z.literal('void') }),
+])
+
+export function isLedgerRecord(value: unknown): value is LedgerRecord {
+  return recordShape.safeParse(value).success
+}
 
 export type Payment = {
   readonly reference: string

@@ -7,6 +7,7 @@ import { type HttpServer, listenHttp } from '../platform/http/listen.ts'
 import { createLogger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
 import { onShutdown } from '../platform/shutdown.ts'
+import { RefusedFile } from '../platform/text-file.ts'
 import { createPaymentApp } from './app.ts'
 import { paymentAddress, paymentConfig, paymentTls } from './config.ts'
 import { Payments } from './payments.ts'
@@ -36,7 +37,7 @@ payments = await Payments.open({
     process.exit(1)
   },
 }).catch((error: unknown) => {
-  if (!(error instanceof NewerData)) throw error
+  if (!(error instanceof NewerData || error instanceof RefusedFile)) throw error
   logger.fatal(error.message)
   process.exit(1)
 })

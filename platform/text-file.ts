@@ -33,16 +33,18 @@ class FolderError extends RefusedFile {
   readonly code = 'EISDIR'
 }
 
-function tooLarge(source: string, maxBytes: number): RefusedFile {
+export function tooLarge(source: string, maxBytes: number): RefusedFile {
   const limit = maxBytes < 2 ** 20 ? `${maxBytes / 2 ** 10} KiB` : `${maxBytes / 2 ** 20} MiB`
   return new RefusedFile(`${source} is larger than the limit of ${limit}.`)
 }
 
-/**
- * A pipe counts as a file, because `<(pass show agora)` is one. Throws RefusedFile, or the error of
- * the file system.
- */
+/** Throws RefusedFile, or the error of the file system. */
 export function readBytes(path: string, maxBytes: number): Buffer {
+  return Buffer.concat([...piecesOfFile(path, maxBytes)])
+}
+
+/** A pipe counts as a file, because `<(pass show agora)` is one. Throws like readBytes. */
+export function* piecesOfFile(path: string, maxBytes: number): Generator<Buffer> {
   // Otherwise opening a pipe that nothing writes to would never return.
   const file = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK)
   try {
@@ -50,14 +52,12 @@ export function readBytes(path: string, maxBytes: number): Buffer {
     if (about.isDirectory()) throw new FolderError(`${path} is a directory, not a file.`)
     if (about.size > maxBytes) throw tooLarge(path, maxBytes)
     const first = about.isFIFO() ? firstPieceOfPipe(file, path) : nextPiece(file)
-    const pieces: Buffer[] = []
     let sizeBytes = 0
     for (let piece = first; piece.length > 0; piece = nextPiece(file)) {
       sizeBytes += piece.length
       if (sizeBytes > maxBytes) throw tooLarge(path, maxBytes)
-      pieces.push(piece)
+      yield piece
     }
-    return Buffer.concat(pieces)
   } finally {
     closeSync(file)
   }

@@ -16,7 +16,6 @@ import {
   fsyncSync,
   ftruncateSync,
   openSync,
-  readSync,
   renameSync,
   statSync,
   writeFileSync,
@@ -24,8 +23,11 @@ import {
 import { dirname, join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import { AppError } from '../common/errors.ts'
+import { shallowJsonIn } from '../common/json.ts'
 import { refuseNewer } from '../common/newer-data.ts'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
+import { fileLines } from '../platform/file-lines.ts'
+import { RefusedFile } from '../platform/text-file.ts'
 import { Books, type Entry } from './books.ts'
 import { withLock } from './lock.ts'
 import type { Disk } from './till.ts'
@@ -39,12 +41,17 @@ const versionLine: Line = { type: 'version', version: journalVersion }
 /** When so much was appended, and all is reported, the file is replaced by a single entry. */
 const COMPACT_AFTER_BYTES = 1_000_000
 
+/** The longest line is the summary, with all shelves of the store. */
+const LINE_MAX_BYTES = 256 * 2 ** 20
+/** Of one reading. A failing disk damages some lines; a file with more is something else. */
+const NO_ENTRIES_MAX = 10_000
+
 /** Ends a line that was never finished, and so tells it from one that was damaged later. */
 const TORN = ' (torn)'
 
 export const hasJournal = (folder: string): boolean => existsSync(join(folder, 'journal'))
 
-/** Reading and writing throw NewerData. */
+/** Reading and writing throw NewerData or RefusedFile. */
 export class Journal implements Disk {
   readonly #path: string
   #books = new Books()
@@ -108,25 +115,43 @@ export class Journal implements Disk {
   #catchUp(): number {
     const isSame = (this.#sizeIfSameFile() ?? -1) >= this.#readBytes
     const file = isSame && this.#file !== undefined ? this.#file : this.#open()
-    const bytes = Buffer.alloc(fstatSync(file).size - this.#readBytes)
-    if (bytes.length === 0) return file
-    readSync(file, bytes, { position: this.#readBytes })
+    const about = fstatSync(file)
+    try {
+      if (about.size > this.#readBytes || !about.isFile()) this.#readOn(file)
+    } catch (error) {
+      // The books may have a part of it, so the next reading begins anew.
+      this.close()
+      throw error
+    }
+    return file
+  }
+
+  #readOn(file: number): void {
+    const path = this.#path
+    let noEntries = 0
+    const reading = { path, lineMaxBytes: LINE_MAX_BYTES, from: this.#readBytes }
+    for (const { text, end, isEnded } of fileLines(file, reading)) {
+      const line = text.endsWith(TORN) ? undefined : lineIn(text)
+      const isDamaged = line === undefined && isEnded && text !== '' && !text.endsWith(TORN)
+      noEntries += line === undefined && text !== '' ? 1 : 0
+      if (noEntries > NO_ENTRIES_MAX) throw new RefusedFile(`${path} is no journal of a till.`)
+      if (line !== undefined || isDamaged) this.#applyRead(line ?? { type: 'damaged' })
+      if (this.#startBytes === 0 && line?.type !== 'version') this.#startBytes = end
+      this.#ending = isEnded ? '' : `${line === undefined ? TORN : ''}\n`
+      this.#readBytes = end
+    }
     // Its writer may have died before this was on the disk. What we report must never be forgotten.
     fdatasyncSync(file)
-    const texts = bytes.toString().split('\n')
-    const unfinished = texts.pop() ?? ''
-    const last = lineIn(unfinished)
-    const lines = texts
-      .filter((text) => text !== '' && !text.endsWith(TORN))
-      .map((text): Line => lineIn(text) ?? { type: 'damaged' })
-    if (this.#readBytes === 0) {
-      const firstEntryAt = lines[0]?.type === 'version' ? bytes.indexOf('\n') + 1 : 0
-      this.#startBytes = bytes.indexOf('\n', firstEntryAt) + 1
+  }
+
+  /** A right checksum says that a line is as it was written, but not that a till wrote it. */
+  #applyRead(line: Line): void {
+    try {
+      this.#apply([line])
+    } catch (cause) {
+      if (!(cause instanceof TypeError)) throw cause
+      throw new RefusedFile(`${this.#path} has an entry that no till writes.`, { cause })
     }
-    this.#apply(last === undefined ? lines : [...lines, last])
-    this.#ending = unfinished === '' ? '' : `${last === undefined ? TORN : ''}\n`
-    this.#readBytes += bytes.length
-    return file
   }
 
   /** All of them, or none. */
@@ -146,6 +171,7 @@ export class Journal implements Disk {
     for (const folder of [dirname(this.#path), dirname(dirname(this.#path))]) syncFolder(folder)
     this.#books = new Books()
     this.#readBytes = 0
+    this.#startBytes = 0
     this.#version = 1
     this.#ending = ''
     return this.#file
@@ -187,7 +213,9 @@ function textOf(line: Line): string {
 
 function lineIn(text: string): Line | undefined {
   const json = text.slice(9)
-  return json !== '' && text.startsWith(checksumOf(json)) ? JSON.parse(json) : undefined
+  if (json === '' || !text.startsWith(checksumOf(json))) return undefined
+  const line = shallowJsonIn(json)
+  return typeof Object(line).type === 'string' ? (line as Line) : undefined
 }
 
 function syncFolder(path: string): void {
