@@ -16,7 +16,7 @@ import { PartialSecretError, parsePart } from '../platform/secrets/cluster-key.t
 import { secretFor } from '../platform/secrets/cluster-secret.ts'
 import { ConfigError } from '../platform/config-reader.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
-import { readText } from '../platform/text-file.ts'
+import { readJson, RefusedFile } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
 import { type ClusterConfig, clusterConfig } from './config.ts'
 import { type ClusterDirectory, ownDirectory, openDirectory } from './directory.ts'
@@ -176,8 +176,10 @@ const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'PA
 
 function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string, string> {
   if (!existsSync(path)) return {}
-  const { MARKETPLACE_NAME = '', PARTNERS = '' } = JSON.parse(readText(path))
-  return { MARKETPLACE_NAME, PARTNERS }
+  const { MARKETPLACE_NAME = '', PARTNERS = '' } = Object(readJson(path))
+  const isWhole = [MARKETPLACE_NAME, PARTNERS].every((value) => typeof value === 'string')
+  if (isWhole && MARKETPLACE_NAME !== '') return { MARKETPLACE_NAME, PARTNERS }
+  throw new RefusedFile(`${path} does not have the settings that up --consortium writes.`)
 }
 
 type LoadOptions = {

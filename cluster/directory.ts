@@ -1,14 +1,6 @@
 /** The files in a data directory that the commands of a cluster share. */
 import { randomBytes } from 'node:crypto'
-import {
-  existsSync,
-  linkSync,
-  mkdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs'
+import { existsSync, linkSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { refuseNewer } from '../common/newer-data.ts'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
@@ -19,7 +11,7 @@ import {
   refuseForeign,
   whyForeign,
 } from '../platform/private-folder.ts'
-import { readText } from '../platform/text-file.ts'
+import { readJson, readText } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
 import { type Group, groups } from './plan.ts'
 
@@ -171,14 +163,14 @@ export class ClusterDirectory {
   readRecord(): ClusterRecord | undefined {
     let stored: ClusterRecord & { readonly version?: number }
     try {
-      stored = { ...JSON.parse(readFileSync(this.#record, 'utf8')) }
+      stored = Object(readJson(this.#record))
     } catch {
       return undefined
     }
     const { version: found = 1, ...record } = stored
     // The cluster.json of another program may have a version, too.
     if ('supervisorPid' in record) refuseNewer(this.#record, { found, known: directoryVersion })
-    return record
+    return isWellFormed(record) ? record : undefined
   }
 
   /** The settings of the cluster that was started last. */
@@ -264,4 +256,15 @@ export class ClusterDirectory {
   isHeldDown(name: string): boolean {
     return existsSync(join(this.#heldDown, name))
   }
+}
+
+function isWellFormed({ supervisorPid, environment = {}, processes = [] }: ClusterRecord): boolean {
+  const isText = (value: unknown): boolean => typeof value === 'string'
+  return (
+    Number.isInteger(supervisorPid) &&
+    environment instanceof Object &&
+    Object.values(environment).every(isText) &&
+    Array.isArray(processes) &&
+    processes.every((one) => isText(one?.name))
+  )
 }

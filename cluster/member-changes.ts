@@ -9,7 +9,7 @@ import { type MemberId, memberId } from '../common/member.ts'
 import { productGroupName } from '../common/product-groups.ts'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
 import { refuseForeign } from '../platform/private-folder.ts'
-import { readText } from '../platform/text-file.ts'
+import { readJson } from '../platform/text-file.ts'
 import type { ClusterDirectory } from './directory.ts'
 
 /** The new address of a member, or null if it was removed. */
@@ -21,7 +21,10 @@ export class MemberChangesError extends Error {
 }
 
 /** By the name of the group, and then by id. */
-const fileSchema = z.record(z.string(), z.record(z.string(), z.string().nullable()))
+const fileSchema = z.record(
+  z.string(),
+  z.record(z.string().regex(/^\d{1,9}$/), z.string().nullable()),
+)
 
 /** Empty if nothing was ever changed. Throws MemberChangesError if the file cannot be read. */
 export function readMemberChanges(directory: ClusterDirectory, group = 1): MemberChanges {
@@ -34,7 +37,7 @@ export function readChangesFile({ memberChanges: path }: ClusterDirectory) {
   if (!existsSync(path)) return {}
   refuseForeign(path)
   try {
-    return fileSchema.parse(JSON.parse(readText(path)))
+    return fileSchema.parse(readJson(path))
   } catch (cause) {
     throw new MemberChangesError(
       `${path} cannot be read. It lists the members of the products group that were added, moved ` +

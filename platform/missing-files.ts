@@ -1,10 +1,11 @@
 /** Reads files and folders whose absence is no error, such as those of a process that has ended. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readdirSync } from 'node:fs'
+import { readBytes, TEXT_MAX_BYTES } from './text-file.ts'
 
-/** Empty if the file does not exist, or cannot be read. */
+/** Empty if the file does not exist, cannot be read, or is beyond the limit for text. */
 export function readOrEmpty(path: string): string {
   try {
-    return readFileSync(path, 'utf8')
+    return readBytes(path, TEXT_MAX_BYTES).toString()
   } catch {
     return ''
   }

@@ -2,6 +2,7 @@
 import type { Command } from 'commander'
 import type { ZodType } from 'zod'
 import type { Card } from '../../common/card.ts'
+import { shallowJsonIn } from '../../common/json.ts'
 import { formatMoney, unitsIn } from '../../common/money.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { readSecret, validateWith } from '../../platform/terminal/secrets.ts'
@@ -179,13 +180,9 @@ async function readCard(file: string | undefined): Promise<Card> {
 }
 
 function parseCard(text: string): Card {
-  let card: unknown
-  try {
-    card = JSON.parse(text)
-  } catch {
-    // The error must not repeat the text, which may contain a card number.
-    throw new UsageError('The card is not JSON.')
-  }
+  const card = shallowJsonIn(text)
+  // The error must not repeat the text, which may contain a card number.
+  if (card === undefined) throw new UsageError('The card is not JSON.')
   const given = (card ?? {}) as Partial<Record<(typeof cardFields)[number], unknown>>
   const missing = cardFields.filter((field) => typeof given[field] !== 'string')
   if (missing.length > 0)

@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto'
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { jsonIn } from '../../common/json.ts'
+import { shallowJsonIn } from '../../common/json.ts'
 import { refuseNewer } from '../../common/newer-data.ts'
 import { namesOrNone, readOrEmpty } from '../missing-files.ts'
 import { removeState, writeState } from './state-folder.ts'
@@ -119,9 +119,11 @@ export class SessionFile {
 }
 
 function storedAt(path: string): Stored | undefined {
-  const stored = jsonIn(readOrEmpty(path)) as Stored | null | undefined
-  refuseNewer(path, { found: stored?.version ?? 1, known: sessionFileVersion })
-  return stored ?? undefined
+  const stored: Partial<Stored> = Object(shallowJsonIn(readOrEmpty(path)))
+  const { version, token, username, servers = [] } = stored
+  refuseNewer(path, { found: Number(version) || 1, known: sessionFileVersion })
+  const isWhole = typeof token === 'string' && typeof username === 'string'
+  return isWhole && Array.isArray(servers) ? (stored as Stored) : undefined
 }
 
 function storeAt(path: string, session: Stored): void {

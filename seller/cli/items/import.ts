@@ -1,8 +1,10 @@
 /** `./agora seller import`: puts up or updates the items of a file. It can be repeated. */
 import { createReadStream, statSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
+import { Readable } from 'node:stream'
 import { type Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { progress } from '../../../platform/terminal/progress.ts'
+import { piecesOfFile } from '../../../platform/text-file.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
@@ -129,8 +131,9 @@ function fileAt(path: string): CatalogueFile {
   if (path === '-') return { name: 'Standard input', stream: () => process.stdin }
   const about = statSync(path)
   if (about.isDirectory()) throw new UsageError(`${path} is a folder. Give the name of a file.`)
-  const size = about.isFile() ? about.size : undefined
-  return { name: basename(path), size, stream: () => createReadStream(path) }
+  const name = basename(path)
+  if (about.isFile()) return { name, size: about.size, stream: () => createReadStream(path) }
+  return { name, stream: () => Readable.from(piecesOfFile(path, FILE_BYTES_MAX)) }
 }
 
 function categoryFrom(text: string | undefined, { categoryNames }: Market): number | undefined {

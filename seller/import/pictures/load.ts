@@ -4,10 +4,9 @@ import { join, resolve, sep } from 'node:path'
 import { type AxiosInstance, isAxiosError } from 'axios'
 import { LruMap } from '../../../common/lru-map.ts'
 import { createHttpClient } from '../../../platform/http/client.ts'
-import { shrinkPicture } from '../../pictures/shrink.ts'
+import { SOURCE_MAX_BYTES, shrinkPicture } from '../../pictures/shrink.ts'
 import { type LoadPicture, NoPicture } from './send.ts'
 
-const SOURCE_MAX_BYTES = 30 * 2 ** 20
 const REDIRECTS_MAX = 5
 const tooLarge = `has more than ${SOURCE_MAX_BYTES / 2 ** 20} MiB`
 
