@@ -6,7 +6,7 @@ import type { ConfigReader } from '../platform/config-reader.ts'
 import { shopConfig } from '../roles/config.ts'
 
 export const usualRules = assetPath('buyer/screening/rules.yaml')
-/** What /readyz says, and so `./agora status`. */
+/** What /readyz tells `./agora status`. */
 export const invalidRulesNote = 'its screening file is not valid, so the earlier rules stay'
 
 export type BuyerConfig = ReturnType<typeof buyerConfig>

@@ -82,7 +82,7 @@ consortium?.run({
 
 const readiness: typeof shop.readiness = async () => {
   const { ready, checks } = await shop.readiness()
-  const note = screening.isValid ? {} : { screening: { ready: true, detail: invalidRulesNote } }
+  const note = screening.isValid ? {} : { screening: { ready: true, reason: invalidRulesNote } }
   return { ready, checks: { ...checks, ...note } }
 }
 const others = home && { others: routesForPartners(home, config) }

@@ -44,6 +44,22 @@ const operations: Readonly<Record<string, (asked: Asked) => Promise<object>>> = 
     ),
 }
 
+/** `/holds/7/outcome` has the route `/holds/{id}/outcome`, and the id 7. */
+function routeOf(path: string): { readonly route: string; readonly id: string } {
+  const [, name, id = '', ...rest] = path.slice(messages.basePath.length).split('/')
+  return { route: `/${[name, ...(id ? ['{id}'] : []), ...rest].join('/')}`, id }
+}
+
+/** The methods of the operations at a path. */
+export function methodsAt(path: string): string[] {
+  if (!path.startsWith(`${messages.basePath}/`)) return []
+  const { route } = routeOf(path)
+  return Object.keys(operations).flatMap((operation) => {
+    const [method = '', at] = operation.split(' ')
+    return at === route ? method : []
+  })
+}
+
 /** Throws an AppError, which the partner gets without a signature. */
 export async function answerPartner(
   home: Home,
@@ -52,9 +68,8 @@ export async function answerPartner(
 ): Promise<Answer> {
   const partner = await senderOf(home, request)
   const { pathname, searchParams } = new URL(`http://partner${request.target}`)
-  const [, name, id = '', ...rest] = pathname.slice(messages.basePath.length).split('/')
-  const operation =
-    operations[`${request.method} /${[name, ...(id ? ['{id}'] : []), ...rest].join('/')}`]
+  const { route, id } = routeOf(pathname)
+  const operation = operations[`${request.method === 'HEAD' ? 'GET' : request.method} ${route}`]
   if (operation === undefined) throw new AppError('ROUTE_NOT_FOUND')
   const cursor = parse(tradeShapes.cursor, searchParams.get('cursor') ?? '')
   const given = { id, cursor, body: jsonIn(request.body), evidence: JSON.stringify({ request }) }

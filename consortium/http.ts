@@ -11,11 +11,12 @@ import { type ProcessConfig, readCredentials } from '../platform/config.ts'
 import { createHttpClient } from '../platform/http/client.ts'
 import { beginWaiting } from '../platform/http/limits.ts'
 import { AddressLimiter } from '../platform/http/rate-limit.ts'
+import { declareMethods } from '../platform/http/methods.ts'
 import { requestIdOf } from '../platform/http/request-id.ts'
 import type { Logger } from '../platform/observability/log.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { pictureHeaders } from '../roles/server/site/pictures.ts'
-import { answerPartner } from './answer.ts'
+import { answerPartner, methodsAt } from './answer.ts'
 import type { ConsortiumConfig } from './config.ts'
 import type { Home, Send } from './link.ts'
 import { basePath, MESSAGE_MAX_BYTES } from './messages.ts'
@@ -105,8 +106,11 @@ export function routesForPartners(home: Home, config: HomeConfig) {
 }
 
 function serveMessages(app: Express, home: Home): void {
-  app.use(basePath, async (request, response) => {
+  declareMethods(app, ({ path }) => methodsAt(path))
+  app.use(basePath, async (request, response, next) => {
     const { method, originalUrl: target, body = '' } = request
+    const methods = methodsAt(basePath + request.path)
+    if (methods.length > 0 && !methods.includes(method === 'HEAD' ? 'GET' : method)) return next()
     const deadline = { atUnixMs: Date.now() + ANSWER_WITHIN_MS, requestId: requestIdOf(request) }
     const given = { method, target, headers: signedHeadersOf(request.headers), body }
     const answer = await answerPartner(home, given, {

@@ -73,7 +73,7 @@ function serveWsdl(url: string): RequestHandler {
   )
   return (request, response) => {
     if (!Object.keys(request.query).some((key) => key.toLowerCase() === 'wsdl')) {
-      response.setHeader('Allow', 'POST')
+      response.setHeader('Allow', 'OPTIONS, POST')
       const message = `Send SOAP requests by POST. The WSDL is at ${request.baseUrl}${request.path}?wsdl`
       throw new AppError('METHOD_NOT_ALLOWED', { message })
     }

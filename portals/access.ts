@@ -12,22 +12,18 @@ export type Caller = { readonly address: string; readonly key: string | undefine
 /** Throws UNAUTHENTICATED. */
 export type Admit = (caller: Caller) => void
 
-const variables = { portalKeys: 'PORTAL_KEYS', feedKeys: 'FEED_KEYS' } as const
+type KeyKind = 'portalKeys' | 'feedKeys'
 
 /**
  * Admits those who show one of the `wanted` keys. Once there are keys of any kind, this machine
  * needs one, too: a proxy on it would otherwise let everybody in.
  */
-export function admitting(
-  config: Pick<PortalsConfig, keyof typeof variables>,
-  wanted: keyof typeof variables,
-): Admit {
+export function admitting(config: Pick<PortalsConfig, KeyKind>, wanted: KeyKind): Admit {
   const keys = config[wanted]
   const hasNoKeys = config.portalKeys.length + config.feedKeys.length === 0
   return ({ address, key }) => {
     if (hasNoKeys && isLoopback(address.replace(/^::ffff:/, ''))) return
-    if (keys.length === 0)
-      throw refusal(`This needs a key, and the operator has set no ${variables[wanted]}`)
+    if (keys.length === 0) throw refusal('This needs a key, and the operator has set none for it')
     if (key === undefined) throw refusal(`This portal needs a key (metadata ${KEY_METADATA})`)
     if (!keys.some((known) => equalSecrets(key, known))) throw refusal('This key is not valid')
   }

@@ -13,11 +13,12 @@ import { createPortalsGroupClient, createProductsFeed } from '../db-products/api
 import { loadConfigOrExit, readCredentials } from '../platform/config.ts'
 import { createHttpApp } from '../platform/http/app.ts'
 import { listenHttp } from '../platform/http/listen.ts'
-import { publicMessage } from '../platform/http/problem.ts'
+import { failedCheck } from '../platform/http/probes.ts'
 import { createLogger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { addReflection } from '../platform/rpc/reflection.ts'
+import { reasonsKeyOf } from '../platform/secrets/cluster-secret.ts'
 import { onShutdown } from '../platform/shutdown.ts'
 import { admitting } from './access.ts'
 import { Calls } from './calls.ts'
@@ -61,7 +62,8 @@ try {
     outlets = startOutlets({ ...parts, config, metrics, holder: name })
     stops.push(outlets.stop)
   }
-  const app = createHttpApp({ requestLog, metrics, readiness }, () => {})
+  const reasonsKey = (): string => reasonsKeyOf(config.clusterSecret)
+  const app = createHttpApp({ requestLog, metrics, readiness, reasonsKey }, () => {})
   const http = await listenHttp(app, { host, port: ports.http, tls, logger })
   logger.info({ address: formatHostPort(address) }, 'serving')
   onShutdown(async () => {
@@ -125,10 +127,10 @@ async function readiness() {
   try {
     await group.getBookmarks({}, { deadline: { atUnixMs: Date.now() + 1_500 } })
     // A receiver that is down is no reason to keep businesses away from this portal.
-    const feed = { ready: true, detail: outlets?.describe().join('; ') ?? '' }
+    const feed = { ready: true, detail: '', reason: outlets?.describe().join('; ') ?? '' }
     return { ready: true, checks: { products: { ready: true }, feed } }
   } catch (error) {
     if (!(error instanceof AppError)) throw error
-    return { ready: false, checks: { products: { ready: false, detail: publicMessage(error) } } }
+    return { ready: false, checks: { products: failedCheck(error) } }
   }
 }

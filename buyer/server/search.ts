@@ -86,7 +86,7 @@ export function addSearch(api: Api, { groups, sessions }: BuyerOptions): void {
       // Older replicas ignore these two, and would answer another question. They have no listings.
       if (!found.counts && (asked.sort !== 'BEST' || 'sellerId' in asked)) {
         const message = 'Sorting and searching by seller need an upgrade that is under way'
-        throw new AppError('UNAVAILABLE', { message })
+        throw new AppError('UNAVAILABLE', { message, details: { awaitsUpgrade: true } })
       }
       const page = pageBody(request, found.items.map(foundItemBody), found.nextCursor)
       const notes = {

@@ -26,6 +26,7 @@ export async function serveMetrics(cluster: Cluster, address: HostPort): Promise
     requestLog: createRequestLog(logger),
     metrics: own,
     readiness: async () => ({ ready: true, checks: {} }),
+    isForOperators: true,
   }
   // Members of the products group may have been added since the last request.
   const plans = (): PlannedProcess[] => planCluster(withMemberChanges(cluster).config)

@@ -10,6 +10,7 @@ import { createHttpClient } from '../../platform/http/client.ts'
 import type { ReadinessReport } from '../../platform/http/probes.ts'
 import { createClient } from '../../platform/rpc/channel.ts'
 import { isServing } from '../../platform/rpc/client.ts'
+import { reasonsKeyOf } from '../../platform/secrets/cluster-secret.ts'
 import { readText } from '../../platform/text-file.ts'
 import type { PlannedProcess } from '../plan.ts'
 
@@ -36,7 +37,7 @@ export async function probe(plan: PlannedProcess): Promise<Probe> {
   const startedAtMs = performance.now()
   const answer = await (readyUrl === undefined
     ? probeReplica({ host, port }, plan)
-    : probeServer(readyUrl, trustedBy(plan)))
+    : probeServer(readyUrl, plan))
   return { ...answer, ready: answer.reason === '', tookMs: performance.now() - startedAtMs }
 }
 
@@ -51,10 +52,13 @@ export function trustedBy({
   return tls && { ca: readText(tls.caPath) }
 }
 
-async function probeServer(url: string, trusted: Trusted | undefined): Promise<Answer> {
-  const { http, close } = createHttpClient({ ...trusted, anyStatus: true })
+async function probeServer(url: string, plan: PlannedProcess): Promise<Answer> {
+  const { http, close } = createHttpClient({ ...trustedBy(plan), anyStatus: true })
   try {
-    const { status, data } = await http.get(url, { timeout: probeTimeoutMs })
+    // The payment service may belong to several clusters, and has no reasons to hide.
+    const headers =
+      plan.group === 'payment' ? {} : { Authorization: `Bearer ${reasonsKeyOf(plan.secret)}` }
+    const { status, data } = await http.get(url, { headers, timeout: probeTimeoutMs })
     const checks: ReadinessReport['checks'] = data?.checks ?? {}
     const notes = Object.entries(checks).flatMap(([name, { ready, detail }]) =>
       ready ? detail || [] : `${name} does not answer`,

@@ -2,12 +2,7 @@
  * The Express application that every HTTP server shares: request ids, limits, body parsing,
  * probes, metrics and error responses.
  */
-import express, {
-  type ErrorRequestHandler,
-  type Express,
-  type Request,
-  type RequestHandler,
-} from 'express'
+import express, { type ErrorRequestHandler, type Express, type RequestHandler } from 'express'
 import helmet from 'helmet'
 import { Histogram } from 'prom-client'
 import { AppError } from '../../common/errors.ts'
@@ -17,8 +12,9 @@ import { hasTraces } from '../observability/traces.ts'
 import { type BodyKind, readBodies } from './body.ts'
 import { allowOrigins } from './cors.ts'
 import { hasWaited, limitRate, limitWork, workMsOf } from './limits.ts'
+import { answerOptions, refuseUnknownRoute } from './methods.ts'
 import { type ProbeOptions, serveProbes } from './probes.ts'
-import { appErrorFrom, publicMessage, sendProblem } from './problem.ts'
+import { appErrorFrom, sendProblem, showReasons } from './problem.ts'
 import { trustProxies } from './rate-limit.ts'
 import { assignRequestId, requestIdOf } from './request-id.ts'
 import { traceRequests } from './trace-requests.ts'
@@ -40,6 +36,8 @@ export type HttpAppOptions = ProbeOptions & {
    * with OVERLOADED. Default: 2,000.
    */
   readonly inFlightMax?: number
+  /** Only those who run the program call this server, so its 5xx answers say what is wrong. */
+  readonly isForOperators?: boolean
 }
 
 /** Slower requests are logged. */
@@ -88,11 +86,13 @@ export function createHttpApp(options: HttpAppOptions, addRoutes: (app: Express)
   // Routes set an ETag where it has a meaning. Hashing every response would cost time.
   app.disable('etag')
   if (options.trustedProxies?.length) trustProxies(app, options.trustedProxies)
+  if (options.isForOperators) showReasons(app)
   app.use(assignRequestId)
   app.use(measure(requestLog, metrics))
   app.use(securityHeaders)
   const limitAddress = limitRate(options.rateLimitPerAddress ?? 0)
   serveProbes(app, options, limitAddress)
+  app.use(answerOptions(corsOrigins.length > 0))
   if (corsOrigins.length > 0) app.use(allowOrigins(corsOrigins))
   app.use(limitAddress)
   if (hasTraces()) app.use(traceRequests)
@@ -103,34 +103,15 @@ export function createHttpApp(options: HttpAppOptions, addRoutes: (app: Express)
   })
   app.use(limitWork(inFlightMax, requestLog))
   addRoutes(app)
-  app.use((request) => refuseUnknownRoute(app, request))
+  app.use(refuseUnknownRoute)
   app.use(sendError(requestLog))
   return app
-}
-
-function refuseUnknownRoute(app: Express, request: Request): never {
-  const { path, method, res: response } = request
-  const allowed = methodsAt(app, path).join(', ')
-  if (allowed === '') {
-    const usual = path
-      .toLowerCase()
-      .replace(/\/+/g, '/')
-      .replace(/(?<=.)\/$/, '')
-    const hint = methodsAt(app, usual).length > 0 ? `. Do you mean ${usual}?` : ''
-    throw new AppError('ROUTE_NOT_FOUND', { message: `There is nothing at ${path}${hint}` })
-  }
-  response?.setHeader('Allow', allowed)
-  const message = `${path} accepts ${allowed}, not ${method}`
-  throw new AppError('METHOD_NOT_ALLOWED', { message })
 }
 
 function sendError(requestLog: RequestLog): ErrorRequestHandler {
   return (error, request, response, _next) => {
     const known = appErrorFrom(error)
     const requestId = requestIdOf(request)
-    if (known !== undefined && publicMessage(known) !== known.message) {
-      response.locals.reason = known.message
-    }
     if (known === undefined) {
       const { method, path } = request
       requestLog.of(requestId).error({ err: error, method, path }, 'a route failed unexpectedly')
@@ -159,33 +140,21 @@ function measure(requestLog: RequestLog, metrics: Metrics): RequestHandler {
       const method = usualMethods.has(request.method) ? request.method : 'other'
       // Waiting for news is not slowness.
       if (!hasWaited(response)) durations.observe({ method, route, status }, durationMs / 1_000)
+      const { code, reason } = response.locals
+      if (reason !== undefined) {
+        const about = { requestId: requestIdOf(request), code, reason }
+        requestLog.warnings.warn(code, about, 'cannot answer requests')
+      }
       // Clients can cause refusals and slow connections as often as they like.
       const workMs = workMsOf(response)
       const isNews = workMs !== undefined && (status >= 500 || workMs > SLOW_MS)
       const level = isNews ? 'info' : 'debug'
       if (!requestLog.writes(level)) return
       const path = request.path.slice(0, PATH_SHOWN_MAX)
-      const { reason } = response.locals
       const line = { method: request.method, path, status, reason }
       const about = requestLog.of(requestIdOf(request))
       about[level]({ ...line, durationMs: Math.round(durationMs) }, 'request')
     })
     next()
   }
-}
-
-type RouterLayer = {
-  readonly route?: { readonly methods: Readonly<Record<string, boolean>> }
-  match(path: string): boolean
-}
-
-/** The methods that routes accept at `path`. */
-function methodsAt(app: Express, path: string): string[] {
-  const methods = new Set<string>()
-  for (const layer of app.router.stack as unknown as RouterLayer[]) {
-    if (layer.route === undefined || !layer.match(path)) continue
-    for (const method of Object.keys(layer.route.methods)) methods.add(method.toUpperCase())
-  }
-  if (methods.has('GET')) methods.add('HEAD')
-  return [...methods].sort()
 }

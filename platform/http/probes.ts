@@ -2,46 +2,72 @@
  * /livez, /readyz and /metrics. Load balancers must get an answer whatever limits are reached, so
  * probes have none. Instead, requests of the same moment share one answer.
  */
-import type { Express, RequestHandler } from 'express'
+import type { Express, Request, RequestHandler } from 'express'
+import { AppError, errorTable, messageOf } from '../../common/errors.ts'
 import type { Metrics } from '../observability/metrics.ts'
 import type { RequestLog } from '../observability/request-log.ts'
+import { equalSecrets } from '../secrets/cluster-key.ts'
 import { requestIdOf } from './request-id.ts'
+
+type Check = {
+  readonly ready: boolean
+  /** Strangers can read it. */
+  readonly detail?: string
+  /** For the log and for callers with the key, who get it as `detail`. */
+  readonly reason?: string
+}
 
 export type ReadinessReport = {
   readonly ready: boolean
-  /** One entry for each dependency: `customers`. Strangers can read the details. */
-  readonly checks: Readonly<Record<string, { readonly ready: boolean; readonly detail?: string }>>
+  /** One entry for each dependency: `customers`. */
+  readonly checks: Readonly<Record<string, Check>>
+}
+
+export function failedCheck(error: unknown): Check {
+  const isOutage = error instanceof AppError && errorTable[error.code].http >= 500
+  const { title } = errorTable[isOutage ? error.code : 'UNAVAILABLE']
+  return { ready: false, detail: title, reason: messageOf(error) }
 }
 
 const KEEP_MS = 1_000
 /** Shorter, because somebody may be waiting for the server to start. */
 const KEEP_NOT_READY_MS = 100
+const LOG_EVERY_MS = 60_000
 
 export type ProbeOptions = {
   readonly requestLog: RequestLog
   readonly metrics: Metrics
   /** Answers /readyz. A rejection counts as not ready. */
   readonly readiness: () => Promise<ReadinessReport>
+  /** Who sends this as a bearer token gets the reasons of the checks. Default: nobody. */
+  readonly reasonsKey?: () => string
 }
 
 /** `limit` applies to /metrics, whose answers are large. */
 export function serveProbes(
   app: Express,
-  { requestLog, metrics, readiness }: ProbeOptions,
+  { requestLog, metrics, readiness, reasonsKey }: ProbeOptions,
   limit: RequestHandler,
 ): void {
   app.get('/livez', (_request, response) => {
     response.json({ alive: true })
   })
   const report = shared(readiness, ({ ready }) => (ready ? KEEP_MS : KEEP_NOT_READY_MS))
+  let loggedAtMs = -Infinity
   app.get('/readyz', async (request, response) => {
     const { ready, checks } = await report().catch((error: unknown): ReadinessReport => {
       const about = { requestId: requestIdOf(request), err: error }
       requestLog.warnings.warn('readiness', about, 'the readiness check failed')
       return { ready: false, checks: {} }
     })
+    if (!ready && performance.now() > loggedAtMs + LOG_EVERY_MS) {
+      loggedAtMs = performance.now()
+      // No warning, because it is usual during a start.
+      requestLog.of(requestIdOf(request)).info({ checks }, 'not ready')
+    }
+    const shown = shownChecks(checks, hasKey(request, reasonsKey))
     response.setHeader('Cache-Control', 'no-store')
-    response.status(ready ? 200 : 503).json({ ready, checks })
+    response.status(ready ? 200 : 503).json({ ready, checks: shown })
   })
   const allMetrics = shared(
     () => metrics.metrics(),
@@ -50,6 +76,20 @@ export function serveProbes(
   app.get('/metrics', limit, async (_request, response) => {
     response.type(metrics.contentType).send(await allMetrics())
   })
+}
+
+function hasKey(request: Request, key: ProbeOptions['reasonsKey']): boolean {
+  const given = request.get('Authorization')
+  return given !== undefined && key !== undefined && equalSecrets(given, `Bearer ${key()}`)
+}
+
+function shownChecks(checks: ReadinessReport['checks'], withReasons: boolean) {
+  return Object.fromEntries(
+    Object.entries(checks).map(([name, { ready, detail, reason = detail }]) => [
+      name,
+      { ready, detail: withReasons ? reason : detail },
+    ]),
+  )
 }
 
 /** Calls share a result while it is being found, and for some time after. */

@@ -1,5 +1,5 @@
 /** Errors as REST clients see them: problem documents (RFC 9457). */
-import type { Response } from 'express'
+import type { Application, Response } from 'express'
 import {
   AppError,
   type ErrorCode,
@@ -25,16 +25,16 @@ export type Problem = {
   readonly [extension: string]: unknown
 }
 
-export function problemFromError(error: AppError, requestId: string): Problem {
+function problemFromError(error: AppError, detail: string, requestId: string): Problem {
   const { http: status, title } = errorTable[error.code]
   // A header says whether this is a repeat; the body is the same.
-  const { replayed: _, ...details } = error.details
+  const { replayed: _, awaitsUpgrade: _inDetail, ...details } = error.details
   return {
     ...details,
     type: `urn:agora:problem:${error.code.toLowerCase().replaceAll('_', '-')}`,
     title,
     status,
-    detail: publicMessage(error),
+    detail,
     code: error.code,
     requestId,
     ...(error.fields.length > 0 ? { errors: error.fields } : {}),
@@ -42,22 +42,40 @@ export function problemFromError(error: AppError, requestId: string): Problem {
   }
 }
 
-/** Such as `10.0.0.7:6080`. Strangers need not know where the replicas are. */
-const innerAddress = /[\w.\]-]:\d{2,5}\b/
-
-/** For strangers. The logs have the whole message. */
-export function publicMessage({ code, message }: AppError): string {
-  const { title } = errorTable[code]
+/**
+ * For strangers. The message of a 5xx error is for operators: it may name members, addresses,
+ * commands, and the errors of other programs. So none is passed on.
+ */
+export function publicMessage({ code, message, definite, details }: AppError): string {
+  const { title, http } = errorTable[code]
+  if (http < 500) return message
   if (code === 'INTERNAL') {
     return `${title}. The server logs have the details under this request id.`
   }
-  return errorTable[code].http >= 500 && innerAddress.test(message) ? title : message
+  if (details.awaitsUpgrade === true) return 'This needs an upgrade that is under way'
+  return definite ? title : `${title}. A change may still take effect.`
+}
+
+const reasonsSetting = 'shows reasons'
+
+/** Lets the callers of this application read whole messages. */
+export function showReasons(app: Application): void {
+  app.enable(reasonsSetting)
+}
+
+/** What the caller is told. What it is not told goes into the log when the response ends. */
+export function detailFor(response: Response, error: AppError): string {
+  const { code, message } = error
+  response.locals.code = code
+  if (code !== 'INTERNAL' && response.app.enabled(reasonsSetting)) return message
+  const detail = publicMessage(error)
+  if (message !== detail && message !== errorTable[code].title) response.locals.reason = message
+  return detail
 }
 
 /** Sends the problem, with the headers that belong to its status. */
 export function sendProblem(response: Response, error: AppError, requestId: string): void {
-  const problem = problemFromError(error, requestId)
-  response.locals.code = problem.code
+  const problem = problemFromError(error, detailFor(response, error), requestId)
   if (problem.status === 401) response.setHeader('WWW-Authenticate', 'Bearer')
   if (error.details.replayed === true) response.setHeader('Idempotent-Replayed', 'true')
   if (problem.status === 429 || problem.status === 503) {

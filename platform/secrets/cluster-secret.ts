@@ -3,6 +3,7 @@
  * *part* is for the processes of one role: it has their certificate and the keys that they need. So
  * somebody who breaks into a seller server cannot change the members of a group.
  */
+import { createHash, X509Certificate } from 'node:crypto'
 import { issueCertificate } from './certificates.ts'
 import {
   type Credentials,
@@ -75,3 +76,13 @@ export const credentialsOf = rememberMade<void, Credentials>(
     parsePart(clusterSecret)?.credentials ??
     issueCertificate(clusterSecret, 'operator', [replicaName('*'), paymentName]),
 )
+
+/**
+ * With this, `./agora status` asks a server why it is not ready. It is made from the public key of
+ * the cluster's authority, which every part has, and which the ports for strangers never show.
+ */
+export const reasonsKeyOf = rememberMade<void, string>((clusterSecret) => {
+  const { publicKey } = new X509Certificate(credentialsOf(clusterSecret).ca)
+  const encoded = publicKey.export({ type: 'spki', format: 'der' })
+  return createHash('sha256').update('reasons').update(encoded).digest('base64url')
+})

@@ -54,5 +54,6 @@ export function inGroupVersion<Body extends { readonly type: string }>(
   if (body !== undefined) return { ...command, body }
   throw new AppError('UNAVAILABLE', {
     message: 'This works as soon as all replicas run the new version. Try again later',
+    details: { awaitsUpgrade: true },
   })
 }

@@ -18,6 +18,7 @@ import { createLogger, type Logger } from '../../platform/observability/log.ts'
 import { createMetrics, type Metrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { startTraces } from '../../platform/observability/traces.ts'
+import { reasonsKeyOf } from '../../platform/secrets/cluster-secret.ts'
 import { onShutdown } from '../../platform/shutdown.ts'
 import { batchLimits } from '../api/batch-limits.ts'
 import type { ShopConfig } from '../config.ts'
@@ -85,6 +86,7 @@ type ShopAppOptions = {
   readonly logger: Logger
   readonly metrics: Metrics
   readonly readiness: () => Promise<ReadinessReport>
+  readonly reasonsKey?: () => string
   readonly config: ShopAppConfig
   readonly site?: Site
   /** For routes that are not part of the API. */
@@ -122,6 +124,7 @@ export async function openShopProcess(
     feed,
     site: createSite(role, servers, { config, products }),
     readiness: groupsReadiness(customers, productGroups, config),
+    reasonsKey: () => reasonsKeyOf(config.clusterSecret),
     closeGroups() {
       customers.close()
       connected.close()
@@ -155,11 +158,12 @@ const description = `A marketplace that keeps selling when machines die.
 
 /** The HTTP application of a server, with the documentation of its operations. */
 export function createShopApp(options: ShopAppOptions, addOperations: (api: Api) => void) {
-  const { role, logger, metrics, readiness, config, site, others } = options
+  const { role, logger, metrics, readiness, reasonsKey, config, site, others } = options
   const http = {
     requestLog: createRequestLog(logger),
     metrics,
     readiness,
+    ...(reasonsKey && { reasonsKey }),
     rateLimitPerAddress: config.rateLimits.perAddressPerSecond,
     trustedProxies: config.trustedProxies,
     inFlightMax: config.requestsMax,

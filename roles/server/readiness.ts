@@ -6,8 +6,7 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { productDbsVariable, productGroupName } from '../../common/product-groups.ts'
-import type { ReadinessReport } from '../../platform/http/probes.ts'
-import { publicMessage } from '../../platform/http/problem.ts'
+import { failedCheck, type ReadinessReport } from '../../platform/http/probes.ts'
 import type { Customers, ProductGroup } from './groups.ts'
 
 const TIMEOUT_MS = 1_500
@@ -65,7 +64,6 @@ async function check(call: Promise<unknown>): Promise<Check> {
     await call
     return { ready: true }
   } catch (error) {
-    const known = error instanceof AppError ? error : new AppError('INTERNAL', { cause: error })
-    return { ready: false, detail: publicMessage(known) }
+    return failedCheck(error)
   }
 }

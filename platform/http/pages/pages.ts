@@ -10,6 +10,7 @@ import { createMetrics } from '../../observability/metrics.ts'
 import { createRequestLog } from '../../observability/request-log.ts'
 import { equalSecrets } from '../../secrets/cluster-key.ts'
 import { createHttpApp } from '../app.ts'
+import { declareMethods } from '../methods.ts'
 import { type Head, withHead } from './head.ts'
 
 export const cachedForEver = 'public, max-age=31536000, immutable'
@@ -54,8 +55,9 @@ export function servePages(
     asset.gzipped ??= gzipSync(asset.bytes)
     response.set('Content-Encoding', 'gzip').send(asset.gzipped)
   })
+  declareMethods(app, (request) => (isPage(request, sharedPaths) ? ['GET'] : []))
   app.use(async (request, response, next) => {
-    if (!asksForPage(request, sharedPaths)) return next()
+    if (!['GET', 'HEAD'].includes(request.method) || !isPage(request, sharedPaths)) return next()
     const { settings, otherOrigins, head, status = 200 } = await pageFor(request)
     const json = JSON.stringify(settings).replaceAll('<', '\\u003c')
     const element = `<script id="settings" type="application/json">${json}</script>`
@@ -76,6 +78,7 @@ export function createPageApp(
     requestLog: createRequestLog(logger),
     metrics: createMetrics({ process: name, defaults: false }),
     readiness: async () => ({ ready: true, checks: {} }),
+    isForOperators: true,
   }
   return createHttpApp(options, addRoutes)
 }
@@ -96,9 +99,9 @@ function readBuild(site: string): Build {
 }
 
 /** Programs that get a path wrong must be told so. */
-function asksForPage(request: Request, sharedPaths: RegExp | undefined): boolean {
-  const { method, path } = request
-  if ((method !== 'GET' && method !== 'HEAD') || /^\/+(v1|assets)\b/i.test(path)) return false
+function isPage(request: Request, sharedPaths: RegExp | undefined): boolean {
+  const { path } = request
+  if (/^\/+(v1|assets)\b/i.test(path)) return false
   if (sharedPaths?.test(path) && request.accepts('html', 'json') === 'html') return true
   return path === '/' || request.get('Accept')?.startsWith('text/html') === true
 }

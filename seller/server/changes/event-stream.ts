@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import type { Response } from 'express'
 import { AppError } from '../../../common/errors.ts'
 import { type Change, type FeedClient, follow, type Page } from '../../../db-products/api.ts'
-import { publicMessage } from '../../../platform/http/problem.ts'
+import { detailFor } from '../../../platform/http/problem.ts'
 import type { ChangeBody } from '../../api/change-bodies.ts'
 
 export const eventStreamType = 'text/event-stream'
@@ -33,6 +33,8 @@ export async function sendEvents(
   response.setHeader('Cache-Control', 'no-store')
   // Otherwise nginx would collect the events.
   response.setHeader('X-Accel-Buffering', 'no')
+  // Its headers would wait for the first part of a body that is never sent.
+  if (response.req.method === 'HEAD') return void response.end()
   let hasCaughtUp = false
   let sentAtMs = 0
   const send = async (page: Page): Promise<void> => {
@@ -52,7 +54,7 @@ export async function sendEvents(
     }
   } catch (error) {
     if (!(error instanceof AppError)) throw error
-    const problem = { code: error.code, detail: publicMessage(error) }
+    const problem = { code: error.code, detail: detailFor(response, error) }
     await write(response, `event: problem\ndata: ${JSON.stringify(problem)}\n\n`)
   }
   response.end()

@@ -42,7 +42,7 @@ export function screeningRules(market: () => Market): void {
     await expect(begin(buyer, item.id)).rejects.toMatchObject({ code: 'PURCHASE_REFUSED' })
     const { agora, rulesFile } = market()
     const saysSo = async (url: string) =>
-      (await (await fetch(`${url}/readyz`)).text()).includes(invalidRulesNote)
+      (await (await fetch(`${url}/readyz`)).text()).includes('"screening":{"ready":true}')
     for (const url of market().report.buyers) await until(() => saysSo(url), 'the server says so')
     await eventually(() =>
       expect(agora(['status']).stdout.split(invalidRulesNote).length - 1).toBe(2),
