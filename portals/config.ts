@@ -10,9 +10,10 @@ import { readCategoryNames } from '../roles/config.ts'
 export type PortalKind = 'admin' | 'order'
 export type PortalsConfig = ProcessConfig & ReturnType<typeof portalsConfig>
 
+/** A request is signed with each of the secrets, so that one can be replaced without a gap. */
+export type WebhookEndpoint = { readonly url: string; readonly secrets: readonly string[] }
+
 export function portalsConfig(read: ConfigReader) {
-  const webhookUrls = urls(read, 'WEBHOOK_URLS')
-  const hint = 'with which webhooks are signed'
   return {
     ...secretConfig(read),
     ...currencyConfig(read),
@@ -26,8 +27,7 @@ export function portalsConfig(read: ConfigReader) {
     feedKeys: keys(read, 'FEED_KEYS'),
     /** A broker of the operator's own. */
     mqttUrl: read.url('MQTT_URL', ['mqtt', 'mqtts', 'ws', 'wss']),
-    webhookUrls,
-    webhookSecret: webhookSecret(read, { required: webhookUrls.length > 0, hint }),
+    webhooks: webhooks(read),
   }
 }
 
@@ -64,18 +64,28 @@ function keys(read: ConfigReader, variable: string): string[] {
   return []
 }
 
-function urls(read: ConfigReader, variable: string): string[] {
-  const given = listOf(read, variable)
-  return read.url(variable, ['http', 'https'], () => given) === undefined ? [] : given
+/** WEBHOOK_SECRET has one entry for all URLs, or one for each. An entry may be several secrets. */
+function webhooks(read: ConfigReader): WebhookEndpoint[] {
+  const listed = listOf(read, 'WEBHOOK_URLS')
+  const urls = read.url('WEBHOOK_URLS', ['http', 'https'], () => listed) === undefined ? [] : listed
+  const variable = 'WEBHOOK_SECRET'
+  const hint = 'with which webhooks are signed'
+  if (read.secret(variable, { required: urls.length > 0, hint }) === undefined) return []
+  const entries = read.list(variable, '').map((entry) => entry.split(/\s+/))
+  if (!entries.flat().every(isWebhookSecret)) {
+    read.refuse(variable, 'base64, as from: openssl rand -base64 32', '***')
+  } else if (urls.length > 0 && entries.length > 1 && entries.length !== urls.length) {
+    read.refuse(
+      variable,
+      `one entry, or one for each of the ${urls.length} different WEBHOOK_URLS`,
+      '***',
+    )
+  }
+  return urls.map((url, place) => ({ url, secrets: entries[place] ?? entries[0] ?? [] }))
 }
 
 /** As the libraries for Standard Webhooks expect it. */
-function webhookSecret(read: ConfigReader, options: Parameters<ConfigReader['secret']>[1]): string {
-  const variable = 'WEBHOOK_SECRET'
-  const secret = read.secret(variable, options)
-  if (secret === undefined) return ''
+function isWebhookSecret(secret: string): boolean {
   const encoded = secret.replace(/^whsec_/, '')
-  if (Buffer.from(encoded, 'base64').toString('base64') === encoded) return secret
-  read.refuse(variable, 'base64, as from: openssl rand -base64 32', '***')
-  return ''
+  return secret.length >= 16 && Buffer.from(encoded, 'base64').toString('base64') === encoded
 }

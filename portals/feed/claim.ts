@@ -11,10 +11,10 @@ import type { Feeds } from './everything.ts'
 /** What an outlet works with. It runs until `signal` is aborted, or until it fails. */
 export type OutletContext = {
   readonly feeds: Feeds
-  readonly claim: Claim
+  readonly claim: Pick<Claim, 'cursor' | 'renew' | 'requireHeld'>
   readonly signal: AbortSignal
-  /** For a failure after which it goes on. */
-  readonly onProblem: (error: Error) => void
+  /** For a failure after which it goes on. `pauseMs`: until it tries again, if that takes long. */
+  readonly onProblem: (error: Error, pauseMs?: number) => void
 }
 
 export type ClaimOptions = {

@@ -4,7 +4,7 @@
  */
 import { createHash } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Counter } from 'prom-client'
+import { Counter, Gauge } from 'prom-client'
 import { AppError } from '../../common/errors.ts'
 import type { PortalsGroupClient } from '../../db-products/api.ts'
 import type { Logger } from '../../platform/observability/log.ts'
@@ -17,7 +17,7 @@ import { publishTo } from './external-broker.ts'
 import { postTo } from './webhook.ts'
 
 export type OutletsOptions = {
-  readonly config: Pick<PortalsConfig, 'mqttUrl' | 'webhookUrls' | 'webhookSecret'>
+  readonly config: Pick<PortalsConfig, 'mqttUrl' | 'webhooks'>
   readonly group: PortalsGroupClient
   readonly feeds: Feeds
   readonly holder: string
@@ -26,7 +26,7 @@ export type OutletsOptions = {
 }
 
 const retryAfterMs = 2_000
-/** Longer than any pause between two attempts. */
+/** After the pause that follows a problem. Longer than an attempt takes. */
 const problemShownMs = 45_000
 
 export type Outlets = {
@@ -39,13 +39,13 @@ type Outlet = {
   readonly url: string
   readonly run: (context: OutletContext) => Promise<void>
   isRunning?: boolean
-  problem?: { readonly reason: string; readonly atMs: number }
+  problem?: { readonly reason: string; readonly atMs: number; readonly pauseMs: number } | undefined
 }
 
 export function startOutlets(options: OutletsOptions): Outlets {
-  const { mqttUrl, webhookUrls, webhookSecret: secret } = options.config
-  const outlets = webhookUrls.map(
-    (url): Outlet => ({ url, run: (context) => postTo({ url, secret }, context) }),
+  const { mqttUrl, webhooks } = options.config
+  const outlets = webhooks.map(
+    (endpoint): Outlet => ({ url: endpoint.url, run: (context) => postTo(endpoint, context) }),
   )
   if (mqttUrl !== undefined)
     outlets.push({ url: mqttUrl, run: (context) => publishTo(mqttUrl, context) })
@@ -55,6 +55,7 @@ export function startOutlets(options: OutletsOptions): Outlets {
     labelNames: ['receiver'],
     registers: [options.metrics],
   })
+  addPausedGauge(options.metrics, outlets)
   const stopping = new AbortController()
   const running = outlets.map((outlet) =>
     keepRunning(outlet, { ...options, failures }, stopping.signal),
@@ -68,8 +69,25 @@ export function startOutlets(options: OutletsOptions): Outlets {
   }
 }
 
+/** While an outlet pauses, it has no failures by which an alert could notice it. */
+function addPausedGauge(metrics: Metrics, outlets: readonly Outlet[]): void {
+  new Gauge({
+    name: 'agora_outlets_paused',
+    help: 'Outlets that wait after a failure, or whose receiver is gone, by receiver.',
+    labelNames: ['receiver'],
+    registers: [metrics],
+    collect() {
+      this.reset()
+      for (const { url, problem } of outlets) {
+        const isPaused = problem !== undefined && performance.now() < problem.atMs + problem.pauseMs
+        this.inc({ receiver: receiverOf(url) }, Number(isPaused))
+      }
+    },
+  })
+}
+
 function describe({ url, isRunning, problem }: Outlet): string[] {
-  if (problem && performance.now() < problem.atMs + problemShownMs) {
+  if (problem && performance.now() < problem.atMs + problem.pauseMs + problemShownMs) {
     const agoSeconds = Math.round((performance.now() - problem.atMs) / 1_000)
     return [`FAILED to send to ${receiverOf(url)} ${agoSeconds} s ago: ${problem.reason}`]
   }
@@ -93,10 +111,10 @@ async function keepRunning(
   const hash = createHash('sha256').update(receiver + pathname + search)
   const name = `outlet ${hash.digest('hex')}`
   const warnings = new Warnings(logger)
-  const onProblem = ({ message: reason }: Error): void => {
-    outlet.problem = { reason, atMs: performance.now() }
+  const onProblem = ({ message: reason }: Error, pauseMs = 0): void => {
+    outlet.problem = { reason, atMs: performance.now(), pauseMs }
     failures.inc({ receiver })
-    warnings.warn(reason, { receiver, reason }, 'cannot pass the feed on; trying again')
+    warnings.warn(reason, { receiver, reason }, 'cannot pass the feed on')
   }
   while (!stopping.aborted) {
     let claim: Claim | undefined
@@ -114,6 +132,8 @@ async function keepRunning(
       if (!isOthersTurn && !stopping.aborted) onProblem(error as Error)
     }
     outlet.isRunning = false
+    // The pause has ended with the claim.
+    outlet.problem &&= { ...outlet.problem, pauseMs: 0 }
     await claim?.end()
     await sleep(retryAfterMs, undefined, { signal: stopping }).catch(() => undefined)
   }

@@ -1,49 +1,73 @@
 /**
- * Posts all changes to a URL, signed as Standard Webhooks (standardwebhooks.com) says. Each request
- * is repeated until it is taken, and only then does the next one follow.
+ * Posts all changes to a URL. Each request is repeated until it is taken, and only then does the
+ * next one follow.
  */
-import { randomUUID } from 'node:crypto'
+import { createHash, randomInt, randomUUID } from 'node:crypto'
+import { once } from 'node:events'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { AxiosInstance } from 'axios'
-import { Webhook } from 'standardwebhooks'
 import type { Change } from '../../db-products/api.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
-import { changeAsJson, followEverything } from './everything.ts'
+import type { WebhookEndpoint } from '../config.ts'
 import type { OutletContext } from './claim.ts'
+import { changeAsJson, followEverything } from './everything.ts'
 import { isBadCursor } from './topics.ts'
-
-export type Receiver = { readonly url: string; readonly secret: string }
+import { deliver, pauseMsAfter } from './webhook-request.ts'
 
 /** Express, for one, takes bodies of up to 100 KB unless it is told otherwise. */
 const bodyMaxBytes = 64 * 1_024
-const requestTimeoutMs = 10_000
-const pauseFirstMs = 250
-const pauseMaxMs = 30_000
 
-export async function postTo(receiver: Receiver, outlet: OutletContext): Promise<void> {
+/** The receiver wants no more webhooks. */
+class Gone extends Error {
+  override readonly name = 'Gone'
+  override readonly message =
+    'it has answered 410 Gone, so it gets nothing more. Remove it from WEBHOOK_URLS, or give it a ' +
+    'new secret to go on'
+}
+
+export async function postTo(endpoint: WebhookEndpoint, outlet: OutletContext): Promise<void> {
+  const { claim, signal, onProblem } = outlet
+  // The mark stands before the cursor, so that every portal finds it, also after a restart.
+  const goneMark = goneMarkOf(endpoint)
+  if (!claim.cursor.startsWith(goneMark)) {
+    claim.cursor = claim.cursor.replace(/^gone \w+ /, '')
+    try {
+      return await postChanges(endpoint, outlet)
+    } catch (error) {
+      if (isBadCursor(error)) claim.cursor = ''
+      if (!(error instanceof Gone)) throw error
+    }
+    claim.cursor = goneMark + claim.cursor
+    await claim.renew()
+  }
+  onProblem(new Gone(), Number.POSITIVE_INFINITY)
+  if (!signal.aborted) await once(signal, 'abort')
+}
+
+/** It holds only for these secrets, and is too short to reveal them. */
+function goneMarkOf({ secrets }: WebhookEndpoint): string {
+  return `gone ${createHash('sha256').update(secrets.join(' ')).digest('hex').slice(0, 8)} `
+}
+
+async function postChanges(endpoint: WebhookEndpoint, outlet: OutletContext): Promise<void> {
   const { feeds, claim, signal, onProblem } = outlet
-  const { http, close } = createHttpClient()
-  const post = (body: string) => postUntilTaken(http, receiver, body, outlet)
+  const { http, close } = createHttpClient({ anyStatus: true })
+  const post = (body: string) => postUntilTaken(http, endpoint, body, outlet)
+  const from = { cursor: claim.cursor, signal, onProblem }
   try {
-    for await (const batch of followEverything(feeds, {
-      cursor: claim.cursor,
-      signal,
-      onProblem,
-    })) {
+    for await (const batch of followEverything(feeds, from)) {
       if (claim.cursor === '') await post(bodyOf('feed.reset', []))
       for (const part of partsOf(batch.changes)) await post(bodyOf('feed.changes', part))
       claim.cursor = batch.cursor
     }
-  } catch (error) {
-    if (isBadCursor(error)) claim.cursor = ''
-    throw error
   } finally {
     close()
   }
 }
 
 function bodyOf(type: string, changes: readonly string[]): string {
-  return `{"type":"${type}","changes":[${changes.join(',')}]}`
+  const timestamp = new Date().toISOString()
+  return `{"type":"${type}","timestamp":"${timestamp}","changes":[${changes.join(',')}]}`
 }
 
 /** A single change may be larger than the limit. */
@@ -63,32 +87,27 @@ function* partsOf(changes: readonly Change[]): Generator<string[]> {
   if (part.length > 0) yield part
 }
 
+/** Throws Gone. */
 async function postUntilTaken(
   http: AxiosInstance,
-  { url, secret }: Receiver,
+  endpoint: WebhookEndpoint,
   body: string,
   { claim, signal, onProblem }: OutletContext,
 ): Promise<void> {
   // Not a hash of the body. When another portal sends changes again, the receiver must not skip
   // some.
-  const id = `msg_${randomUUID()}`
-  for (let pauseMs = pauseFirstMs; ; pauseMs = Math.min(2 * pauseMs, pauseMaxMs)) {
+  const message = { id: `msg_${randomUUID()}`, body }
+  const startedAtMs = performance.now()
+  for (let attempts = 1; ; attempts += 1) {
     claim.requireHeld()
-    const now = new Date()
-    const headers = {
-      'content-type': 'application/json',
-      'webhook-id': id,
-      'webhook-timestamp': String(Math.floor(now.getTime() / 1_000)),
-      'webhook-signature': new Webhook(secret).sign(id, now, body),
-    }
-    try {
-      const limits = { timeout: requestTimeoutMs, maxContentLength: 1_000_000 }
-      await http.post(url, Buffer.from(body), { headers, signal, ...limits })
-      return
-    } catch (error) {
-      signal.throwIfAborted()
-      onProblem(error as Error)
-    }
+    const failure = await deliver(http, endpoint, message, signal)
+    if (failure === undefined) return
+    if (failure.status === 410) throw new Gone()
+    const forMs = performance.now() - startedAtMs
+    const jitter = randomInt(100) / 100
+    const pauseMs = pauseMsAfter(failure, { attempts, forMs, nowUnixMs: Date.now(), jitter })
+    const waits = pauseMs > 60_000 ? `; waits for ${Math.round(pauseMs / 1_000)} s` : ''
+    onProblem(new Error(failure.reason + waits), pauseMs)
     await sleep(pauseMs, undefined, { signal })
   }
 }
