@@ -1,5 +1,5 @@
 # Alert rules for Prometheus. `help` is the section of the documentation that says what to do.
-# After a change: promtool check rules alerts.yml
+# test/system/programs/alerts.test.ts tries them with promtool.
 groups:
   - name: agora
     rules:
@@ -14,9 +14,13 @@ groups:
           summary: The {{ $labels.group }} group takes no writes. Start its members that are down.
           help: docs/operating/troubleshooting.md#too-few-members
 
+      # Members without a vote do not count. Those of 0.2.0 do not tell their quorum.
       - alert: AgoraNoMemberToSpare
         expr: >-
-          sum by (group) (agora_replica_writable) <= (count by (group) (up{job="agora"}) + 1) / 2
+          sum by (group) (agora_replica_writable unless agora_replica_quorum == 0) <= (
+            max by (group) (agora_replica_quorum)
+            or floor(count by (group) (up{job="agora"}) / 2) + 1
+          )
           and sum by (group) (agora_replica_writable) > 0
           and count by (group) (up{job="agora"}) > 1
         for: 1m
@@ -24,6 +28,20 @@ groups:
         annotations:
           summary: If one more member of the {{ $labels.group }} group fails, it takes no writes.
           help: docs/operating/troubleshooting.md#too-few-members
+
+      - alert: AgoraNoServer
+        expr: >-
+          sum by (role) (
+            label_replace(
+              up{job="agora", group=~"buyer|seller|portals"}, "role", "$1", "process", "(.+)-[0-9]+"
+            )
+          ) == 0
+          unless on () sum(up{job="agora"}) == 0
+        for: 30s
+        labels: { severity: critical }
+        annotations:
+          summary: No {{ $labels.role }} process answers.
+          help: docs/operating/troubleshooting.md#a-process-that-is-down-or-keeps-restarting
 
       - alert: AgoraNoPayments
         expr: up{job="agora", group="payment"} == 0 unless on () sum(up{job="agora"}) == 0
@@ -99,7 +117,9 @@ groups:
           help: docs/operating/troubleshooting.md#a-wrong-secret
 
       - alert: AgoraFeedNotDelivered
-        expr: sum by (receiver) (rate(agora_outlet_failures_total[2m])) > 0
+        expr: >-
+          sum by (receiver) (rate(agora_outlet_failures_total[2m])) > 0
+          or sum by (receiver) (agora_outlets_paused) > 0
         for: 5m
         labels: { severity: warning }
         annotations:

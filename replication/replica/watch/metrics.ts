@@ -1,7 +1,9 @@
 /** The metrics of a replica: log writes, applied batches, requests and queues. */
 import { Counter, Histogram } from 'prom-client'
+import { quorumOf } from '../../../common/member.ts'
 import { addGauge, createMetrics, type Metrics } from '../../../platform/observability/metrics.ts'
 import type { DriverHooks, DriverLoad } from '../../driver/options.ts'
+import type { GroupStatus } from '../../replicated-log.ts'
 
 /** 0.25 ms … 4 s: from a commit on an SSD to what callers still wait for. */
 const secondsBuckets = [
@@ -9,7 +11,7 @@ const secondsBuckets = [
 ]
 const countBuckets = [1, 2, 4, 8, 16, 32, 64, 128, 256, 512]
 
-type Watched = { load(): DriverLoad; status(): { readonly writable: boolean } }
+type Watched = { load(): DriverLoad; status(): GroupStatus }
 
 export type ReplicaMetrics = {
   readonly registry: Metrics
@@ -60,6 +62,9 @@ export function createReplicaMetrics(name: string): ReplicaMetrics {
       gauge('writable', '1 if this replica accepts writes, otherwise 0', () =>
         Number(driver.status().writable),
       )
+      gauge('quorum', 'Voters that a write needs; 0 if this replica has no vote', () =>
+        quorumFor(driver.status()),
+      )
       gauge('pending_submits', 'Commands without a result yet', () => driver.load().pendingSubmits)
       gauge('pending_barriers', 'Reads that wait', () => driver.load().pendingBarriers)
       gauge('apply_queue_commands', 'Commands to apply', () => driver.load().applyQueueCommands)
@@ -69,4 +74,13 @@ export function createReplicaMetrics(name: string): ReplicaMetrics {
       )
     },
   }
+}
+
+function quorumFor({ protocol, self, members }: GroupStatus): number {
+  // The database decides, so any one member is enough.
+  if (protocol === 'postgres') return 1
+  const hasVote = ({ role }: Readonly<Record<string, unknown>>): boolean =>
+    protocol === 'sequencer' || role === 'voter' || role === 'leader'
+  const voters = members.filter(({ details }) => hasVote(details))
+  return voters.some(({ id }) => id === self) ? quorumOf(voters.length) : 0
 }
