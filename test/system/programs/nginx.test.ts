@@ -1,0 +1,146 @@
+/** The shipped configuration in a real nginx, in front of servers that are slow or hang. */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
+import { Agent } from 'node:https'
+import { join } from 'node:path'
+import axios, { type AxiosInstance } from 'axios'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { createBuyerClient } from '../../../buyer/api.ts'
+import { goodCard, lamp, signUp } from '../../../demo/people.ts'
+import { assetPath } from '../../../platform/assets.ts'
+import { needs, program } from '../../../platform/testing/needs.ts'
+import { firstPort } from '../../../platform/testing/ports.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
+import { until } from '../../../platform/until.ts'
+import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { makeCertificates } from '../../certificates.ts'
+import { buyCart, png, uniqueName } from '../../e2e/people.ts'
+
+const nginx = '/usr/sbin/nginx'
+const port = firstPort + 900
+const [shop, desk] = [`https://127.0.0.1:${port}`, `https://localhost:${port}`]
+const folder = folderForAll()
+let cluster: TestCluster
+let proxy: ChildProcess
+let ca: Buffer
+/** Unlike Agora's clients, it repeats nothing and sends no idempotency key. */
+let plain: AxiosInstance
+let seller: SellerClient
+let itemId: string
+
+/** What an operator changes in the file, and an nginx.conf around it. */
+function writeConfiguration(): string {
+  const { caPath, certPath, keyPath } = makeCertificates(folder)
+  ca = readFileSync(caPath)
+  const { sellers, buyers } = cluster.report
+  const own = readFileSync(assetPath('deploy/nginx/agora.conf'), 'utf8')
+    .replace(/10\.0\.0\.(\d):50(\d)0/g, (_, machine, role) => {
+      const servers = role === '0' ? sellers : buyers
+      return new URL(servers[(machine - 1) % servers.length] ?? '').host
+    })
+    .replace('listen 443', `listen 127.0.0.1:${port}`)
+    .replaceAll('desk.example', 'localhost')
+    .replace('/etc/ssl/agora.pem', certPath)
+    .replace('/etc/ssl/agora-key.pem', keyPath)
+  const temporary = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
+  const path = join(folder, 'nginx.conf')
+  writeFileSync(
+    path,
+    `daemon off; pid nginx.pid; worker_processes 2; events {}
+     http {
+       ${temporary.map((name) => `${name}_temp_path ${name};`).join(' ')}
+       log_format tries '$request_method $uri|$upstream_status'; access_log tries.log tries;
+       ${own}
+     }`,
+  )
+  // Started as root, its workers are another user.
+  chmodSync(folder, 0o755)
+  return path
+}
+
+/** The statuses of each request's attempts, as in `504, 200`. */
+function attemptsOf(request: string): string[] {
+  const lines = readFileSync(join(folder, 'tries.log'), 'utf8').split('\n')
+  return lines
+    .filter((line) => line.startsWith(`${request}|`))
+    .map((line) => line.split('|')[1] ?? '')
+}
+
+async function buyerWithCart() {
+  const buyer = createBuyerClient({ servers: [shop], ca, giveUpAfterMs: 60_000 })
+  await signUp(buyer, uniqueName('b'))
+  await buyer.addToCart(itemId, 1)
+  return { buyer, headers: { Authorization: `Bearer ${buyer.token}` } }
+}
+
+describe('behind nginx', needs(program(nginx), program('openssl')), () => {
+  beforeAll(async () => {
+    cluster = await startCluster({
+      flags: '--customers 1 --products 1 --sellers 1 --buyers 2'.split(' '),
+      environment: { TRUSTED_PROXIES: 'loopback', PAYMENT_APPROVAL_RATE: '1' },
+    })
+    const argv = ['-p', folder, '-e', 'error.log', '-c', writeConfiguration()]
+    proxy = spawn(nginx, argv, { stdio: ['ignore', 'ignore', 'inherit'] })
+    plain = axios.create({ baseURL: shop, proxy: false, httpsAgent: new Agent({ ca }) })
+    await until(() => plain.get('/readyz').then(Boolean, () => false), 'nginx answers')
+    seller = createSellerClient({ servers: [desk], ca, giveUpAfterMs: 60_000 })
+    await signUp(seller, uniqueName('s'))
+    itemId = (await seller.createItem({ ...lamp, quantity: 100 })).item.id
+    await seller.setPicture(itemId, png('lamp', 200_000))
+  })
+  afterAll(async () => {
+    if (proxy?.kill()) await once(proxy, 'exit')
+    await cluster?.remove()
+  })
+
+  it('pages have the public address, whatever a client claims, and metrics are hidden', async () => {
+    const headers = { 'X-Forwarded-Host': 'evil.example', Accept: 'text/html' }
+    const { data } = await plain.get(`/items/${itemId}`, { headers })
+    expect(data).toContain('content="https://127.0.0.1/pictures/')
+    await expect(plain.get('/metrics')).rejects.toMatchObject({ status: 404 })
+  })
+
+  describe.concurrent('what takes longer than other requests', () => {
+    it('a purchase that waits for the payment service is answered by its own server', async () => {
+      const { buyer, headers } = await buyerWithCart()
+      cluster.signal('payment', 'SIGSTOP')
+      const started = await plain
+        .post('/v1/purchases', { card: goodCard }, { headers })
+        .finally(() => cluster.signal('payment', 'SIGCONT'))
+      await until(async () => (await buyer.getPurchase(started.data.id)).state === 'completed')
+      expect(attemptsOf('POST /v1/purchases')).toEqual(['202'])
+    })
+
+    it('a stream of events outlasts its silence', async () => {
+      const quiet = createSellerClient({ servers: [desk], ca })
+      await signUp(quiet, uniqueName('s'))
+      const headers = { Authorization: `Bearer ${quiet.token}`, Accept: 'text/event-stream' }
+      const { data } = await plain.get(`${desk}/v1/changes`, { headers, responseType: 'stream' })
+      let events = ''
+      for await (const chunk of data) {
+        events += chunk
+        if (/event: ready.*id: /s.test(events)) break
+      }
+      expect(events).toMatch(/event: ready.*id: /s)
+    })
+  })
+
+  it('no call fails while a server hangs, each write counts once, and the server is avoided', async () => {
+    const { buyer, headers } = await buyerWithCart()
+    const add = () => plain.post('/v1/cart/items', { itemId, quantity: 1 }, { headers })
+    const repeated = () => attemptsOf('POST /v1/cart/items').filter((one) => one.startsWith('504'))
+    cluster.signal('buyer-0', 'SIGSTOP')
+    await Promise.all([add(), add(), add(), add(), buyer.listPurchases(), buyer.cart()])
+    for (let calls = 0; calls < 20; calls += 1) await add()
+    // In turn, every second one would go to the hung server.
+    expect(repeated().length).toBeGreaterThan(0)
+    expect(repeated().length).toBeLessThan(6)
+
+    // It now carries out the requests that nginx has given up.
+    cluster.signal('buyer-0', 'SIGCONT')
+    await plain.get(`${cluster.report.buyers[0]}/v1/cart`, { headers })
+    expect((await buyCart(buyer)).lines).toMatchObject([{ quantity: 25 }])
+  })
+})
