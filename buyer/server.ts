@@ -49,7 +49,7 @@ const home = config.partners.length > 0 ? openHome(config, logger) : undefined
 const consortium = home && joinConsortium(home)
 const ports: Ports = {
   records: purchaseRecords(groups.customers),
-  reservations: reservations(shop.productGroups, consortium),
+  reservations: reservations(shop.productGroups, consortium, config.currencyDecimals),
   payments,
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),

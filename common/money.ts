@@ -1,8 +1,14 @@
-/** Money: an integer in the smallest unit of a currency, so that there are no rounding errors. */
+/**
+ * Money: an integer in the smallest unit of a currency, so that there are no rounding errors. How
+ * many decimals that unit stands for is stored with the data, and never asked of the runtime.
+ */
 import { assert } from './assert.ts'
 
 /** `{amount: 1999, currency: 'USD'}` is 19.99 dollars. */
 export type Money = { readonly amount: number; readonly currency: string }
+
+/** The currency of a marketplace. Its configuration and the settings of its pages have both. */
+export type Currency = { readonly currency: string; readonly currencyDecimals: number }
 
 /** The largest price, and the largest total of a purchase. */
 export const AMOUNT_MAX = 1_000_000_000_000
@@ -41,14 +47,67 @@ export function totalOf(
   return { amount, currency }
 }
 
-/** `19.99 USD`, `500 JPY`. Unknown currencies have two decimals. */
-export function formatMoney(money: Money): string {
-  return `${formatAmount(money)} ${money.currency}`
+/** The currencies of ISO 4217 by their decimals: list one of January 2026, without the metals. */
+const isoCodes = {
+  0: 'BIF CLP DJF GNF ISK JPY KMF KRW PYG RWF UGX UYI VND VUV XAF XOF XPF',
+  2: `AED AFN ALL AMD AOA ARS AUD AWG AZN BAM BBD BDT BMD BND BOB BOV BRL BSD BTN BWP BYN BZD CAD
+    CDF CHE CHF CHW CNY COP COU CRC CUP CVE CZK DKK DOP DZD EGP ERN ETB EUR FJD FKP GBP GEL GHS
+    GIP GMD GTQ GYD HKD HNL HTG HUF IDR ILS INR IRR JMD KES KGS KHR KPW KYD KZT LAK LBP LKR LRD
+    LSL MAD MDL MGA MKD MMK MNT MOP MRU MUR MVR MWK MXN MXV MYR MZN NAD NGN NIO NOK NPR NZD PAB
+    PEN PGK PHP PKR PLN QAR RON RSD RUB SAR SBD SCR SDG SEK SGD SHP SLE SOS SRD SSP STN SVC SYP
+    SZL THB TJS TMT TOP TRY TTD TWD TZS UAH USD USN UYU UZS VED VES WST XAD XCD XCG YER ZAR ZMW
+    ZWG`,
+  3: 'BHD IQD JOD KWD LYD OMR TND',
+  4: 'CLF UYW',
+}
+
+const isoDecimals: ReadonlyMap<string, number> = new Map(
+  Object.entries(isoCodes).flatMap(([decimals, codes]) =>
+    codes.split(/\s+/).map((code) => [code, Number(decimals)] as const),
+  ),
+)
+
+/**
+ * Up to 0.2.0, Agora asked Intl. In some version of CLDR from 34 to 49, that says 0 for these, and
+ * ISO 4217 does not. The second line has withdrawn codes.
+ */
+const alsoWithoutDecimals: ReadonlySet<string> = new Set([
+  ...'AFN ALL COP HUF IDR IQD IRR KPW LAK LBP MGA MMK PKR RSD SOS SYP YER'.split(' '),
+  ...'ADP BYR ESP ITL LUF MGF MRO SLL STD TMM TRL ZMK ZWD'.split(' '),
+])
+
+/** Whether ISO 4217 lists `code` today, with a minor unit. */
+export function isIsoCurrency(code: string): boolean {
+  return isoDecimals.has(code)
+}
+
+/** Those of ISO 4217. A code that it does not list has two. */
+export function standardDecimals(code: string): number {
+  return isoDecimals.get(code) ?? 2
+}
+
+/** The decimals that a marketplace in this currency can have. The standard ones come first. */
+export function possibleDecimals(code: string): readonly number[] {
+  return [standardDecimals(code), ...(alsoWithoutDecimals.has(code) ? [0] : [])]
+}
+
+/** The decimals of data, a server or a partner that does not tell them. Undefined: in doubt. */
+export function impliedDecimals(code: string): number | undefined {
+  return alsoWithoutDecimals.has(code) ? undefined : standardDecimals(code)
+}
+
+/**
+ * `19.99 USD`, `500 JPY`. `decimals` are the marketplace's, or undefined if it has not told them.
+ * If they are in doubt then, the text does not guess: `2700 minor units of HUF`.
+ */
+export function formatMoney({ amount, currency }: Money, decimals: number | undefined): string {
+  const known = decimals ?? impliedDecimals(currency)
+  if (known === undefined) return `${amount} minor units of ${currency}`
+  return `${formatAmount(amount, known)} ${currency}`
 }
 
 /** Without the currency, as people type it: `19.99`. */
-export function formatAmount({ amount, currency }: Money): string {
-  const decimals = decimalsOf(currency)
+export function formatAmount(amount: number, decimals: number): string {
   if (decimals === 0) return String(amount)
   const sign = amount < 0 ? '-' : ''
   const digits = String(Math.abs(amount)).padStart(decimals + 1, '0')
@@ -59,8 +118,7 @@ export function formatAmount({ amount, currency }: Money): string {
  * Reads what people type: `19.99`, `19,99`, `20`, `0.5`. Undefined: not a number, or too many
  * decimals.
  */
-export function parseAmount(text: string, currency: string): number | undefined {
-  const decimals = decimalsOf(currency)
+export function parseAmount(text: string, decimals: number): number | undefined {
   const match = /^(\d{1,15})(?:[.,](\d+))?$/.exec(text)
   if (match === null) return undefined
   const fraction = match[2] ?? ''
@@ -71,12 +129,7 @@ export function parseAmount(text: string, currency: string): number | undefined 
   return Number.isSafeInteger(amount) ? amount : undefined
 }
 
-/** Intl takes far longer to say it than an amount takes to read. */
-const knownDecimals = new Map<string, number>()
-
-export function decimalsOf(currency: string): number {
-  const ask = () => new Intl.NumberFormat('en', { style: 'currency', currency }).resolvedOptions()
-  const decimals = knownDecimals.get(currency) ?? ask().maximumFractionDigits ?? 2
-  knownDecimals.set(currency, decimals)
-  return decimals
+/** The amount that reads most like `hundredths`: 1999 gives 19.99 USD, 20 JPY and 19.990 KWD. */
+export function fromHundredths(hundredths: number, decimals: number): number {
+  return Math.max(1, Math.round((hundredths * 10 ** decimals) / 100))
 }

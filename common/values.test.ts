@@ -3,7 +3,17 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatHostPort, type HostPort, isLoopback, parseHostPort } from './host-port.ts'
 import { isRequestId, itemId, parseItemId, parsePurchaseId } from './ids.ts'
-import { AMOUNT_MAX, formatMoney, isAmount, parseAmount, totalOf } from './money.ts'
+import {
+  AMOUNT_MAX,
+  formatMoney,
+  fromHundredths,
+  impliedDecimals,
+  isAmount,
+  isIsoCurrency,
+  parseAmount,
+  standardDecimals,
+  totalOf,
+} from './money.ts'
 import { codePointLength, isPlainText, usernameKey } from './unicode.ts'
 
 describe('ids', () => {
@@ -70,24 +80,47 @@ describe('money', () => {
     expect(() => totalOf([{ price: usd(1), quantity: 1 }], 'EUR')).toThrow(/one currency/)
   })
 
+  it('has the decimals of ISO 4217, whatever the runtime says', () => {
+    const codes = ['USD', 'JPY', 'KWD', 'CLF', 'HUF', 'RSD', 'IQD']
+    expect(codes.map(standardDecimals)).toEqual([2, 0, 3, 4, 2, 2, 3])
+    expect(['HUF', 'XCG', 'UDS', 'XAU', 'HRK'].filter(isIsoCurrency)).toEqual(['HUF', 'XCG'])
+    expect([0, 2, 3].map((decimals) => fromHundredths(1_999, decimals))).toEqual([
+      20, 1_999, 19_990,
+    ])
+  })
+
+  it('never guesses decimals about which this runtime has another opinion', () => {
+    for (const currency of [...Intl.supportedValuesOf('currency'), 'ITL', 'UYW', 'XAU', 'UDS']) {
+      const format = new Intl.NumberFormat('en', { style: 'currency', currency })
+      const { maximumFractionDigits } = format.resolvedOptions()
+      expect([undefined, maximumFractionDigits], currency).toContain(impliedDecimals(currency))
+    }
+    const price = { amount: 2_700, currency: 'HUF' }
+    expect([2, 0, undefined].map((decimals) => formatMoney(price, decimals))).toEqual([
+      '27.00 HUF',
+      '2700 HUF',
+      '2700 minor units of HUF',
+    ])
+  })
+
   it('is written and read as people do', () => {
-    expect([1999, 5, 100, 0].map((amount) => formatMoney(usd(amount)))).toEqual([
+    expect([1999, 5, 100, 0].map((amount) => formatMoney(usd(amount), 2))).toEqual([
       '19.99 USD',
       '0.05 USD',
       '1.00 USD',
       '0.00 USD',
     ])
-    expect(formatMoney({ amount: 500, currency: 'JPY' })).toBe('500 JPY')
-    expect(['19.99', '20', '0.5'].map((text) => parseAmount(text, 'USD'))).toEqual([1999, 2000, 50])
-    expect(parseAmount('19,99', 'USD')).toBe(1999)
-    expect(parseAmount('1,000', 'KWD')).toBeUndefined()
+    expect(formatMoney({ amount: 500, currency: 'JPY' }, 0)).toBe('500 JPY')
+    expect(['19.99', '20', '0.5'].map((text) => parseAmount(text, 2))).toEqual([1999, 2000, 50])
+    expect(parseAmount('19,99', 2)).toBe(1999)
+    expect(parseAmount('1,000', 3)).toBeUndefined()
     for (const bad of ['', '.5', '1.999', '-1', '1,5', '1e3']) {
-      expect(parseAmount(bad, 'USD')).toBeUndefined()
+      expect(parseAmount(bad, 2)).toBeUndefined()
     }
     fc.assert(
       fc.property(fc.integer({ min: 0, max: AMOUNT_MAX }), (amount) => {
-        const [text = ''] = formatMoney(usd(amount)).split(' ')
-        expect(parseAmount(text, 'USD')).toBe(amount)
+        const [text = ''] = formatMoney(usd(amount), 2).split(' ')
+        expect(parseAmount(text, 2)).toBe(amount)
       }),
     )
   })

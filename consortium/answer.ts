@@ -140,7 +140,8 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
     return { itemId, item: offeredItem(shown), offer: olderOffer(shown) }
   })
   const { startsOver, phase } = page
-  return { currency: home.currency, startsOver, changes, cursor: page.cursor, phase }
+  const { currency, currencyDecimals } = home
+  return { currency, currencyDecimals, startsOver, changes, cursor: page.cursor, phase }
 }
 
 /**
@@ -149,8 +150,12 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
  */
 async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>> {
   const { home, partner, deadline } = asked
-  const { month, currency, lines } = parse(messages.holdRequest, asked.body)
-  if (currency !== home.currency) throw new AppError('CURRENCY_MISMATCH')
+  const { month, lines, ...theirs } = parse(messages.holdRequest, asked.body)
+  const problem = messages.currencyProblem(theirs, home)
+  if (problem !== undefined) {
+    const message = `${home.self.name} does not sell to ${partner.name}: ${problem}`
+    throw new AppError('CURRENCY_MISMATCH', { message })
+  }
   // Otherwise a partner could hide its debts in the statement of another year.
   if (![-DAY_MS, DAY_MS].some((offMs) => monthOf(home.clock.nowMs() + offMs) === month)) {
     throw new AppError('INVALID_ARGUMENT', { message: `It is not ${month} here` })
@@ -172,7 +177,10 @@ async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>>
   const refused = trades.find(({ state }) => state === 'released')
   if (refused) return { refused: refused.refusal ?? { code: 'RELEASED', lines: [] } }
   const held = trades.flatMap((trade) => trade.lines)
-  return { held: held.map(({ itemId, quantity, price }) => ({ itemId, quantity, price })) }
+  return {
+    held: held.map(({ itemId, quantity, price }) => ({ itemId, quantity, price })),
+    currencyDecimals: home.currencyDecimals,
+  }
 }
 
 async function settle(asked: Asked): Promise<z.output<typeof messages.outcomeAnswer>> {

@@ -13,7 +13,7 @@ import {
   tradeShapes,
 } from '../db-products/api.ts'
 import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
-import { CATALOGUE_WAIT_MS, cataloguePage, PAGE_MAX_BYTES } from './messages.ts'
+import { CATALOGUE_WAIT_MS, cataloguePage, currencyProblem, PAGE_MAX_BYTES } from './messages.ts'
 
 const ATTEMPT_MS = CATALOGUE_WAIT_MS + 2_000
 /** Longer than a follower needs for a step. */
@@ -115,7 +115,6 @@ export class Follower {
 
   /** Resolves with the page, or with the reason why there is no page. */
   async #readPage(cursor: string) {
-    const { currency } = this.#home
     try {
       const { reply } = await this.#link.ask({
         method: 'GET',
@@ -124,7 +123,8 @@ export class Follower {
         attemptMs: ATTEMPT_MS,
         answerMaxBytes: PAGE_MAX_BYTES,
       })
-      if (reply.currency !== currency) return `its prices are in ${reply.currency}, not ${currency}`
+      const problem = currencyProblem(reply, this.#home)
+      if (problem !== undefined) return problem
       // An item that breaks our rules is not for sale here.
       const changes = reply.changes.map(({ itemId, item, offer }) => ({
         itemId,

@@ -6,7 +6,7 @@ import type { z } from 'zod'
 import { AppError } from '../common/errors.ts'
 import type { HoldRefusal } from '../common/trades.ts'
 import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
-import { holdAnswer } from './messages.ts'
+import { currencyProblem, holdAnswer } from './messages.ts'
 
 /** Enough for an election at the partner, or for two of its servers that hang. */
 const PATIENCE_MS = 5_000
@@ -35,7 +35,8 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<st
   const { name: partner } = link.partner
   const { purchaseId, month } = hold
   const lines = hold.lines.map(({ copyId: _, ...line }) => line)
-  const body = { month, currency: home.currency, lines }
+  const { currency, currencyDecimals } = home
+  const body = { month, currency, currencyDecimals, lines }
   const { reply, evidence } = await link
     .call({
       method: 'PUT',
@@ -49,14 +50,17 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<st
       home.warn(partner, 'a partner does not answer a hold', error)
       throw unavailable(`${partner} cannot be reached at the moment.`)
     })
-  const held = reply && 'held' in reply && isAsAsked(reply.held, hold) ? reply.held : undefined
+  const granted = reply && 'held' in reply ? reply : undefined
+  // An older partner has compared the currency, but not its decimals.
+  const problem = granted && currencyProblem({ ...granted, currency }, home)
+  const held = granted && !problem && isAsAsked(granted.held, hold) ? granted.held : undefined
   const noted = { partner, purchaseId, evidence, held }
   const trade = await firstBooks(home).write('noteHold', noted, deadlineOf(home))
   if (trade.state === 'released') throw new AppError('PURCHASE_ABANDONED')
   if (trade.state !== 'asked')
     return new Map(trade.lines.map((one) => [one.copyId ?? '', one.price]))
-  if (reply && 'refused' in reply)
-    throw refusalOf(reply.refused, { ...hold, partner, currency: home.currency })
+  if (reply && 'refused' in reply) throw refusalOf(reply.refused, { ...hold, partner, currency })
+  if (problem) throw unavailable(`Nothing can be bought from ${partner}: ${problem}.`)
   home.warn(partner, `a partner has signed other terms than purchase ${purchaseId} has asked for`)
   throw unavailable(`${partner} does not keep to its offer.`)
 }

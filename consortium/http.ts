@@ -26,6 +26,7 @@ export type HomeConfig = ConsortiumConfig &
   Pick<ProcessConfig, 'tls'> & {
     readonly clusterSecret: string
     readonly currency: string
+    readonly currencyDecimals: number
     readonly productGroups: GroupsOptions['groups']
   }
 
@@ -63,6 +64,7 @@ export function openHome(config: HomeConfig, logger: Logger): Home & { close(): 
   return {
     ...{ self, feed, send, books: connected.books },
     currency: config.currency,
+    currencyDecimals: config.currencyDecimals,
     partners: config.partners,
     partnerItemsMax: config.partnerItemsMax,
     clock: {

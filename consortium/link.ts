@@ -6,6 +6,7 @@ import type { z } from 'zod'
 import type { Deadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
 import { jsonIn } from '../common/json.ts'
+import type { Currency } from '../common/money.ts'
 import type { Books, FeedClient } from '../db-products/api.ts'
 import type { Partner } from './config.ts'
 import { basePath, MESSAGE_MAX_BYTES } from './messages.ts'
@@ -19,9 +20,8 @@ export type Send = (
 ) => Promise<Answer>
 
 /** Our own marketplace, as the code of this folder needs it. It knows nothing of HTTP or gRPC. */
-export type Home = {
+export type Home = Currency & {
   readonly self: Identity
-  readonly currency: string
   readonly partners: readonly Partner[]
   readonly partnerItemsMax: number
   /** Of each products group. The first one has the copies of catalogues, and all that we buy. */

@@ -3,6 +3,7 @@
  */
 import { z } from 'zod'
 import { parsePurchaseId } from '../common/ids.ts'
+import { type Currency, impliedDecimals } from '../common/money.ts'
 import { holdRefusals } from '../common/trades.ts'
 import { tradeShapes as shape } from '../db-products/api.ts'
 
@@ -16,11 +17,27 @@ export const CATALOGUE_WAIT_MS = 2_000
 
 export const purchaseId = z.string().refine((id) => parsePurchaseId(id) !== undefined)
 const currency = z.string().regex(/^[A-Z]{3}$/)
+/** Marketplaces up to 0.2.0 leave it out, and ignore it. */
+const currencyDecimals = z.int().min(0).max(9).optional()
 const outcome = z.enum(['sold', 'released'])
+
+/** Why the amounts of a partner may mean other prices than ours. Undefined: they do not. */
+export function currencyProblem(
+  theirs: { readonly currency: string; readonly currencyDecimals?: number | undefined },
+  ours: Currency,
+): string | undefined {
+  const { currency, currencyDecimals = impliedDecimals(currency) } = theirs
+  if (currency !== ours.currency) return `its prices are in ${currency}, not ${ours.currency}`
+  if (currencyDecimals === ours.currencyDecimals) return undefined
+  return currencyDecimals === undefined
+    ? `it does not say how many decimals its ${currency} has, and must be upgraded`
+    : `its ${currency} has ${currencyDecimals} decimals, not ${ours.currencyDecimals}`
+}
 
 /** `GET /catalogue?cursor=`: the first load and going on after a break are the same call. */
 export const cataloguePage = z.object({
   currency,
+  currencyDecimals,
   /** It begins with all items, because there was no cursor, or it is too old. */
   startsOver: z.boolean(),
   /** Each offer is checked by itself, so that one bad item does not stop the others. */
@@ -38,9 +55,14 @@ export const cataloguePage = z.object({
 })
 
 /** `PUT /holds/{purchase}`: the buyer's marketplace asks the owner to hold these lines. */
-export const holdRequest = z.object({ month: shape.month, currency, lines: shape.wanted })
+export const holdRequest = z.object({
+  month: shape.month,
+  currency,
+  currencyDecimals,
+  lines: shape.wanted,
+})
 export const holdAnswer = z.union([
-  z.object({ held: shape.held }),
+  z.object({ held: shape.held, currencyDecimals }),
   z.object({
     refused: z.object({
       code: z.enum(holdRefusals),

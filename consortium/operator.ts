@@ -30,7 +30,8 @@ export async function readOverview(home: Home): Promise<Overview> {
   const partners = all.filter(
     (one) => one.isListed || one.items + one.unitsHeld + one.weOwe + one.theyOwe > 0,
   )
-  return { name: home.self.name, month, currency: home.currency, partners }
+  const { currency, currencyDecimals } = home
+  return { name: home.self.name, month, currency, currencyDecimals, partners }
 }
 
 async function viewOf(home: Home, name: string, month: string): Promise<PartnerView> {

@@ -1,7 +1,7 @@
 /** What two marketplaces owe each other for a month, as each of them has recorded it. */
 import type { Deadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
-import { formatMoney, unitsIn } from '../common/money.ts'
+import { type Currency, formatMoney, unitsIn } from '../common/money.ts'
 import type { Side } from '../common/trades.ts'
 import { deliveredOf, type TradeKey } from '../db-products/api.ts'
 import { deadlineOf, type Home, type Link } from './link.ts'
@@ -73,7 +73,7 @@ export async function compareStatements(
   link: Link | undefined,
   { partner, month }: { readonly partner: string; readonly month: string },
 ): Promise<Statement> {
-  const { currency } = home
+  const { currency, currencyDecimals } = home
   const theirPage = async (cursor: string): Promise<StatementPage> => {
     if (link === undefined)
       throw new AppError('UNAVAILABLE', { message: 'it is no longer a partner' })
@@ -93,9 +93,9 @@ export async function compareStatements(
     (error) => (error instanceof AppError ? error : Promise.reject(error)),
   )
   const purchases = [...ours.values()].map((entry) => {
-    return { purchaseId: entry.purchaseId, side: entry.side, ours: textOf(entry, currency) }
+    return { purchaseId: entry.purchaseId, side: entry.side, ours: textOf(entry, home) }
   })
-  const own = { partner, month, currency, ours: totalsOf(ours), purchases }
+  const own = { partner, month, currency, currencyDecimals, ours: totalsOf(ours), purchases }
   if (theirs instanceof AppError)
     return { ...own, theirs: null, problem: theirs.message, differences: [] }
   const differences = [...new Map([...ours, ...theirs])].flatMap(
@@ -103,7 +103,7 @@ export async function compareStatements(
       const [here, there] = [ours.get(key), theirs.get(key)]
       // Nobody owes anything yet.
       if (here?.isOpen !== false && there?.isOpen !== false) return []
-      const texts = { ours: textOf(here, currency), theirs: textOf(there, currency) }
+      const texts = { ours: textOf(here, home), theirs: textOf(there, home) }
       return texts.ours === texts.theirs ? [] : [{ purchaseId, side, ...texts }]
     },
   )
@@ -123,13 +123,16 @@ function totalsOf(list: List): Statement['ours'] {
   return { buying: of('buying'), selling: of('selling') }
 }
 
-function textOf(entry: StatementEntry | undefined, currency: string): string {
+function textOf(
+  entry: StatementEntry | undefined,
+  { currency, currencyDecimals }: Currency,
+): string {
   if (entry === undefined) return 'nothing'
   if (entry.isOpen) return 'still held'
   return entry.lines
     .map(
       ({ itemId, quantity, price }) =>
-        `${quantity} of ${itemId} at ${formatMoney({ amount: price, currency })}`,
+        `${quantity} of ${itemId} at ${formatMoney({ amount: price, currency }, currencyDecimals)}`,
     )
     .sort()
     .join(', ')

@@ -26,6 +26,7 @@ export type Overview = {
   readonly name: string
   readonly month: string
   readonly currency: string
+  readonly currencyDecimals: number
   readonly partners: readonly PartnerView[]
 }
 
@@ -54,6 +55,7 @@ export type Statement = {
   readonly partner: string
   readonly month: string
   readonly currency: string
+  readonly currencyDecimals: number
   readonly ours: Readonly<Record<Side, Totals>>
   /** Null: the partner has not sent its list, because of `problem`. */
   readonly theirs: Readonly<Record<Side, Totals>> | null

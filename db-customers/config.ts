@@ -1,5 +1,6 @@
 /** The variables of the customers group: for its replicas, and for processes that call them. */
-import { currencyConfig, type ProcessConfig } from '../platform/config.ts'
+import type { ProcessConfig } from '../platform/config.ts'
+import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import {
   localMembers,

@@ -5,7 +5,8 @@ import {
   productPortOffset,
   SLOTS,
 } from '../common/product-groups.ts'
-import { currencyConfig, type ProcessConfig } from '../platform/config.ts'
+import type { ProcessConfig } from '../platform/config.ts'
+import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import {
   localMembers,

@@ -1,7 +1,7 @@
 /** The commands that use a marketplace through its servers, which may be on other machines. */
 import type { Command } from 'commander'
 import { parseCount } from '../cluster/flags.ts'
-import { findCurrency, findPortals, findServers } from '../cluster/servers.ts'
+import { findCurrency, findDecimals, findPortals, findServers } from '../cluster/servers.ts'
 import { stateFolder } from '../platform/terminal/state-folder.ts'
 import { serverOptions } from '../roles/cli/program.ts'
 import type { ServerFlags } from '../roles/cli/run.ts'
@@ -14,7 +14,7 @@ export function addPromptCommands(program: Command): void {
       const { runCli } =
         role === 'seller' ? await import('../seller/cli.ts') : await import('../buyer/cli.ts')
       const locate = (flags: ServerFlags) => findServers(role, flags)
-      return await runCli(words, { locate, findCurrency, stateDir: stateFolder() })
+      return await runCli(words, { locate, findCurrency, findDecimals, stateDir: stateFolder() })
     })
   }
   handOver(

@@ -2,7 +2,8 @@
 import { type HostPort, hostOf } from '../common/host-port.ts'
 import { type Credentials, deriveKey } from '../platform/secrets/cluster-key.ts'
 import { credentialsOf, paymentName } from '../platform/secrets/cluster-secret.ts'
-import { currencyConfig, readCredentials, secretConfig, type TlsFiles } from '../platform/config.ts'
+import { readCredentials, secretConfig, type TlsFiles } from '../platform/config.ts'
+import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 
 export function paymentConfig(read: ConfigReader) {

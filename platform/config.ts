@@ -10,7 +10,6 @@ import process from 'node:process'
 import { parseEnv } from 'node:util'
 import { messageOf } from '../common/errors.ts'
 import { isLoopback } from '../common/host-port.ts'
-import { isCurrency } from '../common/money.ts'
 import { assetPath, isPackage } from './assets.ts'
 import type { Credentials } from './secrets/cluster-key.ts'
 import { ConfigError, ConfigReader, type Environment } from './config-reader.ts'
@@ -46,13 +45,6 @@ function processConfig(read: ConfigReader) {
 export function secretConfig(read: ConfigReader) {
   const hint = 'the same for all processes (./agora up makes one)'
   return { clusterSecret: read.secret('CLUSTER_SECRET', { required: true, hint }) ?? '' }
-}
-
-/** The currency of all prices. It must be the same for all servers and the payment service. */
-export function currencyConfig(read: ConfigReader) {
-  const currency = read.optional('CURRENCY') ?? 'USD'
-  if (!isCurrency(currency)) read.refuse('CURRENCY', 'a currency code such as USD')
-  return { currency }
 }
 
 /**

@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest'
+import { standardDecimals } from '../common/money.ts'
 import { readClient, readOrder, readProduct } from './documents.ts'
 
 const product = (fields: object, currency = 'USD') =>
   readProduct(JSON.stringify({ name: 'Pen', price: 1, quantity: 1, ...fields }), {
     currency,
+    currencyDecimals: standardDecimals(currency),
     categoryNames: { 5: 'Garden' },
     isNew: true,
   })

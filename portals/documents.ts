@@ -5,7 +5,14 @@
 import { z } from 'zod'
 import { AppError, messageOf } from '../common/errors.ts'
 import { CATEGORY_MAX, ITEM_PREFIX } from '../common/ids.ts'
-import { formatMoney, isAmount, type Money, parseAmount, QUANTITY_MAX } from '../common/money.ts'
+import {
+  type Currency,
+  formatAmount,
+  isAmount,
+  type Money,
+  parseAmount,
+  QUANTITY_MAX,
+} from '../common/money.ts'
 import { tidyName } from '../common/unicode.ts'
 import type { ShownClient, ShownItem, ShownOrder } from '../db-products/api.ts'
 
@@ -22,9 +29,9 @@ const units = decimal
   })
   .transform(Number)
 
-const price = (currency: string) =>
+const price = ({ currency, currencyDecimals }: Currency) =>
   decimal
-    .transform((text) => parseAmount(text, currency) ?? 0)
+    .transform((text) => parseAmount(text, currencyDecimals) ?? 0)
     .refine(isAmount, { error: `must be above 0, with no more decimals than ${currency} has` })
 
 const name = z
@@ -41,7 +48,7 @@ export function readClient(data: string) {
 }
 
 /** An update may leave out `quantity`. */
-export function readProduct(data: string, { currency, categoryNames, isNew }: ProductOptions) {
+export function readProduct(data: string, { categoryNames, isNew, ...currency }: ProductOptions) {
   const given = jsonIn(data)
   const shape = { name, price: price(currency), quantity: isNew ? units : units.optional() }
   const product = check(z.looseObject(shape, object), given)
@@ -58,8 +65,7 @@ export function readProduct(data: string, { currency, categoryNames, isNew }: Pr
   }
 }
 
-type ProductOptions = {
-  readonly currency: string
+type ProductOptions = Currency & {
   readonly categoryNames: Readonly<Record<number, string>>
   readonly isNew: boolean
 }
@@ -131,19 +137,41 @@ export function clientDocument({ fields }: ShownClient) {
   return fields
 }
 
-export function productDocument({ id, name, price, quantity, held, product }: ShownItem) {
+export function productDocument(
+  { id, name, price, quantity, held, product }: ShownItem,
+  decimals: number,
+) {
   const PID = product?.id ?? `${ITEM_PREFIX}${id}`
-  return { PID, name, price: decimalOf(price), quantity, held, itemId: id, ...product?.fields }
+  return {
+    PID,
+    name,
+    price: decimalOf(price, decimals),
+    quantity,
+    held,
+    itemId: id,
+    ...product?.fields,
+  }
 }
 
-export function orderDocument({ id, clientId, state, lines, total, fields }: ShownOrder) {
+export function orderDocument(
+  { id, clientId, state, lines, total, fields }: ShownOrder,
+  decimals: number,
+) {
   const products = lines.map(({ productId: PID, name, price, quantity }) => {
-    return { PID, name, price: decimalOf(price), quantity }
+    return { PID, name, price: decimalOf(price, decimals), quantity }
   })
   const { currency } = total
-  return { OID: id, CID: clientId, state, products, total: decimalOf(total), currency, ...fields }
+  return {
+    OID: id,
+    CID: clientId,
+    state,
+    products,
+    total: decimalOf(total, decimals),
+    currency,
+    ...fields,
+  }
 }
 
-function decimalOf(money: Money): number {
-  return Number.parseFloat(formatMoney(money))
+function decimalOf({ amount }: Money, decimals: number): number {
+  return Number(formatAmount(amount, decimals))
 }

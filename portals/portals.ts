@@ -4,6 +4,7 @@
  */
 import { AppError } from '../common/errors.ts'
 import { portalIdProblem } from '../common/ids.ts'
+import type { Currency } from '../common/money.ts'
 import type { PortalsGroupClient, ShownOrder } from '../db-products/api.ts'
 import type { Admit } from './access.ts'
 import type { Calls } from './calls.ts'
@@ -17,16 +18,15 @@ import type {
   Product__Output,
 } from './gen/index.ts'
 
-export type PortalOptions = {
+export type PortalOptions = Currency & {
   readonly group: PortalsGroupClient
   readonly calls: Calls
   readonly admit: Admit
-  readonly currency: string
   readonly categoryNames: Readonly<Record<number, string>>
 }
 
 export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
-  const { group, calls, admit, currency, categoryNames } = portal
+  const { group, calls, admit, currency, currencyDecimals, categoryNames } = portal
   const putClient = (isNew: boolean) =>
     calls.write(admit, ({ CID, data }: Client__Output, context, options) => {
       const client = { id: checked('CID', CID), ...documents.readClient(data) }
@@ -36,7 +36,7 @@ export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
     calls.write(admit, ({ PID, data }: Product__Output, context, options) => {
       const product = {
         id: checked('PID', PID),
-        ...documents.readProduct(data, { currency, categoryNames, isNew }),
+        ...documents.readProduct(data, { currency, currencyDecimals, categoryNames, isNew }),
       }
       return group.putProduct({ ...product, isNew, context }, options)
     })
@@ -60,12 +60,17 @@ export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
     RetrieveProduct: calls.read(admit, async ({ ID: id }, options) => {
       const [json] = (await group.getProduct({ id }, options)).json
       if (json === undefined) return { PID: '0', data: '' }
-      return { PID: id, data: JSON.stringify(documents.productDocument(JSON.parse(json))) }
+      return {
+        PID: id,
+        data: JSON.stringify(documents.productDocument(JSON.parse(json), currencyDecimals)),
+      }
     }),
   }
 }
 
-export function orderHandlers({ group, calls, admit }: PortalOptions): OrderPortalHandlers {
+export function orderHandlers(portal: PortalOptions): OrderPortalHandlers {
+  const { group, calls, admit, currencyDecimals } = portal
+  const messageOf = (order: ShownOrder): Order => orderMessage(order, currencyDecimals)
   const putOrder = (isNew: boolean) =>
     calls.write(admit, ({ OID, CID, data }: Order__Output, context, options) => {
       const clientId = isNew || CID !== '' ? checked('CID', CID) : ''
@@ -80,22 +85,22 @@ export function orderHandlers({ group, calls, admit }: PortalOptions): OrderPort
     ),
     RetrieveOrder: calls.read(admit, async ({ ID: id }, options) => {
       const [json] = (await group.getOrder({ id }, options)).json
-      return json === undefined ? { OID: '0', CID: '0', data: '' } : orderMessage(JSON.parse(json))
+      return json === undefined ? { OID: '0', CID: '0', data: '' } : messageOf(JSON.parse(json))
     }),
     RetrieveClientOrders: calls.stream(admit, async function* ({ ID: clientId }, { options }) {
       let afterId = portalIdProblem(clientId) === undefined ? '' : undefined
       while (afterId !== undefined) {
         const { json } = await group.listOrders({ clientId, afterId }, options())
         const orders = json.map((text): ShownOrder => JSON.parse(text))
-        yield* orders.map(orderMessage)
+        yield* orders.map(messageOf)
         afterId = orders.at(-1)?.id
       }
     }),
   }
 }
 
-function orderMessage(order: ShownOrder): Order {
-  const data = JSON.stringify(documents.orderDocument(order))
+function orderMessage(order: ShownOrder, decimals: number): Order {
+  const data = JSON.stringify(documents.orderDocument(order, decimals))
   return { OID: order.id, CID: order.clientId, data }
 }
 

@@ -47,6 +47,7 @@ setMaxListeners(0, stopping.signal)
 const shared = { secret: config.clusterSecret, logger }
 const group = createPortalsGroupClient({ members: config.productDbs, ...shared })
 const feeds = {
+  currencyDecimals: config.currencyDecimals,
   customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
   products: createProductsFeed({ groups: config.productGroups, ...shared }),
 }
@@ -98,8 +99,8 @@ async function serveCalls(): Promise<() => Promise<void>> {
     'grpc.keepalive_time_ms': 60_000,
   })
   const calls = new Calls(requestLog, metrics, stopping.signal)
-  const { currency, categoryNames } = config
-  const portal = { group, calls, admit, currency, categoryNames }
+  const { currency, currencyDecimals, categoryNames } = config
+  const portal = { group, calls, admit, currency, currencyDecimals, categoryNames }
   for (const one of protos.underAllPaths(protos.adminPortal())) {
     server.addService(one, adminHandlers(portal))
   }

@@ -3,7 +3,8 @@ import { isIP } from 'node:net'
 import { DEFAULT_CATEGORY } from '../common/listings.ts'
 import { customersGroupConfig } from '../db-customers/config.ts'
 import { productsGroupConfig } from '../db-products/config.ts'
-import { currencyConfig, type ProcessConfig, secretConfig } from '../platform/config.ts'
+import { type ProcessConfig, secretConfig } from '../platform/config.ts'
+import { currencyConfig } from '../platform/currency-config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 
 export type ShopConfig = ProcessConfig & ReturnType<typeof shopConfig>

@@ -26,6 +26,8 @@ type Facts = Pick<TillNews, 'name' | 'epoch' | 'position' | 'lastReport' | 'coun
   readonly outage: Outage | null
   /** Somebody has told the till to work without the network. */
   readonly isNetworkOff: boolean
+  /** Of the prices. Servers up to 0.2.0 do not tell them. */
+  readonly currencyDecimals?: number
   readonly lastNumber: number
   /** How many answers it has stored. */
   readonly answers: number

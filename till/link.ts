@@ -98,6 +98,7 @@ export class Link {
     try {
       const answer = await send(this.#client.api, connection.storeId, asked.request)
       if (signal.aborted) return false
+      this.#till.noteDecimals(this.#client.api.currencyDecimals)
       this.#till.takeAnswer(asked, answer)
       this.problem = undefined
       return true

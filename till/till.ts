@@ -158,6 +158,13 @@ export class Till {
     })
   }
 
+  /** Receipts need them, also while the till is offline. */
+  noteDecimals(currencyDecimals: number | undefined): void {
+    if (currencyDecimals === undefined) return
+    if (currencyDecimals === this.books.facts.currencyDecimals) return
+    this.#disk.write(() => [{ type: 'facts', facts: { currencyDecimals } }])
+  }
+
   /** `sinceMs`: when the request was sent. */
   noteFailure(sinceMs: number, { isKeyRefused }: { readonly isKeyRefused: boolean }): void {
     if (this.books.facts.outage?.isKeyRefused === isKeyRefused) return

@@ -28,6 +28,8 @@ export type Status = {
   readonly salesToReport: number
   readonly offers: number
   readonly itemsToCount: number
+  /** Undefined: the marketplace has not told them. */
+  readonly currencyDecimals: number | undefined
 }
 
 export type TillView = {
@@ -57,6 +59,7 @@ export function statusOf({ facts, pending, floor }: Books, nowMs: number): Statu
     salesToReport,
     offers: [...floor.orders.values()].filter(isNew).length,
     itemsToCount: [...floor.shelves.values()].filter((one) => mustCount(one, countRound)).length,
+    currencyDecimals: facts.currencyDecimals,
   }
 }
 

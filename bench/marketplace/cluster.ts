@@ -36,6 +36,7 @@ export type Target = {
   /** The authority of their certificates (PEM), if they use TLS. */
   readonly ca: string | undefined
   readonly currency: string
+  readonly currencyDecimals: number
   /** Of the products group so far. */
   elections(): Promise<number>
   /** None, unless all of them run on this machine. */
@@ -185,6 +186,7 @@ function targetOf(cluster: Cluster): Target {
     portals: portalAddresses(config).adminPortals,
     ca: config.tls && readText(config.tls.caPath),
     currency: config.currency,
+    currencyDecimals: config.currencyDecimals,
     elections: () => countElections(cluster),
     processes: async () =>
       isAllHere && processorTimeIsKnown ? await findProcesses(directory) : [],

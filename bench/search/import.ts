@@ -4,6 +4,7 @@ import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
+import type { Currency } from '../../common/money.ts'
 import { generatedDescription, generatedItem } from '../../demo/generated.ts'
 import { password } from '../../demo/people.ts'
 import { assetPath } from '../../platform/assets.ts'
@@ -20,7 +21,7 @@ const rowsAtOnce = 1_000
 
 /** Resolves with the seconds from the start of the command to its end. Rejects if a row fails. */
 export async function importCatalogue(
-  { sellers, ca, currency }: Target,
+  { sellers, ca, currency, currencyDecimals }: Target,
   catalogue: Catalogue,
   signal: AbortSignal,
 ): Promise<number> {
@@ -32,7 +33,7 @@ export async function importCatalogue(
   }
   try {
     const file = fileWith('catalogue.csv', exportHeader())
-    appendRows(file, catalogue, currency)
+    appendRows(file, catalogue, { currency, currencyDecimals })
     await client.createAccount(account)
     const trust = ca === undefined ? [] : ['--ca', fileWith('ca.pem', ca)]
     const command = [assetPath('dist/launcher/main.js'), 'seller', '--server', sellers.join(',')]
@@ -52,9 +53,12 @@ export async function importCatalogue(
   }
 }
 
-function appendRows(file: string, { items, descriptionLength }: Catalogue, currency: string): void {
+function appendRows(file: string, { items, descriptionLength }: Catalogue, market: Currency): void {
   const itemOf = (number: number): ExportedItem => {
-    const { name, category, keywords, condition, price, quantity } = generatedItem(number, currency)
+    const { name, category, keywords, condition, price, quantity } = generatedItem(
+      number,
+      market.currency,
+    )
     const details =
       descriptionLength > 0 ? { description: generatedDescription(number, descriptionLength) } : {}
     const own = { sku: `SKU-${number}`, price: price.amount, options: [], details }
@@ -63,6 +67,6 @@ function appendRows(file: string, { items, descriptionLength }: Catalogue, curre
   for (let first = 0; first < items; first += rowsAtOnce) {
     const length = Math.min(rowsAtOnce, items - first)
     const rows = Array.from({ length }, (_, n) => itemOf(first + n))
-    appendFileSync(file, exportRows(rows, { currency, categoryNames: {} }))
+    appendFileSync(file, exportRows(rows, { ...market, categoryNames: {} }))
   }
 }

@@ -4,7 +4,7 @@ import { formatMoney, unitsIn } from '../../common/money.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
-import { printTable, type ShownColumn, say } from '../../roles/cli/output.ts'
+import { moneyColumn, printTable, say, type ShownColumn } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { BuyerClient, CartBody, CartLineBody, SeenCart } from '../api.ts'
 
@@ -19,12 +19,8 @@ const cartColumns: readonly ShownColumn<CartLineBody>[] = [
     fit: wrap,
   },
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
-  { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
-  {
-    title: 'sum',
-    value: ({ price, quantity }) => formatMoney({ ...price, amount: price.amount * quantity }),
-    align: 'right',
-  },
+  moneyColumn('price', ({ price }) => price),
+  moneyColumn('sum', ({ price, quantity }) => ({ ...price, amount: price.amount * quantity })),
 ]
 
 export function addCartCommands(program: Command, context: () => Context): void {
@@ -116,7 +112,8 @@ function printCart(context: Context, cart: CartBody): void {
   context.shownCart = cart
   printTable(context, cart, cart.lines, cartColumns, 'The cart is empty.')
   if (context.json) return
-  if (cart.lines.length > 0) say(`Total ${formatMoney(cart.total)}${cart.saved ? ', saved' : ''}`)
+  const total = formatMoney(cart.total, context.currencyDecimals)
+  if (cart.lines.length > 0) say(`Total ${total}${cart.saved ? ', saved' : ''}`)
   sayProblems(cart)
   if (needsAccepting(cart)) {
     say(`To buy this cart, first accept what has changed: ${asTyped(context, 'accept-prices')}`)

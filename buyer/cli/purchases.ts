@@ -13,10 +13,11 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
 import {
   describeFields,
+  moneyColumn,
   pagePrinter,
   printResult,
-  type ShownColumn,
   say,
+  type ShownColumn,
   shownTime,
 } from '../../roles/cli/output.ts'
 import { examples } from '../../roles/cli/program.ts'
@@ -31,16 +32,16 @@ const purchaseColumns: readonly ShownColumn<PurchaseBody>[] = [
   { title: 'when', value: ({ transitions }) => shownTime(transitions[0]?.at ?? '') },
   { title: 'state', value: ({ state }) => state },
   { title: 'lines', value: ({ lines }) => String(lines.length), align: 'right', mayDrop: true },
-  { title: 'total', value: ({ total }) => formatMoney(total), align: 'right' },
+  moneyColumn('total', ({ total }) => total),
   { title: 'refunded', value: refundedText, align: 'right', mayDrop: true },
   { title: 'card', value: ({ card }) => `…${card.last4}` },
 ]
 
 export const printPurchases = pagePrinter(purchaseColumns)
 
-function refundedText({ lines, total }: PurchaseBody): string {
+function refundedText({ lines, total }: PurchaseBody, decimals: number | undefined): string {
   const amount = lines.reduce((sum, { price, refunded }) => sum + price.amount * refunded, 0)
-  return amount > 0 ? formatMoney({ ...total, amount }) : ''
+  return amount > 0 ? formatMoney({ ...total, amount }, decimals) : ''
 }
 
 const cardFileHelp = 'JSON {name, number, expiration, securityCode}; - is standard input'
@@ -64,7 +65,8 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
       const card = await readCard(cardFile)
       const purchase = await buyWithProgress(context(), await atShownPrices(context(), seen), card)
       context().seen.add('purchase', purchase.id)
-      const text = `Bought for ${formatMoney(purchase.total)}; purchase ${purchase.id}.`
+      const total = formatMoney(purchase.total, context().currencyDecimals)
+      const text = `Bought for ${total}; purchase ${purchase.id}.`
       printResult(context(), purchase, text)
       sayBoughtTogether(context(), purchase.boughtTogether)
     })
@@ -84,7 +86,7 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
     .action(async (id: string) => {
       const purchase = await context().client.getPurchase(id)
       context().seen.add('purchase', purchase.id)
-      printResult(context(), purchase, describePurchase(purchase))
+      printResult(context(), purchase, describePurchase(purchase, context().currencyDecimals))
     })
 }
 
@@ -102,7 +104,8 @@ async function showWhatIsBought(context: Context): Promise<SeenCart> {
   if (shownCart !== undefined && shownCart.version !== cart.version) throw cartChanged()
   context.shownCart = cart
   const units = unitsIn(cart.lines)
-  say(`Buying ${units} ${units === 1 ? 'unit' : 'units'} for ${formatMoney(cart.total)}.`)
+  const total = formatMoney(cart.total, context.currencyDecimals)
+  say(`Buying ${units} ${units === 1 ? 'unit' : 'units'} for ${total}.`)
   sayProblems(cart)
   if (cart.problems.some(({ renamed }) => renamed)) {
     const detail = 'An item has changed since it went into the cart. Nothing was bought.'
@@ -130,15 +133,15 @@ function cartChanged(): ApiProblem {
   return new ApiProblem(409, { code: 'CART_CHANGED', detail })
 }
 
-function describePurchase(purchase: PurchaseBody): string {
+function describePurchase(purchase: PurchaseBody, decimals: number | undefined): string {
   const lines = purchase.lines.map(
     ({ quantity, itemId, name, price, soldBy }) =>
-      `${quantity} × ${itemId}${name === null ? '' : ` ${name}`} at ${formatMoney(price)}` +
+      `${quantity} × ${itemId}${name === null ? '' : ` ${name}`} at ${formatMoney(price, decimals)}` +
       (soldBy ? `, sold by ${soldBy}` : ''),
   )
   const refunds = purchase.refunds.flatMap(({ createdAt, total, lines, state, reason }) => {
     const units = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`).join(', ')
-    const what = `${shownTime(createdAt)} ${formatMoney(total)} for ${units}: ${state}`
+    const what = `${shownTime(createdAt)} ${formatMoney(total, decimals)} for ${units}: ${state}`
     return reason === undefined ? [what] : [what, reason]
   })
   return describeFields({
@@ -146,7 +149,7 @@ function describePurchase(purchase: PurchaseBody): string {
     state: isOpen(purchase.state) ? `${purchase.state}: ${waitingFor(purchase)}` : purchase.state,
     ...(purchase.failure === null ? {} : { failure: purchase.failure.message }),
     lines,
-    total: formatMoney(purchase.total),
+    total: formatMoney(purchase.total, decimals),
     ...(refunds.length === 0 ? {} : { refunds }),
     card: `…${purchase.card.last4}`,
     steps: purchase.transitions.map(({ state, at }) => `${shownTime(at)} ${state}`),

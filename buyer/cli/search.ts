@@ -29,12 +29,16 @@ const sorts: readonly NonNullable<SearchQuery['sort']>[] = [
 ]
 
 /** What a column shows for a listing that stands for several variants. */
-function listingCell(title: string, { offered, listing }: FoundItemBody): string | undefined {
+function listingCell(
+  title: string,
+  { offered, listing }: FoundItemBody,
+  decimals: number | undefined,
+): string | undefined {
   if (offered === undefined || listing === undefined || offered.variants < 2) return undefined
   const { variants, minPrice, maxPrice } = offered
   const cells: Readonly<Record<string, string>> = {
     name: `${listing.name}, ${variants} variants`,
-    price: `${minPrice.amount < maxPrice.amount ? 'from ' : ''}${formatMoney(minPrice)}`,
+    price: `${minPrice.amount < maxPrice.amount ? 'from ' : ''}${formatMoney(minPrice, decimals)}`,
     // Those of one variant would mislead.
     units: '',
   }
@@ -44,7 +48,8 @@ function listingCell(title: string, { offered, listing }: FoundItemBody): string
 const offerColumns: readonly ShownColumn<FoundItemBody>[] = [
   ...itemColumns.map((column) => ({
     ...column,
-    value: (item: FoundItemBody) => listingCell(column.title, item) ?? column.value(item),
+    value: (item: FoundItemBody, decimals: number | undefined) =>
+      listingCell(column.title, item, decimals) ?? column.value(item, decimals),
   })),
   {
     title: 'seller',
@@ -65,8 +70,8 @@ export function addSearchCommand(program: Command, context: () => Context): void
     .addOption(
       new Option('--condition <c>', 'only new or only used items').choices(['new', 'used']),
     )
-    .option('--min-price <amount>', 'lowest price, for example 5.00')
-    .option('--max-price <amount>', 'highest price, for example 50.00')
+    .option('--min-price <amount>', 'lowest price, for example 5')
+    .option('--max-price <amount>', 'highest price, for example 50')
     .option('--seller <seller>', 'only the items of the seller with this number', wholeNumber(0))
     .addOption(new Option('--sort <order>', 'what comes first').choices(sorts))
     .option('--group-variants', 'show all variants of a listing as one line')
@@ -84,14 +89,14 @@ export function addSearchCommand(program: Command, context: () => Context): void
 
 async function search(keywords: string[], flags: SearchFlags, context: Context): Promise<void> {
   const { category, condition, minPrice, maxPrice, seller, sort, groupVariants, limit } = flags
-  const amount = (text: string | undefined): number | undefined =>
-    text === undefined ? undefined : amountFrom(text, context).amount
+  const amount = async (text: string | undefined): Promise<number | undefined> =>
+    text === undefined ? undefined : (await amountFrom(text, context)).amount
   const page = await context.client.search({
     keywords,
     category: category === undefined ? undefined : await categoryFrom(category, context),
     condition,
-    minPrice: amount(minPrice),
-    maxPrice: amount(maxPrice),
+    minPrice: await amount(minPrice),
+    maxPrice: await amount(maxPrice),
     seller,
     sort,
     variants: groupVariants && 'grouped',

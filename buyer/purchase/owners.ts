@@ -26,7 +26,11 @@ const noPartners: PartnerOwners = {
   tell: () => undefined,
 }
 
-export function reservations(groups: readonly ProductGroup[], partners = noPartners): Reservations {
+export function reservations(
+  groups: readonly ProductGroup[],
+  partners = noPartners,
+  currencyDecimals?: number,
+): Reservations {
   const at = (number: number): ProductGroup => {
     const group = groups[number - 1]
     if (group !== undefined) return group
@@ -88,7 +92,7 @@ export function reservations(groups: readonly ProductGroup[], partners = noPartn
         othersMayHold = true
         return await heldByPartners(reply, asked, partners)
       }).catch((error: unknown) => {
-        throw explained(error, { othersMayHold })
+        throw explained(error, { othersMayHold }, currencyDecimals)
       })
       return reserved.flat()
     },
@@ -177,7 +181,11 @@ const refusedLines = z.array(
 )
 
 /** The purchase stores only the message of the error. So the message must name the items. */
-function explained(error: unknown, more: { readonly othersMayHold: boolean }): unknown {
+function explained(
+  error: unknown,
+  more: { readonly othersMayHold: boolean },
+  decimals: number | undefined,
+): unknown {
   if (!(error instanceof AppError) || isRetryable(error)) return error
   const sentences = refusedLines
     .safeParse(error.details.lines)
@@ -185,7 +193,7 @@ function explained(error: unknown, more: { readonly othersMayHold: boolean }): u
       if (error.code !== 'PRICE_CHANGED') return `Item ${itemId}: only ${available} left.`
       return renamed
         ? `Item ${itemId} has another name or condition than when it went into the cart.`
-        : `Item ${itemId} now costs ${formatMoney(price)}.`
+        : `Item ${itemId} now costs ${formatMoney(price, decimals)}.`
     })
   const message = sentences?.join(' ') ?? error.message
   return new AppError(error.code, { message, details: { ...error.details, ...more }, cause: error })

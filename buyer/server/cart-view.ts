@@ -1,5 +1,5 @@
 /** The cart as a buyer sees it: its lines, and how the items have changed since. */
-import { formatMoney, type Money } from '../../common/money.ts'
+import { type Currency, formatMoney, type Money } from '../../common/money.ts'
 import type { CartReply__Output } from '../../db-customers/api.ts'
 import type { Item__Output } from '../../db-products/api.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
@@ -17,7 +17,7 @@ export function termsOf({ id, price, renames }: Item__Output) {
 export function cartBody(
   cart: CartReply__Output,
   items: ReadonlyMap<string, Item__Output>,
-  { currency }: { readonly currency: string },
+  { currency, currencyDecimals }: Currency,
 ): CartBody {
   const lines = cart.lines.map((line) => lineBody(line, items))
   const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
@@ -33,7 +33,11 @@ export function cartBody(
     total: { amount, currency },
     saved: cart.saved,
     problems: cart.lines.flatMap((line) => [
-      ...problemsOf(lineBody(line, items), items.get(line.itemId)?.isUnreachable ?? true),
+      ...problemsOf(
+        lineBody(line, items),
+        items.get(line.itemId)?.isUnreachable ?? true,
+        currencyDecimals,
+      ),
       ...renamingOf(line, items.get(line.itemId)),
     ]),
     purchaseId: locked === '' ? null : locked,
@@ -57,7 +61,7 @@ function lineBody(
 }
 
 /** What prevents buying the line, or has changed about its price. */
-function problemsOf(line: CartLineBody, isUnreachable: boolean): CartProblem[] {
+function problemsOf(line: CartLineBody, isUnreachable: boolean, decimals: number): CartProblem[] {
   const { itemId, name, quantity, available, price, currentPrice } = line
   const problem = (code: CartProblemCode, message: string): CartProblem[] => [
     { itemId, code, message },
@@ -69,10 +73,10 @@ function problemsOf(line: CartLineBody, isUnreachable: boolean): CartProblem[] {
       ? problem('TOO_FEW', `${name}: only ${available} left.`)
       : []),
     ...(currentPrice.amount > price.amount
-      ? problem('PRICE_ROSE', priceMessage(name, 'more', price, currentPrice))
+      ? problem('PRICE_ROSE', priceMessage(line, 'more', decimals))
       : []),
     ...(currentPrice.amount < price.amount
-      ? problem('PRICE_FELL', priceMessage(name, 'less', price, currentPrice))
+      ? problem('PRICE_FELL', priceMessage(line, 'less', decimals))
       : []),
   ]
 }
@@ -102,6 +106,7 @@ export function unreachableMessage({
   return `${name} is sold by ${soldBy}, which cannot be reached at the moment.`
 }
 
-function priceMessage(name: string, change: 'more' | 'less', seen: Money, now: Money): string {
-  return `${name} now costs ${change}: ${formatMoney(now)} instead of ${formatMoney(seen)}.`
+function priceMessage(line: CartLineBody, change: 'more' | 'less', decimals: number): string {
+  const text = (money: Money): string => formatMoney(money, decimals)
+  return `${line.name} now costs ${change}: ${text(line.currentPrice)} instead of ${text(line.price)}.`
 }

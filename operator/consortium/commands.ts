@@ -61,14 +61,14 @@ export function show(flags: Flags): Promise<void> {
   })
 }
 
-function overviewText({ name, month, currency, partners }: Overview): string {
+function overviewText({ name, month, currency, currencyDecimals, partners }: Overview): string {
   if (partners.length === 0) {
     return `This marketplace has no partners.
   To try three that trade with each other:  ./agora up --consortium 3
   To add one:                               see docs/operating/consortium.md
   For the portals, where businesses order:  ./agora portal`
   }
-  const money = (amount: number) => formatMoney({ amount, currency })
+  const money = (amount: number) => formatMoney({ amount, currency }, currencyDecimals)
   const columns: Column<PartnerView>[] = [
     { title: 'partner', value: (one) => one.name },
     { title: 'reachable', value: (one) => (one.isReachable ? 'yes' : 'no') },
@@ -129,8 +129,9 @@ const purchaseColumns = (partner: string): Column<Statement['purchases'][number]
 ]
 
 function statementText(statement: Statement): string {
-  const { partner, month, currency, ours, theirs, problem, differences } = statement
-  const money = (amount: number) => formatMoney({ amount, currency })
+  const { partner, month, currency, currencyDecimals, ours, theirs, problem, differences } =
+    statement
+  const money = (amount: number) => formatMoney({ amount, currency }, currencyDecimals)
   const totals = table(['buying', 'selling'] as const, [
     {
       title: month,

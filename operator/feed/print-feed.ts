@@ -15,6 +15,7 @@ export async function printFeed({ config }: Cluster, start: string): Promise<Exi
   const logger = createLogger({ name: 'feed', level: 'silent' })
   const shared = { secret: config.clusterSecret, logger }
   const feeds = {
+    currencyDecimals: config.currencyDecimals,
     customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
     products: createProductsFeed({ groups: config.productGroups, ...shared }),
   }

@@ -18,7 +18,7 @@ export async function refund(
   const ended = await followRefund(refundBody(opened.refund), async () =>
     refundBody((await customers.getRefund({ context: {}, refundId }, soon())).refund),
   )
-  printResult(desk, ended, refundText(ended))
+  printResult(desk, ended, refundText(ended, desk.currencyDecimals))
 }
 
 /** Without a tier, it shows the present one. */

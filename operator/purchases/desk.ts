@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { purchaseOf } from '../../buyer/purchase/services.ts'
 import { AppError, errorTable, isRetryable } from '../../common/errors.ts'
+import type { Currency } from '../../common/money.ts'
 import { type BrowsePurchasesRequest, createCustomersClient } from '../../db-customers/api.ts'
 import { connectToProductGroups } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/observability/log.ts'
@@ -12,7 +13,7 @@ import { say } from '../../roles/cli/output.ts'
 import type { Groups } from '../../roles/server/groups.ts'
 import { operatorCluster } from '../../cluster/cluster.ts'
 
-export type Desk = Groups & { readonly json: boolean; readonly currency: string }
+export type Desk = Groups & Currency & { readonly json: boolean }
 
 const timeoutMs = 10_000
 
@@ -32,7 +33,8 @@ export async function withDesk(
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const products = connectToProductGroups({ groups: config.productGroups, ...shared })
   try {
-    await work({ customers, products: products.all, json, currency: config.currency })
+    const { currency, currencyDecimals } = config
+    await work({ customers, products: products.all, json, currency, currencyDecimals })
     return exitCodes.ok
   } catch (error) {
     if (!(error instanceof AppError || error instanceof ApiProblem)) throw error

@@ -7,7 +7,7 @@ import { progress } from '../../platform/terminal/progress.ts'
 import { terminalWidth } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { printResult } from '../../roles/cli/output.ts'
+import { printResult, withDecimals } from '../../roles/cli/output.ts'
 import { browse, type Desk, soon } from './desk.ts'
 import { purchaseColumns } from './reviews.ts'
 
@@ -41,7 +41,7 @@ export async function replay(desk: Desk, file: string, limit: number): Promise<v
     done()
   }
   const changes = changed.map(({ id, before, now, rule }) => ({ id, before, now, rule }))
-  printResult(desk, { replayed, fired, changes }, report(replayed, fired, changed))
+  printResult(desk, { replayed, fired, changes }, report(replayed, fired, changed, desk))
 }
 
 /** Not one that was sold out or given up before it came to that. */
@@ -58,7 +58,12 @@ function rulesIn(file: string): Rules {
   }
 }
 
-function report(replayed: number, fired: readonly Fired[], changed: readonly Changed[]): string {
+function report(
+  replayed: number,
+  fired: readonly Fired[],
+  changed: readonly Changed[],
+  desk: Desk,
+): string {
   if (replayed === 0) return 'The rules are valid. There are no purchases to replay yet.'
   const width = terminalWidth()
   const byRule = formatTable(fired, [
@@ -71,7 +76,7 @@ function report(replayed: number, fired: readonly Fired[], changed: readonly Cha
   const changes = formatTable<Changed>(
     changed.slice(0, changesShownMax),
     [
-      ...purchaseColumns,
+      ...withDecimals(purchaseColumns, desk.currencyDecimals),
       { title: 'before', value: ({ before }) => before },
       { title: 'now', value: ({ now }) => now },
       { title: 'rule', value: ({ rule }) => rule, mayCut: true },

@@ -6,8 +6,16 @@ import { factTypes, gatherFacts, type Subject } from '../../buyer/screening/fact
 import { formatMoney } from '../../common/money.ts'
 import { isOpen } from '../../common/purchase-states.ts'
 import { terminalWidth } from '../../platform/terminal/style.ts'
-import { type Column, formatTable } from '../../platform/terminal/table.ts'
-import { describeFields, printResult, say, shownTime } from '../../roles/cli/output.ts'
+import { formatTable } from '../../platform/terminal/table.ts'
+import {
+  describeFields,
+  moneyColumn,
+  printResult,
+  say,
+  type ShownColumn,
+  shownTime,
+  withDecimals,
+} from '../../roles/cli/output.ts'
 import { timeOf } from '../../roles/server/wire.ts'
 import { browse, type Desk, newWrite, soon } from './desk.ts'
 
@@ -17,11 +25,11 @@ const pollMs = 200
 
 const timeText = (unixMs = 0): string => shownTime(timeOf(unixMs))
 
-export const purchaseColumns: readonly Column<Purchase>[] = [
+export const purchaseColumns: readonly ShownColumn<Purchase>[] = [
   { title: 'purchase', value: ({ id }) => id },
   { title: 'when', value: ({ transitions }) => timeText(transitions[0]?.atMs), mayDrop: true },
   { title: 'buyer id', value: ({ buyerId }) => String(buyerId), align: 'right', mayDrop: true },
-  { title: 'total', value: ({ total }) => formatMoney(total), align: 'right' },
+  moneyColumn('total', ({ total }) => total),
 ]
 
 function ruleText({ screening }: Purchase): string {
@@ -49,7 +57,7 @@ export async function list(
     return say(all ? 'No rule has fired yet.' : 'No purchase is under review. For others: --all')
   }
   const columns = [
-    ...purchaseColumns,
+    ...withDecimals(purchaseColumns, desk.currencyDecimals),
     { title: 'rule', value: ruleText, mayCut: true },
     { title: all ? 'outcome' : 'if nobody decides', value: outcomeText },
   ]
@@ -81,7 +89,7 @@ export async function show(desk: Desk, purchaseId: string): Promise<void> {
         .filter(Boolean)
         .join(' '),
     ),
-    total: formatMoney(purchase.total),
+    total: formatMoney(purchase.total, desk.currencyDecimals),
     card: `…${purchase.cardLast4}`,
     facts: Object.entries(facts).flatMap(([subject, about]) =>
       Object.entries(about).map(([name, value]) => `${subject}.${name} = ${JSON.stringify(value)}`),
@@ -102,11 +110,11 @@ export async function decide(
     purchase = await find(desk, purchase.id).catch(() => purchase)
   }
   const decided = `Purchase ${purchase.id} is ${decision.approve ? 'approved' : 'refused'}.`
-  printResult(desk, purchase, `${decided} ${consequence(purchase)}`)
+  printResult(desk, purchase, `${decided} ${consequence(purchase, desk)}`)
 }
 
-function consequence({ state, total, failure }: Purchase): string {
-  if (state === 'completed') return `The buyer has paid ${formatMoney(total)}.`
+function consequence({ state, total, failure }: Purchase, { currencyDecimals }: Desk): string {
+  if (state === 'completed') return `The buyer has paid ${formatMoney(total, currencyDecimals)}.`
   if (state !== 'failed')
     return 'A buyer server will finish it. Check that one runs: ./agora status'
   if (failure?.code !== 'PURCHASE_REFUSED') return `But it has failed: ${failure?.message}`

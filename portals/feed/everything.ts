@@ -14,7 +14,10 @@ import {
 
 const groups = ['customers', 'products'] as const
 
-export type Feeds = Readonly<Record<(typeof groups)[number], Pick<FeedClient, 'read'>>>
+export type Feeds = Readonly<Record<(typeof groups)[number], Pick<FeedClient, 'read'>>> & {
+  /** Of the amounts in their changes. */
+  readonly currencyDecimals: number
+}
 
 export type Batch = {
   readonly changes: readonly Change[]

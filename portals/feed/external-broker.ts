@@ -92,7 +92,7 @@ async function publish(client: MqttClient, heard: Heard, outlet: OutletContext):
     heard.wantsState = false
     try {
       const options = { cursor, withState, signal, onProblem }
-      for await (const step of followTopics(feeds.products, topics, options)) {
+      for await (const step of followTopics(feeds, topics, options)) {
         const sent = step.messages.map(({ topic, payload }) => send(topic, payload))
         await unlessAborted(Promise.all(sent), signal)
         const stored = { op: 'CURSOR', key: 'products', data: { cursor: step.cursor, request } }

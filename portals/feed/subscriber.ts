@@ -22,7 +22,7 @@ import {
 
 export type SubscriberOptions = {
   readonly group: Pick<PortalsGroupClient, 'getBookmarks' | 'putBookmark'>
-  readonly feeds: Pick<Feeds, 'products'>
+  readonly feeds: Pick<Feeds, 'products' | 'currencyDecimals'>
   readonly logger: Logger
 }
 
@@ -139,7 +139,7 @@ export class Subscriber {
 
   async #follow(topic: Topic, signal: AbortSignal): Promise<void> {
     const options = { cursor: this.#session.cursors[topic] ?? '', signal }
-    for await (const step of followTopics(this.#options.feeds.products, [topic], options)) {
+    for await (const step of followTopics(this.#options.feeds, [topic], options)) {
       await Promise.all(step.messages.map((message) => this.#publish(message)))
       const sent = this.#sent
       while (this.#acknowledged < sent) await once(this.#acknowledgements, 'ack', { signal })

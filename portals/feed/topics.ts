@@ -1,7 +1,8 @@
 /** The feed as MQTT messages. Their `data` is what the portals answer when it is retrieved. */
 import { AppError } from '../../common/errors.ts'
-import { type Change, type FeedClient, type FollowOptions, follow } from '../../db-products/api.ts'
+import { type Change, type FollowOptions, follow } from '../../db-products/api.ts'
 import { clientDocument, orderDocument, productDocument } from '../documents.ts'
+import type { Feeds } from './everything.ts'
 
 const kindOf = { clients: 'client', products: 'item', orders: 'order' } as const
 
@@ -28,7 +29,7 @@ const startTimeoutMs = 10_000
  * that its cursor can be stored before any are sent. Throws as follow() does.
  */
 export async function* followTopics(
-  feed: Pick<FeedClient, 'read'>,
+  { products: feed, currencyDecimals }: Pick<Feeds, 'products' | 'currencyDecimals'>,
   wanted: readonly Topic[],
   { cursor, withState = false, ...options }: TopicOptions,
 ): AsyncGenerator<Messages, void> {
@@ -42,7 +43,8 @@ export async function* followTopics(
   for await (const page of follow(feed, { ...options, kinds, cursor: start.cursor })) {
     const becomesReady: boolean = !isReady && page.phase === 'CAUGHT_UP'
     isReady ||= becomesReady
-    const messages = [...page.changes.map(messageOf), ...(becomesReady ? notices('READY') : [])]
+    const changes = page.changes.map((change) => messageOf(change, currencyDecimals))
+    const messages = [...changes, ...(becomesReady ? notices('READY') : [])]
     yield { messages, cursor: page.cursor }
   }
 }
@@ -53,13 +55,16 @@ export function isBadCursor(error: unknown): boolean {
   return error.code === 'CURSOR_EXPIRED' || error.fields[0]?.path === 'cursor'
 }
 
-export function messageOf({ kind, op, key, data }: Omit<Change, 'position'>): Message {
+export function messageOf(
+  { kind, op, key, data }: Omit<Change, 'position'>,
+  decimals: number,
+): Message {
   const shown = JSON.parse(data)
   const message = (topic: Topic, key: string, data: object): Message => {
     return { topic, payload: JSON.stringify({ op, key, data }) }
   }
   if (kind === 'client') return message('clients', key, clientDocument(shown))
-  if (kind === 'order') return message('orders', key, orderDocument(shown))
-  const product = productDocument(shown)
+  if (kind === 'order') return message('orders', key, orderDocument(shown, decimals))
+  const product = productDocument(shown, decimals)
   return message('products', product.PID, product)
 }

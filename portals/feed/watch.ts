@@ -11,7 +11,8 @@ export function watchHandlers({ feeds, calls, admit }: WatchOptions): FeedHandle
     Watch: calls.stream(admit, async function* ({ cursor }, { signal }) {
       // A problem ends the stream: this portal may be cut off, and the reader can try another one.
       for await (const batch of followEverything(feeds, { cursor, signal })) {
-        yield { changes: [...batch.changes], cursor: batch.cursor, caughtUp: batch.isCaughtUp }
+        const { changes, cursor, isCaughtUp: caughtUp } = batch
+        yield { changes: [...changes], cursor, caughtUp, currencyDecimals: feeds.currencyDecimals }
       }
     }),
   }

@@ -38,6 +38,13 @@ export function createAccountClient<Account>(api: ApiClient) {
     get server(): string {
       return api.server
     },
+    /**
+     * How many digits of an amount are decimals. Undefined until a server has answered, and with
+     * servers up to 0.2.0.
+     */
+    get currencyDecimals(): number | undefined {
+      return api.currencyDecimals
+    },
     /** USERNAME_TAKEN, RATE_LIMITED. */
     createAccount: (request: AccountRequest, options?: WriteOptions): Promise<Account> =>
       api.call({ ...slowPost, path: '/v1/accounts', body: request, ...options }),

@@ -22,7 +22,7 @@ const currency = z
 export const money = z
   .object({
     amount: fromZero.meta({
-      description: 'In the smallest unit of the currency: cents.',
+      description: 'In minor units: with 2 decimals (see Currency-Decimals), 1999 is 19.99.',
       examples: [1999],
     }),
     currency,
@@ -53,6 +53,10 @@ export function session<Holder extends z.ZodType>(holder: Holder) {
         examples: [300],
       }),
       currency: currency.meta({ description: 'All prices are in this currency.' }),
+      currencyDecimals: fromZero.optional().meta({
+        description: 'With 2, the amount 1999 is 19.99. Servers up to 0.2.0 leave it out.',
+        examples: [2],
+      }),
     })
     .meta({ id: 'Session' })
 }

@@ -101,7 +101,7 @@ export const condition = z.enum(['new', 'used'], { error: 'must be "new" or "use
 /** `currency` is the only one that is accepted. */
 export function price(currency: string) {
   const amount = integer(1, AMOUNT_MAX).meta({
-    description: 'Minor units: cents.',
+    description: 'In minor units: with 2 decimals (see Currency-Decimals), 1999 is 19.99.',
     examples: [1999],
   })
   const sameCurrency = z.literal(currency, { error: `must be "${currency}"` })

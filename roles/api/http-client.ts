@@ -75,6 +75,8 @@ export type ApiClient = {
   token: string | undefined
   /** The server in use. */
   readonly server: string
+  /** Undefined until a server has told them. Those up to 0.2.0 never do. */
+  readonly currencyDecimals: number | undefined
   /** Closes idle connections. */
   close(): void
 }
@@ -107,6 +109,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
   if (servers.length === 0) throw new RangeError('a client needs at least one server')
   const { http, close } = createHttpClient({ ca: options.ca, anyStatus: true })
   let current = options.beginsWithFirst ? 0 : randomInt(0, servers.length)
+  let currencyDecimals: number | undefined
   const serverAt = (index: number): string => servers[index % servers.length] ?? ''
 
   const changeServer = (index: number, reason: string): void => {
@@ -133,7 +136,10 @@ export function createApiClient(options: ClientOptions): ApiClient {
         signal,
         probeIntervalMs: options.probeIntervalMs,
       })
-      if (!(result instanceof ApiProblem)) return finalAnswer<Body>(result, attempts)
+      if (!(result instanceof ApiProblem)) {
+        currencyDecimals = decimalsIn(result) ?? currencyDecimals
+        return finalAnswer<Body>(result, attempts)
+      }
       changeServer(index, result.detail)
       // The time in the line of a server that has then died must not count. Once is enough.
       if (mayStartOver && Date.now() - sentAtMs > ATTEMPT_TIMEOUT_MS) {
@@ -157,6 +163,9 @@ export function createApiClient(options: ClientOptions): ApiClient {
     token: options.token,
     get server() {
       return serverAt(current)
+    },
+    get currencyDecimals() {
+      return currencyDecimals
     },
     async request<Body>(request: ApiRequest): Promise<ApiAnswer<Body>> {
       const ended = request.isPatient ? undefined : options.onCall?.()
@@ -251,6 +260,11 @@ function watchServer(
   }
   void watch()
   return { gone: gone.signal, stop: () => stopped.abort() }
+}
+
+function decimalsIn({ headers }: AxiosResponse): number | undefined {
+  const told = String(headers['currency-decimals'])
+  return /^\d$/.test(told) ? Number(told) : undefined
 }
 
 function finalAnswer<Body>(response: AxiosResponse, attempts: number): ApiAnswer<Body> {

@@ -29,9 +29,12 @@ export async function followRefund(
   throw new ApiProblem(409, { code: 'NOT_REFUNDABLE', detail })
 }
 
-export function refundText({ id, state, total, lines, restock }: RefundBody): string {
+export function refundText(
+  { id, state, total, lines, restock }: RefundBody,
+  decimals: number | undefined,
+): string {
   const units = unitsIn(lines)
-  const what = `${formatMoney(total)} for ${units} ${units === 1 ? 'unit' : 'units'}`
+  const what = `${formatMoney(total, decimals)} for ${units} ${units === 1 ? 'unit' : 'units'}`
   if (state === 'completed')
     return `Refunded ${what}${restock ? ', to be sold again' : ', without restocking'}; refund ${id}.`
   return `Refund ${id} of ${what} has begun. It goes on without you, so do not repeat it.`

@@ -1,10 +1,10 @@
 /** What a server tells its pages. It is part of their HTML. */
 import type { ItemLimits } from '../../common/listings.ts'
+import type { Currency } from '../../common/money.ts'
 
-export type SiteSettings = {
+export type SiteSettings = Currency & {
   /** The origins of the other servers of this role, as far as this browser can reach them. */
   readonly otherServers: readonly string[]
-  readonly currency: string
   /** By number. A category may have none. */
   readonly categoryNames: Readonly<Record<number, string>>
   /** Only for buyers: the name by which partners know this marketplace, if it has one. */

@@ -20,6 +20,8 @@ export type CliContext<Client extends AnyClient = AnyClient> = TypedContext & {
   readonly client: Client
   /** Of all prices. Servers tell it at the login. */
   currency: string | undefined
+  /** Servers tell them with every answer. Undefined: none has. */
+  readonly currencyDecimals: number | undefined
   json: boolean
   readonly sessionFile: SessionFile
   /** Undefined: nobody is logged in. */

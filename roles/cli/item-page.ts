@@ -9,14 +9,20 @@ import type { ItemBody } from '../api/bodies.ts'
 import { categoryText } from './categories.ts'
 import type { CliContext } from './context.ts'
 import { sellerText, votesText } from './items.ts'
-import { describeFields, printResult, type ShownColumn } from './output.ts'
+import {
+  describeFields,
+  moneyColumn,
+  printResult,
+  type ShownColumn,
+  withDecimals,
+} from './output.ts'
 
 type Variant = NonNullable<ItemBody['variants']>[number]
 
 const variantColumns: readonly ShownColumn<Variant>[] = [
   { title: 'item', value: ({ id }) => id },
   { title: 'variant', value: ({ options }) => optionsText(options), mayCut: true, fit: wrap },
-  { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
+  moneyColumn('price', ({ price }) => price),
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
 ]
 
@@ -27,16 +33,17 @@ export async function printItem(context: CliContext, item: ItemBody): Promise<vo
   const parts = [
     describeFields(fieldsOf(item, await categoryText(item.category, context), context)),
     picturesText(item, context.client.server),
-    variants.length > 1 ? variantsTable(variants) : '',
+    variants.length > 1 ? variantsTable(variants, context) : '',
   ]
   printResult(context, item, parts.filter((part) => part !== '').join('\n\n'))
 }
 
-export function variantsTable(variants: readonly Variant[]): string {
-  return formatTable(variants, variantColumns, { width: terminalWidth() })
+export function variantsTable(variants: readonly Variant[], context: CliContext): string {
+  const columns = withDecimals(variantColumns, context.currencyDecimals)
+  return formatTable(variants, columns, { width: terminalWidth() })
 }
 
-function fieldsOf(item: ItemBody, category: string, { role }: CliContext) {
+function fieldsOf(item: ItemBody, category: string, { role, currencyDecimals }: CliContext) {
   const { options = [], sku } = item
   return {
     item: item.id,
@@ -46,7 +53,7 @@ function fieldsOf(item: ItemBody, category: string, { role }: CliContext) {
     category,
     keywords: item.keywords.join(', '),
     condition: item.condition,
-    price: formatMoney(item.price),
+    price: formatMoney(item.price, currencyDecimals),
     units: String(item.quantity),
     votes: votesText(item.feedback),
     ...(sku !== undefined && { sku }),

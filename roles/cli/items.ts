@@ -1,13 +1,23 @@
 /** Shows items, votes and ratings, and reads prices. */
-import { formatMoney, type Money, parseAmount } from '../../common/money.ts'
+import {
+  type Currency,
+  formatAmount,
+  fromHundredths,
+  impliedDecimals,
+  type Money,
+  parseAmount,
+  possibleDecimals,
+} from '../../common/money.ts'
 import { cutBeforeEnding } from '../../platform/terminal/fit.ts'
+import type { Column } from '../../platform/terminal/table.ts'
 import { ApiProblem } from '../api/api-problem.ts'
 import type { ItemBody, RatingBody } from '../api/bodies.ts'
+import type { CliContext } from './context.ts'
 import { UsageError } from './failures.ts'
-import type { ShownColumn } from './output.ts'
+import { moneyColumn, type ShownColumn } from './output.ts'
 
 /** The name of a variant ends with its options, so the end stays. */
-export const nameColumn: ShownColumn<{ readonly name: string }> = {
+export const nameColumn: Column<{ readonly name: string }> = {
   title: 'name',
   value: ({ name }) => name,
   mayCut: true,
@@ -17,7 +27,7 @@ export const nameColumn: ShownColumn<{ readonly name: string }> = {
 export const itemColumns: readonly ShownColumn<ItemBody>[] = [
   { title: 'item', value: ({ id }) => id, idOf: 'item' },
   nameColumn,
-  { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
+  moneyColumn('price', ({ price }) => price),
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
   { title: 'condition', value: ({ condition }) => condition },
   { title: 'votes', value: ({ feedback }) => votesText(feedback), align: 'right' },
@@ -36,18 +46,28 @@ export function ratingText({ up, down, itemsSold }: RatingBody): string {
   return `${votesText({ up, down })}, ${itemsSold} ${itemsSold === 1 ? 'unit' : 'units'} sold`
 }
 
-type KnowsCurrency = { readonly currency: string | undefined }
-
-/** Throws UNAUTHENTICATED if nobody is logged in. */
-export function currencyOf({ currency }: KnowsCurrency): string {
-  if (currency !== undefined) return currency
-  throw new ApiProblem(401, { code: 'UNAUTHENTICATED', detail: 'Log in first' })
+/** Throws UNAUTHENTICATED if nobody is logged in, and UsageError if the decimals are in doubt. */
+export async function currencyOf(context: CliContext): Promise<Currency> {
+  const { currency, client } = context
+  if (currency === undefined) {
+    throw new ApiProblem(401, { code: 'UNAUTHENTICATED', detail: 'Log in first' })
+  }
+  // Any answer tells them, and the server's word counts more than a setting here.
+  if ((client.currencyDecimals ?? impliedDecimals(currency)) === undefined) await client.me()
+  const { currencyDecimals } = context
+  if (currencyDecimals !== undefined) return { currency, currencyDecimals }
+  const choices = possibleDecimals(currency).join(' or ')
+  throw new UsageError(
+    `This server runs an older Agora, which does not say whether ${currency} has ${choices} ` +
+      'decimals there. Ask its operator, and set CURRENCY_DECIMALS.',
+  )
 }
 
-/** Reads an amount like `19.99`. Throws UsageError, or UNAUTHENTICATED if nobody is logged in. */
-export function amountFrom(text: string, context: KnowsCurrency): Money {
-  const currency = currencyOf(context)
-  const amount = parseAmount(text, currency)
+/** Reads an amount like `19.99`. Throws what currencyOf() does, or UsageError. */
+export async function amountFrom(text: string, context: CliContext): Promise<Money> {
+  const { currency, currencyDecimals } = await currencyOf(context)
+  const amount = parseAmount(text, currencyDecimals)
   if (amount !== undefined) return { amount, currency }
-  throw new UsageError(`${text} is not an amount of ${currency}. Example: 19.99`)
+  const example = formatAmount(fromHundredths(1_999, currencyDecimals), currencyDecimals)
+  throw new UsageError(`${text} is not an amount of ${currency}. Example: ${example}`)
 }

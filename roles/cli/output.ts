@@ -1,4 +1,5 @@
 /** Prints results to stdout, for people or as JSON, and messages to stderr. */
+import { formatMoney, type Money } from '../../common/money.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { oneLine, styled, terminalWidth, write } from '../../platform/terminal/style.ts'
@@ -11,9 +12,33 @@ import type { IdKind, SeenIds } from './seen-ids.ts'
  * `idOf`: the column has ids, which the prompt and shells can complete later. `idIn`: if it shows
  * something else.
  */
-export type ShownColumn<Row> = Column<Row> & {
+export type ShownColumn<Row> = Omit<Column<Row>, 'value'> & {
+  readonly value: (row: Row, currencyDecimals: number | undefined) => string
   readonly idOf?: IdKind
   readonly idIn?: (row: Row) => string
+}
+
+/** A column of prices or totals. A cell without one stays empty. */
+export function moneyColumn<Row>(
+  title: string,
+  moneyIn: (row: Row) => Money | undefined,
+): ShownColumn<Row> {
+  const value = (row: Row, decimals: number | undefined): string => {
+    const money = moneyIn(row)
+    return money === undefined ? '' : formatMoney(money, decimals)
+  }
+  return { title, value, align: 'right' }
+}
+
+/** For formatTable(). */
+export function withDecimals<Row>(
+  columns: readonly ShownColumn<Row>[],
+  currencyDecimals: number | undefined,
+): Column<Row>[] {
+  return columns.map((column) => ({
+    ...column,
+    value: (row) => column.value(row, currencyDecimals),
+  }))
 }
 
 /** A column of numbers or amounts. A cell without a value stays empty. */
@@ -46,20 +71,25 @@ export function say(line: string): void {
 
 /** `seen`: where to remember the ids. A till has no such place. */
 export function printTable<Row>(
-  context: { readonly json: boolean; readonly seen?: SeenIds },
+  context: {
+    readonly json: boolean
+    readonly seen?: SeenIds
+    readonly currencyDecimals: number | undefined
+  },
   result: unknown,
   rows: readonly Row[],
   columns: readonly ShownColumn<Row>[],
   whenEmpty: string,
 ): void {
+  const { currencyDecimals } = context
   // The id added last is offered first, so the first row comes last.
   for (const row of rows.toReversed()) {
     for (const { idOf, value, idIn = value } of columns)
-      if (idOf !== undefined) context.seen?.add(idOf, idIn(row))
+      if (idOf !== undefined) context.seen?.add(idOf, idIn(row, currencyDecimals))
   }
   if (context.json) printResult(context, result, '')
   else if (rows.length === 0) say(whenEmpty)
-  else print(formatTable(rows, columns, { width: terminalWidth() }))
+  else print(formatTable(rows, withDecimals(columns, currencyDecimals), { width: terminalWidth() }))
 }
 
 export type PrintPage<Row> = (context: CliContext, page: PageBody<Row>, whenEmpty: string) => void

@@ -78,7 +78,7 @@ export type ShopProcess = ShopAppOptions &
 
 export type ShopAppConfig = Pick<
   ShopConfig,
-  'rateLimits' | 'requestsMax' | 'trustedProxies' | 'corsOrigins'
+  'rateLimits' | 'requestsMax' | 'trustedProxies' | 'corsOrigins' | 'currencyDecimals'
 >
 
 type ShopAppOptions = {
@@ -151,7 +151,8 @@ const description = `A marketplace that keeps selling when machines die.
 - Every write except login and logout accepts an \`Idempotency-Key\`. A repeat with the same key, at any
   server, has no second effect and gets the first response.
 - Lists come in pages: follow \`next\` until it is null.
-- Amounts of money are integers in the smallest unit of the currency.
+- Amounts of money are integers in the smallest unit of the currency. The header \`Currency-Decimals\`
+  says how many of their digits are decimals. Do not ask your runtime: it may say something else.
 - Errors are problem documents (RFC 9457). Programs should act on their \`code\`.
 - Bodies are JSON of at most 8 KiB, or 128 KiB for items, unless an operation says otherwise.
   Unknown fields are refused. A field that is null counts as left out.`
@@ -174,6 +175,10 @@ export function createShopApp(options: ShopAppOptions, addOperations: (api: Api)
   }
   return createHttpApp(http, (app) => {
     limitKeysPerDay(app, config.rateLimits.keysPerDay)
+    app.use((_request, response, next) => {
+      response.setHeader('Currency-Decimals', config.currencyDecimals)
+      next()
+    })
     const api = createApi(app, {
       title: `Agora for ${role}s`,
       version: '1',

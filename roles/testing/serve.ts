@@ -23,7 +23,7 @@ export async function serve(
     logger,
     metrics,
     readiness,
-    config: { trustedProxies: [], corsOrigins: [], ...config },
+    config: { trustedProxies: [], corsOrigins: [], currencyDecimals: 2, ...config },
   }
   const app = createShopApp(options, addOperations)
   const server = await listenHttp(app, { host: '127.0.0.1', port: 0 })

@@ -58,7 +58,7 @@ async function watch(context: Context, reached: { cursor: string | undefined }):
     for (const change of items) {
       // The cursor points after the whole page.
       const line = change === items.at(-1) ? { ...change, cursor } : change
-      printResult(context, line, time + oneLine(describe(change)))
+      printResult(context, line, time + oneLine(describe(change, context.currencyDecimals)))
     }
     if (next !== null) continue
     if (!hasCaughtUp) say('Watching for changes. Ctrl-C ends it.')
@@ -83,16 +83,16 @@ async function nextPage({ client }: Context, cursor: string | undefined, wait: b
   }
 }
 
-function describe(change: ChangeBody): string {
+function describe(change: ChangeBody, decimals: number | undefined): string {
   if (change.op === 'DELETE') return `item  ${change.key}  removed`
   if (change.kind === 'sale') {
     const { itemId, name, quantity, price, soldAt, refunded } = change.data
-    const sold = `${quantity} sold at ${formatMoney(price)}, ${shownTime(soldAt)}`
+    const sold = `${quantity} sold at ${formatMoney(price, decimals)}, ${shownTime(soldAt)}`
     return `sale  ${itemId}  ${name}: ${sold}${refunded ? `, ${refunded} refunded` : ''}`
   }
   const { id, name, quantity, held, price, feedback } = change.data
   const details = [
-    `${quantity} for sale at ${formatMoney(price)}`,
+    `${quantity} for sale at ${formatMoney(price, decimals)}`,
     ...(held > 0 ? [`${held} held`] : []),
     ...(feedback.up + feedback.down > 0 ? [`votes ${votesText(feedback)}`] : []),
   ]

@@ -1,11 +1,16 @@
 /** The commands that show sales and the seller's rating, and refund units of a sale. */
 import type { Command } from 'commander'
-import { formatMoney } from '../../common/money.ts'
 import { followRefund, refundText } from '../../roles/api/refunds.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { nameColumn, ratingText } from '../../roles/cli/items.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
-import { pagePrinter, printResult, type ShownColumn, shownTime } from '../../roles/cli/output.ts'
+import {
+  moneyColumn,
+  pagePrinter,
+  printResult,
+  type ShownColumn,
+  shownTime,
+} from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { SaleBody, SellerClient } from '../api.ts'
 
@@ -17,7 +22,7 @@ const saleColumns: readonly ShownColumn<SaleBody>[] = [
   { title: 'item', value: ({ itemId }) => itemId, idOf: 'item' },
   nameColumn,
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
-  { title: 'price', value: ({ price }) => formatMoney(price), align: 'right' },
+  moneyColumn('price', ({ price }) => price),
   { title: 'refunded', value: ({ refunded }) => String(refunded || ''), align: 'right' },
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
 ]
@@ -55,6 +60,6 @@ export function addRefundCommand(program: Command, context: () => Context): void
       const { client } = context()
       const opened = await client.refund(String(sale), { quantity, restock })
       const refund = await followRefund(opened, (id) => client.getRefund(id))
-      printResult(context(), refund, refundText(refund))
+      printResult(context(), refund, refundText(refund, context().currencyDecimals))
     })
 }

@@ -166,9 +166,9 @@ const orderColumns: readonly ShownColumn<StoreOrderBody>[] = [
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
 ]
 
-function totalText({ lines }: ReceiptBody): string {
+function totalText({ lines }: ReceiptBody, decimals: number | undefined): string {
   const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
-  return lines[0] ? formatMoney({ ...lines[0].price, amount }) : ''
+  return lines[0] ? formatMoney({ ...lines[0].price, amount }, decimals) : ''
 }
 
 const receiptColumns: readonly ShownColumn<ReceiptBody>[] = [

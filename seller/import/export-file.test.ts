@@ -74,10 +74,17 @@ const items: readonly ExportedItem[] = [
 const fileOf = (options = usualOptions): string =>
   exportHeader() + exportRows(items.slice(0, 5), options) + exportRows(items.slice(5), options)
 
-it.each(['USD', 'JPY', 'KWD'])(
-  'an export in %s is read back unchanged, with no note',
-  async (currency) => {
-    const file = await read(fileOf({ ...usualOptions, currency }), { currency })
+it.each([
+  ['USD', 2],
+  ['JPY', 0],
+  ['KWD', 3],
+  ['HUF', 2],
+  ['HUF', 0],
+])(
+  'an export in %s with %i decimals is read back unchanged, with no note',
+  async (currency, currencyDecimals) => {
+    const options = { ...usualOptions, currency, currencyDecimals }
+    const file = await read(fileOf(options), options)
     expect([file.layout, file.problems, file.notes]).toEqual(['Agora', [], []])
     expect(file.items.map(({ line: _, ...item }) => item)).toEqual(items)
   },

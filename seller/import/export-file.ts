@@ -6,7 +6,7 @@ import { formatAmount } from '../../common/money.ts'
 import type { CatalogueItem, ReadOptions } from './read/catalogue.ts'
 
 export type ExportedItem = Omit<CatalogueItem, 'line'>
-type ExportOptions = Pick<ReadOptions, 'currency' | 'categoryNames'>
+type ExportOptions = Pick<ReadOptions, 'currency' | 'currencyDecimals' | 'categoryNames'>
 type Cell = (item: ExportedItem, options: ExportOptions) => string
 
 const optionColumns = Array.from({ length: OPTIONS_MAX }, (_, place): [string, Cell][] => [
@@ -21,7 +21,7 @@ const columns: readonly (readonly [string, Cell])[] = [
   ...optionColumns,
   ['sku', ({ sku }) => asText(sku)],
   ['category', ({ category }, { categoryNames }) => categoryCell(category, categoryNames)],
-  ['price', ({ price }, { currency }) => formatAmount({ amount: price, currency })],
+  ['price', ({ price }, { currencyDecimals }) => formatAmount(price, currencyDecimals)],
   ['currency', (_, { currency }) => currency],
   ['quantity', ({ quantity }) => String(quantity ?? '')],
   ['condition', ({ condition }) => condition ?? ''],

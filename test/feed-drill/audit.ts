@@ -53,7 +53,7 @@ export function judge({ kind, journal }: ReaderPlan, truth: Truth, sellerId: num
         return { op: one.op, key: `${one.kind} ${one.key}`, data }
       }
       if (!['client', 'item', 'order'].includes(one.kind)) return []
-      const { topic, payload } = messageOf(one)
+      const { topic, payload } = messageOf(one, 2)
       const { op, key, data } = JSON.parse(payload)
       return { op, key: `${topic} ${key}`, data }
     })

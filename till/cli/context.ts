@@ -11,6 +11,8 @@ export type Context = Pick<CliEnvironment, 'locate'> & {
   readonly folder: string
   readonly json: boolean
   readonly inPrompt: boolean
+  /** Throws what open() does. */
+  readonly currencyDecimals: number | undefined
   /** Throws UsageError if the till is not connected. */
   open(): OpenTill
   /** A command as people have to type it here. */

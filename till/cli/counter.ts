@@ -9,7 +9,16 @@ import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { nameColumn } from '../../roles/cli/items.ts'
-import { figure, printResult, printTable, say, shownTime } from '../../roles/cli/output.ts'
+import {
+  figure,
+  moneyColumn,
+  printResult,
+  printTable,
+  say,
+  type ShownColumn,
+  shownTime,
+  withDecimals,
+} from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { FloorOrder } from '../floor.ts'
 import type { OrderAction } from '../till.ts'
@@ -51,21 +60,19 @@ const linesText = ({ lines }: { readonly lines: readonly OrderLine[] }): string 
 /** Where no terminal says otherwise, for example on the way to a printer. */
 const RECEIPT_WIDTH = 80
 
-const lineColumns: readonly Column<Receipt['lines'][number]>[] = [
+const lineColumns: readonly ShownColumn<Receipt['lines'][number]>[] = [
   { title: 'item', value: ({ itemId }) => itemId },
   { ...nameColumn, fit: wrap },
   figure('units', ({ quantity }) => quantity),
-  figure('price', ({ price }) => formatMoney(price)),
-  figure('sum', ({ price, quantity }) =>
-    formatMoney({ ...price, amount: price.amount * quantity }),
-  ),
+  moneyColumn('price', ({ price }) => price),
+  moneyColumn('sum', ({ price, quantity }) => ({ ...price, amount: price.amount * quantity })),
 ]
 
-const receiptColumns: readonly Column<Receipt>[] = [
+const receiptColumns: readonly ShownColumn<Receipt>[] = [
   figure('receipt', ({ number }) => number),
   { title: 'sold at', value: ({ atMs }) => timeOf(atMs) },
   { title: 'units', value: linesText, mayCut: true, fit: wrap },
-  figure('total', ({ total }) => formatMoney(total)),
+  moneyColumn('total', ({ total }) => total),
 ]
 
 function addSelling(program: Command, context: () => Context): void {
@@ -77,11 +84,12 @@ function addSelling(program: Command, context: () => Context): void {
     .action(async (words: string[], { anyway }) => {
       const receipt = await sell(parseUnits(words, 1), anyway === true, context())
       if (receipt === undefined) return say('Nothing was sold.')
-      const { name } = context().open().till.books.facts
+      const { name, currencyDecimals } = context().open().till.books.facts
+      const columns = withDecimals(lineColumns, currencyDecimals)
       const text = [
         `${oneLine(name)} · receipt ${receipt.number} · ${timeOf(receipt.atMs)}`,
-        formatTable(receipt.lines, lineColumns, { width: terminalWidth() ?? RECEIPT_WIDTH }),
-        `Total ${formatMoney(receipt.total)}`,
+        formatTable(receipt.lines, columns, { width: terminalWidth() ?? RECEIPT_WIDTH }),
+        `Total ${formatMoney(receipt.total, currencyDecimals)}`,
       ]
       printResult(context(), receipt, text.join('\n'))
       // The sale is made. No error from here on may make somebody repeat it.
@@ -123,9 +131,9 @@ async function sell(lines: Units[], anyway: boolean, context: Context) {
   return isWanted ? till.sell(lines, { anyway: true }) : undefined
 }
 
-const shelfColumns: readonly Column<Shelf>[] = [
+const shelfColumns: readonly ShownColumn<Shelf>[] = [
   ...named,
-  figure('price', ({ price }) => formatMoney(price)),
+  moneyColumn('price', ({ price }) => price),
   figure('own', ({ own }) => own),
   figure('online', ({ online }) => online),
   figure('promised', ({ promised }) => promised),

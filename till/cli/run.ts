@@ -124,13 +124,17 @@ class Runner {
     const storeId = this.#storeId
     if (storeId === undefined) throw new UsageError('Give the number of the store first.')
     const { dir } = this.#flags
+    const open = (): OpenTill => this.#open()
     return {
       storeId,
       folder: this.#folder(),
       json: this.#json,
       inPrompt: this.#inPrompt,
       locate: this.#environment.locate,
-      open: () => this.#open(),
+      open,
+      get currencyDecimals() {
+        return open().till.books.facts.currencyDecimals
+      },
       typed: (words) =>
         asTyped(this.#typed(), dir && !this.#inPrompt ? `--dir ${dir} ${words}` : words),
     }

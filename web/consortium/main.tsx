@@ -51,7 +51,7 @@ type Props = { readonly partner: PartnerView }
 function Partner({ partner, overview }: Props & { readonly overview: Overview }) {
   const { name, isReachable, problem, items, unitsHeld, unitsMax, weOwe, theyOwe } = partner
   const [isRevoking, setRevoking] = useState(false)
-  const money = moneyIn(overview.currency)
+  const money = moneyIn(overview)
   const facts = [
     ['Its items in our shop', items.toLocaleString()],
     ['Its catalogue', catalogueText(partner)],

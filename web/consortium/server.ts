@@ -1,5 +1,5 @@
 /** The page's own server. It asks the products groups, and for a statement also the partner. */
-import { formatMoney } from '../../common/money.ts'
+import { type Currency, formatMoney } from '../../common/money.ts'
 import type { Freed, Overview, Statement } from '../../consortium/views.ts'
 import { callerWith, keyFromAddress } from '../kit/own-server.ts'
 
@@ -15,4 +15,7 @@ export const readStatement = (name: string, month: string): Promise<Statement> =
 export const revoke = (name: string): Promise<Freed> => call('post', `${pathOf(name)}/revoke`)
 
 /** As in the terminal, so that amounts can be compared with those of a statement there. */
-export const moneyIn = (currency: string) => (amount: number) => formatMoney({ amount, currency })
+export const moneyIn =
+  ({ currency, currencyDecimals }: Currency) =>
+  (amount: number) =>
+    formatMoney({ amount, currency }, currencyDecimals)

@@ -38,7 +38,7 @@ type Props = { readonly statement: Statement }
 
 function Totals({ statement }: Props) {
   const { partner, month, ours, theirs } = statement
-  const money = moneyIn(statement.currency)
+  const money = moneyIn(statement)
   return (
     <div class="card stack">
       <table>

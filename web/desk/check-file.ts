@@ -19,10 +19,16 @@ export type CheckedFile =
 
 /** Rejects if nothing of the file can be read. */
 export async function checkFile(file: File, reading: Reading): Promise<CheckedFile> {
-  const { currency, categoryNames, itemLimits: limits = itemLimits } = settings
+  const { currency, currencyDecimals, categoryNames, itemLimits: limits = itemLimits } = settings
   const { readCatalogue } = await loadFormats()
   try {
-    return await readCatalogue(file, { ...reading, currency, categoryNames, limits })
+    return await readCatalogue(file, {
+      ...reading,
+      currency,
+      currencyDecimals,
+      categoryNames,
+      limits,
+    })
   } catch (error) {
     if (!(error instanceof MissingColumns) || error.columns.length === 0) throw error
     return { missing: error.message, columns: error.columns }

@@ -9,7 +9,7 @@ import { newKey } from '../kit/client-runtime.ts'
 import { Button, Dialog, Notice } from '../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { amountText, categories, categoryName } from '../kit/market.ts'
+import { exampleAmount, categories, categoryName } from '../kit/market.ts'
 import { counted, listed } from '../kit/words.ts'
 import { Export } from './export.tsx'
 import { Check } from './import-check.tsx'
@@ -53,7 +53,7 @@ export function useDroppedFiles(): void {
 }
 
 const example = `name,category,price,quantity,condition,keywords,sku
-Trail Shoe,${categoryName(categories.at(2) ?? 0)},${amountText(8990)},5,new,shoe trail,TS-42`
+Trail Shoe,${categoryName(categories.at(2) ?? 0)},${exampleAmount(8990)},5,new,shoe trail,TS-42`
 
 export function ImportPage() {
   return (

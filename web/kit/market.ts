@@ -1,7 +1,7 @@
 /** The marketplace as the shop and the desk know it: its servers, and how to write its values. */
 import { signal } from '@preact/signals'
 import { DEFAULT_CATEGORY } from '../../common/listings.ts'
-import { formatAmount, type Money, parseAmount } from '../../common/money.ts'
+import { formatAmount, fromHundredths, type Money, parseAmount } from '../../common/money.ts'
 import type { ClientOptions } from '../../roles/api/http-client.ts'
 import type { SiteSettings } from '../../roles/api/site-settings.ts'
 import { readSettings } from './settings.ts'
@@ -25,20 +25,24 @@ export const clientOptions: ClientOptions = {
 
 /** As it is typed: `19.99`. */
 export function amountText(amount: number): string {
-  return formatAmount({ amount, currency: settings.currency })
+  return formatAmount(amount, settings.currencyDecimals)
 }
 
 export function moneyText({ amount }: Pick<Money, 'amount'>): string {
-  return priceText({ amount, currency: settings.currency })
+  return priceText({ amount, currency: settings.currency }, settings.currencyDecimals)
 }
 
 /** Undefined unless it is a price. */
 export function moneyFrom(text: string): Money | undefined {
-  const amount = parseAmount(text.trim(), settings.currency)
+  const amount = parseAmount(text.trim(), settings.currencyDecimals)
   return amount ? { amount, currency: settings.currency } : undefined
 }
 
-export const priceHint = `Write the price like ${amountText(1999)}.`
+/** A price for an example, which reads like `hundredths` in any currency. */
+export const exampleAmount = (hundredths: number): string =>
+  amountText(fromHundredths(hundredths, settings.currencyDecimals))
+
+export const priceHint = `Write the price like ${exampleAmount(1999)}.`
 
 /** Those that have a name. "Other" comes last. */
 export const categories = Object.keys(settings.categoryNames)

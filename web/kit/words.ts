@@ -1,5 +1,5 @@
 /** Numbers, prices, times, lists and problems in plain words. */
-import { formatAmount, type Money } from '../../common/money.ts'
+import { formatAmount, formatMoney, impliedDecimals, type Money } from '../../common/money.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 
 /** `1 unit`, `1,200 units`. */
@@ -9,13 +9,17 @@ export function counted(count: number, thing: string): string {
 
 const moneyFormats = new Map<string, Intl.NumberFormat>()
 
-/** As the browser's language writes it: `$19.99`. */
-export function priceText(money: Money): string {
-  const { currency } = money
+/** As the browser's language writes it, `$19.99`, but with the marketplace's decimals. */
+export function priceText(money: Money, decimals: number | undefined): string {
+  const { amount, currency } = money
+  const digits = decimals ?? impliedDecimals(currency)
+  if (digits === undefined) return formatMoney(money, digits)
+  const fraction = { minimumFractionDigits: digits, maximumFractionDigits: digits }
   const format =
-    moneyFormats.get(currency) ?? new Intl.NumberFormat(undefined, { style: 'currency', currency })
-  moneyFormats.set(currency, format)
-  return format.format(formatAmount(money) as `${number}`)
+    moneyFormats.get(currency + digits) ??
+    new Intl.NumberFormat(undefined, { style: 'currency', currency, ...fraction })
+  moneyFormats.set(currency + digits, format)
+  return format.format(formatAmount(amount, digits) as `${number}`)
 }
 
 const dateAndTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' })

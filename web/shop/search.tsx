@@ -72,7 +72,8 @@ function useSettled(value: string): string {
   return settled
 }
 
-const amountIn = (text = ''): number | undefined => parseAmount(text.trim(), settings.currency)
+const amountIn = (text = ''): number | undefined =>
+  parseAmount(text.trim(), settings.currencyDecimals)
 
 /** Leaves out what cannot be meant. The fields say why. */
 function queryOf({ q, category = '', condition, min, max, seller = '', sort }: Asked): SearchQuery {

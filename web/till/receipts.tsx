@@ -4,8 +4,8 @@ import { useState } from 'preact/hooks'
 import type { Receipt, TillView } from '../../till/view.ts'
 import { Button, Dialog, Empty } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
-import { isolated, listed, priceText, timeText } from '../kit/words.ts'
-import { view } from './till.ts'
+import { isolated, listed, timeText } from '../kit/words.ts'
+import { moneyText, view } from './till.ts'
 
 type Props = { readonly receipt: Receipt; readonly onClose: () => void }
 
@@ -20,11 +20,11 @@ export function ReceiptDialog({ receipt: { number, atMs, lines, total }, onClose
           <span>
             {quantity} × <bdi>{name}</bdi>
           </span>
-          <span class="figure">{priceText({ ...price, amount: price.amount * quantity })}</span>
+          <span class="figure">{moneyText({ ...price, amount: price.amount * quantity })}</span>
         </div>
       ))}
       <strong class="row spread total">
-        Total <span class="figure">{priceText(total)}</span>
+        Total <span class="figure">{moneyText(total)}</span>
       </strong>
       <div class="pair">
         <Button icon={Printer} onClick={() => print()}>
@@ -53,7 +53,7 @@ export function ReceiptsPage({ view: { receipts } }: { readonly view: TillView }
               <div class="stack tight">
                 {listed(receipt.lines.map((line) => `${line.quantity} × ${isolated(line.name)}`))}
                 <small class="muted">
-                  {timeText(receipt.atMs)} · {priceText(receipt.total)}
+                  {timeText(receipt.atMs)} · {moneyText(receipt.total)}
                 </small>
               </div>
               <Button onClick={() => setShown(receipt)}>Receipt {receipt.number}</Button>

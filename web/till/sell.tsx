@@ -8,10 +8,10 @@ import { newKey } from '../kit/client-runtime.ts'
 import { Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { abridged, hasCode, isUndecided, isolated, priceText } from '../kit/words.ts'
+import { abridged, hasCode, isUndecided, isolated } from '../kit/words.ts'
 import { Finder } from './finder.tsx'
 import { ReceiptDialog } from './receipts.tsx'
-import { act, troubleText } from './till.ts'
+import { act, moneyText, troubleText } from './till.ts'
 
 const newBasket = () => ({
   /** The same for each attempt, so that a lost answer cannot double the sale. */
@@ -65,7 +65,7 @@ function Tile({ shelf: { itemId, name, price, own } }: { readonly shelf: Shelf }
     <li>
       <button type="button" class="card tile" onClick={() => add(itemId, 1)}>
         <bdi title={name}>{abridged(name)}</bdi>
-        <strong class="figure">{priceText(price)}</strong>
+        <strong class="figure">{moneyText(price)}</strong>
         <small class={own > 0 ? 'muted' : 'bad-text'}>{own || 'None'} for the till</small>
         {taken && <span class="count">{taken}</span>}
       </button>
@@ -115,7 +115,7 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
         <div key={itemId} class="basket-line">
           <div class="stack tight">
             <bdi>{name}</bdi>
-            <small class="muted">{priceText(price)}</small>
+            <small class="muted">{moneyText(price)}</small>
           </div>
           <Button
             icon={Minus}
@@ -138,7 +138,7 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
         </Notice>
       )}
       <Button look="primary" isBusy={isBusy} isOff={lines.length === 0} onClick={() => sell(false)}>
-        Sell {lines[0] && priceText({ ...lines[0].price, amount })}
+        Sell {lines[0] && moneyText({ ...lines[0].price, amount })}
       </Button>
       {warning && (
         <Dialog title="Sell it anyway?" onClose={() => setWarning(undefined)}>

@@ -1,17 +1,21 @@
 /** The till that serves this page. It keeps all sales, and the browser keeps none. */
 import { signal } from '@preact/signals'
+import type { Money } from '../../common/money.ts'
 import { pathWithQuery } from '../../roles/api/http-client.ts'
 import type { TillView } from '../../till/view.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
 import { callerWith, keyFromAddress } from '../kit/own-server.ts'
-import { hasCode, isUndecided, problemText } from '../kit/words.ts'
+import { hasCode, isUndecided, priceText, problemText } from '../kit/words.ts'
 
 const call = callerWith(keyFromAddress('key of the till'))
 
 export const view = signal<TillView | undefined>(undefined)
 /** Why the view may be out of date. */
 export const trouble = signal<string | undefined>(undefined)
+
+export const moneyText = (money: Money): string =>
+  priceText(money, view.value?.status.currencyDecimals)
 
 export function troubleText(error: unknown): string {
   if (hasCode(error, 'INTERNAL')) return 'The till has failed. Is its disk full?'

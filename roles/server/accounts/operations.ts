@@ -223,6 +223,7 @@ async function beginSession(
     account: body(reply.account ?? account),
     idleTimeoutSeconds: reply.idleTimeoutSeconds,
     currency: config.currency,
+    currencyDecimals: config.currencyDecimals,
   }
 }
 

@@ -22,6 +22,7 @@ export async function itemHead(
   request: Request,
   origin: string,
   products: Pick<Products, 'getItems'>,
+  currencyDecimals: number,
 ): Promise<Pick<Page, 'head' | 'status'>> {
   const [, given] = itemPagePath.exec(request.path) ?? []
   if (given === undefined) return {}
@@ -38,7 +39,7 @@ export async function itemHead(
     // With `choose`, the address stands for the whole listing.
     const title = ('choose' in request.query && item.listing?.name) || item.name
     const picture = item.picture && origin + item.picture
-    return { head: { title, description: summaryOf(item), picture } }
+    return { head: { title, description: summaryOf(item, currencyDecimals), picture } }
   } catch (error) {
     if (error instanceof AppError) return {}
     throw error
@@ -47,8 +48,9 @@ export async function itemHead(
 
 const characters = new Intl.Segmenter('en')
 
-function summaryOf({ description, name, condition, price }: ItemBody): string {
-  if (description === undefined) return `${name}, ${condition}, for ${formatMoney(price)}.`
+function summaryOf({ description, name, condition, price }: ItemBody, decimals: number): string {
+  if (description === undefined)
+    return `${name}, ${condition}, for ${formatMoney(price, decimals)}.`
   const text = description.replace(/\n+/g, ' ')
   let count = 0
   for (const { index } of characters.segment(text)) {

@@ -21,7 +21,7 @@ export function createSite(
   servers: readonly HostPort[],
   { config, products }: { readonly config: ShopConfig & SiteConfig; readonly products: Products },
 ): Site {
-  const { currency, categoryNames, itemLimits, marketplaceName, tls } = config
+  const { currency, currencyDecimals, categoryNames, itemLimits, marketplaceName, tls } = config
   const scheme = tls === undefined ? 'http' : 'https'
   const own = servers.map((address) => new URL(`${scheme}://${formatHostPort(address)}`).origin)
   const byName = own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))
@@ -31,6 +31,7 @@ export function createSite(
     const settings: SiteSettings = {
       otherServers,
       currency,
+      currencyDecimals,
       categoryNames,
       itemLimits,
       marketplaceName,
@@ -39,7 +40,12 @@ export function createSite(
   }
   const shopPageFor = async (request: Request) => ({
     ...pageFor(request),
-    ...(await itemHead(request, originOf(request, addressLists.flat()), products)),
+    ...(await itemHead(
+      request,
+      originOf(request, addressLists.flat()),
+      products,
+      currencyDecimals,
+    )),
   })
   return {
     origins: addressLists.flat(),

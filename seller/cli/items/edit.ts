@@ -103,7 +103,7 @@ async function fieldsFrom(flags: EditFlags, context: Context): Promise<ItemEdit>
   return {
     ...(name !== undefined && { name }),
     ...(category !== undefined && { category: await categoryFrom(category, context) }),
-    ...(price !== undefined && { price: amountFrom(price, context) }),
+    ...(price !== undefined && { price: await amountFrom(price, context) }),
     ...(condition !== undefined && { condition }),
     ...(keyword !== undefined && { keywords: keyword }),
     ...(sku !== undefined && { sku }),

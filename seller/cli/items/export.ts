@@ -27,10 +27,10 @@ export function addExportCommand(program: Command, context: () => Context): void
 }
 
 export async function marketOf(context: Context): Promise<Market> {
-  const currency = currencyOf(context)
+  const currency = await currencyOf(context)
   const categories = await context.client.categories()
   return {
-    currency,
+    ...currency,
     categoryNames: Object.fromEntries(categories.map(({ id, name }) => [id, name])),
   }
 }

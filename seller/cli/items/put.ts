@@ -99,7 +99,7 @@ async function put(name: string, flags: PutFlags, context: Context): Promise<voi
   const variants = combinations(flags.option ?? [])
   const common = {
     name,
-    price: amountFrom(flags.price, context),
+    price: await amountFrom(flags.price, context),
     category: await categoryFrom(flags.category, context),
     keywords: flags.keyword,
     condition: flags.condition,
@@ -123,7 +123,7 @@ async function addVariants(itemId: string, flags: VariantFlags, context: Context
   if (listing === undefined || options.length === 0) throw hasNoOptions(model, context)
   const common = {
     name: listing.name,
-    price: flags.price === undefined ? model.price : amountFrom(flags.price, context),
+    price: flags.price === undefined ? model.price : await amountFrom(flags.price, context),
     category: model.category,
     keywords: [],
     condition: flags.condition ?? model.condition,
@@ -195,12 +195,12 @@ function refusalOf(result: BatchResult, options: readonly Option[]): ApiProblem 
 /** As JSON, several variants are the first of them, with all of its listing in `variants`. */
 async function printNew(first: ItemBody, ids: readonly string[], context: Context): Promise<void> {
   if (ids.length === 1) {
-    const units = `${first.quantity} for sale at ${formatMoney(first.price)}`
+    const units = `${first.quantity} for sale at ${formatMoney(first.price, context.currencyDecimals)}`
     return printResult(context, first, `Item ${first.id} (${first.name}): ${units}.`)
   }
   const { item } = await context.client.getItem(first.id)
   for (const id of ids.toReversed()) context.seen.add('item', id)
   const added = item.variants?.filter(({ id }) => ids.includes(id)) ?? []
   const title = `Put up ${ids.length} variants of ${item.listing?.name}.`
-  printResult(context, item, `${title}\n${variantsTable(added)}`)
+  printResult(context, item, `${title}\n${variantsTable(added, context)}`)
 }

@@ -13,12 +13,10 @@ export function addStockCommands(program: Command, context: () => Context): void
     .description('change the price of an item')
     .addHelpText('after', examples('price 2-1 19.99'))
     .action(async (itemId: string, amount: string) => {
-      const { item } = await context().client.changePrice(itemId, amountFrom(amount, context()))
-      printResult(
-        context(),
-        item,
-        `Item ${item.id} (${item.name}) now costs ${formatMoney(item.price)}.`,
-      )
+      const price = await amountFrom(amount, context())
+      const { item } = await context().client.changePrice(itemId, price)
+      const now = formatMoney(item.price, context().currencyDecimals)
+      printResult(context(), item, `Item ${item.id} (${item.name}) now costs ${now}.`)
     })
 
   program

@@ -5,7 +5,7 @@ import { formatMoney } from '../../../common/money.ts'
 import type { ItemEdit, CatalogueItem as OwnItem } from '../../api.ts'
 import type { CatalogueItem as Line, ReadOptions } from '../read/catalogue.ts'
 
-export type Market = Pick<ReadOptions, 'currency' | 'categoryNames'>
+export type Market = Pick<ReadOptions, 'currency' | 'currencyDecimals' | 'categoryNames'>
 
 /** One field that differs, as people read it, and the edit that would make it the same. */
 export type Change = {
@@ -36,12 +36,18 @@ export function sharedChanges(line: Line, item: OwnItem, market: Market): Change
 }
 
 /** Of what each variant has for itself, except for its stock. */
-export function ownChanges(line: Line, item: OwnItem, { currency }: Market): Change[] {
+export function ownChanges(
+  line: Line,
+  item: OwnItem,
+  { currency, currencyDecimals }: Market,
+): Change[] {
   const { handle, options } = line
   const hasOtherOptions =
     !ignoresListing(line, item) && !haveSameValues(options, item.options ?? [])
   return [
-    ...differing('price', item.price, { amount: line.price, currency }, formatMoney),
+    ...differing('price', item.price, { amount: line.price, currency }, (price) =>
+      formatMoney(price, currencyDecimals),
+    ),
     ...differing('condition', item.condition, line.condition),
     ...differing('sku', item.sku ?? '', line.sku),
     ...differing('handle', item.handle ?? '', handle),

@@ -8,7 +8,11 @@ import { problemsToShow, sectionsOf } from '../summary.ts'
 import { planImport } from './plan.ts'
 import type { PlanOptions } from './types.ts'
 
-const market = { currency: 'USD', categoryNames: { 0: 'Other', 3: 'Kitchen', 5: 'Garden' } }
+const market = {
+  currency: 'USD',
+  currencyDecimals: 2,
+  categoryNames: { 0: 'Other', 3: 'Kitchen', 5: 'Garden' },
+}
 const usd = (amount: number) => ({ amount, currency: 'USD' })
 
 function own(serial: number, name: string, fields: Partial<OwnItem> = {}): OwnItem {

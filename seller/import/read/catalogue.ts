@@ -1,6 +1,7 @@
 /** What `readCatalogue` in read.ts takes and gives. docs/using/import-formats.md describes the files. */
 import { type Details, detailNames } from '../../../common/item-details.ts'
 import type { ItemLimits, Option } from '../../../common/listings.ts'
+import type { Currency } from '../../../common/money.ts'
 
 export const FILE_BYTES_MAX = 200 * 2 ** 20
 /** Of a file, and of the items that come of it. */
@@ -52,8 +53,7 @@ export type Field =
 
 export type DecimalMark = '.' | ','
 
-export type ReadOptions = {
-  readonly currency: string
+export type ReadOptions = Currency & {
   readonly categoryNames: Readonly<Record<number, string>>
   readonly limits: ItemLimits
   /** From a column's name, in any case, to its field. Null: the column is ignored. */

@@ -18,6 +18,7 @@ import { readCatalogue } from './read.ts'
 
 export const usualOptions: ReadOptions = {
   currency: 'USD',
+  currencyDecimals: 2,
   categoryNames: { 1: 'Books', 2: 'Clothing', 3: 'Kitchen', 5: 'Garden' },
   limits: itemLimits,
 }

@@ -117,6 +117,7 @@ export class World {
     const home: Home = {
       self: identities.get(name) as Home['self'],
       currency: 'USD',
+      currencyDecimals: 2,
       partners,
       partnerItemsMax: 100,
       books: groups.map((group, place) => {

@@ -1,7 +1,7 @@
 /** An item as a seller types it into a form, and the requests that this text means. */
 import { type DetailName, detailNames, forEachDetail } from '../../../common/item-details.ts'
 import type { Option } from '../../../common/listings.ts'
-import { formatAmount, parseAmount } from '../../../common/money.ts'
+import { type Currency, formatAmount, parseAmount } from '../../../common/money.ts'
 import type { ItemEdit, ItemRequest } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 
@@ -38,13 +38,13 @@ export const emptyDraft: Draft = {
 
 const fields = Object.keys(emptyDraft) as readonly (keyof Draft)[]
 
-export function draftOf(item: ItemBody): Draft {
+export function draftOf(item: ItemBody, { currencyDecimals }: Currency): Draft {
   return {
     name: item.listing?.name ?? item.name,
     category: String(item.category),
     keywords: item.keywords.join(', '),
     condition: item.condition,
-    price: formatAmount(item.price),
+    price: formatAmount(item.price.amount, currencyDecimals),
     quantity: String(item.quantity),
     sku: item.sku ?? '',
     ...forEachDetail((name) => item[name] ?? ''),
@@ -60,14 +60,14 @@ export function phrasesIn(text: string): string[] {
 }
 
 /** With -1 for a number that cannot be read. The rules refuse that, and say what is allowed. */
-export function requestOf(draft: Draft, currency: string): ItemRequest {
+export function requestOf(draft: Draft, { currency, currencyDecimals }: Currency): ItemRequest {
   const whole = (text: string): number => (/^\d+$/.test(text.trim()) ? Number(text) : -1)
   return {
     name: draft.name,
     category: whole(draft.category),
     keywords: phrasesIn(draft.keywords),
     condition: draft.condition === 'used' ? 'used' : 'new',
-    price: { amount: parseAmount(draft.price.trim(), currency) ?? -1, currency },
+    price: { amount: parseAmount(draft.price.trim(), currencyDecimals) ?? -1, currency },
     quantity: whole(draft.quantity),
     sku: draft.sku.trim(),
     ...forEachDetail((name) => draft[name]),
@@ -76,7 +76,7 @@ export function requestOf(draft: Draft, currency: string): ItemRequest {
 }
 
 /** Leaves out the fields that are empty. In an edit they would remove a value. */
-export function newItemOf(draft: Draft, currency: string): ItemRequest {
+export function newItemOf(draft: Draft, currency: Currency): ItemRequest {
   const request = requestOf(draft, currency)
   const empty = (['sku', 'options', ...detailNames] as const).filter(
     (field) => request[field]?.length === 0,
@@ -89,7 +89,7 @@ export function changedFields(before: Draft, after: Draft): (keyof Draft)[] {
 }
 
 /** Only what has changed. Pictures and units have requests of their own. */
-export function editBetween(before: Draft, after: Draft, currency: string): ItemEdit {
+export function editBetween(before: Draft, after: Draft, currency: Currency): ItemEdit {
   const request = requestOf(after, currency)
   return Object.fromEntries(
     changedFields(before, after).flatMap((field) =>

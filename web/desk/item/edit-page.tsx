@@ -46,20 +46,23 @@ export function EditItemPage({ id }: { readonly id: string }) {
 
 /** The draft, and the version of the item that it was made from. */
 function useEditing(first: ItemVersion) {
-  const [{ seen, draft }, setState] = useState({ seen: first, draft: draftOf(first.item) })
-  const before = draftOf(seen.item)
+  const [{ seen, draft }, setState] = useState({
+    seen: first,
+    draft: draftOf(first.item, settings),
+  })
+  const before = draftOf(seen.item, settings)
   /** `saved`: a draft that is stored now. Only what the seller has typed since then stays. */
   async function refresh(saved?: Draft): Promise<Draft> {
     const now = await load(seen.item.id)
-    const stored = draftOf(now.item)
+    const stored = draftOf(now.item, settings)
     setState((state) => ({ seen: now, draft: rebased(state.draft, saved ?? before, stored) }))
     return stored
   }
   async function submit(): Promise<void> {
-    const { quantity } = requestOf(draft, settings.currency)
-    refuse(editProblems({ ...editBetween(before, draft, settings.currency), quantity }))
+    const { quantity } = requestOf(draft, settings)
+    refuse(editProblems({ ...editBetween(before, draft, settings), quantity }))
     try {
-      await session.require(() => save(seller, seen, draft))
+      await session.require(() => save(seller, seen, draft, settings))
     } catch (error) {
       if (isUndecided(error)) throw error
       // A part may be saved. The next attempt begins with what the item is now.

@@ -88,7 +88,7 @@ export function NewItemPage() {
 /** Throws what is wrong with any of them. */
 function checkedItems(draft: Draft, plan: Plan): ItemRequest[] {
   if (plan.options.length === 0) {
-    const item = newItemOf(draft, settings.currency)
+    const item = newItemOf(draft, settings)
     refuse(requestProblems(item))
     return [item]
   }
@@ -96,7 +96,7 @@ function checkedItems(draft: Draft, plan: Plan): ItemRequest[] {
   if (problem !== undefined) throw new Error(problem)
   const handle = newHandle(draft.name, newKey())
   const drafts = variantDrafts(draft, plan, codeFields)
-  const items = drafts.map((one) => ({ ...newItemOf(one, settings.currency), handle }))
+  const items = drafts.map((one) => ({ ...newItemOf(one, settings), handle }))
   const problems = items.flatMap((item) =>
     requestProblems(item).map(({ path, message }) => {
       const isInRow = rowFields.some((field) => path.split('.')[0] === field)

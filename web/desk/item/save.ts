@@ -1,4 +1,5 @@
 /** Saves the edit page. Each request holds only for the version that the one before it has left. */
+import type { Currency } from '../../../common/money.ts'
 import type { ItemVersion, SellerClient } from '../../../seller/api.ts'
 import { type Draft, type DraftPicture, draftOf, editBetween } from './draft.ts'
 import { atSku } from './put-up.ts'
@@ -6,13 +7,18 @@ import { atSku } from './put-up.ts'
 type Client = Pick<SellerClient, 'editItem' | 'addPicture' | 'changeUnits'>
 
 /** VERSION_MISMATCH if the item is no longer `seen`. After a failure, a part may be saved. */
-export async function save(seller: Client, seen: ItemVersion, draft: Draft): Promise<void> {
-  const { id, price, quantity } = seen.item
-  const before = draftOf(seen.item)
+export async function save(
+  seller: Client,
+  seen: ItemVersion,
+  draft: Draft,
+  currency: Currency,
+): Promise<void> {
+  const { id, quantity } = seen.item
+  const before = draftOf(seen.item, currency)
   const kept = draft.pictures.filter((picture) => typeof picture === 'string')
   // Pictures are removed first, to make room for the new ones.
   const edit = {
-    ...editBetween(before, draft, price.currency),
+    ...editBetween(before, draft, currency),
     ...(kept.join() !== before.pictures.join() && { pictures: kept }),
   }
   const edited =

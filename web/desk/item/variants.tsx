@@ -49,7 +49,7 @@ export function Variants({ item, onAdded }: Props) {
 
 /** With the options of the listing, and the price of the item. Without a listing, one option. */
 function firstDraft(item: ItemBody): Draft {
-  const { name, category, condition, price } = draftOf(item)
+  const { name, category, condition, price } = draftOf(item, settings)
   const names = item.variants?.find(({ options }) => options.length > 0)?.options
   const options = (names ?? [{ name: '' }]).map(({ name }) => ({ name, value: '' }))
   return { ...emptyDraft, name, category, condition, price, options }
@@ -123,7 +123,7 @@ type Addition = {
 
 /** An item without options first gets its own, and so becomes a listing. */
 async function add({ item, handle, draft, own, idempotencyKey }: Addition): Promise<void> {
-  const request = { ...newItemOf(draft, settings.currency), handle }
+  const request = { ...newItemOf(draft, settings), handle }
   const wanted = draft.options.map(({ name, value }) => ({ name, value: value.trim() }))
   const options = own === undefined ? [] : wanted.map(({ name }) => ({ name, value: own.trim() }))
   const taken = [options, ...(item.variants ?? []).map((variant) => variant.options)]

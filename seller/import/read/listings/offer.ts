@@ -6,6 +6,7 @@ import {
   detailRules,
   ownDetails,
 } from '../../../../common/item-details.ts'
+import type { Currency } from '../../../../common/money.ts'
 import type { CatalogueItem, DecimalMark, Field, ReadOptions } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
 import { cellAt, type Row, type Table } from '../table.ts'
@@ -20,16 +21,16 @@ export type Offer = Pick<CatalogueItem, 'price' | 'quantity' | 'condition' | 'sk
 /** Reads the offers of one table. Its methods throw RefusedRow. */
 export class Offers {
   readonly #table: Table
-  readonly #currency: string
+  readonly #currency: Currency
   readonly #priceMark: DecimalMark | undefined
   readonly #quantityMark: DecimalMark | undefined
   readonly #hasConditions: boolean
 
-  constructor(table: Table, { currency, decimalMark }: ReadOptions) {
+  constructor(table: Table, { currency, currencyDecimals, decimalMark }: ReadOptions) {
     const markOf = (...fields: Field[]) =>
       decimalMarkOf(table.rows.flatMap((row) => fields.map((field) => table.cell(row, field))))
     this.#table = table
-    this.#currency = currency
+    this.#currency = { currency, currencyDecimals }
     this.#priceMark = decimalMark ?? markOf('price', 'regular price')
     this.#quantityMark = decimalMark ?? markOf('quantity') ?? this.#priceMark
     this.#hasConditions = table.isGiven('condition')
@@ -54,8 +55,8 @@ export class Offers {
     if (slot === undefined) throw new RefusedRow('has no price')
     if (priced !== row) tell('changed', 'price', 'no price, so that of its product is taken')
     const stated = table.cell(row, 'currency') || table.cell(head, 'currency') || table.currency
-    for (const mark of [stated, slot.currency]) if (mark) requireCurrency(mark, this.#currency)
-    const rules = { currency: this.#currency, mark: this.#priceMark }
+    const rules = { ...this.#currency, mark: this.#priceMark }
+    for (const mark of [stated, slot.currency]) if (mark) requireCurrency(mark, rules.currency)
     const cell = cellAt(priced, slot)
     const price = amountOf(cell, { ...rules, isInCents: slot.isInCents }, tell)
     if (price <= 0) throw new RefusedRow(`price must be above 0, not ${excerpt(cell)}`)

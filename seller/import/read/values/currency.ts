@@ -1,6 +1,9 @@
 /** Finds currencies in cells and in names of columns, and tells whether one is the marketplace's. */
+import { isIsoCurrency } from '../../../../common/money.ts'
 
-const codes = new Set(Intl.supportedValuesOf('currency'))
+/** Files still have them. Their prices must not pass as ours. */
+const withdrawn = ['ANG', 'BGN', 'CUC', 'HRK', 'SLL', 'ZWL']
+const isKnownCode = (code: string): boolean => isIsoCurrency(code) || withdrawn.includes(code)
 
 /** Signs and words, with what they may stand for. */
 const spellings: Readonly<Record<string, readonly string[]>> = {
@@ -29,6 +32,8 @@ const spellings: Readonly<Record<string, readonly string[]>> = {
   kr: ['SEK', 'NOK', 'DKK', 'ISK'],
   zł: ['PLN'],
   kč: ['CZK'],
+  ft: ['HUF'],
+  rp: ['IDR'],
   fr: ['CHF'],
   sfr: ['CHF'],
 }
@@ -39,7 +44,7 @@ const meaningsOf = (mark: string): readonly string[] | undefined =>
 
 /** Whether this text beside a number is a currency at all. */
 export function isCurrencyMark(mark: string): boolean {
-  if (codes.has(mark.toUpperCase()) || meaningsOf(mark) !== undefined) return true
+  if (isKnownCode(mark.toUpperCase()) || meaningsOf(mark) !== undefined) return true
   return /^([a-z]{0,3}\p{Sc}|\p{Sc}[a-z]{3})$/u.test(tidy(mark))
 }
 
@@ -76,7 +81,7 @@ export function currencyInHeader(name: string): { currency: string | undefined; 
     if (/\p{Sc}|^euros?$/iu.test(word)) return true
     // In small letters, `all`, `top` and `try` are words.
     const isCode = /^[A-Z]{3}$/.test(word) || /^(?!all|top|try|cup|pen)[a-z]{3}$/i.test(word)
-    return index > 0 && isCode && codes.has(word.toUpperCase())
+    return index > 0 && isCode && isKnownCode(word.toUpperCase())
   })
   if (found === undefined) return { currency: undefined, rest: name }
   const rest = name.slice(0, found.index) + name.slice(found.index + found[0].length)

@@ -45,8 +45,12 @@ it('the rest of the column decides 1.299, or the seller does', async () => {
 })
 
 it('knows how many decimals a currency has', async () => {
-  expect(await prices(['¥1,800', '900', '9.5'], { currency: 'JPY' })).toEqual([1800, 900])
-  expect(await prices(['1.250'], { currency: 'KWD' })).toEqual([1250])
+  expect(await prices(['¥1,800', '900', '9.5'], { currency: 'JPY', currencyDecimals: 0 })).toEqual([
+    1800, 900,
+  ])
+  expect(await prices(['1.250'], { currency: 'KWD', currencyDecimals: 3 })).toEqual([1250])
+  expect(await prices(['2700 Ft'], { currency: 'HUF', currencyDecimals: 2 })).toEqual([270_000])
+  expect(await prices(['2700 HUF'], { currency: 'HUF', currencyDecimals: 0 })).toEqual([2_700])
   const file = await read(table('price', ['16.658333']))
   expect([file.items[0]?.price, notes(file, 'changed')]).toEqual([
     1666,

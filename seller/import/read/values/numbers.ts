@@ -1,5 +1,5 @@
 /** Reads prices and quantities as people and programs write them. */
-import { AMOUNT_MAX, decimalsOf, formatMoney, QUANTITY_MAX } from '../../../../common/money.ts'
+import { AMOUNT_MAX, type Currency, formatMoney, QUANTITY_MAX } from '../../../../common/money.ts'
 import { plainDigit } from '../../../../common/unicode.ts'
 import type { DecimalMark } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
@@ -8,8 +8,7 @@ import { currencyName, isCurrencyMark, isOurs } from './currency.ts'
 type Written = { readonly isNegative: boolean; readonly digits: string; readonly marks: string[] }
 type Decimal = { readonly whole: string; readonly fraction: string }
 
-export type PriceRules = {
-  readonly currency: string
+export type PriceRules = Currency & {
   readonly mark: DecimalMark | undefined
   readonly isInCents?: boolean | undefined
 }
@@ -80,13 +79,13 @@ export function requireCurrency(mark: string, currency: string): void {
 
 /** In minor units. It may be 0 or less. Throws RefusedRow. */
 export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
-  const { currency, mark, isInCents } = rules
+  const { currency, currencyDecimals, mark, isInCents } = rules
   const written = split(cell)
   const notANumber = () =>
     new RefusedRow(`price must be an amount such as 1299.50, not "${excerpt(cell)}"`)
   if (written === undefined || !written.marks.every(isCurrencyMark)) throw notANumber()
   for (const one of written.marks) requireCurrency(one, currency)
-  const places = isInCents ? 0 : decimalsOf(currency)
+  const places = isInCents ? 0 : currencyDecimals
   const { digits } = written
   const decimal = decimalOf('price', digits, mark ?? markByCurrency(digits, places))
   if (decimal === undefined) throw notANumber()
@@ -104,7 +103,8 @@ export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
     tell('changed', 'price', `price rounded to ${places} decimals`, cell)
   }
   if (amount > AMOUNT_MAX) {
-    throw new RefusedRow(`price must be at most ${formatMoney({ amount: AMOUNT_MAX, currency })}`)
+    const most = formatMoney({ amount: AMOUNT_MAX, currency }, currencyDecimals)
+    throw new RefusedRow(`price must be at most ${most}`)
   }
   return written.isNegative ? -amount : amount
 }
