@@ -11,6 +11,7 @@ import {
 } from '../replication/replica/group-client.ts'
 import type { CustomersDefinition } from './gen/index.ts'
 
+export type { AuditedPurchase, AuditedRefund, CustomersRecords } from './audit.ts'
 export { cartVersion } from './carts/version.ts'
 export type * from './gen/index.ts'
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { assetPath } from '../platform/assets.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
+import { customersViews } from './audit.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
 import { customersFeed } from './feed.ts'
 import { postpone, sweep } from './sweep.ts'
@@ -25,5 +26,6 @@ export function customersApplication(): Application<CustomersCommand> {
     groupTimeMoved: sweep,
     groupTimeCorrected: postpone,
     feed: customersFeed,
+    audit: customersViews,
   }
 }

@@ -26,6 +26,7 @@ export {
   notACursor,
   type Page,
 } from '../replication/feed/client.ts'
+export type { ProductsRecords } from './audit/records.ts'
 export type { CommandNamed } from './calls.ts'
 export type { Books } from './consortium/books.ts'
 export { type OfferChange, tradeShapes } from './consortium/fields.ts'

@@ -5,6 +5,7 @@ import { assetPath } from '../platform/assets.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
 import { lastNumber, nextNumber } from '../replication/state-machine/counters.ts'
+import { productsViews } from './audit/views.ts'
 import { type ProductsCommand, services } from './calls.ts'
 import { productsFeed } from './feed.ts'
 import { keepCounterInMemory } from './search/follower.ts'
@@ -44,6 +45,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       return await routeDueOrders(tables, groupTimeMs)
     },
     groupTimeCorrected: postpone,
+    audit: productsViews,
     feed: productsFeed(currency),
   }
 }

@@ -32,6 +32,7 @@ CREATE TABLE IF NOT EXISTS state.items (
   price            bigint NOT NULL,
   quantity         bigint NOT NULL CHECK (quantity >= 0),
   held             bigint NOT NULL CHECK (held >= 0),
+  put_up           bigint NOT NULL,
   count_id         text COLLATE "C",
   up               bigint NOT NULL,
   down             bigint NOT NULL,
@@ -150,6 +151,7 @@ CREATE TABLE IF NOT EXISTS state.orders (
   fields      text COLLATE "C" NOT NULL
 ) WITH (fillfactor = 80);
 CREATE INDEX IF NOT EXISTS orders_by_client ON state.orders (client_id, id);
+CREATE INDEX IF NOT EXISTS orders_by_purchase ON state.orders (purchase_id);
 
 -- How far the portals have passed the feed on, and which of them does it.
 CREATE TABLE IF NOT EXISTS state.bookmarks (
@@ -210,6 +212,7 @@ CREATE TABLE IF NOT EXISTS state.store_orders (
   due_at_ms    bigint
 );
 CREATE INDEX IF NOT EXISTS store_orders_by_seller ON state.store_orders (seller_id, id);
+CREATE INDEX IF NOT EXISTS store_orders_by_purchase ON state.store_orders (purchase_id);
 CREATE INDEX IF NOT EXISTS store_orders_open ON state.store_orders (seller_id, id)
   WHERE state IN ('waiting', 'offered', 'accepted', 'warehouse');
 CREATE INDEX IF NOT EXISTS store_orders_open_by_purchase ON state.store_orders (purchase_id)
@@ -272,6 +275,7 @@ CREATE TABLE IF NOT EXISTS state.trades (
   evidence    jsonb NOT NULL,
   PRIMARY KEY (partner, side, purchase_id)
 );
+CREATE INDEX IF NOT EXISTS trades_by_purchase ON state.trades (purchase_id);
 CREATE INDEX IF NOT EXISTS trades_due ON state.trades (partner, side, purchase_id) WHERE is_due;
 CREATE INDEX IF NOT EXISTS trades_by_month ON state.trades (partner, month, side, purchase_id)
   INCLUDE (amount) WHERE state IN ('held', 'sold');

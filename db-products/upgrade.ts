@@ -129,6 +129,25 @@ export const migrations: readonly Migration[] = [
       END $$;
       ALTER TABLE IF EXISTS state.catalogues ADD COLUMN details text COLLATE "C"`,
   },
+  {
+    to: 11,
+    // Items count the units that were put up. So far, these are all that can be found.
+    sql: `
+      ALTER TABLE state.items ADD COLUMN put_up bigint;
+      UPDATE state.items SET put_up = quantity + held - coalesce((stores ->> 'short')::bigint, 0);
+      UPDATE state.items SET put_up = put_up + sold.units
+      FROM (SELECT serial, sum(quantity - returned) AS units FROM state.sales GROUP BY serial) sold
+      WHERE items.serial = sold.serial;
+      DO $$ BEGIN
+        IF to_regclass('state.shelves') IS NULL THEN RETURN; END IF;
+        UPDATE state.items SET put_up = put_up + stocked.units
+        FROM (
+          SELECT serial, sum(own + sold - corrected) AS units FROM state.shelves GROUP BY serial
+        ) stocked
+        WHERE items.serial = stocked.serial;
+      END $$;
+      ALTER TABLE state.items ALTER COLUMN put_up SET NOT NULL`,
+  },
 ]
 
 export const translations: readonly Translation<ProductsCommand>[] = [

@@ -16,6 +16,7 @@ import { addMonitoringCommands } from '../cluster/monitoring/command-line.ts'
 import { addSecretCommands } from '../cluster/secrets/command-line.ts'
 import { addStartServerGroupCommand, addUpCommand } from '../cluster/start/command-line.ts'
 import { addStatusCommand } from '../cluster/status/command-line.ts'
+import { addAuditCommand } from '../operator/audit/command-line.ts'
 import { addBackupCommands } from '../operator/backup/command-line.ts'
 import { addConsortiumCommands } from '../operator/consortium/command-line.ts'
 import { addFeedCommand } from '../operator/feed/command-line.ts'
@@ -37,6 +38,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addPurchaseCommands,
     addConsortiumCommands,
     addFeedCommand,
+    addAuditCommand,
     addBackupCommands,
   ],
   'Maintain the cluster:': [

@@ -16,6 +16,7 @@ import { createRequestLog, type RequestLog } from '../platform/observability/req
 import { API_KEY_HEADER } from './client.ts'
 import { answerXml, escapeXml, faultOf, faultXml } from './envelope.ts'
 import { addToLedger, ledgerPath, serveLedger } from './ledger-copy.ts'
+import { ledgerPages } from './ledger-pages.ts'
 import { perform } from './operations.ts'
 import type { Payments } from './payments.ts'
 import { readRequest } from './read-request.ts'
@@ -45,7 +46,7 @@ export function createPaymentApp(options: PaymentAppOptions): Express {
     const ledger = await Promise.race([written, sleep(diskTimeoutMs, hangs, { ref: false })])
     return { ready: ledger.ready, checks: { ledger } }
   }
-  const bodiesAt = (path: string) => (path === ledgerPath ? 'json' : 'xml')
+  const bodiesAt = (path: string) => (`${path}/`.startsWith(`${ledgerPath}/`) ? 'json' : 'xml')
   const bodyLimitBytesAt = (path: string) => (path === ledgerPath ? ledgerBodyMaxBytes : undefined)
   return createHttpApp({ requestLog, metrics, bodiesAt, bodyLimitBytesAt, readiness }, (app) => {
     const { pathname } = new URL(url)
@@ -54,6 +55,7 @@ export function createPaymentApp(options: PaymentAppOptions): Express {
     app.route(pathname).get(serveWsdl(url)).post(needsKey, serveSoap(payments))
     app.use(pathname, answerFault(requestLog))
     app.route(ledgerPath).get(needsKey, serveLedger(payments)).post(needsKey, addToLedger(payments))
+    app.use(ledgerPath, needsKey, ledgerPages(payments))
   })
 }
 

@@ -2,6 +2,8 @@
  * An append-only file of JSON lines. A record counts as written once it is on the disk. A line
  * `{"type":"version","version":2}` gives the version of all that follow. Before any, it is 1.
  */
+import { createHash } from 'node:crypto'
+import { createReadStream } from 'node:fs'
 import { type FileHandle, open } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { AppError } from '../common/errors.ts'
@@ -37,6 +39,9 @@ export class Ledger<LineRecord> {
   #writing: Promise<void> | undefined
   #lastAppend: Promise<void> = Promise.resolve()
   #failure: Error | undefined
+  /** Of all that this process has read from the file, and written to it. */
+  readonly #hash = createHash('sha256')
+  #sizeBytes = 0
 
   private constructor(file: FileHandle, version: number, failed: (error: Error) => void) {
     this.#file = file
@@ -64,7 +69,9 @@ export class Ledger<LineRecord> {
       // The last process may have died before its fsync. We are about to answer from its records.
       await file.sync()
       await syncDirectory(dirname(path))
-      return { ledger: new Ledger(file, version, failed), records }
+      const ledger = new Ledger<LineRecord>(file, version, failed)
+      for await (const bytes of createReadStream(path)) ledger.#count(bytes)
+      return { ledger, records }
     } catch (error) {
       await file.close()
       throw error
@@ -91,6 +98,30 @@ export class Ledger<LineRecord> {
     return this.#lastAppend
   }
 
+  /** False if somebody else has changed, replaced or removed the file since it was opened. */
+  async isStoredAt(path: string): Promise<boolean> {
+    const [expected, sizeBytes] = [this.#hash.copy().digest('hex'), this.#sizeBytes]
+    const found = createHash('sha256')
+    let foundBytes = 0
+    try {
+      for await (const chunk of createReadStream(path) as AsyncIterable<Buffer>) {
+        found.update(chunk.subarray(0, Math.max(0, sizeBytes - foundBytes)))
+        foundBytes += chunk.length
+      }
+    } catch (error) {
+      if (Object(error).code === 'ENOENT') return false
+      throw error
+    }
+    // Further lines may be our own. If not, they spoil the hash once we have written behind them.
+    const hasWritten = this.#writing !== undefined || this.#sizeBytes > sizeBytes
+    return found.digest('hex') === expected && (hasWritten || foundBytes === sizeBytes)
+  }
+
+  #count(bytes: Buffer): void {
+    this.#hash.update(bytes)
+    this.#sizeBytes += bytes.length
+  }
+
   async close(): Promise<void> {
     // This never rejects: `failed` and the callers of append get the error.
     await this.#writing
@@ -104,7 +135,9 @@ export class Ledger<LineRecord> {
       while (this.#pending.length > 0) {
         batch = this.#pending
         this.#pending = []
-        await this.#file.appendFile(this.#preface + batch.map(({ line }) => line).join(''))
+        const bytes = Buffer.from(this.#preface + batch.map(({ line }) => line).join(''))
+        await this.#file.appendFile(bytes)
+        this.#count(bytes)
         this.#preface = ''
         await this.#file.datasync()
         for (const { resolve } of batch) resolve()

@@ -50,6 +50,8 @@ export class Payments {
   readonly #options: PaymentsOptions
   readonly #ledger: Ledger<LedgerRecord>
   readonly #payments: Map<string, Payment>
+  /** In the order of their first records. */
+  readonly #references: string[]
 
   private constructor(
     options: PaymentsOptions,
@@ -59,6 +61,7 @@ export class Payments {
     this.#options = options
     this.#ledger = ledger
     this.#payments = payments
+    this.#references = [...payments.keys()]
   }
 
   /** Throws NewerData or RefusedFile. */
@@ -180,6 +183,21 @@ export class Payments {
     return payments
   }
 
+  /** Up to `limit` of them, from that place on. New payments come last. */
+  references(from: number, limit: number): string[] {
+    return this.#references.slice(from, from + limit)
+  }
+
+  /** For each reference its payment, or undefined. */
+  find(references: readonly string[]): Promise<(Payment | undefined)[]> {
+    return this.#durable(references.map((reference) => this.#payments.get(reference)))
+  }
+
+  /** Whether a restart would find the payments that are in memory. */
+  async checkFile(): Promise<{ readonly path: string; readonly isIntact: boolean }> {
+    return { path: this.#options.path, isIntact: await this.#ledger.isStoredAt(this.#options.path) }
+  }
+
   /** Resolves when everything so far is on the disk. */
   settled(): Promise<void> {
     return this.#ledger.settled()
@@ -207,6 +225,7 @@ export class Payments {
 
   #apply(record: LedgerRecord): Payment {
     const payment = withRecord(this.#payments.get(record.reference), record)
+    if (!this.#payments.has(record.reference)) this.#references.push(record.reference)
     this.#payments.set(record.reference, payment)
     return payment
   }

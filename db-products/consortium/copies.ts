@@ -61,7 +61,7 @@ export async function withdraw(
   if (row.load === null) return
   const copy = await itemAt(copyKeyOf(row).serial, tables)
   await leaveListing(copy, tables)
-  tables.put(items, { ...copy, listing: null, quantity: 0, version: copy.version + 1 })
+  tables.put(items, { ...copy, listing: null, quantity: 0, put_up: 0, version: copy.version + 1 })
   countChange(row, null, catalogue, tables)
 }
 
@@ -113,12 +113,13 @@ async function add(itemId: string, offered: OfferedItem, taking: Taking): Promis
 
 async function withOffer(copy: ItemRow, offered: OfferedItem, taking: Taking): Promise<ItemRow> {
   const { price, quantity, pictures, keywords, condition } = offered
-  if (!taking.editsCopies) return { ...copy, price, quantity, pictures }
+  const terms = { price, quantity, put_up: quantity, pictures }
+  if (!taking.editsCopies) return { ...copy, ...terms }
   const name = nameOf(offered)
   const { listing } = await inListingOf(copy, offered, taking)
   return {
     ...withWords(copy, { name, keywords, condition }),
-    ...{ price, quantity, pictures },
+    ...terms,
     current_category: offered.category,
     details: withDetails(null, offered.details),
     listing: listing && { ...listing, name: offered.name },

@@ -114,6 +114,7 @@ export function newRow(
     price,
     quantity,
     held: 0,
+    put_up: quantity,
     count_id: details ? (countId ?? String(quantity)) : null,
     up: 0,
     down: 0,

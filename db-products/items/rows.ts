@@ -74,6 +74,12 @@ export async function edited(
 export async function removeItem(item: ItemRow, tables: TableSession): Promise<void> {
   const othersLeft = await leaveListing(item, tables)
   if (othersLeft === 0) await releasePictures(item.seller_id, item.pictures, tables)
-  const bare = { ...item, pictures: [], sku: null, listing: null }
+  const bare = {
+    ...item,
+    pictures: [],
+    sku: null,
+    listing: null,
+    put_up: item.put_up - item.quantity,
+  }
   tables.put(items, { ...bare, quantity: 0, is_removed: true, version: item.version + 1 })
 }

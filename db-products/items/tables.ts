@@ -36,6 +36,12 @@ export type ItemRow = {
   quantity: number
   /** Units that are reserved. They are not part of `quantity`. */
   held: number
+  /**
+   * Units that its seller has put up, less those taken away. No command decides by it: the audit
+   * compares it with where the units are. So only a command that brings or removes units changes
+   * it. What tills find or miss is counted on their shelves.
+   */
+  put_up: number
   /** Of the latest count of its warehouse. The same count a second time has no effect. */
   count_id: string | null
   up: number
@@ -104,6 +110,7 @@ export const items = defineTable<ItemRow>()({
     price: 'bigint',
     quantity: 'bigint',
     held: 'bigint',
+    put_up: 'bigint',
     count_id: 'text',
     up: 'bigint',
     down: 'bigint',

@@ -25,8 +25,10 @@ export function warehouseOf({ quantity, held, stores: spread }: ItemRow): number
 export function withMoreForSale(item: ItemRow, units: number): ItemRow {
   const left = item.quantity - (item.stores?.short ?? 0) + units
   const spread = item.stores && { ...item.stores, short: Math.max(0, -left) }
+  const quantity = left + (spread?.short ?? 0)
   // Units that come back to a removed item leave the marketplace with it.
-  const quantity = item.is_removed ? 0 : left + (spread?.short ?? 0)
+  if (item.is_removed)
+    return { ...item, quantity: 0, put_up: item.put_up - quantity, stores: spread }
   return { ...item, quantity, stores: spread }
 }
 
@@ -47,7 +49,7 @@ export function withUnits(item: ItemRow, quantity: number): Outcome<ItemRow> {
     const message = `An item can have at most ${QUANTITY_MAX} units, including reserved ones`
     return refuse('QUANTITY_LIMIT', { message, details: { available: item.quantity } })
   }
-  return succeed(withMoreForSale(item, more))
+  return succeed(withMoreForSale({ ...item, put_up: item.put_up + more }, more))
 }
 
 /** Adds to the counts of an item that lies in stores. */

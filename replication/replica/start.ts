@@ -3,6 +3,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import { startGrpcServer } from '../../platform/rpc/server.ts'
 import { Warnings } from '../../platform/observability/warnings.ts'
+import { auditService } from '../audit/service.ts'
 import { pollClock, systemClock } from '../driver/timers.ts'
 import { feedProto } from '../feed/client.ts'
 import { feedService } from '../feed/service.ts'
@@ -98,8 +99,12 @@ async function serve<Body extends { readonly type: string }, M>(
     lastCheck: () => engine.lastCheck(),
   }
   const service = plan.service(context)
-  const { feed } = plan.application
-  const others = [...(service.others ?? []), ...(feed ? [feedService(context, feed)] : [])]
+  const { feed, audit } = plan.application
+  const others = [
+    ...(service.others ?? []),
+    ...(feed ? [feedService(context, feed)] : []),
+    ...(audit ? [auditService(context, audit)] : []),
+  ]
   const server = await startGrpcServer({
     host: self.host,
     port: self.port,

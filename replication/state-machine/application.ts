@@ -4,6 +4,7 @@
  */
 import type { Outcome } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import type { Views } from '../audit/views.ts'
 import type { Feed } from '../feed/feed.ts'
 
 /**
@@ -94,4 +95,6 @@ export interface Application<Body extends { readonly type: string }> {
   groupTimeCorrected(tables: TableSession, byMs: number): Promise<void>
   /** Which rows readers hear of when they change. Default: there is no feed. */
   readonly feed?: Feed
+  /** What `./agora audit` reads. */
+  readonly audit?: Views
 }

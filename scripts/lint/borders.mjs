@@ -36,10 +36,10 @@ export const mayImport = {
   till: [...base, 'roles'],
   demo: [...base, 'roles', 'seller'],
   cluster: [...marketplace, 'demo'],
-  operator: [...marketplace, 'cluster', 'payment-soap/ledger-copy'],
+  operator: [...marketplace, 'cluster', 'payment-soap/ledger-copy', 'payment-soap/ledger-pages'],
   deploy: [...marketplace, 'cluster'],
   bench: [...marketplace, 'demo', 'cluster', 'operator', 'db-products/search'],
-  torture: [...marketplace, 'demo', 'cluster', 'deploy', 'bench'],
+  torture: [...marketplace, 'demo', 'cluster', 'operator', 'deploy', 'bench'],
   launcher: [...marketplace, 'demo', 'cluster', 'operator', 'bench', 'torture'],
   // It runs in a browser, so it imports no platform.
   web: [

@@ -1,0 +1,60 @@
+/** The records of the views that a products group shows to `./agora audit`. */
+import type { TradeRow } from '../consortium/tables.ts'
+import type { ItemRow } from '../items/tables.ts'
+import type { OrderRow } from '../portals/tables.ts'
+import type { ReservationRow } from '../reservations/tables.ts'
+import type { SaleRow } from '../sales/tables.ts'
+import type { ShelfRow, StoreOrderRow } from '../stores/tables.ts'
+
+/** What the audit reads of each table. */
+export const audited = {
+  reservations: ['state', 'buyer_id', 'lines'],
+  sales: ['serial', 'category', 'seller_id', 'quantity', 'price', 'refunded', 'returned'],
+  trades: ['partner', 'side', 'month', 'state', 'lines', 'amount', 'refunds'],
+  storeOrders: ['id', 'state', 'lines'],
+  orders: ['id', 'state', 'lines'],
+  items: ['category', 'price', 'quantity', 'held', 'put_up', 'stores'],
+  shelves: ['store_id', 'own', 'online', 'promised', 'sold', 'corrected'],
+} as const
+
+type Audited<Row, Table extends keyof typeof audited> = Pick<
+  Row,
+  Extract<(typeof audited)[Table][number], keyof Row>
+>
+
+type SellerCounts = { readonly items_sold: number; readonly items: number }
+
+export type ProductsRecords = {
+  /** By the id of a purchase, of a partner's purchase, or of a portal's order. */
+  readonly reservations: {
+    readonly reservation: Audited<ReservationRow, 'reservations'> | null
+    readonly sales: readonly Audited<SaleRow, 'sales'>[]
+    readonly trades: readonly Audited<TradeRow, 'trades'>[]
+    readonly storeOrders: readonly Audited<StoreOrderRow, 'storeOrders'>[]
+    readonly order: Audited<OrderRow, 'orders'> | null
+  }
+  /** By serial. `sold` and `returned`: the units of its sales. */
+  readonly items: {
+    readonly item: Audited<ItemRow, 'items'> | null
+    readonly sold: number
+    readonly returned: number
+    readonly shelves: readonly Audited<ShelfRow, 'shelves'>[]
+    /** Its lines in the orders that are at a store, or wait for one. */
+    readonly ordered: readonly { readonly store_id: number | null; readonly quantity: number }[]
+  }
+  /** By serial, only of the items of which units are held. */
+  readonly holds: {
+    readonly item: Pick<ItemRow, 'category' | 'held'> | null
+    readonly reserved: number
+  }
+  /** By id. For each shelf, the units that it counts as sold and those on the receipts. */
+  readonly stores: {
+    readonly shelves: readonly {
+      readonly item_id: string
+      readonly sold: number
+      readonly on_receipts: number
+    }[]
+  }
+  /** By id. What the seller's row says, and what the rows of sales and items add up to. */
+  readonly sellers: { readonly counted: SellerCounts | null; readonly found: SellerCounts }
+}

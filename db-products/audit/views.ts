@@ -1,0 +1,111 @@
+/** How the records of records.ts are read (replication/audit/views.ts). */
+import { allRows, oneRow, sumOf, type View } from '../../replication/audit/views.ts'
+import { audited, type ProductsRecords } from './records.ts'
+
+const serialOfLine = "(line ->> 'serial')::bigint"
+const unitsOfLine = "(line ->> 'quantity')::bigint"
+
+const reservations: View = {
+  keyType: 'text',
+  keys: [
+    ...['reservations', 'sales', 'store_orders', 'orders'].map(
+      (table) => `SELECT purchase_id FROM state.${table}`,
+    ),
+    "SELECT purchase_id FROM state.trades WHERE side = 'buying'",
+  ],
+  fields: {
+    reservation: oneRow(
+      `SELECT ${audited.reservations} FROM state.reservations WHERE purchase_id = asked.key`,
+    ),
+    sales: allRows(
+      `SELECT ${audited.sales} FROM state.sales WHERE purchase_id = asked.key ORDER BY sale_serial`,
+    ),
+    // The reservation of a partner's purchase has the id `partner/purchase`.
+    trades: allRows(
+      `SELECT ${audited.trades} FROM state.trades
+       WHERE purchase_id = split_part(asked.key, '/', -1)
+         AND asked.key = CASE side WHEN 'selling' THEN partner || '/' ELSE '' END || purchase_id
+       ORDER BY partner`,
+    ),
+    storeOrders: allRows(
+      `SELECT ${audited.storeOrders} FROM state.store_orders
+       WHERE purchase_id = asked.key ORDER BY id`,
+    ),
+    order: oneRow(
+      `SELECT ${audited.orders} FROM state.orders WHERE purchase_id = asked.key ORDER BY id LIMIT 1`,
+    ),
+  },
+}
+
+const items: View = {
+  keyType: 'bigint',
+  keys: ['SELECT serial FROM state.items', 'SELECT serial FROM state.sales'],
+  fields: {
+    item: oneRow(`SELECT ${audited.items} FROM state.items WHERE serial = asked.key`),
+    sold: sumOf('quantity', 'state.sales WHERE serial = asked.key'),
+    returned: sumOf('returned', 'state.sales WHERE serial = asked.key'),
+    shelves: allRows(
+      `SELECT ${audited.shelves} FROM state.shelves
+       WHERE (seller_id, serial) = (SELECT seller_id, serial FROM state.items WHERE serial = asked.key)
+       ORDER BY store_id`,
+    ),
+    ordered: allRows(
+      `SELECT store_id, sum(${unitsOfLine}) AS quantity
+       FROM state.store_orders, jsonb_array_elements(lines) line
+       WHERE seller_id = (
+           SELECT seller_id FROM state.items WHERE serial = asked.key AND stores IS NOT NULL
+         ) AND state IN ('waiting', 'offered', 'accepted') AND ${serialOfLine} = asked.key
+       GROUP BY store_id ORDER BY store_id`,
+    ),
+  },
+}
+
+/** Apart from `items`, because it reads all reservations: an index would slow every purchase. */
+const holds: View = {
+  keyType: 'bigint',
+  shared: `reserved AS MATERIALIZED (
+    SELECT ${serialOfLine} AS serial, sum(${unitsOfLine}) AS units
+    FROM state.reservations, jsonb_array_elements(lines) line
+    WHERE state = 'held' AND line -> 'origin' IS NULL GROUP BY 1)`,
+  keys: ['SELECT serial FROM reserved', 'SELECT serial FROM state.items WHERE held <> 0'],
+  fields: {
+    item: oneRow('SELECT category, held FROM state.items WHERE serial = asked.key'),
+    reserved: sumOf('units', 'reserved WHERE serial = asked.key'),
+  },
+}
+
+const stores: View = {
+  keyType: 'bigint',
+  keys: ['SELECT id FROM state.stores'],
+  fields: {
+    shelves: allRows(
+      `SELECT category || '-' || serial AS item_id, sold, coalesce(units, 0) AS on_receipts
+       FROM state.shelves JOIN state.items USING (serial) LEFT JOIN (
+         SELECT ${serialOfLine} AS serial, sum(${unitsOfLine}) AS units
+         FROM state.reports, jsonb_array_elements(sold) line WHERE store_id = asked.key GROUP BY 1
+       ) receipts USING (serial)
+       WHERE store_id = asked.key ORDER BY serial`,
+    ),
+  },
+}
+
+const sellers: View = {
+  keyType: 'bigint',
+  keys: ['SELECT seller_id FROM state.sellers', 'SELECT seller_id FROM state.sales'],
+  fields: {
+    counted: oneRow('SELECT items_sold, items FROM state.sellers WHERE seller_id = asked.key'),
+    found: oneRow(
+      `SELECT
+         ${sumOf('quantity - refunded', 'state.sales WHERE seller_id = asked.key')} AS items_sold,
+         ${sumOf('1', 'state.items WHERE seller_id = asked.key AND origin IS NULL')} AS items`,
+    ),
+  },
+}
+
+export const productsViews: Readonly<Record<keyof ProductsRecords, View>> = {
+  reservations,
+  items,
+  holds,
+  stores,
+  sellers,
+}

@@ -1,0 +1,54 @@
+/** All that is recorded under the id of one purchase, and how its parts are compared. */
+import { itemId } from '../../../common/ids.ts'
+import { formatMoney } from '../../../common/money.ts'
+import type { CustomersRecords } from '../../../db-customers/api.ts'
+import type { ProductsRecords } from '../../../db-products/api.ts'
+import type { AuditedPayment } from '../../../payment-soap/ledger-pages.ts'
+import { sum, units } from '../difference.ts'
+
+export type GroupBooks = ProductsRecords['reservations']
+
+/** An order at a portal and the purchase of a partner have only `groups`. */
+export type PurchaseBooks = CustomersRecords['purchases'] & {
+  readonly id: string
+  readonly payment: AuditedPayment | null
+  /** Of each products group, from the first on. */
+  readonly groups: readonly GroupBooks[]
+  /** The time of the customers group. */
+  readonly nowMs: number
+  readonly currency: string
+}
+
+/** `price`: for one unit. Undefined where this record does not decide it. */
+export type Line = {
+  readonly itemId: string
+  readonly quantity: number
+  readonly price?: number | undefined
+}
+
+type NumberedLine = Omit<Line, 'itemId'> & { readonly category: number; readonly serial: number }
+
+export function withItemId<Given extends NumberedLine>(line: Given): Given & Line {
+  return { ...line, itemId: itemId(line.category, line.serial) }
+}
+
+export function unitsOf(id: string, lines: readonly Line[]): number {
+  return sum(lines, (line) => (line.itemId === id ? line.quantity : 0))
+}
+
+/** `2 units at 4.50 USD`, for each item of which the lists have other units or prices. */
+export function* unequalLines(
+  lists: readonly [readonly Line[], readonly Line[]],
+  currency: string,
+): Generator<{ readonly item: string; readonly texts: readonly string[] }> {
+  for (const item of new Set(lists.flat().map((line) => line.itemId))) {
+    const own = lists.map((lines) => lines.filter((line) => line.itemId === item))
+    const hasPrices = own.flat().every(({ price }) => price !== undefined)
+    const textOf = ({ quantity, price = 0 }: Line): string =>
+      hasPrices
+        ? `${units(quantity)} at ${formatMoney({ amount: price, currency })}`
+        : units(quantity)
+    const texts = own.map((lines) => lines.map(textOf).join(' and ') || 'nothing')
+    if (texts[0] !== texts[1]) yield { item, texts }
+  }
+}

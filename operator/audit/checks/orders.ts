@@ -1,0 +1,155 @@
+/** A reservation against the orders of stores and portals, and against trades: T9, O11 and U5. */
+import { formatMoney } from '../../../common/money.ts'
+import { refundIdOf } from '../../../common/stores.ts'
+import { type Difference, type Differences, sum, units } from '../difference.ts'
+import {
+  type GroupBooks,
+  type Line,
+  type PurchaseBooks,
+  unequalLines,
+  unitsOf,
+  withItemId,
+} from './books.ts'
+
+type Trade = GroupBooks['trades'][number]
+
+/** Each unit of a sale from stores is in one order. A refund may have taken it out again. */
+export function* storeOrdersFitSales({ id, groups }: PurchaseBooks): Differences {
+  const ordered = groups.flatMap(({ storeOrders }) =>
+    storeOrders.flatMap(({ lines }) => lines.map(withItemId)),
+  )
+  const sales = groups.flatMap((group) => group.sales.map(withItemId))
+  for (const item of new Set(ordered.map(({ itemId }) => itemId))) {
+    const { quantity: sold = 0, refunded = 0 } = sales.find(({ itemId }) => itemId === item) ?? {}
+    const inOrders = unitsOf(item, ordered)
+    if (sold - refunded <= inOrders && inOrders <= sold) continue
+    yield {
+      kind: 'store-order',
+      subject: id,
+      part: item,
+      facts: { inOrders, sold, refunded },
+      sentence: `The stores' orders for ${id} have ${units(inOrders)} of item ${item}, but ${sold} were sold.`,
+    }
+  }
+}
+
+/** What a store or a partner cannot deliver is refunded, and only that is refunded as such. */
+export function* undeliveredIsRefunded(books: PurchaseBooks): Differences {
+  const { id, purchase, refunds, groups } = books
+  const orders = groups.flatMap(({ storeOrders }) => storeOrders)
+  const trades = groups.flatMap((group) => group.trades)
+  const linesOf = (some: typeof orders): Line[] =>
+    some.flatMap(({ lines }) => lines.map(withItemId))
+  const cancelled = [
+    ...linesOf(orders.filter(({ state }) => state === 'cancelled')),
+    ...trades.flatMap(({ lines }) =>
+      lines.map((line) => ({ itemId: line.copyId ?? '', quantity: line.cancelled })),
+    ),
+  ]
+  const due = trades.flatMap((trade) => trade.refunds.flatMap(({ lines }) => lines))
+  for (const { itemId, refunded = 0 } of purchase?.lines ?? []) {
+    const undelivered = unitsOf(itemId, cancelled) - unitsOf(itemId, due)
+    if (undelivered <= refunded) continue
+    yield {
+      kind: 'undelivered-units',
+      subject: id,
+      part: itemId,
+      facts: { undelivered, refunded },
+      sentence: `Nobody delivers ${units(undelivered)} of item ${itemId} in purchase ${id}, but the buyer was refunded for ${refunded}.`,
+    }
+  }
+  for (const { id: order, state } of orders) {
+    const part = refundIdOf(order)
+    const isRefunded = refunds.some((refund) => refund.id === part)
+    if (!isRefunded || state === 'refunding' || state === 'cancelled') continue
+    yield {
+      kind: 'store-order',
+      subject: id,
+      part,
+      facts: { order, state },
+      sentence: `Order ${order} of purchase ${id} was refunded because nobody could deliver it, but it has the state ${state}.`,
+    }
+  }
+}
+
+const reservationOfOrder = { open: 'held', delivered: 'confirmed' } as const
+
+/** Only the first group has such orders. A cancelled one has no row. */
+export function* portalOrderFitsReservation({ id, groups, currency }: PurchaseBooks): Differences {
+  const { order = null, reservation = null } = groups[0] ?? {}
+  if (order === null && !id.startsWith('order:')) return
+  const state = reservation?.state ?? 'missing'
+  const about = { kind: 'portal-order', subject: id } as const
+  if (state !== (order === null ? 'released' : reservationOfOrder[order.state])) {
+    const has = order === null ? 'no portal has its order' : `order ${order.id} is ${order.state}`
+    const facts = { order: order?.id ?? null, state: order?.state ?? null, reservation: state }
+    yield { ...about, facts, sentence: `The reservation ${id} is ${state}, but ${has}.` }
+  }
+  if (order === null || reservation === null) return
+  const lists = [order.lines.map(withItemId), reservation.lines.map(withItemId)] as const
+  for (const { item, texts } of unequalLines(lists, currency)) {
+    const [inOrder = '', inReservation = ''] = texts
+    yield {
+      ...about,
+      part: item,
+      facts: { order: order.id, inOrder, inReservation },
+      sentence: `Of item ${item}, the portals' order ${order.id} has ${inOrder}, but its reservation has ${inReservation}.`,
+    }
+  }
+}
+
+const reservationOfTrade = {
+  asked: 'held',
+  held: 'held',
+  sold: 'confirmed',
+  released: 'released',
+} as const
+
+/** Our own side. `partner-statement` compares it with the partner's. */
+export function* tradesFitReservations(books: PurchaseBooks): Differences {
+  const { id } = books
+  for (const { reservation, trades } of books.groups) {
+    const state = reservation?.state ?? null
+    const [buyersSide] = id.includes('/') ? id.split('/') : []
+    const partners =
+      reservation?.lines.flatMap(({ origin }) => origin?.partner ?? buyersSide ?? []) ?? []
+    for (const partner of new Set([...partners, ...trades.map((trade) => trade.partner)])) {
+      const trade = trades.find((one) => one.partner === partner)
+      const found = (part: string, facts: Difference['facts'], text: string): Difference => {
+        const sentence = `The trade of ${id} with ${partner} ${text}.`
+        return { kind: 'trade', subject: id, part: `${partner} ${part}`, facts, sentence }
+      }
+      // A hold that was refused has no reservation.
+      if (trade === undefined || reservationOfTrade[trade.state] !== (state ?? 'released')) {
+        const facts = { state: trade?.state ?? null, reservation: state }
+        const text = `is ${facts.state ?? 'missing'}, but its reservation is ${state ?? 'missing'}`
+        yield found('state', facts, text)
+      } else if (reservation !== null && state !== 'released') {
+        for (const told of tradeAddsUp(trade, reservation, books)) yield found(...told)
+      }
+    }
+  }
+}
+
+function* tradeAddsUp(
+  trade: Trade,
+  reservation: NonNullable<GroupBooks['reservation']>,
+  { purchase, currency }: PurchaseBooks,
+): Generator<[part: string, facts: Difference['facts'], text: string]> {
+  const traded = trade.lines.map((line) => ({ ...line, itemId: line.copyId ?? line.itemId }))
+  const paidFor = (id: string) => purchase?.lines.find(({ itemId }) => itemId === id)?.price?.amount
+  const agreed = reservation.lines.map(withItemId).flatMap((line): Line[] => {
+    if (trade.side === 'selling') return [line]
+    return line.origin?.partner === trade.partner ? [{ ...line, price: paidFor(line.itemId) }] : []
+  })
+  for (const { item, texts } of unequalLines([traded, agreed], currency)) {
+    const [inTrade = '', bought = ''] = texts
+    yield [item, { inTrade, bought }, `has ${inTrade} of item ${item}, but its buyer has ${bought}`]
+  }
+  const worth = sum(trade.lines, ({ quantity, cancelled, price }) => (quantity - cancelled) * price)
+  const lines = trade.state === 'sold' ? worth : 0
+  if (trade.amount === lines) return
+  const [owed, right] = [trade.amount, lines].map((amount) => formatMoney({ amount, currency }))
+  const facts = { amount: trade.amount, lines }
+  yield ['amount', facts, `has an amount of ${owed}, but what is delivered comes to ${right}`]
+}

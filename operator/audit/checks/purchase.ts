@@ -1,0 +1,39 @@
+/** All checks of what is recorded under the id of a purchase. A new one is a line in this list. */
+import type { Difference, Differences } from '../difference.ts'
+import type { PurchaseBooks } from './books.ts'
+import {
+  portalOrderFitsReservation,
+  storeOrdersFitSales,
+  tradesFitReservations,
+  undeliveredIsRefunded,
+} from './orders.ts'
+import {
+  nothingIsStuck,
+  paymentFitsPurchase,
+  paymentHasPurchase,
+  purchaseAddsUp,
+  refundsFitPurchase,
+  repaymentsFitRefunds,
+} from './payments.ts'
+import { reservationsFitPurchase, salesFitRefunds, salesFitReservations } from './reservations.ts'
+
+const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
+  paymentHasPurchase,
+  paymentFitsPurchase,
+  purchaseAddsUp,
+  refundsFitPurchase,
+  repaymentsFitRefunds,
+  nothingIsStuck,
+  reservationsFitPurchase,
+  salesFitReservations,
+  salesFitRefunds,
+  storeOrdersFitSales,
+  undeliveredIsRefunded,
+  portalOrderFitsReservation,
+  tradesFitReservations,
+]
+
+/** Finds nothing in sound books of one moment, whatever is under way then. */
+export function checkPurchase(books: PurchaseBooks): Difference[] {
+  return checks.flatMap((check) => [...check(books)])
+}

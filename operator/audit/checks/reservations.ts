@@ -1,0 +1,108 @@
+/** A purchase against its reservations, and these against their sales: P1, P2, P15 and R4. */
+import { parsePurchaseId } from '../../../common/ids.ts'
+import { unitsIn } from '../../../common/money.ts'
+import { groupOfItem, productGroupName } from '../../../common/product-groups.ts'
+import type { PurchaseState, RefundState } from '../../../common/purchase-states.ts'
+import { type Differences, units } from '../difference.ts'
+import { type GroupBooks, type PurchaseBooks, unequalLines, unitsOf, withItemId } from './books.ts'
+
+type State = NonNullable<GroupBooks['reservation']>['state'] | null
+
+/** In each group that has some of its items. */
+const statesOf: Readonly<Record<PurchaseState, readonly State[]>> = {
+  pending: [null, 'held'],
+  queued: [null],
+  admitted: [null, 'held'],
+  reserved: ['held'],
+  review: ['held'],
+  approved: ['held'],
+  paid: ['held', 'confirmed'],
+  completed: ['confirmed'],
+  releasing: [null, 'held', 'released'],
+  failed: [null, 'released'],
+}
+
+function whatGroupDid({ reservation }: GroupBooks): string {
+  if (reservation === null) return 'has no reservation'
+  if (reservation.state === 'released') return 'has released the reservation'
+  const lines = reservation.lines.map(withItemId)
+  const goods = lines.map(({ itemId, quantity }) => `${units(quantity)} of item ${itemId}`)
+  return `${reservation.state === 'held' ? 'holds' : 'has sold'} ${goods.join(' and ')}`
+}
+
+export function* reservationsFitPurchase(books: PurchaseBooks): Differences {
+  const { id, purchase, currency } = books
+  // Other ids are those of portals and partners.
+  if (parsePurchaseId(id) === undefined) return
+  for (const [place, group] of books.groups.entries()) {
+    const part = productGroupName(place + 1)
+    const state = group.reservation?.state ?? null
+    const reserved = state === 'released' ? [] : (group.reservation?.lines ?? [])
+    const facts = { state: purchase?.state ?? null, reservation: state, units: unitsIn(reserved) }
+    const found = `${part} ${whatGroupDid(group)}`
+    if (purchase === null) {
+      if (reserved.length === 0) continue
+      const sentence = `There is no purchase ${id}, but ${found} for it.`
+      yield { kind: 'reservation-without-purchase', subject: id, part, facts, sentence }
+      continue
+    }
+    const own = purchase.lines.filter(({ itemId }) => groupOfItem(itemId) === place + 1)
+    if (own.length > 0 && !statesOf[purchase.state].includes(state)) {
+      const sentence = `Purchase ${id} has the state ${purchase.state}, but ${found}.`
+      yield { kind: 'reservation-state', subject: id, part, facts, sentence }
+    } else if (state === 'held' || state === 'confirmed') {
+      const bought = own.map((line) => ({ ...line, price: line.price?.amount }))
+      // The price of a partner's item is in its trade.
+      const lines = reserved
+        .map(withItemId)
+        .map((line) => (line.origin ? { ...line, price: undefined } : line))
+      for (const { item, texts } of unequalLines([bought, lines], currency)) {
+        const [inPurchase = '', inReservation = ''] = texts
+        yield {
+          kind: 'reservation-line',
+          subject: id,
+          part: item,
+          facts: { inPurchase, inReservation },
+          sentence: `Of item ${item}, purchase ${id} has ${inPurchase}, but its reservation has ${inReservation}.`,
+        }
+      }
+    }
+  }
+}
+
+export function* salesFitReservations({ id, groups, currency }: PurchaseBooks): Differences {
+  const confirmed = groups
+    .flatMap(({ reservation }) => (reservation?.state === 'confirmed' ? reservation.lines : []))
+    .filter(({ origin }) => !origin)
+    .map(withItemId)
+  const sold = groups.flatMap(({ sales }) => sales.map(withItemId))
+  for (const { item, texts } of unequalLines([sold, confirmed], currency)) {
+    const [inSales = '', inReservation = ''] = texts
+    yield {
+      kind: 'sale',
+      subject: id,
+      part: item,
+      facts: { inSales, inReservation },
+      sentence: `Of item ${item}, the sales of ${id} have ${inSales}, but its reservation has sold ${inReservation}.`,
+    }
+  }
+}
+
+export function* salesFitRefunds({ id, purchase, refunds, groups }: PurchaseBooks): Differences {
+  if (purchase === null && parsePurchaseId(id) !== undefined) return
+  const linesOf = (...states: RefundState[]) =>
+    refunds.flatMap(({ state, lines }) => (states.includes(state) ? lines : []))
+  for (const { itemId, refunded } of groups.flatMap(({ sales }) => sales.map(withItemId))) {
+    const inRefunds = unitsOf(itemId, linesOf('completed'))
+    // A sale counts a refund just before the refund is completed.
+    const most = unitsOf(itemId, linesOf('completed', 'repaid'))
+    if (inRefunds <= refunded && refunded <= most) continue
+    yield {
+      kind: 'sale-refunded',
+      subject: id,
+      part: itemId,
+      facts: { refunded, inRefunds },
+      sentence: `The sale of item ${itemId} in ${id} counts ${units(refunded)} as refunded, but the completed refunds have ${inRefunds}.`,
+    }
+  }
+}

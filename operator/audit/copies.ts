@@ -1,0 +1,64 @@
+/** Compares the copies that the replicas of a group have of one record. */
+import { groupBy } from '../../common/group-by.ts'
+import type { Difference, Differences } from './difference.ts'
+import type { Copies } from './group.ts'
+
+export type Version<Found> = { readonly record: Found; readonly replicas: readonly string[] }
+
+/** Usually there is one. That of most replicas comes first. */
+export function versionsIn<Found>(copies: Copies): [Version<Found>, ...Version<Found>[]] {
+  const versions = [...groupBy(copies, ([, json]) => json)].map(([json, same]) => ({
+    record: JSON.parse(json) as Found,
+    replicas: same.map(([name]) => name),
+  }))
+  return versions.sort((a, b) => b.replicas.length - a.replicas.length) as never
+}
+
+/** One for each value, so that a wrong price shows even while the units keep changing. */
+export function* unequalValues(
+  versions: readonly Version<unknown>[],
+  about: { readonly noun: string; readonly subject: string },
+): Differences {
+  if (versions.length === 1) return
+  const values = versions
+    .flatMap(({ record, replicas }) => {
+      const leaves = new Map(leavesOf(record, []))
+      return replicas.map((replica) => ({ replica, leaves }))
+    })
+    .sort((a, b) => (a.replica < b.replica ? -1 : 1))
+  const paths = [...new Set(values.flatMap(({ leaves }) => [...leaves.keys()]))]
+  const reported = new Set<string>()
+  for (const path of paths) {
+    const found = values.map(({ replica, leaves }) => [replica, leaves.get(path) ?? null] as const)
+    const parties = [...groupBy(found, ([, value]) => value)]
+    if (parties.length === 1) continue
+    // A row that some replicas lack is one difference, not one for each column.
+    const row = found.some(([, value]) => value === null) ? path.split('.')[0] : path
+    if (reported.has(row ?? path)) continue
+    reported.add(row ?? path)
+    const texts = parties.map(
+      ([value, same]) => `${value ?? 'missing'} in ${same.map(([name]) => name).join(', ')}`,
+    )
+    yield {
+      kind: 'replicas',
+      subject: about.subject,
+      part: `${about.noun} ${path}`,
+      facts: Object.fromEntries(found),
+      sentence: `The replicas disagree about ${about.noun} ${about.subject}: ${path} is ${texts.join(', but ')}.`,
+    }
+  }
+}
+
+function* leavesOf(value: unknown, path: readonly string[]): Generator<[string, string | number]> {
+  if (value === null) return
+  if (typeof value !== 'object') {
+    yield [path.join('.'), typeof value === 'number' ? value : String(value)]
+    return
+  }
+  for (const [key, inner] of Object.entries(value)) yield* leavesOf(inner, [...path, key])
+}
+
+/** For a difference that only the rows of some replicas have. */
+export function onlyIn({ replicas }: Version<unknown>, difference: Difference): Difference {
+  return { ...difference, sentence: `In ${replicas.join(', ')}: ${difference.sentence}` }
+}

@@ -1,0 +1,115 @@
+/** Reads the views of a group at all its replicas, so that none can hide a wrong row. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Cluster } from '../../cluster/cluster.ts'
+import type { ReplicaGroup } from '../../cluster/plan.ts'
+import { AppError, isRetryable } from '../../common/errors.ts'
+import { RpcClient } from '../../platform/rpc/client.ts'
+import { auditDefinition, pageKeysMax, pageTimeoutMs } from '../../replication/audit/service.ts'
+
+/** The record of one key as JSON, by the name of the replica that has it. */
+export type Copies = ReadonlyMap<string, string>
+
+/** Until a replica has answered once. One that hangs must not cost a whole page's time. */
+const firstTimeoutMs = 5_000
+/** For a group that has no leader at the moment, or is busy. */
+const patienceMs = 10_000
+const retryMs = 250
+
+type Replica = { readonly name: string; readonly client: RpcClient; hasAnswered: boolean }
+
+export class AuditedGroup {
+  readonly name: ReplicaGroup['name']
+  /** Why replicas were left out, by their names. */
+  readonly silent = new Map<string, string>()
+  /** Those that the group's own consistency check has found to be wrong. */
+  readonly diverged = new Set<string>()
+  /** Group time at the latest read. */
+  nowMs = 0
+  readonly #replicas: readonly Replica[]
+  /** All members have the same PostgreSQL, so any one will do. */
+  readonly #isShared: boolean
+
+  constructor({ config }: Pick<Cluster, 'config'>, { kind, name, members }: ReplicaGroup) {
+    this.name = name
+    this.#isShared = config.engines[kind] === 'postgres'
+    this.#replicas = members.map((member) => ({
+      name: `${name}-${member.id}`,
+      client: new RpcClient(member, { group: kind, secret: config.clusterSecret }),
+      hasAnswered: false,
+    }))
+  }
+
+  /** How many copies of the rows it reads. */
+  get copies(): number {
+    return this.#isShared ? 1 : this.#replicas.length - this.silent.size
+  }
+
+  /** The next keys at each replica. Rejects with an AppError. */
+  async keys(view: string, after: string): Promise<string[]> {
+    const request = { view, after, limit: pageKeysMax }
+    const answers = await this.#ask(({ client }, deadline) =>
+      client.call(auditDefinition().ListKeys, request, deadline()),
+    )
+    return [...answers.values()].flatMap(({ keys }) => keys)
+  }
+
+  /** In the order of the keys. Rejects with an AppError. */
+  async read(view: string, keys: readonly string[]): Promise<Copies[]> {
+    const answers = await this.#ask(async ({ client }, deadline) => {
+      const records: string[] = []
+      while (records.length < keys.length) {
+        const request = { view, keys: keys.slice(records.length) }
+        const reply = await client.call(auditDefinition().ReadRecords, request, deadline())
+        records.push(...reply.json)
+        this.nowMs = reply.groupTimeMs
+        for (const id of reply.diverged) this.diverged.add(`${this.name}-${id}`)
+      }
+      return records
+    })
+    const all = [...answers]
+    return keys.map((_, place) => new Map(all.map(([name, json]) => [name, json[place] as string])))
+  }
+
+  close(): void {
+    for (const { client } of this.#replicas) client.close()
+  }
+
+  /** A replica that fails while others answer is left out from then on. */
+  async #ask<Answer>(call: Call<Answer>): Promise<Map<string, Answer>> {
+    for (const giveUpAtMs = performance.now() + patienceMs; ; await sleep(retryMs)) {
+      const { answers, failures } = await this.#askOnce(call)
+      if (answers.size > 0) {
+        for (const [name, { message }] of failures) this.silent.set(name, message)
+        return answers
+      }
+      // Those that were left out may be back.
+      this.silent.clear()
+      if (performance.now() < giveUpAtMs) continue
+      const [[name, { message }]] = failures as [[string, AppError]]
+      const about = `No replica of ${this.name} can be read (${name}: ${message}).`
+      throw new AppError('UNAVAILABLE', { message: about })
+    }
+  }
+
+  async #askOnce<Answer>(call: Call<Answer>) {
+    const answers = new Map<string, Answer>()
+    const failures: [string, AppError][] = []
+    const askOne = async (replica: Replica): Promise<void> => {
+      const timeoutMs = replica.hasAnswered ? pageTimeoutMs : firstTimeoutMs
+      try {
+        const answer = await call(replica, () => ({ atUnixMs: Date.now() + timeoutMs }))
+        answers.set(replica.name, answer)
+        replica.hasAnswered = true
+      } catch (error) {
+        if (!(error instanceof AppError && isRetryable(error))) throw error
+        failures.push([replica.name, error])
+      }
+    }
+    const asked = this.#replicas.filter(({ name }) => !this.silent.has(name))
+    if (!this.#isShared) await Promise.all(asked.map(askOne))
+    else for (const replica of asked) if (answers.size === 0) await askOne(replica)
+    return { answers: new Map([...answers].sort(([a], [b]) => (a < b ? -1 : 1))), failures }
+  }
+}
+
+type Call<Answer> = (replica: Replica, deadline: () => { atUnixMs: number }) => Promise<Answer>

@@ -1,0 +1,57 @@
+/** Runs an audit, and tells people or programs what it has found. */
+import { operatorCluster } from '../../cluster/cluster.ts'
+import { AppError, isRetryable } from '../../common/errors.ts'
+import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { progress } from '../../platform/terminal/progress.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
+import { audit, type AuditReport } from './audit.ts'
+
+type Flags = { readonly dataDir?: string; readonly json?: boolean }
+
+export async function printAudit({ dataDir, json = false }: Flags): Promise<ExitCode> {
+  const cluster = operatorCluster(dataDir)
+  let soFar = ''
+  const done = progress.begin(() => `Auditing the marketplace${soFar}`)
+  try {
+    const onProgress = ({ purchases, items }: AuditReport['covered']): void => {
+      soFar = `: ${purchases} purchases, ${items} items`
+    }
+    const report = await audit(cluster, { onProgress })
+    printResult({ json }, report, textOf(report))
+    return report.differences.length > 0 ? exitCodes.conflict : exitCodes.ok
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    say(`${error.message}\nThe audit is not complete. Check the cluster: ./agora status`)
+    return isRetryable(error) ? exitCodes.unavailable : exitCodes.error
+  } finally {
+    done()
+  }
+}
+
+/** `3 store orders` for `storeOrders`. */
+function counted(count: number, name: string): string {
+  const words = name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
+  return `${count.toLocaleString('en')} ${count === 1 ? words.slice(0, -1) : words}`
+}
+
+function textOf({ differences, covered, replicas, skipped }: AuditReport): string {
+  const things = Object.entries(covered).flatMap(([name, count]) =>
+    count > 0 ? counted(count, name) : [],
+  )
+  const copies = Object.entries(replicas).map(
+    ([group, count]) => `${counted(count, 'replicas')} of ${group}`,
+  )
+  const verdict =
+    differences.length === 0
+      ? 'No differences.'
+      : `${counted(differences.length, 'differences')}. See docs/operating/audit.md for what to do.`
+  return [
+    ...differences.map(({ sentence }) => oneLine(sentence)),
+    ...(differences.length > 0 ? [''] : []),
+    `Checked ${things.join(', ') || 'an empty marketplace'}.`,
+    `Read ${copies.join(', ')}.`,
+    ...skipped.map((sentence) => oneLine(sentence)),
+    verdict,
+  ].join('\n')
+}
