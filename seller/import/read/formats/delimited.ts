@@ -11,6 +11,10 @@ const SAMPLE_LENGTH = 2 ** 15
 const SAMPLE_LINES = 30
 /** Descriptions may have pictures inside. */
 const ROW_BYTES_MAX = 4 * 2 ** 20
+const tooLong = `has more than ${ROW_BYTES_MAX / 2 ** 20} MiB. Is a closing quote missing?`
+/** As many as a sheet of Excel has, which writes empty ones, too. */
+const CELLS_MAX = 2 ** 14
+const EMPTY_ROWS_MAX = 2 ** 20
 
 export async function delimitedSheet(
   text: AsyncGenerator<string>,
@@ -46,7 +50,7 @@ async function* rowsOf(
   delimiter: string,
 ): AsyncGenerator<SheetRow[]> {
   const rows: SheetRow[] = []
-  let line = 1
+  const counted = new RowCounter()
   const parser = new Parser({
     delimiter,
     record_delimiter: '\n',
@@ -54,15 +58,19 @@ async function* rowsOf(
     // As in: Monitor 27"
     relax_quotes: true,
     relax_column_count: true,
+    // Otherwise the parser builds an error for each, which is slow.
+    skip_empty_lines: true,
     max_record_size: ROW_BYTES_MAX,
-    on_record: (cells: string[]) => {
-      if (cells.some((cell) => cell.trim() !== '')) rows.push({ line, cells: cells.map(unpadded) })
-      line += cells.reduce((sum, cell) => sum + lineBreaksIn(cell), 1)
+    on_record: (cells: string[], { empty_lines }) => {
+      const row = counted.take(cells, empty_lines)
+      if (row !== undefined) rows.push(row)
       return null
     },
   })
   const failed = new Promise<never>((_, reject) => {
-    parser.on('error', (error) => reject(unreadable(error, line)))
+    parser.on('error', (error) =>
+      reject(unreadable(error, counted.lineAfter(parser.info.empty_lines))),
+    )
   })
   const write = (text: string) =>
     new Promise<void>((resolve) =>
@@ -71,15 +79,59 @@ async function* rowsOf(
   const ended = new Promise((resolve) => parser.on('end', resolve).resume())
   // It is awaited only after a failure.
   failed.catch(() => undefined)
-  await write(start)
-  yield rows.splice(0)
-  for await (const text of rest) {
+  const rowsIn = async (text: string): Promise<SheetRow[]> => {
+    counted.arrived(text.length)
     await write(text)
-    yield rows.splice(0)
+    counted.check(parser.info.empty_lines)
+    return rows.splice(0)
   }
+  yield await rowsIn(start)
+  for await (const text of rest) yield await rowsIn(text)
   parser.end()
   await Promise.race([failed, ended])
+  counted.check(parser.info.empty_lines)
   yield rows
+}
+
+/** Numbers the rows, and sets the limits that the parser lacks: it counts only text in cells. */
+class RowCounter {
+  /** Without the empty lines that the parser has skipped. */
+  #linesTaken = 0
+  #emptyRows = 0
+  #lengthOfRow = 0
+  #tooWideAt: number | undefined
+
+  /** Of the row that is being read. */
+  lineAfter(skipped: number): number {
+    return this.#linesTaken + skipped + 1
+  }
+
+  arrived(length: number): void {
+    this.#lengthOfRow += length
+  }
+
+  /** Undefined for a row without values. */
+  take(cells: readonly string[], skipped: number): SheetRow | undefined {
+    const line = this.lineAfter(skipped)
+    this.#linesTaken += cells.reduce((sum, cell) => sum + lineBreaksIn(cell), 1)
+    this.#lengthOfRow = 0
+    if (cells.length > CELLS_MAX) this.#tooWideAt ??= line
+    else if (cells.some((cell) => cell.trim() !== '')) return { line, cells: cells.map(unpadded) }
+    this.#emptyRows += 1
+    return undefined
+  }
+
+  /** Throws UnreadableFile. */
+  check(skipped: number): void {
+    if (this.#tooWideAt !== undefined) {
+      throw new UnreadableFile(`Line ${this.#tooWideAt} has more than ${CELLS_MAX} cells.`)
+    }
+    if (this.#emptyRows + skipped > EMPTY_ROWS_MAX) {
+      throw new UnreadableFile(`This file has more than ${EMPTY_ROWS_MAX} empty rows.`)
+    }
+    if (this.#lengthOfRow > ROW_BYTES_MAX)
+      throw new UnreadableFile(`Line ${this.lineAfter(skipped)} ${tooLong}`)
+  }
 }
 
 /** Files with aligned columns have blanks after the closing quote, which then stays in the cell. */
@@ -96,7 +148,7 @@ function lineBreaksIn(cell: string): number {
 function unreadable(error: Error, line: number): UnreadableFile {
   const causes: Record<string, string> = {
     CSV_QUOTE_NOT_CLOSED: 'has a quote that never ends. Add the closing quote.',
-    CSV_MAX_RECORD_SIZE: `has more than ${ROW_BYTES_MAX / 2 ** 20} MiB. Is a closing quote missing?`,
+    CSV_MAX_RECORD_SIZE: tooLong,
   }
   const cause = causes[String(Reflect.get(error, 'code'))] ?? `is not CSV: ${error.message}`
   return new UnreadableFile(`Line ${line} ${cause}`)

@@ -1,30 +1,32 @@
 /** Reads the sheets of an .xlsx file, within bounds that a small, well-packed file cannot escape. */
 import { strFromU8, unzipSync, zipSync } from 'fflate'
 import readXlsxFile from 'read-excel-file/universal'
-import { UnreadableFile } from '../catalogue.ts'
+import { FILE_BYTES_MAX, UnreadableFile } from '../catalogue.ts'
 import { hasTwoReadings } from '../values/numbers.ts'
 import { type CellFormats, type NumberFormat, surveySheets } from './cell-formats.ts'
 import type { Sheet, SheetRow } from './sheet.ts'
+import { advice } from './xml-parts.ts'
 
 export const WORKBOOK_BYTES_MAX = 20 * 2 ** 20
 const UNPACKED_BYTES_MAX = 100 * 2 ** 20
 /** Of the rectangles that the sheets fill. The library gives each empty cell in them a place. */
 const CELLS_MAX = 20_000_000
-
-const advice = 'Save the table as "CSV UTF-8".'
+const PARTS_MAX = 65_535
 
 export async function workbookSheets(bytes: Uint8Array): Promise<Sheet[]> {
   try {
     const parts = unpack(bytes)
-    const surveys = surveySheets((path) => strFromU8(parts[path] ?? new Uint8Array()))
-    if (surveys.reduce((sum, { area }) => sum + area, 0) > CELLS_MAX) {
+    const partAt = (path: string): string => strFromU8(parts[path] ?? new Uint8Array())
+    const survey = surveySheets(Object.keys(parts), partAt)
+    if (survey.cells > CELLS_MAX) {
       throw new UnreadableFile(`This workbook spans more than ${CELLS_MAX} cells. ${advice}`)
     }
     // The library would unpack without a bound, and in workers, which the desk's CSP forbids.
     const stored = new Blob([zipSync(parts, { level: 0 })])
     const sheets = await readXlsxFile(stored, { trim: false })
+    requireLittleText(sheets.map(({ data }) => data))
     return sheets.map(({ sheet: name, data }) => {
-      const formats = surveys.find((survey) => survey.name === name)?.formats
+      const formats = survey.formats.get(name)
       return { name, rows: [data.flatMap((cells, at) => rowOf(cells, at + 1, formats))] }
     })
   } catch (error) {
@@ -35,9 +37,11 @@ export async function workbookSheets(bytes: Uint8Array): Promise<Sheet[]> {
 
 /** fflate gives a part no more memory than the archive declares for it. */
 function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
-  let unpackedBytes = 0
+  let [listed, unpackedBytes] = [0, 0]
   const parts = unzipSync(bytes, {
     filter: ({ name, size, originalSize }) => {
+      listed += 1
+      if (listed > PARTS_MAX) throw new Error('the list of parts has no end')
       if (!/^xl\/.*\.(xml|rels)$/.test(name)) return false
       unpackedBytes += Math.max(size, originalSize)
       if (unpackedBytes <= UNPACKED_BYTES_MAX) return true
@@ -51,7 +55,20 @@ function unpack(bytes: Uint8Array): Record<string, Uint8Array> {
   )
 }
 
+/** A workbook stores a text once, however many cells show it. */
+function requireLittleText(sheets: readonly (readonly (readonly unknown[])[])[]): void {
+  let length = 0
+  for (const rows of sheets) {
+    for (const cells of rows)
+      for (const one of cells) if (typeof one === 'string') length += one.length
+  }
+  if (length <= FILE_BYTES_MAX) return
+  const limit = `${FILE_BYTES_MAX / 2 ** 20} MiB`
+  throw new UnreadableFile(`The cells of this workbook have more than ${limit} of text. Split it.`)
+}
+
 function rowOf(values: readonly unknown[], line: number, formats?: CellFormats): SheetRow[] {
+  if (values.every((value) => value === null)) return []
   const numbers = new Map<number, string>()
   const cells = values.map((value, place) => {
     if (value instanceof Date) return value.toISOString().slice(0, 10)
