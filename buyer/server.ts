@@ -100,7 +100,7 @@ await serveShop(shop, app, async () => {
 
 function rulesOrExit() {
   try {
-    return followRules(config.screeningRules, config, logger)
+    return followRules(config.screeningRules, logger)
   } catch (error) {
     logger.fatal((error as Error).message)
     process.exit(2)
