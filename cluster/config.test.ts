@@ -88,6 +88,18 @@ describe('problems', () => {
     expect(load({ ...several, PRODUCTS_ENGINE: 'postgres' }).databaseUrl).toBe(several.DATABASE_URL)
   })
 
+  it('name a database in a way that cannot be followed', () => {
+    const textOf = (environment: Record<string, string>) =>
+      problemsOf({ ...secret, ...environment })[0]?.text
+    const slash = textOf({ DATABASE_URL: 'postgres://agora:Ab3/xY9@host/agora' })
+    expect(slash).toContain('percent-encoded')
+    expect(slash).not.toMatch(/Ab3|xY9/)
+    const socket = { DATABASE_URL: 'postgres://agora@?host=/run/postgresql&dbname=shop' }
+    expect(load(socket).databaseUrl).toBe(socket.DATABASE_URL)
+    expect(textOf({ ...socket, PGGSSENCMODE: 'require' })).toContain('PGGSSENCMODE')
+    expect(textOf({ ...socket, PRODUCTS_ENGINE: 'postgres' })).toContain('not as dbname')
+  })
+
   it('name groups of a size that their engine does not have', () => {
     const two = { CUSTOMER_DBS: '3-127.0.0.1:7000,8-127.0.0.1:7005' }
     expect(problemsOf({ ...secret, ...two })[0]?.variable).toBe('CUSTOMER_DBS')

@@ -2,11 +2,14 @@
  * `./agora wipe REPLICA`: deletes all data of a database replica and starts it again, as if its
  * disk had been replaced. Refused if the group cannot spare this disk.
  */
+import { lstatSync } from 'node:fs'
+import { join } from 'node:path'
 import { type MemberId, memberId } from '../../common/member.ts'
 import { productGroupOf } from '../../common/product-groups.ts'
 import { waitFor } from '../../platform/postgres/processes.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { memberOf } from '../../replication/operator/raft-status.ts'
+import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { say } from '../../roles/cli/output.ts'
 import { aboutProducts, type Cluster, productsOf } from '../cluster.ts'
 import { isDatabaseGroup } from '../plan.ts'
@@ -39,6 +42,11 @@ export async function wipe(
     say(`${name} has no data of its own. It uses the PostgreSQL that DATABASE_URL names.`)
     return exitCodes.error
   }
+  if (hasDataElsewhere(cluster, name)) {
+    say(`${name} has no data on this machine. Agora does not empty a database of DATABASE_URL.`)
+    say('To do that, stop the replica, and drop the schemas state and replica there.')
+    return exitCodes.error
+  }
   const id = memberId(Number(name.split('-')[1]))
   const need = await (group === 'products'
     ? withConnection(connectToProducts(cluster), ({ look }) =>
@@ -66,6 +74,13 @@ export async function wipe(
   const code = await waitForRestart(found)
   if (code !== exitCodes.ok) return code
   return await (group === 'products' ? isOutside(cluster, id) : hasReturned(cluster, id))
+}
+
+/** This terminal need not have the replica's DATABASE_URL. One that is down may have been wiped. */
+function hasDataElsewhere({ config, directory }: Cluster, name: string): boolean {
+  const entry = lstatSync(join(directory.path, name, 'postgres'), { throwIfNoEntry: false })
+  if (entry !== undefined) return false
+  return ownDatabaseUrl(config) !== undefined || !directory.isHeldDown(name)
 }
 
 /** Waits until a products replica knows that the group must admit it again. */

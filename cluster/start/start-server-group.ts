@@ -4,6 +4,7 @@
  */
 import { formatHostPort } from '../../common/host-port.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { say } from '../../roles/cli/output.ts'
 import { rulesProblems } from './rules-file.ts'
 import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster.ts'
@@ -17,6 +18,7 @@ import {
 } from '../plan.ts'
 import { stopLeftovers } from '../control/down.ts'
 import { engineProblems } from './data-problems.ts'
+import { databaseProblems } from './database-problems.ts'
 import { onThisMachine, portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
 import { recordIn, runUntilStopped } from './run.ts'
@@ -40,6 +42,11 @@ async function startProblems(
   return elsewhere === undefined ? await portProblems(plans) : [elsewhere]
 }
 
+function usesDatabaseUrl({ config }: Cluster, group: Group): boolean {
+  if (!isDatabaseGroup(group)) return false
+  return config.engines[group] === 'postgres' || ownDatabaseUrl(config) !== undefined
+}
+
 /** Resolves with the exit code once the user has stopped it. */
 export async function startServerGroup(cluster: Cluster, group: Group): Promise<number> {
   const { directory } = cluster
@@ -55,6 +62,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   const problems = [
     ...engineProblems(cluster),
     ...(group === 'buyers' ? rulesProblems(cluster) : []),
+    ...(usesDatabaseUrl(cluster, group) ? await databaseProblems(cluster.config) : []),
     ...(await startProblems(own, group, plans)),
   ]
   if (problems.length > 0) {

@@ -19,6 +19,7 @@ import type { ConsortiumPage } from '../consortium/page.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
 import { stopLeftovers } from '../control/down.ts'
 import { dataProblems } from './data-problems.ts'
+import { databaseProblems } from './database-problems.ts'
 import { watchGroups } from './group-problems.ts'
 import { portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
@@ -136,6 +137,7 @@ async function startProblems(
   const unwritable = readyFile === undefined ? undefined : whyUnwritable(readyFile)
   if (unwritable !== undefined) return [`The ready file cannot be written: ${unwritable}`]
   const unfit = [...dataProblems(cluster), ...rulesProblems(cluster)]
+  if (unfit.length === 0) unfit.push(...(await databaseProblems(cluster.config)))
   if (unfit.length > 0) return unfit
   directory.create()
   const { stopped, elsewhere } = await stopLeftovers(directory)

@@ -1,5 +1,6 @@
-/** The settings of this process's database connections. They do not depend on the environment. */
-import pg, { type ClientBase, type ClientConfig, type Pool, type PoolConfig } from 'pg'
+/** The settings of this process's database connections. */
+import pg, { type Client, type ClientBase, type Pool, type PoolConfig } from 'pg'
+import { UrlClient, type UrlClientConfig, type UrlTarget } from './external/client.ts'
 
 export type ConnectOptions = {
   /** 'off': a commit returns before it is durable. A crash loses the latest commits, in order. */
@@ -32,15 +33,14 @@ types.setTypeParser(pg.types.builtins.INT8, (text: string) => {
 })
 
 /** The Unix socket of an embedded server, or DATABASE_URL. */
-export type Target =
-  | { readonly kind: 'socket'; readonly socketDir: string }
-  | { readonly kind: 'url'; readonly url: string }
+export type Target = { readonly kind: 'socket'; readonly socketDir: string } | UrlTarget
 
+/** For newClient() and newPool(). */
 export function clientConfig(
   target: Target,
   name: string,
   options: ConnectOptions = {},
-): ClientConfig {
+): PoolConfig | UrlClientConfig {
   const settings: Record<string, string> = {
     synchronous_commit: options.synchronousCommit ?? 'on',
     timezone: 'UTC',
@@ -55,17 +55,17 @@ export function clientConfig(
     tcp_keepalives_count: '3',
     ...options.settings,
   }
-  const base: ClientConfig = {
+  const base: PoolConfig = {
     application_name: name,
     types,
     connectionTimeoutMillis: 10_000,
     keepAlive: true,
     pipeline: options.pipeline ?? false,
-    options: Object.entries(settings)
-      .map(([key, value]) => `-c ${key}=${value.replaceAll(/([\\ ])/g, '\\$1')}`)
-      .join(' '),
   }
-  if (target.kind === 'url') return withUrl(base, target.url)
+  if (target.kind === 'url') {
+    // A provider's limit would end the idle connection that holds the replica lock.
+    return { ...base, target, session: { idle_session_timeout: '0', ...settings } }
+  }
   // Sets every field that pg would otherwise read from PG* environment variables.
   return {
     ...base,
@@ -75,7 +75,15 @@ export function clientConfig(
     database: 'postgres',
     password: '',
     ssl: false,
+    sslnegotiation: 'postgres',
+    options: Object.entries(settings)
+      .map(([key, value]) => `-c ${key}=${value.replaceAll(/([\\ ])/g, '\\$1')}`)
+      .join(' '),
   }
+}
+
+export function newClient(config: PoolConfig | UrlClientConfig): Client {
+  return 'target' in config ? new UrlClient(config) : new pg.Client(config)
 }
 
 /**
@@ -87,23 +95,31 @@ export function newPool(config: PoolConfig, check: (client: ClientBase) => Promi
     client.on('error', () => {}) // Its next query fails, too.
     return check(client)
   }
-  return new pg.Pool({ ...config, onConnect })
+  const Client = ('target' in config ? UrlClient : pg.Client) as PoolConfig['Client']
+  return new pg.Pool({ ...config, Client, onConnect })
 }
 
-/** Parameters of a URL that pg would use instead of our settings, on which durability depends. */
-const overriding = [
-  'options',
-  'application_name',
-  'statement_timeout',
-  'lock_timeout',
-  'idle_in_transaction_session_timeout',
-]
+export const briefTimeoutMs = 3_000
 
-/** The `options` of the URL still count, unless ours set the same. */
-function withUrl(base: ClientConfig, url: string): ClientConfig {
-  const [address = '', query = ''] = url.split(/\?(.*)/)
-  const parameters = new URLSearchParams(query)
-  const options = [...parameters.getAll('options'), base.options].join(' ')
-  for (const name of overriding) parameters.delete(name)
-  return { ...base, options, connectionString: `${address}?${parameters}` }
+/** A connection for a few questions. It sets nothing, because a pooler may share its session. */
+export async function briefly<T>(
+  target: UrlTarget,
+  runtimeName: string,
+  use: (client: Client) => Promise<T>,
+  timeoutMs = briefTimeoutMs,
+): Promise<T> {
+  const client = new UrlClient({
+    target,
+    session: {},
+    application_name: applicationName(runtimeName, 'search'),
+    connectionTimeoutMillis: timeoutMs,
+    query_timeout: timeoutMs,
+  })
+  client.on('error', () => {}) // The query fails, too.
+  await client.connect()
+  try {
+    return await use(client)
+  } finally {
+    client.end().catch(() => {})
+  }
 }

@@ -1,5 +1,15 @@
 import { DatabaseError } from 'pg'
 
+/** The server does not fit DATABASE_URL, or Agora. The message says what the operator must change. */
+export class UnusableDatabase extends Error {
+  override readonly name = 'UnusableDatabase'
+}
+
+/** The SQLSTATE, or the code of an error of Node. Empty if there is none. */
+export function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : ''
+}
+
 /**
  * Whether the same statement may succeed later. If not, it is a bug. SQLSTATE: 08 connection, 25006
  * standby, 25P03 idle in a transaction, 3D000 no such database, 40 rollback, 53 resources, 57
@@ -8,5 +18,6 @@ import { DatabaseError } from 'pg'
 export function isPassing(error: unknown): error is Error {
   if (error instanceof DatabaseError)
     return /^(08|25006|25P03|3D000|40|53|57)/.test(error.code ?? '08')
+  if (error instanceof UnusableDatabase) return true
   return error instanceof Error && ['Error', 'AggregateError'].includes(error.name)
 }

@@ -4,11 +4,12 @@
  */
 import { join, resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import pg, { type Client, type Pool } from 'pg'
+import type { Client, Pool } from 'pg'
 import type { Logger } from 'pino'
 import {
   applicationName,
   clientConfig,
+  newClient,
   newPool,
   type ConnectOptions,
   type Target,
@@ -21,6 +22,7 @@ import {
   writeOwner,
 } from './embedded/embedded-server.ts'
 import { postgresLogPath } from './embedded/postmaster.ts'
+import { requireSessions } from './external/pooler.ts'
 import { AlreadyRunning, type ReplicaLock, takeReplicaLock } from './replica-lock.ts'
 
 export type { ConnectOptions } from './connections.ts'
@@ -78,7 +80,8 @@ export async function startPostgres(options: PostgresOptions): Promise<Postgres>
 async function open(options: PostgresOptions, watch: DiskWatch): Promise<Postgres> {
   const { databaseUrl, runtimeName, dataDir, logger } = options
   if (databaseUrl !== undefined) {
-    const target: Target = { kind: 'url', url: databaseUrl }
+    const target = { kind: 'url', url: databaseUrl } as const
+    await requireSessions(target, runtimeName)
     const what = `the database of ${runtimeName}`
     const lock = await takeReplicaLock({ target, runtimeName, what })
     return assemble(options, { target, lock, watch, server: undefined })
@@ -121,7 +124,7 @@ function assemble(options: PostgresOptions, { target, lock, watch, server }: Par
   return {
     async connect(name, connectOptions) {
       const config = clientConfig(target, applicationName(runtimeName, name), connectOptions)
-      const client = new pg.Client(config)
+      const client = newClient(config)
       // The next query fails, too.
       client.on('error', (error) => {
         if (!isStopping) logger?.warn({ err: error, connection: name }, 'a connection was lost')

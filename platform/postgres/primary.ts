@@ -1,24 +1,34 @@
 /** Finds the primary among the hosts of a PostgreSQL that replicates itself. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import pg from 'pg'
+import pg, { type Client } from 'pg'
 import { messageOf } from '../../common/errors.ts'
 import { unlessAborted } from '../abort.ts'
-import { applicationName, clientConfig } from './connections.ts'
-import { hostOf, hostUrls, withDatabase } from './url.ts'
+import { briefly, briefTimeoutMs } from './connections.ts'
+import { isPassing, UnusableDatabase } from './errors.ts'
+import type { UrlTarget } from './external/client.ts'
+import { findHome, type HomeSearch, maintenanceDatabases } from './external/home.ts'
+import { describeHost, type Host, readUrl } from './external/parameters.ts'
+import { parseUrl, withDatabase } from './url.ts'
 
 export type Primary = {
-  readonly url: string
+  readonly target: UrlTarget
   /** Such as db2:5432. */
   readonly host: string
-  /** Each new primary begins a new timeline, with a higher number. */
-  readonly timeline: number
+  /** Each new primary begins a new timeline, with a higher number. Some providers do not tell it. */
+  readonly timeline: number | undefined
+  /** When its server was started. It tells servers apart, under whichever name they answer. */
+  readonly started: string
+  /** The same of the primaries that this process has used before, the latest first. */
+  readonly replaced: readonly string[]
 }
 
-export type Search = {
+export type Search = Pick<HomeSearch, 'onlyLooks'> & {
   /** With all hosts. */
   readonly url: string
   /** Such as customers-0, for the names of connections. */
   readonly runtimeName: string
+  /** Whose tables to find. Without it, the database is that of the URL. */
+  readonly group?: string
   /**
    * The primary that this process has used last. A host with an older timeline, or without the
    * database, lacks what was written there.
@@ -27,32 +37,36 @@ export type Search = {
 }
 
 const askEveryMs = 100
-const askTimeoutMs = 3_000
 
 /**
  * Asks all hosts at the same time, again and again, until one of them accepts writes. When `signal`
- * aborts, rejects with what each host has answered.
+ * aborts, rejects with what each host has answered. The first search gives up on a host that does
+ * not fit the URL, and rejects with UnusableDatabase if none does.
  */
 export async function findPrimary(search: Search, signal: AbortSignal): Promise<Primary> {
+  const { hosts } = readUrl(search.url)
   const answers = new Map<string, string>()
   const found = new AbortController()
   const end = AbortSignal.any([signal, found.signal])
-  const askUntilPrimary = async (url: string): Promise<Primary> => {
+  const askUntilPrimary = async (host: Host): Promise<Primary> => {
     for (;;) {
       end.throwIfAborted()
       try {
-        return await unlessAborted(ask(url, search), end)
+        return await unlessAborted(askForLatest(host, search), end)
       } catch (error) {
-        if (!end.aborted) answers.set(hostOf(url), reasonOf(error))
+        if (!end.aborted) answers.set(describeHost(host), reasonOf(error))
+        if (error instanceof UnusableDatabase && search.former === undefined) throw error
       }
       await sleep(askEveryMs, undefined, { signal: end })
     }
   }
   try {
-    const first = await Promise.any(hostUrls(search.url).map(askUntilPrimary))
-    return (await findSuccessor(first, search, successorTimeoutMs)) ?? first
+    return await Promise.any(hosts.map(askUntilPrimary))
   } catch (cause) {
     const all = [...answers].map(([host, answer]) => `${host}: ${answer}`).join('; ')
+    if ((cause as AggregateError).errors.every((error) => error instanceof UnusableDatabase)) {
+      throw new UnusableDatabase(all)
+    }
     throw new Error(`No host of DATABASE_URL accepts writes (${all || 'no answer'})`, { cause })
   } finally {
     found.abort()
@@ -62,17 +76,25 @@ export async function findPrimary(search: Search, signal: AbortSignal): Promise<
 /** Short, because writes wait meanwhile, and after a failover one host is usually dead. */
 const successorTimeoutMs = 300
 
+/** Without timelines, nobody can tell which of two primaries is the right one. */
+async function askForLatest(host: Host, search: Search): Promise<Primary> {
+  const first = await ask(host, search)
+  const other = await findSuccessor(first, search, successorTimeoutMs)
+  if (other === undefined) return first
+  if (first.timeline !== undefined && other.timeline !== undefined) return other
+  throw new Error(`${other.host} is a primary, too; stop the one that was replaced`)
+}
+
 /**
- * The primary that has replaced this one. This one may not know it: its standbys have left it, but
- * nobody has stopped it.
+ * The primary that has replaced this one, or without timelines any other one. This one may not know
+ * it: its standbys have left it, but nobody has stopped it.
  */
 export async function findSuccessor(
   former: Primary,
   search: Search,
-  timeoutMs = askTimeoutMs,
+  timeoutMs = briefTimeoutMs,
 ): Promise<Primary | undefined> {
-  const { url, timeline } = former
-  const others = hostUrls(search.url).filter((other) => other !== url)
+  const others = readUrl(search.url).hosts.filter((host) => describeHost(host) !== former.host)
   const answers = await Promise.all(
     others.map((other) =>
       Promise.race([
@@ -81,93 +103,68 @@ export async function findSuccessor(
       ]),
     ),
   )
-  return answers.find((answer) => answer !== undefined && answer.timeline > timeline)
+  const isLater = ({ timeline, started }: Primary): boolean =>
+    timeline === undefined || former.timeline === undefined
+      ? started !== former.started
+      : timeline > former.timeline
+  return answers.find((answer) => answer !== undefined && isLater(answer))
 }
 
-/** A file of the write-ahead log has the timeline in the first 8 digits of its name. */
-const timelineSql = `
-  SELECT CASE WHEN NOT pg_is_in_recovery()
-    THEN substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) END AS timeline`
+const replacedMax = 16
 
 /** Rejects unless the host is a primary. At the first search, creates a missing database. */
-async function ask(url: string, { runtimeName, former }: Search): Promise<Primary> {
-  const timeline = async (): Promise<string | null> =>
-    (await queryOnce(url, runtimeName, timelineSql)).rows[0].timeline
-  const found = await timeline().catch(async (error: unknown) => {
-    if (former !== undefined || !isCode(error, missingDatabase)) throw error
-    await createDatabase(url, runtimeName)
-    return timeline()
-  })
-  if (found === null) throw new Error('it is a standby')
-  const primary = { url, host: hostOf(url), timeline: Number.parseInt(found, 16) }
-  if (former === undefined || primary.timeline >= former.timeline) return primary
-  throw new Error(
-    `it has an older timeline than ${former.host} had; if that is right, restart Agora`,
-  )
+async function ask(host: Host, search: Search): Promise<Primary> {
+  const { url, runtimeName, group, former } = search
+  const server: UrlTarget = { ...former?.target, kind: 'url', url, host }
+  const isKnown = former !== undefined || group === undefined
+  const target = isKnown ? server : await findHome(server, { ...search, group })
+  const { timeline, started } = await briefly(target, runtimeName, readPrimary)
+  const primary = { target, host: describeHost(host), timeline, started }
+  if (former === undefined) return { ...primary, replaced: [] }
+  const ifRight = 'if that is right, restart Agora'
+  if (timeline !== undefined && former.timeline !== undefined) {
+    if (timeline < former.timeline) {
+      throw new Error(`it has an older timeline than ${former.host} had; ${ifRight}`)
+    }
+  } else if (former.replaced.includes(started)) {
+    // A primary becomes a standby only by a restart. So this one has missed all writes since.
+    throw new Error(`it was replaced by ${former.host}; ${ifRight}`)
+  }
+  const left = started === former.started ? [] : [former.started]
+  return { ...primary, replaced: [...left, ...former.replaced].slice(0, replacedMax) }
 }
 
-/** SQLSTATE codes. */
-const missingDatabase = '3D000'
-const existsAlready = ['42P04', '23505']
+const stateSql = `
+  SELECT pg_is_in_recovery() AS standby,
+         extract(epoch FROM pg_postmaster_start_time())::text AS started`
 
-async function createDatabase(url: string, runtimeName: string): Promise<void> {
-  const { name, server } = besides(url)
+/** A file of the write-ahead log has the timeline in the first 8 digits of its name. */
+const timelineSql = 'SELECT substr(pg_walfile_name(pg_current_wal_lsn()), 1, 8) AS timeline'
+
+async function readPrimary(client: Client): Promise<Pick<Primary, 'timeline' | 'started'>> {
+  const { standby, started } = (await client.query(stateSql)).rows[0]
+  if (standby === true) throw new Error('it is a standby')
   try {
-    await queryOnce(server, runtimeName, `CREATE DATABASE ${pg.escapeIdentifier(name)}`)
+    const { timeline } = (await client.query(timelineSql)).rows[0]
+    return { started, timeline: Number.parseInt(timeline, 16) }
   } catch (error) {
-    // Another process was faster.
-    if (isCode(error, ...existsAlready)) return
-    throw new Error(`there is no database ${name} (${reasonOf(error)})`, { cause: error })
+    if (isPassing(error)) throw error
+    return { started, timeline: undefined }
   }
 }
 
 /** Ends all connections to it. Does nothing if there is none of this name. */
 export async function dropDatabase(url: string, signal: AbortSignal): Promise<void> {
-  const { name, server } = besides(url)
-  const primary = await findPrimary({ url: server, runtimeName: 'drop' }, signal)
-  const drop = `DROP DATABASE IF EXISTS ${pg.escapeIdentifier(name)} WITH (FORCE)`
-  await queryOnce(primary.url, 'drop', drop)
-}
-
-/** Whether the primary waits for a standby before it confirms a commit. */
-export async function readReplication(
-  url: string,
-  signal: AbortSignal,
-): Promise<{ readonly host: string; readonly isSynchronous: boolean }> {
-  const search = { url: besides(url).server, runtimeName: 'doctor' }
-  const primary = await findPrimary(search, signal)
-  const sql = `SELECT current_setting('synchronous_standby_names') <> '' AS synchronous`
-  const { rows } = await queryOnce(primary.url, search.runtimeName, sql)
-  return { host: primary.host, isSynchronous: rows[0].synchronous }
-}
-
-/** The name of the database, and a URL that leads to another one of the same server. */
-function besides(url: string): { readonly name: string; readonly server: string } {
-  let name = ''
-  const server = withDatabase(url, (present) => {
-    name = decodeURIComponent(present)
-    return 'postgres'
-  })
-  return { name, server }
-}
-
-async function queryOnce(url: string, runtimeName: string, sql: string): Promise<pg.QueryResult> {
-  const client = new pg.Client({
-    ...clientConfig({ kind: 'url', url }, applicationName(runtimeName, 'search')),
-    connectionTimeoutMillis: askTimeoutMs,
-    query_timeout: askTimeoutMs,
-  })
-  client.on('error', () => {}) // The query fails, too.
-  try {
-    await client.connect()
-    return await client.query(sql)
-  } finally {
-    client.end().catch(() => {})
-  }
-}
-
-function isCode(error: unknown, ...codes: readonly string[]): boolean {
-  return error instanceof pg.DatabaseError && codes.includes(error.code ?? '')
+  const found = new AbortController()
+  const end = AbortSignal.any([signal, found.signal])
+  const searches = maintenanceDatabases.map((name) =>
+    findPrimary({ url: withDatabase(url, () => name), runtimeName: 'drop' }, end),
+  )
+  const { target } = await Promise.any(searches)
+    .catch(({ errors }: AggregateError) => Promise.reject(errors[0]))
+    .finally(() => found.abort())
+  const drop = `DROP DATABASE IF EXISTS ${pg.escapeIdentifier(parseUrl(url).path)} WITH (FORCE)`
+  await briefly(target, 'drop', (client) => client.query(drop))
 }
 
 function reasonOf(error: unknown): string {

@@ -7,14 +7,28 @@
  * gap: a later process takes the lock, and then ends all connections that it can see. A connection
  * that it cannot see yet will find that the lock is gone.
  */
+import { createHash } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import pg, { type Client, type ClientBase } from 'pg'
+import type { Client, ClientBase } from 'pg'
 import { messageOf } from '../../common/errors.ts'
-import { applicationName, applicationPrefix, clientConfig, type Target } from './connections.ts'
+import {
+  applicationName,
+  applicationPrefix,
+  clientConfig,
+  newClient,
+  type Target,
+} from './connections.ts'
+import { codeOf, UnusableDatabase } from './errors.ts'
 import { waitFor } from './processes.ts'
 
 /** Any number that nobody else uses. These are the letters of "Agora". */
 const lockKey = 0x41_67_6f_72_61
+
+/** Groups that have their schemas in one database need a lock each. */
+export function lockKeyOf(schemaPrefix: string | undefined): number {
+  if (schemaPrefix === undefined) return lockKey
+  return createHash('sha256').update(schemaPrefix).digest().readUIntBE(0, 6)
+}
 
 export class AlreadyRunning extends Error {
   override readonly name = 'AlreadyRunning'
@@ -63,6 +77,7 @@ export async function takeReplicaLock(options: ReplicaLockOptions): Promise<Repl
 
 /** SQLSTATE admin_shutdown: another process has ended the connection. */
 const adminShutdown = '57P01'
+const insufficientPrivilege = '42501'
 
 class ConnectionEnded extends Error {
   override readonly name = 'ConnectionEnded'
@@ -70,7 +85,7 @@ class ConnectionEnded extends Error {
 
 async function tryToLock({ target, runtimeName, what }: ReplicaLockOptions): Promise<ReplicaLock> {
   const name = applicationName(runtimeName, `lock of ${process.pid}`)
-  const client = new pg.Client(clientConfig(target, name))
+  const client = newClient(clientConfig(target, name))
   let reportLost: (reason: Error) => void = () => {}
   const lost = new Promise<Error>((resolve) => {
     reportLost = resolve
@@ -102,7 +117,7 @@ async function tryToLock({ target, runtimeName, what }: ReplicaLockOptions): Pro
     }
   } catch (cause) {
     isReleasing = true
-    if (isEnded || (cause as pg.DatabaseError).code === adminShutdown) {
+    if (isEnded || codeOf(cause) === adminShutdown) {
       throw new ConnectionEnded(messageOf(cause), { cause })
     }
     await client.end().catch(() => {})
@@ -118,49 +133,49 @@ export async function requireUsable(client: Client): Promise<void> {
   )
   const { version, encoding, standby } = rows[0]
   if (version >= 140_000 && encoding === 'UTF8' && standby === false) return
-  throw new Error(
+  throw new UnusableDatabase(
     'DATABASE_URL must name a writable database of PostgreSQL 14 or later with the encoding UTF8. ' +
       `This one is ${version}, ${encoding}${standby ? ', a standby' : ''}.`,
   )
 }
 
 async function lock(client: Client, target: Target, what: string): Promise<void> {
-  const isTaken = await waitFor(() => tryLock(client), {
+  const isTaken = await waitFor(() => tryLock(client, lockKey), {
     timeoutMs: lockWaitMs[target.kind],
     pollMs: 50,
   })
-  if (!isTaken) throw alreadyRunning(what, await holderOfLock(client))
+  if (!isTaken) throw alreadyRunning(what, await holderOfLock(client, lockKey))
 }
 
 /** `shared`: processes that use the database together (shared-postgres.ts) hold it together. */
-export async function tryLock(client: ClientBase, mode?: 'shared'): Promise<boolean> {
+export async function tryLock(client: ClientBase, key: number, mode?: 'shared'): Promise<boolean> {
   const take = mode === 'shared' ? 'pg_try_advisory_lock_shared' : 'pg_try_advisory_lock'
-  const { rows } = await client.query(`SELECT ${take}(${lockKey}) AS taken`)
+  const { rows } = await client.query(`SELECT ${take}(${key}) AS taken`)
   return rows[0].taken === true
 }
 
-export async function unlock(client: ClientBase, mode?: 'shared'): Promise<void> {
+export async function unlock(client: ClientBase, key: number, mode?: 'shared'): Promise<void> {
   const release = mode === 'shared' ? 'pg_advisory_unlock_shared' : 'pg_advisory_unlock'
-  await client.query(`SELECT ${release}(${lockKey})`)
+  await client.query(`SELECT ${release}(${key})`)
 }
 
-export async function holderOfLock(client: ClientBase): Promise<string> {
+export async function holderOfLock(client: ClientBase, key: number): Promise<string> {
   const { rows } = await client.query(
-    `SELECT application_name FROM pg_stat_activity WHERE pid IN (${lockHolders})`,
+    `SELECT application_name FROM pg_stat_activity WHERE pid IN (${lockHolders(key)})`,
   )
   return rows[0]?.application_name ?? 'an unknown process'
 }
 
 /** pg_locks shows the two halves of a bigint key as classid and objid. */
-const lockHolders = `
+const lockHolders = (key: number): string => `
   SELECT pid FROM pg_locks
   WHERE locktype = 'advisory' AND granted AND objsubid = 1
     AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
-    AND classid = ${Math.floor(lockKey / 2 ** 32)} AND objid = ${lockKey % 2 ** 32}`
+    AND classid = ${Math.floor(key / 2 ** 32)} AND objid = ${key % 2 ** 32}`
 
 async function requireHeld(client: ClientBase, holderPid: number, what: string): Promise<void> {
   const { rows } = await client.query(
-    `SELECT EXISTS (SELECT FROM (${lockHolders}) AS held WHERE pid = ${holderPid}) AS held`,
+    `SELECT EXISTS (SELECT FROM (${lockHolders(lockKey)}) AS held WHERE pid = ${holderPid}) AS held`,
   )
   if (rows[0].held === true) return
   throw new AlreadyRunning(`This process no longer holds the replica lock on ${what}`)
@@ -174,7 +189,12 @@ async function endOtherConnections(client: Client): Promise<void> {
       AND backend_type = 'client backend' AND starts_with(application_name, $1)`
   const areGone = await waitFor(
     async () => {
-      await client.query(`SELECT pg_terminate_backend(pid) ${others}`, [applicationPrefix])
+      await client
+        .query(`SELECT pg_terminate_backend(pid) ${others}`, [applicationPrefix])
+        .catch((error: unknown) => {
+          // Without that permission it waits: the server ends the connections of a dead process.
+          if (codeOf(error) !== insufficientPrivilege) throw error
+        })
       const { rows } = await client.query(`SELECT count(*) AS left ${others}`, [applicationPrefix])
       return rows[0].left === 0
     },

@@ -6,11 +6,25 @@
  * was opened at the primary either still leads to it, or is broken.
  */
 import { Socket } from 'node:net'
-import pg, { type Client, type ClientBase, type Pool, type PoolConfig } from 'pg'
-import { applicationName, clientConfig, newPool, type ConnectOptions } from './connections.ts'
+import type { Client, ClientBase, Pool, PoolConfig } from 'pg'
+import {
+  applicationName,
+  clientConfig,
+  newClient,
+  newPool,
+  type ConnectOptions,
+} from './connections.ts'
+import { requireSessions } from './external/pooler.ts'
 import { findPrimary, findSuccessor, type Primary, type Search } from './primary.ts'
 import { waitFor } from './processes.ts'
-import { AlreadyRunning, holderOfLock, requireUsable, tryLock, unlock } from './replica-lock.ts'
+import {
+  AlreadyRunning,
+  holderOfLock,
+  lockKeyOf,
+  requireUsable,
+  tryLock,
+  unlock,
+} from './replica-lock.ts'
 
 export type SharedPostgresOptions = Search & {
   readonly signal: AbortSignal
@@ -48,6 +62,7 @@ const silentMaxMs = 5_000
 export async function openSharedPostgres(options: SharedPostgresOptions): Promise<SharedPostgres> {
   const { runtimeName, signal } = options
   const primary = await findPrimary(options, signal)
+  await requireSessions(primary.target, runtimeName)
   const sockets = new Set<Socket>()
   let problem: Error | undefined
   let reportLost = (): void => {}
@@ -60,7 +75,7 @@ export async function openSharedPostgres(options: SharedPostgresOptions): Promis
     reportLost()
   }
   const configOf = (name: string, more: ConnectOptions) => ({
-    ...clientConfig({ kind: 'url', url: primary.url }, applicationName(runtimeName, name), more),
+    ...clientConfig(primary.target, applicationName(runtimeName, name), more),
     stream: () => {
       const socket = new Socket()
       sockets.add(socket)
@@ -83,14 +98,14 @@ export async function openSharedPostgres(options: SharedPostgresOptions): Promis
     }
   }
 
-  const writer = new pg.Client(configOf('apply', { pipeline: true, settings: writerSettings }))
+  const writer = newClient(configOf('apply', { pipeline: true, settings: writerSettings }))
   writer.on('error', close)
   writer.on('end', () => close(new Error('the connection was closed')))
   const probing = setInterval(() => void probe().catch(() => {}), probeEveryMs)
   try {
     await writer.connect()
     await requireUsable(writer)
-    await enter(writer, options.prepare)
+    await enter(writer, options.prepare, lockKeyOf(primary.target.schemaPrefix))
   } catch (error) {
     close(new Error('the database cannot be used', { cause: error }))
     throw error
@@ -110,7 +125,7 @@ export async function openSharedPostgres(options: SharedPostgresOptions): Promis
     probe,
     lookForSuccessor: async () => {
       const successor = await findSuccessor(primary, options)
-      if (successor !== undefined) close(new Error(`${successor.host} is the primary now`))
+      if (successor !== undefined) close(new Error(`${successor.host} is a primary now`))
     },
     close,
   }
@@ -143,22 +158,26 @@ async function requirePrimary(client: ClientBase): Promise<void> {
 const enterTimeoutMs = 60_000
 
 /** Takes the replica lock together with other processes. The first of them prepares the tables. */
-async function enter(client: Client, prepare: SharedPostgresOptions['prepare']): Promise<void> {
+async function enter(
+  client: Client,
+  prepare: SharedPostgresOptions['prepare'],
+  key: number,
+): Promise<void> {
   const tryToEnter = async (): Promise<boolean> => {
-    if (await tryLock(client)) {
+    if (await tryLock(client, key)) {
       await prepare(client, true)
-      await tryLock(client, 'shared')
-      await unlock(client)
+      await tryLock(client, key, 'shared')
+      await unlock(client, key)
       return true
     }
-    if (!(await tryLock(client, 'shared'))) return false
+    if (!(await tryLock(client, key, 'shared'))) return false
     if (await prepare(client, false)) return true
-    await unlock(client, 'shared')
+    await unlock(client, key, 'shared')
     return false
   }
   if (await waitFor(tryToEnter, { timeoutMs: enterTimeoutMs, pollMs: 50 })) return
   throw new AlreadyRunning(
-    `The database is in use by ${await holderOfLock(client)}, which is a replica that needs it ` +
+    `The database is in use by ${await holderOfLock(client, key)}, which is a replica that needs it ` +
       'alone, or a process of another version. Stop all processes that use it first.',
   )
 }

@@ -1,34 +1,61 @@
 import { describe, expect, it } from 'vitest'
-import { hostOf, hostUrls, withDatabase } from './url.ts'
+import { describeUrl, parseUrl, withDatabase } from './url.ts'
 
 const several = 'postgres://agora:p%40ss@db1, db2:5433,[::1]:5434/shop?sslmode=verify-full'
+const parametersOf = (url: string) => Object.fromEntries(parseUrl(url).parameters)
 
-describe('a URL with several hosts', () => {
-  it('becomes one for each host', () => {
-    expect(hostUrls(several)).toEqual([
-      'postgres://agora:p%40ss@db1/shop?sslmode=verify-full',
-      'postgres://agora:p%40ss@db2:5433/shop?sslmode=verify-full',
-      'postgres://agora:p%40ss@[::1]:5434/shop?sslmode=verify-full',
-    ])
-    expect(hostUrls(several).map(hostOf)).toEqual(['db1', 'db2:5433', '[::1]:5434'])
+describe('a URL', () => {
+  it('may have several hosts', () => {
+    expect(parametersOf(several)).toEqual({
+      user: 'agora',
+      password: 'p@ss',
+      host: 'db1,db2,::1',
+      port: ',5433,5434',
+      sslmode: 'verify-full',
+    })
   })
 
-  it('keeps a password with @ whole, and hidden', () => {
-    const urls = hostUrls('postgres://agora:p@ss@db1,db2/shop')
-    expect(urls[1]).toBe('postgres://agora:p@ss@db2/shop')
-    expect(urls.map(hostOf)).toEqual(['db1', 'db2'])
+  it.each([
+    ['p@ss', 'p@ss'],
+    ['a:b,c&d=e+f', 'a:b,c&d=e+f'],
+    ['50%off%', '50%off%'],
+    ['Ab3%2FxY9%23%3F%25%C3%A4', 'Ab3/xY9#?%ä'],
+  ])('may have the password %s', (written, password) => {
+    const url = `postgres://agora:${written}@db1/shop`
+    expect(parametersOf(url)).toEqual({ user: 'agora', password, host: 'db1' })
+    expect(describeUrl(url)).toBe('postgres://agora:***@db1/shop')
   })
 
-  it('stays as it is with one host, or with a socket', () => {
-    for (const one of ['postgres://db1', 'postgresql://agora@/shop?host=/run/postgresql'])
-      expect(hostUrls(one)).toEqual([one])
+  it.each([
+    ...['Qx3/Zy9', '731/Zy9', '/Zy9', 'Qx3#Zy9', '731#Zy9', 'Qx3?Zy9', '731?Zy9', '731?Qx=Zy9'].map(
+      (password) => `postgres://agora:${password}@db1/shop`,
+    ),
+    'postgres://agora:Qx@731/Zy9@db1/shop',
+    'postgres://agora:Qx@Zy9?731@db1/shop?sslmode=require',
+    'postgres://agora:Qx%ffZy9@db1/shop',
+    'postgres://agora:Qx%00Zy9@db1/shop',
+    'postgres://agora:Qx3Zy9/shop',
+    'postgres://agora@db1/shop?password=Qx3&Zy9',
+    'postgres://agora@db1/shop?password=Qx3&Zy9=731',
+  ])('is refused without a part of its password: %s', (url) => {
+    expect(() => parseUrl(url)).toThrow('percent-encoded')
+    expect(() => parseUrl(url)).not.toThrow(/Qx|Zy9|731/)
+    expect(describeUrl(url)).toBe('postgres://***')
+  })
+
+  it('is described without its parameters, and so is anything else', () => {
+    expect(describeUrl('postgres://db1/shop?password=hunter2')).toBe('postgres://db1/shop?…')
+    expect(describeUrl('mysql://me:hunter2@db/x')).toBe('mysql://***')
+    const keywords = 'host=db1 password=hunter2'
+    expect(describeUrl(keywords)).toBe('***')
+    expect(() => parseUrl(keywords)).toThrow('as in postgres://USER:PASSWORD@HOST')
   })
 
   it('takes another database', () => {
     const products = (name: string) => `${name || 'agora'}_products`
-    expect(withDatabase(several, products)).toContain('[::1]:5434/shop_products?sslmode=')
+    expect(withDatabase(several, products)).toBe(several.replace('shop', 'shop_products'))
     expect(withDatabase('postgres://db1', products)).toBe('postgres://db1/agora_products')
-    expect(withDatabase('postgres://db1/?ssl=1', products)).toBe(
+    expect(withDatabase('postgres://db1/?ssl=1&dbname=agora', products)).toBe(
       'postgres://db1/agora_products?ssl=1',
     )
   })

@@ -12,7 +12,8 @@ import {
 } from '../../common/host-port.ts'
 import { type ProcessConfig, secretConfig } from '../../platform/config.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
-import { hostOf, hostUrls } from '../../platform/postgres/url.ts'
+import { describeHost, readUrl } from '../../platform/postgres/external/parameters.ts'
+import { describeUrl, parseUrl, UrlProblem } from '../../platform/postgres/url.ts'
 
 export type ReplicaConfig = ProcessConfig & ReturnType<typeof replicaConfig>
 
@@ -29,12 +30,7 @@ export function enginesConfig(read: ConfigReader) {
 
 export function replicaConfig(read: ConfigReader) {
   const { engines } = enginesConfig(read)
-  const databaseUrl = read.url('DATABASE_URL', ['postgres', 'postgresql'], hostUrls)
-  const ownUrl = ownDatabaseUrl({ engines, databaseUrl })
-  if (ownUrl !== undefined && hostUrls(ownUrl).length > 1) {
-    const shown = hostUrls(ownUrl).map(hostOf).join()
-    read.refuse('DATABASE_URL', 'one host, unless an engine is postgres', shown)
-  }
+  const databaseUrl = readDatabaseUrl(read, Object.values(engines).includes('postgres'))
   return {
     engines,
     ...secretConfig(read),
@@ -57,6 +53,30 @@ export function replicaConfig(read: ConfigReader) {
     },
     /** For tests: the share of messages between members that are dropped. */
     datagramLoss: read.fraction('GROUP_DATAGRAM_LOSS', 0, [0, 1]),
+  }
+}
+
+function readDatabaseUrl(read: ConfigReader, isEngine: boolean): string | undefined {
+  const variable = 'DATABASE_URL'
+  const url = read.optional(variable)
+  if (url === undefined) return undefined
+  try {
+    const { hosts } = readUrl(url, (name) => read.optional(name))
+    if (!isEngine && hosts.length > 1) {
+      const shown = hosts.map(describeHost).join()
+      read.refuse(variable, 'one host, unless an engine is postgres', shown)
+    }
+    // Without a path, the data may be in agora_customers. Under another name it would begin empty.
+    const { path, parameters } = parseUrl(url)
+    if (isEngine && path === '' && (parameters.get('dbname') ?? 'agora') !== 'agora') {
+      const existing = 'data made with this URL is in agora_customers and agora_products: /agora'
+      throw new UrlProblem(`the database after the host, not as dbname (${existing})`)
+    }
+    return url
+  } catch (error) {
+    if (!(error instanceof UrlProblem)) throw error
+    read.refuse(variable, error.expected, describeUrl(url))
+    return undefined
   }
 }
 

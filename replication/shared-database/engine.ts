@@ -6,7 +6,6 @@ import type { Client } from 'pg'
 import type { Primary } from '../../platform/postgres/primary.ts'
 import { noCommittedRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { openSharedPostgres, type SharedPostgres } from '../../platform/postgres/shared-postgres.ts'
-import { withDatabase } from '../../platform/postgres/url.ts'
 import { hasTraces } from '../../platform/observability/traces.ts'
 import { systemClock } from '../driver/timers.ts'
 import { CommandTraces } from '../replica/watch/command-traces.ts'
@@ -130,7 +129,8 @@ async function connect<Body extends { readonly type: string }, M>(
   const madeWith = { ...plan.madeWith, members: undefined }
   const identity = new DataIdentity({ ...plan, members: [], madeWith }, group)
   const postgres = await openSharedPostgres({
-    url: withDatabase(requireUrl(config), (name) => `${name || 'agora'}_${group}`),
+    url: requireUrl(config),
+    group,
     runtimeName: replicaName(plan),
     signal,
     former,

@@ -1,6 +1,5 @@
 /** A cluster on one machine whose groups use a highly available PostgreSQL. */
-import pg from 'pg'
-import { clientConfig } from '../../platform/postgres/connections.ts'
+import { clientConfig, newClient } from '../../platform/postgres/connections.ts'
 import { findPrimary } from '../../platform/postgres/primary.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
 import { firstPort } from '../../platform/port-block.ts'
@@ -44,7 +43,7 @@ function readerOf({ url }: Patroni): SharedDatabase['read'] {
   return async (group, sql) => {
     const search = { url: withDatabase(url, (name) => `${name}_${group}`), runtimeName: 'drill' }
     const primary = await findPrimary(search, AbortSignal.timeout(60_000))
-    const client = new pg.Client(clientConfig({ kind: 'url', url: primary.url }, 'drill'))
+    const client = newClient(clientConfig(primary.target, 'drill'))
     client.on('error', () => {}) // The query fails, too.
     await client.connect()
     const { rows } = await client.query(sql).finally(() => client.end())

@@ -1,10 +1,10 @@
 /** Processes that share one PostgreSQL, which here does not replicate itself. */
-import pg, { type Client } from 'pg'
+import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { connectTo, Places, urlOf } from '../postgres/postgres-fixture.ts'
 import { checkSharedDatabase } from '../../../cluster/doctor/shared-database.ts'
-import { clientConfig } from '../../../platform/postgres/connections.ts'
+import { clientConfig, newClient } from '../../../platform/postgres/connections.ts'
 import { findPrimary } from '../../../platform/postgres/primary.ts'
 import { freePort } from '../../../platform/testing/ports.ts'
 import { eventually, until } from '../../../platform/until.ts'
@@ -25,7 +25,8 @@ afterEach(async () => {
 
 it('are told by doctor if PostgreSQL can lose their writes, or does not answer', async () => {
   const engines = { customers: 'replicas', products: 'postgres' } as const
-  const look = (databaseUrl: string) => checkSharedDatabase({ engines, databaseUrl }, 1_000)
+  const look = (databaseUrl: string) =>
+    checkSharedDatabase({ engines, databaseUrl, productGroups: [[]] }, 1_000)
   const [alone] = await look(urlOf(server, 'market'))
   expect(alone).toMatchObject({ level: 'warning', found: expect.stringContaining('no standby') })
   const [missing] = await look(`postgresql://agora@127.0.0.1:${await freePort()}/market`)
@@ -94,7 +95,7 @@ it('do not begin empty when their database is dropped', async () => {
 it('do not return to a primary that was replaced', async () => {
   const search = { url: urlOf(server, 'postgres'), runtimeName: 'test' }
   const replaced = await findPrimary(search, AbortSignal.timeout(60_000))
-  const former = { ...replaced, timeline: replaced.timeline + 1 }
+  const former = { ...replaced, timeline: (replaced.timeline ?? 0) + 1 }
   const find = () => findPrimary({ ...search, former }, AbortSignal.timeout(300)).catch(String)
   await expect.poll(find).toContain('older timeline')
 })
@@ -102,7 +103,7 @@ it('do not return to a primary that was replaced', async () => {
 it('commit durably, whatever options DATABASE_URL has', async () => {
   const options = encodeURIComponent('-c synchronous_commit=off -c work_mem=7MB')
   const url = `${urlOf(server, 'postgres')}&options=${options}`
-  const client = new pg.Client(clientConfig({ kind: 'url', url }, 'test'))
+  const client = newClient(clientConfig({ kind: 'url', url }, 'test'))
   await client.connect()
   const sql = `SELECT current_setting('synchronous_commit') AS ours, current_setting('work_mem') AS theirs`
   const { rows } = await client.query(sql).finally(() => client.end())
@@ -111,7 +112,7 @@ it('commit durably, whatever options DATABASE_URL has', async () => {
 
 it('do not let the server compile their statements, which takes longer than running them', async () => {
   const url = `${urlOf(server, 'postgres')}&options=${encodeURIComponent('-c jit=on')}`
-  const client = new pg.Client(clientConfig({ kind: 'url', url }, 'test'))
+  const client = newClient(clientConfig({ kind: 'url', url }, 'test'))
   await client.connect()
   const { rows } = await client.query('SHOW jit').finally(() => client.end())
   expect(rows).toEqual([{ jit: 'off' }])

@@ -29,6 +29,7 @@ afterAll(async () => {
 async function open(database: string, id: number, clock: ManualClock, aheadMs = 0) {
   const postgres = await openSharedPostgres({
     url: urlOf(server, database),
+    group: 'products',
     runtimeName: `${database}-${id}`,
     signal: AbortSignal.timeout(60_000),
     prepare: async (client, isAlone) => {
@@ -82,7 +83,7 @@ it('wait for each other, whatever isolation the server prefers', async () => {
     positions.push(...batches.map(({ position }) => position))
   }
   expect(positions.sort((a, b) => a - b)).toEqual(Array.from({ length: 60 }, (_, at) => at + 1))
-  const reader = await connectTo(server, 'isolation')
+  const reader = await connectTo(server, 'isolation_products')
   const { rows } = await reader.query(
     `SELECT balance, current_setting('transaction_isolation') AS preferred FROM state.accounts`,
   )
