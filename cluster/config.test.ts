@@ -83,7 +83,7 @@ describe('problems', () => {
   it('name several hosts of a database, unless it is the engine of a group', () => {
     const several = { DATABASE_URL: 'postgres://agora:hunter2@db1,db2:5433/agora' }
     expect(problemsOf({ ...secret, ...several })).toEqual([
-      { variable: 'DATABASE_URL', text: expect.stringMatching(/^db1,db2:5433 one host/) },
+      { variable: 'DATABASE_URL', text: expect.stringMatching(/^\*{3} one host/) },
     ])
     expect(load({ ...several, PRODUCTS_ENGINE: 'postgres' }).databaseUrl).toBe(several.DATABASE_URL)
   })

@@ -8,6 +8,7 @@ import { loadConfigOrExit, processEnvironment } from '../platform/config.ts'
 import { currencyConfig } from '../platform/currency-config.ts'
 import { ConfigError, ConfigReader, type Environment } from '../platform/config-reader.ts'
 import { nameInUse } from '../platform/former-names.ts'
+import { hidden, mayShow } from '../platform/secrets/hide.ts'
 import { readText } from '../platform/text-file.ts'
 import type { Role, ServerAddresses } from '../roles/cli/context.ts'
 import { UsageError } from '../roles/cli/failures.ts'
@@ -34,7 +35,14 @@ export function findServers(role: Role, flags: ServerFlags): ServerAddresses {
   const servers = addresses
     .split(/[\s,]+/)
     .filter((address) => address !== '')
-    .map((address) => baseUrl(address, scheme, name))
+    .map((address) => {
+      const url = baseUrl(address, scheme)
+      if (url !== undefined) return url
+      const shown = mayShow(name, addresses) ? address : hidden
+      throw new UsageError(
+        `${name}: ${shown} is not the address of a server. Expected http://host:port.`,
+      )
+    })
   if (servers.length === 0) throw new UsageError(`${name} is empty. Expected http://host:port.`)
   return { servers: [...new Set(servers)], ca }
 }
@@ -76,7 +84,10 @@ export function findPortals(flags: ServerFlags): PortalClientOptions {
     )
   }
   const wrong = portals.find((address) => parseHostPort(address) === undefined)
-  if (wrong) throw new UsageError(`${wrong} is not the address of a portal. Expected host:port.`)
+  if (wrong) {
+    const shown = mayShow('--server', addresses) ? wrong : hidden
+    throw new UsageError(`${shown} is not the address of a portal. Expected host:port.`)
+  }
   const caPath = flags.ca ?? environment.TLS_CA
   return { portals, key: portalKey(environment), ca: caPath ? readText(caPath) : undefined }
 }
@@ -99,11 +110,9 @@ function recordedServers(role: Role, dataDir: string | undefined): string {
 }
 
 /** Accepts `host:port` and what a browser shows: `http://host:port/docs`. */
-function baseUrl(address: string, scheme: string, name: string): string {
+function baseUrl(address: string, scheme: string): string | undefined {
   const url = /^[a-z]+:\/\//i.test(address) ? address : `${scheme}://${address}`
-  if (URL.canParse(url) && /^https?:\/\/[^/]+(\/|\/docs\/?)?$/i.test(url))
-    return new URL(url).origin
-  throw new UsageError(
-    `${name}: ${address} is not the address of a server. Expected http://host:port.`,
-  )
+  // An @ after ? or # belongs to a password, whose beginning would be taken for the host.
+  const isServer = URL.canParse(url) && /^https?:\/\/[^/]+(\/|\/docs\/?)?$/i.test(url)
+  return isServer && !/[?#].*@/.test(url) ? new URL(url).origin : undefined
 }

@@ -6,6 +6,7 @@ import { loadConfigOrExit } from '../platform/config.ts'
 import { type HttpServer, listenHttp } from '../platform/http/listen.ts'
 import { createLogger } from '../platform/observability/log.ts'
 import { createMetrics } from '../platform/observability/metrics.ts'
+import { withoutCredentials } from '../platform/secrets/hide.ts'
 import { onShutdown } from '../platform/shutdown.ts'
 import { RefusedFile } from '../platform/text-file.ts'
 import { createPaymentApp } from './app.ts'
@@ -41,9 +42,11 @@ payments = await Payments.open({
   logger.fatal(error.message)
   process.exit(1)
 })
+// Everybody can read it in the WSDL.
+const url = withoutCredentials(config.paymentUrl)
 const app = createPaymentApp({
   payments,
-  url: config.paymentUrl,
+  url,
   apiKey: config.payment.apiKey,
   logger,
   metrics: createMetrics({ process: 'payment' }),
@@ -55,4 +58,4 @@ server = await listenHttp(app, {
   connections: { perAddressMax: 0 },
   logger,
 })
-logger.info({ url: config.paymentUrl }, 'ready')
+logger.info({ url }, 'ready')

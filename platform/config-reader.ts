@@ -3,6 +3,8 @@
  * shown at once. A variable may be read several times, by each package that needs it.
  */
 import { formatHostPort, type HostPort, parseHostPort } from '../common/host-port.ts'
+import { hidden, mayShow } from './secrets/hide.ts'
+import { RefusedFile, readText } from './text-file.ts'
 
 export type Environment = Readonly<Record<string, string | undefined>>
 
@@ -17,20 +19,39 @@ export class ConfigError extends Error {
   override readonly name = 'ConfigError'
   readonly problems: readonly ConfigProblem[]
 
-  constructor(problems: readonly ConfigProblem[]) {
-    super(`The configuration is not valid:\n${problems.map(describe).join('\n')}`)
+  /** `originOf`: the file and line of a variable, if it is from one. */
+  constructor(
+    problems: readonly ConfigProblem[],
+    originOf?: (variable: string) => string | undefined,
+  ) {
+    const lines = problems.map((one) => describeConfigProblem(one, originOf?.(one.variable)))
+    super(['The configuration is not valid:', ...lines].join('\n  '))
     this.problems = problems
   }
 }
 
-function describe({ variable, value, expected }: ConfigProblem): string {
+export function describeConfigProblem(
+  { variable, value, expected }: ConfigProblem,
+  origin: string | undefined,
+): string {
   const found = value === undefined ? 'is not set' : `is "${value}"`
-  return `  ${variable} ${found}; expected ${expected}`
+  return `${origin === undefined ? '' : `${origin}: `}${variable} ${found}; expected ${expected}`
 }
 
 type NumberRange = readonly [min: number, max: number]
 
 const secretLengthMin = 16
+
+/**
+ * `mqtt://me:12/34@broker` is a valid URL, of the host `me` with the port 12. Messages about that
+ * host would show a part of the password. But the path of a webhook may well have an @.
+ */
+function hasSplitPassword(url: string): boolean {
+  const { protocol, host, hostname, username, pathname, search, hash } = new URL(url)
+  if (!`${pathname}${search}${hash}`.includes('@')) return false
+  const isPlainHost = /[.[]|^localhost$/.test(hostname) || (host === hostname && username === '')
+  return protocol.startsWith('mqtt') || !isPlainHost
+}
 
 export class ConfigReader {
   readonly #environment: Environment
@@ -49,9 +70,35 @@ export class ConfigReader {
     return value === '' ? undefined : value
   }
 
-  /** Records a problem. loadConfig() throws one error with all of them. */
+  /**
+   * Records a problem. loadConfig() throws one error with all of them. If the value may have a
+   * secret, the problem has neither it nor a part that `expected` repeats as `("part" is …)`.
+   */
   refuse(variable: string, expected: string, shown = this.optional(variable)): void {
-    this.#problems.set(`${variable} ${expected}`, { variable, value: shown, expected })
+    const value = this.optional(variable)
+    const problem =
+      value === undefined || mayShow(variable, value)
+        ? { variable, value: shown, expected }
+        : {
+            variable,
+            value: shown?.startsWith(`${hidden} (`) ? shown : hidden,
+            expected: expected.replace(/\(".*" is /s, '(a part is '),
+          }
+    this.#problems.set(`${variable} ${problem.expected}`, problem)
+  }
+
+  /** The path of a text file. It is refused if it cannot be read. */
+  file(variable: string): string | undefined {
+    const path = this.optional(variable)
+    try {
+      if (path !== undefined) readText(path)
+    } catch (error) {
+      // Not with the path, in whose place somebody may have pasted a key.
+      const { message, code } = error as NodeJS.ErrnoException
+      const reason = error instanceof RefusedFile ? message.replace(`${path} `, 'it ') : code
+      this.refuse(variable, `a file that can be read (${reason})`)
+    }
+    return path
   }
 
   integer(variable: string, fallback: number, range: NumberRange): number {
@@ -96,7 +143,7 @@ export class ConfigReader {
       return undefined
     }
     if (value.length >= secretLengthMin) return value
-    this.refuse(variable, expected, `*** (${value.length} characters)`)
+    this.refuse(variable, expected, `${hidden} (${value.length} characters)`)
     return undefined
   }
 
@@ -110,10 +157,10 @@ export class ConfigReader {
     if (value === undefined) return undefined
     const isKnown = (url: string): boolean =>
       URL.canParse(url) && schemes.includes(new URL(url).protocol.slice(0, -1))
-    if (split(value).every(isKnown)) return value
-    const expected = `a URL that begins with ${schemes.map((scheme) => `${scheme}://`).join(' or ')}`
-    // It may contain a password.
-    this.refuse(variable, expected, value.replace(/\/\/[^@/]*@/, '//***@'))
+    if (split(value).every((url) => isKnown(url) && !hasSplitPassword(url))) return value
+    const start = schemes.map((scheme) => `${scheme}://`).join(' or ')
+    const encoded = value.includes('@') ? '. In a password, write / ? # @ as %2F %3F %23 %40' : ''
+    this.refuse(variable, `a URL that begins with ${start}${encoded}`)
     return undefined
   }
 

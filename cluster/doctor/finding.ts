@@ -1,4 +1,5 @@
 /** The result of one check of `./agora doctor`, and how results are printed. */
+import { hideSecrets } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { type Style, styled } from '../../platform/terminal/style.ts'
 
@@ -26,15 +27,15 @@ export function findingsAsJson(findings: readonly Finding[]): string {
 }
 
 export function ok(subject: string, found: string): Finding {
-  return { subject, level: 'ok', found }
+  return { subject, level: 'ok', found: hideSecrets(found) }
 }
 
 export function warning(subject: string, found: string, advice: string): Finding {
-  return { subject, level: 'warning', found, advice }
+  return { subject, level: 'warning', found: hideSecrets(found), advice }
 }
 
 export function error(subject: string, found: string, advice: string): Finding {
-  return { subject, level: 'error', found, advice }
+  return { subject, level: 'error', found: hideSecrets(found), advice }
 }
 
 const styles: Readonly<Record<Level, Style>> = { ok: 'green', warning: 'yellow', error: 'red' }

@@ -42,7 +42,10 @@ export function addSecretCommands(program: Command): void {
       const { payment, paymentUrl, tls } = existingCluster(dataDir).config
       if (!ca) return write('stdout', `${payment.apiKey}\n`)
       const found = paymentTls(paymentUrl, tls, payment.clusterSecret)
-      if (found === undefined) throw new UsageError(`${paymentUrl} is not encrypted.`)
+      if (found === undefined)
+        throw new UsageError(
+          'The payment service does not encrypt: PAYMENT_URL begins with http://.',
+        )
       write('stdout', found.trusted.ca)
     })
 }

@@ -1,5 +1,6 @@
 /** Runs processes until the user stops them, for `./agora up` and `./agora start-server-group`. */
 import { processIdentity } from '../../platform/postgres/processes.ts'
+import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { secretDigest } from '../../replication/replica/data-settings.ts'
 import type { Cluster } from '../cluster.ts'
@@ -28,7 +29,8 @@ export function recordIn(
   }
   return (processes) => {
     const { environment: all, config } = cluster()
-    const { CLUSTER_SECRET: _, ...environment } = all
+    const { CLUSTER_SECRET: _, ...others } = all
+    const environment = { ...others, PAYMENT_URL: withoutCredentials(config.paymentUrl) }
     const data = { environment, secretDigest: secretDigest(config.clusterSecret) }
     directory.writeRecord({ ...supervisor, ...data, processes })
   }

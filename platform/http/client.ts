@@ -4,7 +4,7 @@
  */
 import { Agent as HttpAgent } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
-import axios, { type AxiosInstance } from 'axios'
+import axios, { type AxiosInstance, isAxiosError } from 'axios'
 
 export type HttpClientOptions = {
   /** Certificates (PEM) to trust, if the servers have their own certificate authority. */
@@ -40,6 +40,7 @@ export function createHttpClient(options: HttpClientOptions = {}): HttpClient {
     maxRedirects: 0,
     ...(anyStatus && { validateStatus: () => true }),
   })
+  http.interceptors.response.use(undefined, withoutRequest)
   return {
     http,
     close() {
@@ -47,4 +48,15 @@ export function createHttpClient(options: HttpClientOptions = {}): HttpClient {
       httpsAgent.destroy()
     },
   }
+}
+
+/** An error of axios has the URL and the headers with their keys. Printing it must not show them. */
+function withoutRequest(error: unknown): never {
+  if (isAxiosError(error)) {
+    for (const name of ['config', 'request', 'response', 'toJSON'] as const) {
+      const value = name === 'toJSON' ? undefined : error[name]
+      Object.defineProperty(error, name, { value, enumerable: false, writable: true })
+    }
+  }
+  throw error
 }

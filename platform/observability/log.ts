@@ -6,6 +6,7 @@
 import process from 'node:process'
 import { type DestinationStream, destination, type Logger, pino, stdTimeFunctions } from 'pino'
 import { escapeHidden } from '../../common/unicode.ts'
+import { hideSecrets } from '../secrets/hide.ts'
 
 export type { Logger }
 
@@ -50,7 +51,7 @@ export function createLogger({ name, level, stream }: LoggerOptions): Logger {
         censor: '[secret]',
       },
       // People read logs in terminals, which a name or a message from elsewhere must not control.
-      hooks: { streamWrite: (line) => `${escapeHidden(line.trimEnd())}\n` },
+      hooks: { streamWrite: (line) => `${escapeHidden(hideSecrets(line.trimEnd()))}\n` },
     },
     stream ?? logFile(2),
   )

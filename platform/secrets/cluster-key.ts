@@ -6,6 +6,8 @@
  * needs. Everywhere, a `clusterSecret` can be either.
  */
 import { createHmac, hkdfSync, timingSafeEqual } from 'node:crypto'
+import { assert } from '../../common/assert.ts'
+import { jsonIn } from '../../common/json.ts'
 
 export type KeyPurpose =
   | 'datagram'
@@ -51,11 +53,24 @@ export function encodePart(part: SecretPart): string {
   return partPrefix + Buffer.from(JSON.stringify(part)).toString('base64url')
 }
 
+/** Whether it begins like a part, but is none. It may have been cut when it was copied. */
+export function isDamagedPart(clusterSecret: string): boolean {
+  if (!clusterSecret.startsWith(partPrefix)) return false
+  const { role, credentials, keys } = Object(decodePart(clusterSecret))
+  return [role, credentials, keys].includes(undefined)
+}
+
+/** Not with the errors of JSON.parse(), which quote the text. */
+function decodePart(clusterSecret: string): unknown {
+  return jsonIn(Buffer.from(clusterSecret.slice(partPrefix.length), 'base64url').toString())
+}
+
 /** Undefined: this is a whole secret. */
 export function parsePart(clusterSecret: string): SecretPart | undefined {
   if (!clusterSecret.startsWith(partPrefix)) return undefined
-  const json = Buffer.from(clusterSecret.slice(partPrefix.length), 'base64url').toString()
-  return JSON.parse(json) as SecretPart
+  const part = decodePart(clusterSecret)
+  assert(part !== undefined, 'the configuration refuses a damaged part')
+  return part as SecretPart
 }
 
 /**

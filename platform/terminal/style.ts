@@ -5,6 +5,7 @@
 import { randomInt } from 'node:crypto'
 import { styleText } from 'node:util'
 import { escapeHidden } from '../../common/unicode.ts'
+import { hideSecrets } from '../secrets/hide.ts'
 
 export type Style = 'bold' | 'dim' | 'red' | 'green' | 'yellow' | 'cyan'
 export type StyledStream = 'stdout' | 'stderr'
@@ -37,7 +38,8 @@ export function oneLine(text: string): string {
  * control the terminal.
  */
 export function write(stream: StyledStream, text: string): void {
-  process[stream].write(shown(text))
+  // A result may be a secret that the user has asked for. A message never is.
+  process[stream].write(shown(stream === 'stderr' ? hideSecrets(text) : text))
 }
 
 /** A part of a file, for standard output. A terminal gets it as harmless text, a pipe as it is. */
