@@ -5,6 +5,7 @@ import { afterEach, expect, it, vi } from 'vitest'
 import { assetPath, packageRoot } from '../platform/assets.ts'
 import { loadConfig } from '../platform/config.ts'
 import { ConfigReader, type Environment } from '../platform/config-reader.ts'
+import { tracesConfig } from '../platform/observability/traces-config.ts'
 import { clusterConfig } from './config.ts'
 
 afterEach(() => vi.restoreAllMocks())
@@ -84,12 +85,16 @@ function sources(folder: string): string[] {
 
 /** The variables that the configuration of the processes asks for, also by names that it makes. */
 function readByProcesses(): Set<string> {
-  const read = new Set<string>()
+  // OpenTelemetry's packages read this one.
+  const read = new Set(['OTEL_SERVICE_NAME'])
+  const given: Environment = { ...secret, OTEL_TRACES_EXPORTER: 'otlp' }
   const get = (_: unknown, name: string) => {
     read.add(name)
-    return secret[name as keyof typeof secret]
+    return given[name]
   }
-  loadConfig(clusterConfig, new Proxy<Environment>({}, { get }))
+  const environment = new Proxy<Environment>({}, { get })
+  loadConfig(clusterConfig, environment)
+  loadConfig(tracesConfig, environment)
   return read
 }
 

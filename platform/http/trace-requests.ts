@@ -1,13 +1,13 @@
 /** Records each request as a span, to which all the work for it belongs. */
 import type { RequestHandler, Response } from 'express'
-import { startTrace } from '../observability/traces.ts'
+import { continuesProxies, startTrace } from '../observability/traces.ts'
 import { isTrustedProxy } from './rate-limit.ts'
 import { requestIdOf } from './request-id.ts'
 
 export const traceRequests: RequestHandler = (request, response, next) => {
   const { app, method, socket } = request
   // Others could choose which requests are recorded.
-  const isTrusted = isTrustedProxy(app, socket.remoteAddress ?? '')
+  const isTrusted = continuesProxies() && isTrustedProxy(app, socket.remoteAddress ?? '')
   const attributes = { 'http.request.method': method, 'agora.request_id': requestIdOf(request) }
   const start = { name: method, kind: 'server', attributes } as const
   const span = startTrace(start, isTrusted ? request.get('traceparent') : undefined)

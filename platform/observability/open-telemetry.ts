@@ -11,35 +11,49 @@ import {
 } from '@opentelemetry/api'
 import { OTLPTraceExporter } from '@opentelemetry/exporter-trace-otlp-proto'
 import { detectResources, envDetector, resourceFromAttributes } from '@opentelemetry/resources'
-import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base'
+import {
+  AlwaysOnSampler,
+  BasicTracerProvider,
+  BatchSpanProcessor,
+  ParentBasedSampler,
+  TraceIdRatioBasedSampler,
+} from '@opentelemetry/sdk-trace-base'
 import { errorTable } from '../../common/errors.ts'
 import type { Logger } from './log.ts'
 import type { Tracing } from './spans.ts'
+import type { TraceSettings } from './traces-config.ts'
 import { Warnings } from './warnings.ts'
 
 const kinds = { server: SpanKind.SERVER, client: SpanKind.CLIENT }
 
-/** The packages read the other OTEL_… variables themselves. */
-export function openTelemetry(process: string, logger: Pick<Logger, 'warn'>): Tracing {
-  const warnings = new Warnings(logger)
-  const warn = (problem: string): void => {
-    // Some are errors as JSON, with a stack.
-    const reason = /"message":"([^"]*)"/.exec(problem)?.[1] ?? problem
-    warnings.warn('traces', { reason }, 'a problem with the traces')
-  }
-  const silent = { info: ignore, debug: ignore, verbose: ignore }
-  diag.setLogger({ ...silent, error: warn, warn }, DiagLogLevel.WARN)
+type ExporterOptions = NonNullable<ConstructorParameters<typeof OTLPTraceExporter>[0]>
+
+/** The packages themselves read the variables for the resource, the certificates and limits. */
+export function openTelemetry(
+  process: string,
+  { exporter, batches, sampling, continuesProxies }: TraceSettings,
+  logger: Pick<Logger, 'warn'>,
+): Tracing {
   const resource = resourceFromAttributes({
     'service.namespace': 'agora',
     'service.name': process.replace(/-\d+$/, ''),
     'service.instance.id': process,
   }).merge(detectResources({ detectors: [envDetector] }))
+  // It picks the same traces in every process, because it decides by their id.
+  const root =
+    sampling.ratio === 1 ? new AlwaysOnSampler() : new TraceIdRatioBasedSampler(sampling.ratio)
   const provider = new BasicTracerProvider({
     resource,
-    spanProcessors: [new BatchSpanProcessor(new OTLPTraceExporter())],
+    sampler: sampling.followsParent ? new ParentBasedSampler({ root }) : root,
+    spanProcessors: [
+      new BatchSpanProcessor(new OTLPTraceExporter(exporter as ExporterOptions), { ...batches }),
+    ],
   })
+  // Only now: the packages have read the variables, too, and would complain of values that are fine.
+  logProblems(logger)
   const tracer = provider.getTracer('agora')
   return {
+    continuesProxies,
     start({ name, kind, attributes = {} }, parent) {
       const caller = parent === undefined ? undefined : contextFrom(parent)
       const within =
@@ -61,8 +75,19 @@ export function openTelemetry(process: string, logger: Pick<Logger, 'warn'>): Tr
         },
       }
     },
-    close: () => provider.shutdown(),
+    close: () => provider.shutdown().finally(() => diag.disable()),
   }
+}
+
+function logProblems(logger: Pick<Logger, 'warn'>): void {
+  const warnings = new Warnings(logger)
+  const warn = (problem: string): void => {
+    // Some are errors as JSON, with a stack.
+    const reason = /"message":"([^"]*)"/.exec(problem)?.[1] ?? problem
+    warnings.warn('traces', { reason }, 'a problem with the traces')
+  }
+  const silent = { info: ignore, debug: ignore, verbose: ignore }
+  diag.setLogger({ ...silent, error: warn, warn }, DiagLogLevel.WARN)
 }
 
 function ignore(): void {}

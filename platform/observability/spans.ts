@@ -26,6 +26,8 @@ export type OpenSpan = {
 }
 
 export type Tracing = {
+  /** False if OTEL_PROPAGATORS leaves out `tracecontext`. */
+  readonly continuesProxies: boolean
   start(span: SpanStart, parent: string | undefined): OpenSpan
   /** Sends what is left. */
   close(): Promise<void>

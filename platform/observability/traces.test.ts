@@ -17,8 +17,7 @@ const program = `
     await import('${assetPath('dist')}/' + module + '.js')
   }
   const { startTraces, endTraces } = await import('${assetPath('dist/platform/observability/traces.js')}')
-  const { OTEL_EXPORTER_OTLP_ENDPOINT: tracesUrl } = process.env
-  await startTraces({ name: 'buyer-0', config: { tracesUrl }, logger: console })
+  await startTraces({ name: 'buyer-0', logger: console })
   const loaded = Object.keys(Module._cache).join()
   console.log(/grpc-js/.test(loaded), /opentelemetry.(?!api)/.test(loaded))
   await endTraces()`
@@ -35,8 +34,8 @@ it.each([
 })
 
 it('a trace continues that of the caller, if it is recorded', async () => {
-  const config = { tracesUrl: 'http://127.0.0.1:9' }
-  await startTraces({ name: 'buyer-0', config, logger: { warn: () => undefined } })
+  const environment = { OTEL_EXPORTER_OTLP_ENDPOINT: 'http://127.0.0.1:9' }
+  await startTraces({ name: 'buyer-0', environment, logger: { warn: () => undefined } })
   const traceparentOf = (parent?: string) => startTrace({ name: 'GET' }, parent).traceparent
   const ids = '0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331'
   expect(traceparentOf(`00-${ids}-01`)).toMatch(/^00-0af7651916cd43dd8448eb211c80319c-\w{16}-01$/)

@@ -1,5 +1,5 @@
 /**
- * Traces of requests, from the HTTP call to the SQL. Without OTEL_EXPORTER_OTLP_ENDPOINT there are
+ * Traces of requests, from the HTTP call to the SQL. Unless OTEL_ variables ask for them, there are
  * none, and nothing of OpenTelemetry is loaded.
  *
  * Where a piece of work belongs in its trace travels with the deadline, like the request id. A
@@ -8,8 +8,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
+import { loadConfigOrExit, processEnvironment } from '../config.ts'
+import type { Environment } from '../config-reader.ts'
 import type { Logger } from './log.ts'
 import type { OpenSpan, SpanStart, Tracing } from './spans.ts'
+import { tracesConfig } from './traces-config.ts'
 
 let tracing: Tracing | undefined
 
@@ -18,15 +21,19 @@ const closeTimeoutMs = 1_000
 export type TracesOptions = {
   /** Of this process, such as buyer-0. */
   readonly name: string
-  readonly config: { readonly tracesUrl: string | undefined }
   readonly logger: Pick<Logger, 'warn'>
+  /** Default: that of the process. */
+  readonly environment?: Environment
 }
 
-/** Call it before anything that serves requests is created. */
-export async function startTraces({ name, config, logger }: TracesOptions): Promise<void> {
-  if (config.tracesUrl === undefined) return
+/** Call it before anything that serves requests is created. Exits if a variable is wrong. */
+export async function startTraces(options: TracesOptions): Promise<void> {
+  const { name, logger, environment = processEnvironment() } = options
+  const { traces, traceWarnings } = loadConfigOrExit(tracesConfig, environment)
+  for (const warning of traceWarnings) logger.warn(warning)
+  if (traces === undefined) return
   const { openTelemetry } = await import('./open-telemetry.ts')
-  tracing = openTelemetry(name, logger)
+  tracing = openTelemetry(name, traces, logger)
 }
 
 /** Gives the last spans a moment to be sent. */
@@ -40,6 +47,11 @@ export async function endTraces(): Promise<void> {
 
 export function hasTraces(): boolean {
   return tracing !== undefined
+}
+
+/** Whether the header `traceparent` of a trusted proxy counts. */
+export function continuesProxies(): boolean {
+  return tracing?.continuesProxies === true
 }
 
 /** Begins a trace, or continues that of `parent`. */

@@ -31,7 +31,7 @@ export async function runReplica<Body extends { readonly type: string }, M>(
     const stopped = starting.then((replica) => replica.stop())
     stopped.catch(() => undefined).finally(() => process.exit(EXIT_FATAL))
   }
-  await startTraces({ name: replicaName(plan), config, logger })
+  await startTraces({ name: replicaName(plan), logger })
   const starting: Promise<Replica> = startReplica(plan, { logger, onFatal })
   onShutdown(async () => {
     isEnding = true

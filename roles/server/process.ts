@@ -105,7 +105,7 @@ export async function openShopProcess(
   const name = `${role}-${index}`
   const logger = createLogger({ name, level: config.logLevel })
   for (const warning of config.warnings) logger.warn(warning)
-  await startTraces({ name, config, logger })
+  await startTraces({ name, logger })
   const shared = { secret: config.clusterSecret, logger }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const connected = connectToProductGroups({ groups: config.productGroups, ...shared })
