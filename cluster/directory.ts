@@ -4,7 +4,8 @@ import { existsSync, linkSync, mkdirSync, rmSync, statSync, writeFileSync } from
 import { join, relative, resolve } from 'node:path'
 import { refuseNewer } from '../common/newer-data.ts'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
-import { expandHome, processEnvironment } from '../platform/config.ts'
+import { processEnvironment } from '../platform/config.ts'
+import { expandHome } from '../platform/settings/env-file.ts'
 import {
   makePrivateFolder,
   passageMode,

@@ -3,19 +3,22 @@
  * its own config.ts, as a function of a ConfigReader. This file has the variables that every
  * process or several packages read. .env.example explains all of them.
  */
-import { existsSync } from 'node:fs'
-import { homedir } from 'node:os'
-import { dirname, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import process from 'node:process'
-import { parseEnv } from 'node:util'
-import { messageOf } from '../common/errors.ts'
 import { isLoopback } from '../common/host-port.ts'
 import { assetPath, isPackage } from './assets.ts'
-import type { Credentials } from './secrets/cluster-key.ts'
+import { type Credentials, isDamagedPart } from './secrets/cluster-key.ts'
 import { ConfigError, ConfigReader, type Environment } from './config-reader.ts'
-import { otherName } from './former-names.ts'
 import { logLevels } from './observability/log.ts'
 import { whyForeign } from './private-folder.ts'
+import {
+  addSettings,
+  describeProblem,
+  originOf,
+  settingsFile,
+  settingsProblems,
+} from './settings/env-file.ts'
+import { write } from './terminal/style.ts'
 import { RefusedFile, readText } from './text-file.ts'
 
 export type TlsFiles = {
@@ -36,15 +39,15 @@ function processConfig(read: ConfigReader) {
     /** Absolute. */
     dataDir: readDataDir(read),
     logLevel: read.oneOf('LOG_LEVEL', logLevels, 'info'),
-    /** Where to send traces. Undefined: there are none. */
-    tracesUrl: read.url('OTEL_EXPORTER_OTLP_ENDPOINT', ['http', 'https']),
   }
 }
 
 /** The processes of a cluster recognise each other by this secret. */
 export function secretConfig(read: ConfigReader) {
   const hint = 'the same for all processes (./agora up makes one)'
-  return { clusterSecret: read.secret('CLUSTER_SECRET', { required: true, hint }) ?? '' }
+  const clusterSecret = read.secret('CLUSTER_SECRET', { required: true, hint }) ?? ''
+  if (isDamagedPart(clusterSecret)) read.refuse('CLUSTER_SECRET', 'all that ./agora secret prints')
+  return { clusterSecret }
 }
 
 /**
@@ -68,76 +71,34 @@ export function loadConfigOrExit<Own extends object>(
   environment?: Environment,
 ): Own & ProcessConfig {
   try {
-    return loadConfig(declare, environment)
+    const config = loadConfig(declare, environment)
+    if (environment !== undefined) return config
+    return { ...config, warnings: [...config.warnings, ...settingsWarnings()] }
   } catch (error) {
     if (!(error instanceof ConfigError || error instanceof RefusedFile)) throw error
     const example = isPackage ? assetPath('.env.example') : '.env.example'
-    process.stderr.write(`${error.message}\nSee ${example} for what each variable means.\n`)
+    const lines = error instanceof ConfigError ? explained(error) : [error.message]
+    write('stderr', [...lines, `See ${example} for what each variable means.\n`].join('\n'))
     process.exit(2)
   }
 }
 
-const pathVariables = ['DATA_DIR', 'TLS_CA', 'TLS_CERT', 'TLS_KEY', 'SCREENING_RULES']
-
-/**
- * The `.env` of this process, which need not exist. A clone has its own: a file of this name where
- * the user is belongs to another project. An installed package takes that of the current folder.
- */
-export const settingsFile = isPackage ? settingsHere() : assetPath('.env')
-
-function settingsHere(): string | undefined {
-  if (!existsSync('.env')) return undefined
-  const path = resolve('.env')
-  // With NODE_OPTIONS in it, another user could let our processes run their code.
-  const foreign = whyForeign(path, { isDefault: true })
-  if (foreign === undefined) return path
-  process.stderr.write(`${path} is not used: ${foreign}.\n`)
-  return undefined
+/** With the lines of `.env` that may be the cause. */
+function explained({ problems }: ConfigError): string[] {
+  const located = new ConfigError(problems, (name) => originOf(name, processEnvironment()))
+  return [...settingsWarnings(), located.message]
 }
 
-/** process.env, completed by settingsFile. Pass the result on to processes that you start. */
+/** process.env, completed by `.env`. Pass the result on to processes that you start. */
 export function processEnvironment(): Environment {
-  if (settingsFile !== undefined) addSettings(settingsFile)
-  for (const name of pathVariables) {
-    const path = process.env[name]
-    if (path !== undefined) process.env[name] = expandHome(path)
-  }
+  addSettings(process.env, settingsFile)
   return process.env
 }
 
-function addSettings(file: string): void {
-  const settings = readSettings(file)
-  for (const [name, value] of Object.entries(settings)) {
-    if (value === undefined) continue
-    // The environment comes before the file, also under the other name of a variable.
-    const other = otherName(name)
-    if (other !== undefined && !(other in settings) && (process.env[other] ?? value) !== value) {
-      // A supervisor that knows only one name passes on what it reads in the file under the other.
-      if (process.env[name] === value) delete process.env[name]
-      continue
-    }
-    const isPath = pathVariables.includes(name) && value !== ''
-    process.env[name] ??= isPath ? resolve(dirname(file), expandHome(value)) : value
-  }
-}
-
-function readSettings(file: string): Readonly<Record<string, string | undefined>> {
-  try {
-    return parseEnv(readText(file))
-  } catch (error) {
-    // Python keeps a virtual environment in a folder of this name.
-    const isMissing = error instanceof Error && 'code' in error
-    if (isMissing && ['ENOENT', 'EISDIR'].includes(String(error.code))) return {}
-    throw error
-  }
-}
-
-/**
- * Where no shell does it, as in a file. Otherwise there would be a folder called `~`, and whoever
- * removes it with `rm -r ~` loses everything.
- */
-export function expandHome(path: string): string {
-  return path.replace(/^(~|\$HOME|\$\{HOME\})(?=\/|$)/, () => homedir())
+/** Lines that are probably mistakes. `./agora up` and `doctor` also mention others. */
+function settingsWarnings(): string[] {
+  const problems = settingsProblems(processEnvironment())
+  return problems.filter(({ kind }) => kind !== 'note').map(describeProblem)
 }
 
 /** Undefined without files. */
@@ -159,14 +120,7 @@ function readTls(read: ConfigReader): TlsFiles | undefined {
   const names = ['TLS_CA', 'TLS_CERT', 'TLS_KEY'] as const
   const given = names.filter((name) => read.optional(name) !== undefined)
   for (const name of names) {
-    const path = read.optional(name)
-    if (path !== undefined) {
-      try {
-        readText(path)
-      } catch (error) {
-        read.refuse(name, `a file that can be read (${messageOf(error)})`)
-      }
-    } else if (given.length > 0) {
+    if (read.file(name) === undefined && given.length > 0) {
       read.refuse(name, `a file, because ${given.join(' and ')} is set (all three or none)`)
     }
   }

@@ -6,6 +6,7 @@ import { type Cluster, isOnOneMachine } from '../cluster.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { isDatabaseGroup, planCluster } from '../plan.ts'
 import { onThisMachine } from '../start/ports.ts'
+import { checkSettings } from '../start/settings-check.ts'
 import { checkCertificates } from './certificates.ts'
 import { checkCluster } from './cluster.ts'
 import { checkDataDirectory, checkSecrets } from './data-directory.ts'
@@ -26,6 +27,10 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     ...checkSystem(thisSystem(), { ports: local.map(({ port }) => port), databases }),
     ...(await checkMachine({ processes: local.length, databases })),
     ...(await checkDataDirectory(directory, databases)),
+    ...checkSettings(
+      directory,
+      local.some(({ group }) => isDatabaseGroup(group)),
+    ),
     ...checkSecrets(cluster),
     ...(await checkSharedDatabase(config)),
     await checkCertificates(config.tls, { isNeeded: !isOnOneMachine(cluster) }),

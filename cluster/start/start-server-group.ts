@@ -6,6 +6,7 @@ import { formatHostPort } from '../../common/host-port.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { say } from '../../roles/cli/output.ts'
+import { settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
 import { type Cluster, environmentOf, refuseSharedDatabase } from '../cluster.ts'
 import type { ClusterDirectory } from '../directory.ts'
@@ -50,6 +51,7 @@ function usesDatabaseUrl({ config }: Cluster, group: Group): boolean {
 /** Resolves with the exit code once the user has stopped it. */
 export async function startServerGroup(cluster: Cluster, group: Group): Promise<number> {
   const { directory } = cluster
+  if (!settingsAllowStart(directory, isDatabaseGroup(group))) return exitCodes.usage
   const processes = planCluster(cluster.config).filter((plan) => plan.group === group)
   const plans = await onThisMachine(processes)
   if (plans.length === 0) {

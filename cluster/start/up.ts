@@ -7,9 +7,11 @@ import { formatHostPort } from '../../common/host-port.ts'
 import { paymentAddress } from '../../payment-soap/config.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { whyForeign } from '../../platform/private-folder.ts'
+import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { canRedraw } from '../../platform/terminal/style.ts'
 import { say } from '../../roles/cli/output.ts'
+import { settingsAllowStart } from './settings-check.ts'
 import { rulesProblems } from './rules-file.ts'
 import { type Cluster, environmentOf } from '../cluster.ts'
 import type { ProcessRecord } from '../directory.ts'
@@ -59,6 +61,7 @@ export type UpOptions = {
 /** Resolves with the exit code once everything has stopped again. */
 export async function up(cluster: Cluster, options: UpOptions): Promise<number> {
   const { directory } = cluster
+  if (!settingsAllowStart(directory, true)) return exitCodes.usage
   const plans = planCluster(cluster.config)
   const problems = await startProblems(cluster, plans, options)
   if (problems.length > 0) {
@@ -210,7 +213,7 @@ export function readyReport(
 ): ReadyReport {
   return {
     ...serverUrls(config),
-    payment: config.paymentUrl,
+    payment: withoutCredentials(config.paymentUrl),
     clusterPage,
     ...portalAddresses(config),
     customers: config.customerDbs.map(formatHostPort),

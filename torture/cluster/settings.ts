@@ -2,10 +2,8 @@
 import { writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { generousLimits } from '../../cluster/generous-limits.ts'
-import { groupNumbers, SLOTS, productDbsVariable } from '../../common/product-groups.ts'
 import { assetPath } from '../../platform/assets.ts'
-import { otherName } from '../../platform/former-names.ts'
-import { readText } from '../../platform/text-file.ts'
+import { variableNames } from '../../platform/settings/names.ts'
 
 export type Settings = Readonly<Record<string, string>>
 
@@ -27,10 +25,7 @@ export const tortureSettings: Settings = {
  * empty value overrides .env, and selects the default.
  */
 export function ignoreUsersSettings(): void {
-  const names = readText(assetPath('.env.example')).match(/(?<=^#)[A-Z][A-Z0-9_]*(?==)/gm) ?? []
-  const lists = groupNumbers(SLOTS).map(productDbsVariable)
-  const formerNames = names.flatMap((name) => otherName(name) ?? [])
-  for (const name of [...names, ...formerNames, ...lists]) {
+  for (const name of variableNames()) {
     if (name !== 'LOG_LEVEL') process.env[name] = ''
   }
 }

@@ -59,7 +59,7 @@ export function emptyMachine() {
 
 /** Only the program needs to be a real copy: it looks for Agora's folder above itself. */
 function copyAgora(copy: string): string {
-  for (const name of ['package.json', 'dist/launcher']) {
+  for (const name of ['package.json', '.env.example', 'dist/launcher']) {
     cpSync(assetPath(name), join(copy, name), { recursive: true })
   }
   const others = readdirSync(assetPath('dist')).filter((name) => name !== 'launcher')

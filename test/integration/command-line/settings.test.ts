@@ -39,6 +39,36 @@ describe('settings', () => {
     }
   })
 
+  it('that are misread are named by up and doctor, and no currency is guessed', async () => {
+    const program = configure(
+      'CURENCY=EUR\nitems_max=5\nSESSIONS_MAX: 3\nCATEGORY_NAMES=1=C# Books,2=Toys\n',
+    )
+    const environment = {
+      OTEL_EXPORTER_OTLP_TRACES_ENDPOINT: 'http://127.0.0.1:9/spans',
+      OTEL_EXPORTER_OTLP_PROTOCOL: 'grpc',
+    }
+    const [up, doctor] = await Promise.all([
+      agora('up', { program }),
+      agora('doctor', { program, environment }),
+    ])
+    expect([up.code, doctor.code]).toEqual([2, 1])
+    for (const said of [up.stderr, doctor.stdout]) {
+      const lines = said.split(`${path('agora', '.env')}, line `).slice(1)
+      expect(lines.map((text) => text[0])).toEqual(['1', '2', '3', '4'])
+      expect(lines[0]).toContain('if you mean CURRENCY')
+    }
+    expect(doctor.stdout).toContain('OTEL_EXPORTER_OTLP_PROTOCOL is "grpc"')
+    expect(existsSync(path('here', '.agora', 'logs'))).toBe(false)
+  })
+
+  it('that are refused are named with their line, and without their password', async () => {
+    const program = configure('\nDATABASE_URL=postgres://agora:Ab3/xY9@host/agora')
+    const { code, stdout, stderr } = await agora('doctor', { program })
+    expect(code).toBe(2)
+    expect(stderr).toContain(`${path('agora', '.env')}, line 2: DATABASE_URL is "***"`)
+    expect(stdout + stderr).not.toMatch(/Ab3|xY9/)
+  })
+
   it('may begin at the home, in a flag, a variable and the .env', async () => {
     const runs = await Promise.all([
       agora(`status --data-dir \${HOME}/x`),

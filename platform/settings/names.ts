@@ -1,0 +1,74 @@
+/** The names of Agora's variables, and which of them somebody may have meant. */
+import { groupNumbers, productDbsVariable, SLOTS } from '../../common/product-groups.ts'
+import { assetPath } from '../assets.ts'
+import { readText } from '../text-file.ts'
+
+/** These cannot change once there is data. */
+export const permanentVariables: readonly string[] = [
+  'CURRENCY',
+  'CUSTOMERS_ENGINE',
+  'PRODUCTS_ENGINE',
+]
+
+let names: ReadonlySet<string> | undefined
+
+/** With former and numbered names. A test keeps .env.example complete. */
+export function variableNames(): ReadonlySet<string> {
+  names ??= new Set([
+    ...(readText(assetPath('.env.example')).match(/(?<=^#)[A-Z][A-Z0-9_]*(?==)/gm) ?? []),
+    ...groupNumbers(SLOTS).map(productDbsVariable),
+  ])
+  return names
+}
+
+/** Node.js, the system or a library may read it, also in Agora's processes. */
+export function isCommonVariable(name: string): boolean {
+  return /^(NODE_|UV_|GRPC_|OTEL_|PG[A-Z]|SSL_|XDG_|LC_)|^(TZ|LANG|NO_COLOR|FORCE_COLOR)$/.test(
+    name,
+  )
+}
+
+/** The variable for a name in other letters, with a typo, or with its words in another order. */
+export function variableLike(name: string): string | undefined {
+  const usual = name
+    .toUpperCase()
+    .replace(/[.-]/g, '_')
+    .replace(/^AGORA_/, '')
+  // Those are about batches of logs, and differ from those for spans by a letter or two.
+  if (usual.startsWith('OTEL_BLRP_')) return undefined
+  const sorted = (words: string): string => words.split('_').sort().join()
+  const known = [...variableNames()]
+  return nearest(usual, known) ?? known.find((variable) => sorted(variable) === sorted(usual))
+}
+
+/** One typo away, or two for a long word. */
+export function nearest(word: string, candidates: readonly string[]): string | undefined {
+  let found: string | undefined
+  let typosMax = word.length < 8 ? 1 : 2
+  for (const candidate of candidates) {
+    if (Math.abs(candidate.length - word.length) > typosMax) continue
+    const typos = typosBetween(word, candidate)
+    if (typos <= typosMax) [found, typosMax] = [candidate, typos - 1]
+  }
+  return found
+}
+
+/** Letters that are added, left out, replaced or swapped (optimal string alignment). */
+function typosBetween(a: string, b: string): number {
+  let beforeLast: number[] = []
+  let last = Array.from({ length: b.length + 1 }, (_, column) => column)
+  for (let row = 1; row <= a.length; row += 1) {
+    const next = [row]
+    for (let column = 1; column <= b.length; column += 1) {
+      const isSwapped = a[row - 1] === b[column - 2] && a[row - 2] === b[column - 1]
+      next[column] = Math.min(
+        (last[column] ?? Infinity) + 1,
+        (next[column - 1] ?? Infinity) + 1,
+        (last[column - 1] ?? Infinity) + Number(a[row - 1] !== b[column - 1]),
+        isSwapped ? (beforeLast[column - 2] ?? Infinity) + 1 : Infinity,
+      )
+    }
+    ;[beforeLast, last] = [last, next]
+  }
+  return last[b.length] ?? 0
+}
