@@ -1,8 +1,14 @@
-import { readFileSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { clusterConfig } from '../../cluster/config.ts'
+import { assetPath } from '../../platform/assets.ts'
 import { loadConfig } from '../../platform/config.ts'
-import { clusterSettings, parseHosts } from './hosts-file.ts'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
+import { readText } from '../../platform/text-file.ts'
+import { clusterSettings } from './cluster-settings.ts'
+import { parseHosts } from './hosts-file.ts'
 
 const example = readFileSync(new URL('hosts.example', import.meta.url), 'utf8')
 
@@ -49,13 +55,87 @@ it('gives portals their ports, whichever others there are', () => {
   expect(() => clusterSettings(parseHosts(`${example}a admin-portal-1`))).toThrow('Expected 0, 1')
 })
 
+it('reads settings as .env does, but keeps a # that is part of a word', () => {
+  const { settings, warnings } = parseHosts(`
+    PAYMENT_API_KEY="made-up-key #0123456789" # ours
+    export CURRENCY = 'EUR'
+    CATEGORY_NAMES=1=C# Books,2=Toys
+    OTEL_EXPORTER_OTLP_HEADERS=a=b
+    NODE_OPTIONS=--max-old-space-size=2048`)
+  expect(warnings).toEqual([])
+  expect(settings).toEqual({
+    PAYMENT_API_KEY: 'made-up-key #0123456789',
+    CURRENCY: 'EUR',
+    CATEGORY_NAMES: '1=C# Books,2=Toys',
+    OTEL_EXPORTER_OTLP_HEADERS: 'a=b',
+    NODE_OPTIONS: '--max-old-space-size=2048',
+  })
+})
+
 it.each([
-  ['10.10.1.1', 'Line 1 of the hosts file: "" is no process'],
-  ['\n10.10.1.1 customers', 'Line 2 of the hosts file: "customers" is no process'],
-  ['10.10.1.1 payment-0', '"payment-0" is no process'],
-  ['10.10.1.1:5000 buyer-0', '"10.10.1.1:5000" is not the address'],
-])('refuses the line %j', (line, message) => {
-  expect(() => parseHosts(line)).toThrow(message)
+  ['items_max=5', 'line 1: Agora does not read items_max; if you mean ITEMS_MAX'],
+  ['ITEMS_MAX=5\nITEMS_MAX=6', 'line 1: ITEMS_MAX gets another value in line 2'],
+  ['PAYMENT_URL=https://pay.example/', 'line 1: PAYMENT_URL is ignored'],
+])('warns of %j', (text, warning) => {
+  expect(parseHosts(text).warnings).toEqual([expect.stringContaining(warning)])
+})
+
+it.each([
+  ['CURENCY=EUR', 'line 1: Agora does not read CURENCY; if you mean CURRENCY'],
+  ['PORTAL_KEYS="hunter2', 'line 1: the value of PORTAL_KEYS has no closing quote'],
+  ['PORTAL_KEYS=“hunter2”', 'line 1: the value of PORTAL_KEYS includes its typographic quotes'],
+  ['hunter2.x=1', 'line 1: this is not the name of a variable'],
+])('refuses the setting %j', (text, message) => {
+  expect(() => parseHosts(text)).toThrow(`hosts, ${message}`)
+  expect(() => parseHosts(text)).not.toThrow('hunter2')
+})
+
+/** What the scripts and parseHosts() make of one file. */
+function readBoth(content: string | Buffer) {
+  const file = join(temporaryFolder(), 'hosts')
+  writeFileSync(file, content)
+  const script = `. '${assetPath('deploy/cloudlab/machines.sh')}'; echo "$machines"`
+  const shell = spawnSync('bash', ['-c', script, 'deploy.sh', file], { encoding: 'utf8' })
+  return { shell, parse: () => parseHosts(readText(file)) }
+}
+
+const plain = '# On 10.0.0.9 runs nothing.\na customers-0\nITEMS_MAX=5\na payment\nb buyer-0 me@c\n'
+
+it.each([
+  ['a byte order mark', `\ufeff${plain}`],
+  ['CRLF', plain.replaceAll('\n', '\r\n')],
+  ['CR', plain.replaceAll('\n', '\r')],
+  ['UTF-16', Buffer.from(`\ufeff${plain}`, 'utf16le')],
+  ['UTF-16, big-endian', Buffer.from(`\ufeff${plain}`, 'utf16le').swap16()],
+  ['spaces that do not break', plain.replaceAll(' ', '\u00a0')],
+  ['settings with spaces', `${plain}export CURRENCY=EUR\nMARKETPLACE_NAME = client\nx=a buyer-1`],
+])('both readers find the same machines with %s', (_, content) => {
+  const { shell, parse } = readBoth(content)
+  expect(shell).toMatchObject({ status: 0, stdout: 'a customers-0 payment\nme@c buyer-0\n' })
+  expect(parse().hosts.map(({ address, group }) => `${address} ${group}`)).toEqual([
+    'a customers',
+    'a payment',
+    'b buyers',
+  ])
+})
+
+it.each([
+  ['c payment', 'line 4 has the same process'],
+  ['c customers-00', 'line 2 has the same process'],
+  ['c', 'the second word is no process; write one of customers-N'],
+  ['c Customer_1', 'the second word is no process; if you mean customers-1'],
+  ['c payment-0', 'the second word is no process; if you mean payment,'],
+  ['10.10.1.1:5000 buyer-1', 'the first word is not the address'],
+  ['c buyer-1 seller-0', 'only a login may follow'],
+  ['c buyer-1 me@c hunter2', 'only a login may follow'],
+  ['PAYMENT_API_KEY: hunter2', 'this is no assignment; write PAYMENT_API_KEY=value'],
+  ['postgres://me:hunter2@db/agora', 'the second word is no process'],
+])('both readers refuse the line %j', (line, message) => {
+  const { shell, parse } = readBoth(plain + line)
+  expect(parse).toThrow(`hosts, line 6: ${message}`)
+  expect(parse).not.toThrow('hunter2')
+  expect(shell).toMatchObject({ status: 1, stdout: '', stderr: expect.stringContaining('line 6:') })
+  expect(shell.stderr).not.toContain('hunter2')
 })
 
 it.each([

@@ -1,9 +1,19 @@
-/**
- * Reads a hosts file, which says what runs on each machine of a cluster (see hosts.example), and
- * makes the settings from it that all machines share.
- */
+/** Reads a hosts file, which says what runs on each machine of a cluster (see hosts.example). */
 import { parseHostPort } from '../../common/host-port.ts'
-import { type Group, localAddresses } from '../../cluster/plan.ts'
+import type { Group } from '../../cluster/plan.ts'
+import {
+  type Assignment,
+  type OtherLine,
+  parseSettings,
+  valuesOf,
+} from '../../platform/settings/assignments.ts'
+import { nearest, variableLike } from '../../platform/settings/names.ts'
+import {
+  isPermanent,
+  placeOf,
+  problemsIn,
+  type SettingsProblem,
+} from '../../platform/settings/problems.ts'
 import { type PortalKind, portalVariables } from '../../portals/config.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 
@@ -22,7 +32,13 @@ export type HostsFile = {
   readonly hosts: readonly Host[]
   /** Further variables of .env.example. */
   readonly settings: Readonly<Record<string, string>>
+  /** By variable: the file and line that set it. */
+  readonly origins: ReadonlyMap<string, string>
+  /** About lines that may be mistakes. */
+  readonly warnings: readonly string[]
 }
+
+const LINES_NAMED_MAX = 25
 
 /** By the names of their processes. */
 const groups: ReadonlyMap<string, Host['group']> = new Map([
@@ -34,94 +50,105 @@ const groups: ReadonlyMap<string, Host['group']> = new Map([
   ['client', 'client'],
 ])
 
-/** Throws UsageError, which names the line. */
-export function parseHosts(text: string): HostsFile {
+/** Throws UsageError, which names each wrong line. machines.sh must find the same machines. */
+export function parseHosts(text: string, file = 'hosts'): HostsFile {
+  const { assignments, others } = parseSettings(text, 'hosts')
   const hosts: Host[] = []
-  const settings: Record<string, string> = {}
-  for (const [index, full] of text.split('\n').entries()) {
-    const line = full.replace(/(^|\s)#.*/, '').trim()
-    const [, variable, value = ''] = /^([A-Z][A-Z0-9_]*)=(.*)$/.exec(line) ?? []
-    if (variable !== undefined) settings[variable] = value
-    else if (line !== '') hosts.push(parseHost(line, `Line ${index + 1} of the hosts file`))
+  const lineOfProcess = new Map<string, number>()
+  const problems = problemsIn({ assignments, others: [] })
+  for (const other of others) {
+    const host = parseHost(other)
+    if ('found' in host) {
+      problems.push(host)
+      continue
+    }
+    const process = `${host.kind ?? host.group} ${host.number}`
+    const first = lineOfProcess.get(process)
+    if (first === undefined) lineOfProcess.set(process, other.line)
+    else if (host.group !== 'client') {
+      problems.push(wrong(other.line, `line ${first} has the same process`, 'remove one of them'))
+    }
+    hosts.push(host)
   }
-  return { hosts, settings }
+  problems.push(...assignments.flatMap((one) => unusable(one, hosts)))
+  const isError = (one: SettingsProblem): boolean => one.kind === 'syntax' || isPermanent(one)
+  const told = [...problems.filter(isError), ...problems.filter((one) => !isError(one))]
+    .slice(0, LINES_NAMED_MAX)
+    .sort((a, b) => (a.line ?? Infinity) - (b.line ?? Infinity))
+    .map(({ line, found, advice }) => `${placeOf(file, line)}: ${found}; ${advice}.`)
+  if (problems.some(isError)) throw new UsageError(told.join('\n'))
+  const origins = new Map(assignments.map(({ name, line }) => [name, placeOf(file, line)]))
+  return { hosts, settings: valuesOf({ assignments, others }), origins, warnings: told }
 }
 
-function parseHost(line: string, where: string): Host {
-  const [address = '', name = ''] = line.split(/\s+/)
+function wrong(line: number, found: string, advice: string): SettingsProblem {
+  return { line, kind: 'syntax', found, advice }
+}
+
+/** A wrong line may be a setting with a secret, so a problem does not repeat its words. */
+function parseHost({ line, text }: OtherLine): Host | SettingsProblem {
+  const [address = '', name = '', login, ...more] = text.split(/\s+/)
+  const process = parseProcess(name)
+  if (process === undefined) {
+    const meant = variableLike(/\w+/.exec(text)?.[0] ?? '')
+    if (meant !== undefined) return wrong(line, 'this is no assignment', `write ${meant}=value`)
+    return wrong(line, 'the second word is no process', processAdvice(name))
+  }
   if (parseHostPort(`${address}:1`) === undefined) {
-    throw new UsageError(`${where}: "${address}" is not the address of a machine.`)
+    const advice = 'write a name, an IPv4 address, or an IPv6 address in brackets, without a port'
+    return wrong(line, 'the first word is not the address of a machine', advice)
   }
+  if (more.length > 0 || (login !== undefined && isOtherProcess(login, name))) {
+    return wrong(line, 'only a login may follow the process', 'give each process its own line')
+  }
+  return { address, ...process }
+}
+
+/** `10.0.0.7 buyer-0 buyer-0` is right if ssh knows the machine by that name. */
+function isOtherProcess(login: string, name: string): boolean {
+  return login !== name && parseProcess(login) !== undefined
+}
+
+function parseProcess(name: string): Omit<Host, 'address'> | undefined {
   const [, kind, place] = /^(admin|order)-portal-(\d)$/.exec(name) ?? []
-  if (kind === 'admin' || kind === 'order') {
-    return { address, group: 'partners', number: Number(place), kind }
-  }
+  if (kind === 'admin' || kind === 'order')
+    return { group: 'partners', number: Number(place), kind }
   const [, word = '', number] = /^([a-z]+)(?:-(\d{1,2}))?$/.exec(name) ?? []
   const group = groups.get(word)
-  const isNumbered = group !== 'payment' && group !== 'client'
-  if (group !== undefined && isNumbered === (number !== undefined)) {
-    return { address, group, number: Number(number ?? 0) }
-  }
-  throw new UsageError(
-    `${where}: "${name}" is no process. Expected customers-0, products-0, seller-0, buyer-0, ` +
-      'admin-portal-0, order-portal-0, payment or client.',
-  )
+  if (group === undefined || isNumbered(word) !== (number !== undefined)) return undefined
+  return { group, number: Number(number ?? 0) }
 }
 
-/** The variables for .env, with the ports that `./agora up` uses. Throws UsageError. */
-export function clusterSettings({ hosts, settings }: HostsFile): Record<string, string> {
-  const members = (group: Group): Host[] => {
-    const found = hosts.filter((host) => host.group === group)
-    if (found.length > 0) return found.sort((a, b) => a.number - b.number)
-    throw new UsageError(`The hosts file has no line for ${group}.`)
-  }
-  const numbers = (group: Group): number[] => members(group).map(({ number }) => number)
-  const count = (group: Group): number => requireNumbered(members(group), group)
-  const onLoopback = localAddresses({
-    customers: numbers('customers'),
-    products: numbers('products'),
-    sellers: count('sellers'),
-    buyers: count('buyers'),
-    basePort: 5000,
-  })
-  const placed = (variable: string, group: Group): string => {
-    const addresses = (onLoopback[variable] ?? '').split(',')
-    return members(group)
-      .map(({ address }, index) => addresses[index]?.replace('127.0.0.1', address))
-      .join(',')
-  }
-  return {
-    ...settings,
-    ...portalSettings(hosts),
-    CUSTOMER_DBS: placed('CUSTOMER_DBS', 'customers'),
-    PRODUCT_DBS: placed('PRODUCT_DBS', 'products'),
-    SELLER_SERVERS: placed('SELLER_SERVERS', 'sellers'),
-    BUYER_SERVERS: placed('BUYER_SERVERS', 'buyers'),
-    PAYMENT_URL: placed('PAYMENT_URL', 'payment'),
-  }
+function isNumbered(word: string): boolean {
+  return word !== 'payment' && word !== 'client'
 }
 
-const firstPortalPorts: Readonly<Record<PortalKind, number>> = { admin: 5100, order: 5150 }
-
-/** Only for the kinds that the hosts file has. */
-function portalSettings(hosts: readonly Host[]): Record<string, string> {
-  const settings: Record<string, string> = {}
-  for (const kind of ['admin', 'order'] as const) {
-    const portals = hosts.filter((host) => host.kind === kind).sort((a, b) => a.number - b.number)
-    if (portals.length === 0) continue
-    requireNumbered(portals, `${kind} portals`)
-    settings[portalVariables[kind]] = portals
-      .map(({ address, number }) => `${address}:${firstPortalPorts[kind] + 5 * number}`)
-      .join(',')
-  }
-  return settings
+function processAdvice(name: string): string {
+  const words = [...groups.keys(), 'admin-portal', 'order-portal']
+  const [, word = '', number = '0'] = /^(.*?)[-_]?(\d{1,2})?$/.exec(name.toLowerCase()) ?? []
+  const named = (one: string, suffix: string): string =>
+    isNumbered(one) ? `${one}-${suffix}` : one
+  const meant = nearest(word, words)
+  if (meant !== undefined) return `if you mean ${named(meant, number)}, write that`
+  return `write one of ${words.map((one) => named(one, 'N')).join(', ')}`
 }
 
-/** Servers are known by their place in the list. Returns how many there are. */
-function requireNumbered(servers: readonly Host[], name: string): number {
-  const found = servers.map(({ number }) => number)
-  if (found.every((number, index) => number === index)) return found.length
-  throw new UsageError(
-    `The hosts file numbers the ${name} ${found.join(', ')}. Expected 0, 1, 2 and so on.`,
-  )
+/** Settings that would never reach a process. */
+function unusable({ line, name }: Assignment, hosts: readonly Host[]): SettingsProblem[] {
+  if (!/^[A-Za-z_]\w*$/.test(name)) {
+    return [wrong(line, 'this is not the name of a variable', 'use only A to Z, digits and _')]
+  }
+  const made = [
+    ...[
+      'CUSTOMER_DBS',
+      'PRODUCT_DBS',
+      'SELLER_SERVERS',
+      'BUYER_SERVERS',
+      'PAYMENT_URL',
+      'DATA_DIR',
+    ],
+    ...hosts.flatMap(({ kind }) => (kind === undefined ? [] : portalVariables[kind])),
+  ]
+  const found = `${name} is ignored, because bootstrap.sh sets it`
+  return made.includes(name) ? [{ line, kind: 'doubt', found, advice: 'remove the line' }] : []
 }

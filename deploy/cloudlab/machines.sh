@@ -18,17 +18,32 @@ shift
 [ -r "$hosts" ] || fail "There is no $hosts. Copy $(dirname "$0")/hosts.example, and put your machines into it."
 export home=${AGORA_HOME:-/var/lib/agora}
 
-# From a hosts file, one line for each machine: its login, and its processes.
+# From a hosts file, one line for each machine: its login, and its processes. Fails if a line is
+# wrong, and never repeats it: it may have a password. hosts-file.ts must find the same machines.
 read_machines() {
-  awk '
-    { sub(/\r$/, ""); sub(/(^|[ \t])#.*/, "") }
-    /^[ \t]*[A-Z][A-Z0-9_]*=/ || NF < 2 { next }
+  # Without its zero bytes, UTF-16 is ASCII as far as addresses go.
+  LC_ALL=C tr -d '\000' | LC_ALL=C sed $'s/\r$//' | LC_ALL=C tr '\r' '\n' | file=$hosts LC_ALL=C awk '
+    function refuse(why) { print ENVIRON["file"] ", line " NR ": " why >"/dev/stderr"; failed = 1 }
+    function is_process(word) {
+      return word ~ /^((customers|products|seller|buyer)-[0-9][0-9]?|(admin|order)-portal-[0-9]|payment|client)$/
+    }
+    # Byte order marks, spaces that do not break, and comments.
+    { sub(/^(\357\273\277|\377\376|\376\377)/, ""); gsub(/\302?\240/, " "); sub(/(^|[ \t])#.*/, "") }
+    NF == 0 || /^[ \t]*(export[ \t]+)?[A-Za-z_][A-Za-z0-9_]*[ \t]*=/ { next }
+    $1 !~ /^([A-Za-z0-9_][-A-Za-z0-9_.]*|\[[0-9A-Fa-f:.]+\])$/ || !is_process($2) {
+      refuse("expected ADDRESS PROCESS or NAME=value, as in hosts.example.")
+      next
+    }
+    NF > 3 || (is_process($3) && $3 != $2) { refuse("only a login may follow the process."); next }
+    { process = $2; if (process ~ /-0[0-9]$/) sub(/-0/, "-", process) }
+    process != "client" && process in line { refuse("line " line[process] " has the same process."); next }
     !($1 in login) { order[++count] = $1; login[$1] = $1; gsub(/[][]/, "", login[$1]) }
     NF > 2 { login[$1] = $3 }
-    { processes[$1] = processes[$1] " " $2 }
-    END { for (i = 1; i <= count; i++) print login[order[i]] processes[order[i]] }
+    { line[process] = NR; processes[$1] = processes[$1] " " process }
+    END { for (i = 1; i <= count; i++) print login[order[i]] processes[order[i]]; exit failed }
   '
 }
+[ "$(head -c 1048577 "$hosts" | wc -c)" -le 1048576 ] || fail "$hosts is larger than the limit of 1 MiB."
 machines=$(read_machines <"$hosts")
 [ -n "$machines" ] || fail "$hosts names no machines."
 

@@ -6,34 +6,47 @@ import { planCluster } from '../../cluster/plan.ts'
 import { isThisMachine, onThisMachine } from '../../cluster/start/ports.ts'
 import { waitUntilReady } from '../../cluster/processes/readiness.ts'
 import { rollingObstacle } from '../../cluster/control/rolling-obstacle.ts'
+import { messageOf } from '../../common/errors.ts'
 import { loadConfig } from '../../platform/config.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
+import { tracesConfig } from '../../platform/observability/traces-config.ts'
 import { write } from '../../platform/terminal/style.ts'
-import { readText } from '../../platform/text-file.ts'
+import { RefusedFile, readText } from '../../platform/text-file.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { clusterSettings, type HostsFile, parseHosts } from './hosts-file.ts'
+import { say } from '../../roles/cli/output.ts'
+import { clusterSettings } from './cluster-settings.ts'
+import { type HostsFile, parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
 
 /** All machines of an experiment start within this time, or CloudLab gives up. */
 const readyTimeoutMs = 30 * 60_000
 
-const commands: Readonly<Record<string, (text: string) => string | Promise<string>>> = {
+type Command = (text: string, path: string) => string | Promise<string>
+
+const commands: Readonly<Record<string, Command>> = {
   /** From a manifest: a hosts file. */
   hosts: hostsFromManifest,
   /** From a hosts file: the settings of all machines, for a shell. */
-  environment: (text) => formatSettings(checkedSettings(parseHosts(text))),
+  environment: (text, path) => formatSettings(checkedSettings(parseHosts(text, path))),
   /** From a hosts file: the groups that have processes on this machine. */
-  groups: async (text) => await groupsHere(parseHosts(text)),
+  groups: async (text, path) => await groupsHere(parseHosts(text, path)),
   /** From a hosts file: fails if what runs cannot be upgraded machine by machine. */
-  rolling: async (text) => await rolling(parseHosts(text)),
+  rolling: async (text, path) => await rolling(parseHosts(text, path)),
   /** From a hosts file: waits until the processes of this machine are ready. */
-  ready: async (text) => await ready(parseHosts(text)),
+  ready: async (text, path) => await ready(parseHosts(text, path)),
 }
 
 /** Reports what is wrong with the settings before any process starts. */
 function checkedSettings(file: HostsFile): Record<string, string> {
   const settings = clusterSettings(file)
-  configOf(settings, 'not known here, and not needed')
+  for (const warning of file.warnings) say(warning)
+  try {
+    configOf(settings, 'not known here, and not needed')
+    for (const warning of loadConfig(tracesConfig, settings).traceWarnings) say(warning)
+  } catch (error) {
+    if (!(error instanceof ConfigError)) throw error
+    throw new ConfigError(error.problems, (variable) => file.origins.get(variable))
+  }
   return settings
 }
 
@@ -89,9 +102,10 @@ try {
   if (command === undefined || path === '') {
     throw new UsageError(`Usage: main.js ${Object.keys(commands).join('|')} FILE`)
   }
-  write('stdout', await command(readText(path)))
+  write('stdout', await command(readText(path), path))
 } catch (error) {
-  if (!(error instanceof UsageError || error instanceof ConfigError)) throw error
-  write('stderr', `${error.message}\n`)
+  const isInput = [UsageError, ConfigError, RefusedFile].some((kind) => error instanceof kind)
+  if (!isInput && !('syscall' in Object(error))) throw error
+  say(messageOf(error))
   process.exitCode = 2
 }

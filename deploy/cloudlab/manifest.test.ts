@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { clusterSettings, parseHosts } from './hosts-file.ts'
+import { clusterSettings } from './cluster-settings.ts'
+import { parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
 
 const node = (name: string, inside: string): string =>

@@ -1,0 +1,63 @@
+/** Makes the settings that all machines of a hosts file share. */
+import { type Group, localAddresses } from '../../cluster/plan.ts'
+import { type PortalKind, portalVariables } from '../../portals/config.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import type { Host, HostsFile } from './hosts-file.ts'
+
+/** The variables for .env, with the ports that `./agora up` uses. Throws UsageError. */
+export function clusterSettings({ hosts, settings }: HostsFile): Record<string, string> {
+  const members = (group: Group): Host[] => {
+    const found = hosts.filter((host) => host.group === group)
+    if (found.length > 0) return found.sort((a, b) => a.number - b.number)
+    throw new UsageError(`The hosts file has no line for ${group}.`)
+  }
+  const numbers = (group: Group): number[] => members(group).map(({ number }) => number)
+  const count = (group: Group): number => requireNumbered(members(group), group)
+  const onLoopback = localAddresses({
+    customers: numbers('customers'),
+    products: numbers('products'),
+    sellers: count('sellers'),
+    buyers: count('buyers'),
+    basePort: 5000,
+  })
+  const placed = (variable: string, group: Group): string => {
+    const addresses = (onLoopback[variable] ?? '').split(',')
+    return members(group)
+      .map(({ address }, index) => addresses[index]?.replace('127.0.0.1', address))
+      .join(',')
+  }
+  return {
+    ...settings,
+    ...portalSettings(hosts),
+    CUSTOMER_DBS: placed('CUSTOMER_DBS', 'customers'),
+    PRODUCT_DBS: placed('PRODUCT_DBS', 'products'),
+    SELLER_SERVERS: placed('SELLER_SERVERS', 'sellers'),
+    BUYER_SERVERS: placed('BUYER_SERVERS', 'buyers'),
+    PAYMENT_URL: placed('PAYMENT_URL', 'payment'),
+  }
+}
+
+const firstPortalPorts: Readonly<Record<PortalKind, number>> = { admin: 5100, order: 5150 }
+
+/** Only for the kinds that the hosts file has. */
+function portalSettings(hosts: readonly Host[]): Record<string, string> {
+  const settings: Record<string, string> = {}
+  for (const kind of ['admin', 'order'] as const) {
+    const portals = hosts.filter((host) => host.kind === kind).sort((a, b) => a.number - b.number)
+    if (portals.length === 0) continue
+    requireNumbered(portals, `${kind} portals`)
+    settings[portalVariables[kind]] = portals
+      .map(({ address, number }) => `${address}:${firstPortalPorts[kind] + 5 * number}`)
+      .join(',')
+  }
+  return settings
+}
+
+/** Servers are known by their place in the list. Returns how many there are. */
+function requireNumbered(servers: readonly Host[], name: string): number {
+  const found = servers.map(({ number }) => number)
+  if (found.every((number, index) => number === index)) return found.length
+  throw new UsageError(
+    `The hosts file numbers the ${name} ${found.join(', ')}. Expected 0, 1, 2 and so on.`,
+  )
+}
