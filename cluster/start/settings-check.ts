@@ -19,11 +19,19 @@ export function checkSettings(directory: ClusterDirectory, makesData: boolean): 
   const ofFile = settingsProblems(processEnvironment()).map((problem) => {
     const found = `${problem.place}: ${problem.found}`
     if (problem.kind === 'note') return ok(subject, found)
-    const isFatal = makesData && isPermanent(problem) && madeWith(directory) === undefined
+    const isFatal = makesData && isPermanent(problem) && !hasData(directory)
     if (!isFatal) return warning(subject, found, problem.advice)
     return error(subject, found, `${problem.advice}. ${problem.misses} cannot change later`)
   })
   return [...ofFile, ...checkTraces()]
+}
+
+/** With the engine `postgres` it lies elsewhere, and only the record of a start tells of it. */
+function hasData(directory: ClusterDirectory): boolean {
+  const { CUSTOMERS_ENGINE, PRODUCTS_ENGINE } = directory.recordedEnvironment()
+  return (
+    madeWith(directory) !== undefined || [CUSTOMERS_ENGINE, PRODUCTS_ENGINE].includes('postgres')
+  )
 }
 
 function checkTraces(): Finding[] {

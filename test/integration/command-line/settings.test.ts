@@ -58,7 +58,7 @@ describe('settings', () => {
       expect(lines[0]).toContain('if you mean CURRENCY')
     }
     expect(doctor.stdout).toContain('OTEL_EXPORTER_OTLP_PROTOCOL is "grpc"')
-    expect(existsSync(path('here', '.agora', 'logs'))).toBe(false)
+    expect(existsSync(path('here', '.agora', 'products-0'))).toBe(false)
   })
 
   it('that are refused are named with their line, and without their password', async () => {
