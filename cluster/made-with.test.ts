@@ -3,11 +3,15 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { memberId } from '../common/member.ts'
 import { secretDigest } from '../replication/replica/data-settings.ts'
+import { loadConfig } from '../platform/config.ts'
+import { currencyConfig, rememberCurrency } from '../platform/currency-config.ts'
+import { firstPort } from '../platform/testing/ports.ts'
 import { temporaryFolder } from '../platform/testing/temporary-folder.ts'
 import { existingCluster, newCluster } from './cluster.ts'
 import { ClusterDirectory } from './directory.ts'
 import { writeMemberChange } from './member-changes.ts'
 import type { ClusterShape } from './plan.ts'
+import { currencyProblem } from './start/currency.ts'
 import { dataProblems } from './start/data-problems.ts'
 
 let directory: ClusterDirectory
@@ -113,6 +117,64 @@ describe('up with data', () => {
     expect(existingCluster(directory.path).config.currency).toBe('JPY')
     vi.stubEnv('CURRENCY', 'USD')
     expect(problems()).toMatch(/has prices in JPY, and CURRENCY is USD\. Set CURRENCY=JPY/)
+  })
+})
+
+describe('the decimals of the currency', () => {
+  // The replicas are asked, so the ports must be this file's own.
+  const here = { ...small, basePort: firstPort }
+  const problem = () => currencyProblem(next(here), { mayOpenData: false })
+  const start = (): void => {
+    run(here)
+    rememberCurrency(directory.path, next(here).config)
+  }
+
+  it('are those of ISO 4217 for new data, and stay [M4]', async () => {
+    vi.stubEnv('CURRENCY', 'HUF')
+    expect([next().config.currencyDecimals, await problem()]).toEqual([2, undefined])
+    start()
+    expect(await problem()).toBeUndefined()
+    vi.stubEnv('CURRENCY_DECIMALS', '0')
+    expect(problems()).toMatch(/HUF with 2 decimals, and 0 would change them all/)
+  })
+
+  it.each(['USD', 'JPY', 'KWD', 'HRK', 'UDS'])(
+    'are not asked for older data in %s',
+    async (code) => {
+      vi.stubEnv('CURRENCY', code)
+      run(here)
+      expect(await problem()).toBeUndefined()
+    },
+  )
+
+  it.each(['HUF', 'RSD', 'SLL'])('are asked once for older data in %s [M4]', async (code) => {
+    vi.stubEnv('CURRENCY', code)
+    run(here)
+    expect(await problem()).toContain(
+      `CURRENCY_DECIMALS=2  if an item stored as 270000 costs 2700.00 ${code}`,
+    )
+    vi.stubEnv('CURRENCY_DECIMALS', '0')
+    expect(await problem()).toBeUndefined()
+    start()
+    vi.stubEnv('CURRENCY_DECIMALS', '')
+    expect([next().config.currencyDecimals, await problem()]).toEqual([0, undefined])
+    expect(existingCluster(directory.path).config.currencyDecimals).toBe(0)
+  })
+
+  it.each(['UDS', 'XAU', 'HRK'])(
+    'must be given to begin in %s, which has none in ISO 4217',
+    async (code) => {
+      vi.stubEnv('CURRENCY', code)
+      expect(await problem()).toMatch(`CURRENCY is ${code}, and ISO 4217 has no such currency`)
+      vi.stubEnv('CURRENCY_DECIMALS', '2')
+      expect(await problem()).toBeUndefined()
+    },
+  )
+
+  it('cannot be others than the currency has', () => {
+    expect(() => loadConfig(currencyConfig, { CURRENCY: 'JPY', CURRENCY_DECIMALS: '2' })).toThrow(
+      'CURRENCY_DECIMALS is "2"; expected 0 for JPY',
+    )
   })
 })
 

@@ -16,13 +16,15 @@ export function customersReplica(
   self: Member,
 ): ReplicaPlan<CustomersCommand, SequencerMessage> {
   const group = 'customers'
+  const { currency, currencyDecimals } = config
   return {
     group,
     protocolName: 'sequencer',
     self,
     members: config.customerDbs,
     config,
-    madeWith: { members: config.customerDbs.map(({ id }) => id), currency: config.currency },
+    madeWith: { members: config.customerDbs.map(({ id }) => id), currency, currencyDecimals },
+    prices: { config },
     application: customersApplication(),
     openProtocol: (seat) => openSequencer(group, seat, config),
     service: customersService,

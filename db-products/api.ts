@@ -41,6 +41,11 @@ export { fitsVersion9 } from './items/new-item.ts'
 
 export const productsProto = 'db-products/products.proto'
 
+/** The name and the price of an own item, in the tables of every version. */
+export const examplePriceSql = `
+  SELECT name, price::float8 AS amount FROM state.items AS item
+  WHERE to_jsonb(item)->>'origin' IS NULL ORDER BY serial DESC LIMIT 1`
+
 export type ProductsClient = GroupClient<ProductsDefinition>
 
 export function createProductsClient(options: GroupClientOptions): ProductsClient {

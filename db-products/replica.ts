@@ -4,7 +4,7 @@ import { productGroupName } from '../common/product-groups.ts'
 import type { RaftMessage } from '../replication/raft/types.ts'
 import type { ReplicaPlan } from '../replication/replica/plan.ts'
 import { openRaft } from '../replication/transport/grpc-raft.ts'
-import { portalsGroupProto, productsProto } from './api.ts'
+import { examplePriceSql, portalsGroupProto, productsProto } from './api.ts'
 import { productsApplication } from './application.ts'
 import type { ProductsCommand } from './calls.ts'
 import type { ProductsReplicaConfig } from './config.ts'
@@ -27,6 +27,7 @@ export function productsReplica(
   { number, members } = { number: 1, members: config.productDbs },
 ): ReplicaPlan<ProductsCommand, RaftMessage> {
   const group = 'products'
+  const { currency, currencyDecimals } = config
   return {
     group,
     groupName: productGroupName(number),
@@ -34,10 +35,11 @@ export function productsReplica(
     self,
     members,
     config,
-    madeWith: { currency: config.currency, ...(number > 1 && { productGroup: number }) },
-    application: productsApplication(config.currency, number),
+    madeWith: { currency, currencyDecimals, ...(number > 1 && { productGroup: number }) },
+    prices: { config, exampleSql: examplePriceSql },
+    application: productsApplication(currency, number),
     openProtocol: (seat) => openRaft(group, seat, config),
-    service: (parts) => productsService(parts, config.currency, number),
+    service: (parts) => productsService(parts, currency, number),
     readSettings,
     protoFiles: [productsProto, portalsGroupProto, consortiumProto],
   }

@@ -20,6 +20,7 @@ import { createRequestLog } from '../platform/observability/request-log.ts'
 import { addReflection } from '../platform/rpc/reflection.ts'
 import { reasonsKeyOf } from '../platform/secrets/cluster-secret.ts'
 import { onShutdown } from '../platform/shutdown.ts'
+import { requireStoredDecimals } from '../roles/server/stored-decimals.ts'
 import { admitting } from './access.ts'
 import { Calls } from './calls.ts'
 import { portalsConfig, portalName, portsOf } from './config.ts'
@@ -45,6 +46,7 @@ const stopping = new AbortController()
 setMaxListeners(0, stopping.signal)
 
 const shared = { secret: config.clusterSecret, logger }
+await requireStoredDecimals(config, { groups: config.productGroups, ...shared })
 const group = createPortalsGroupClient({ members: config.productDbs, ...shared })
 const feeds = {
   currencyDecimals: config.currencyDecimals,

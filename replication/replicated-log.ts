@@ -102,6 +102,7 @@ export type DataSettings = {
   /** The ids of a group whose members never change, ascending. */
   readonly members?: readonly MemberId[] | undefined
   readonly currency?: string | undefined
+  readonly currencyDecimals?: number | undefined
   /** The number of a products group other than the first. */
   readonly productGroup?: number | undefined
 }

@@ -52,6 +52,12 @@ describe('a till', () => {
     expect(textAt(0)).toBe('online')
   })
 
+  it('keeps the decimals of the prices, also when an older server answers', () => {
+    const till = stockedTill(folder)
+    for (const told of [0, undefined]) till.noteDecimals(told)
+    expect(statusOf(reopened().books, 0).currencyDecimals).toBe(0)
+  })
+
   it('hands an order over only when the marketplace has confirmed that it has it', () => {
     const till = stockedTill(folder, { orders: [offer] })
     expect(() => till.answer('hand-over', offer)).toThrow('Accept order 7 first.')

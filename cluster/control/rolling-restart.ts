@@ -3,10 +3,12 @@
  * people use the marketplace. Each waits until its whole group works, on all machines. So one
  * machine can follow the other.
  */
+import { rememberCurrency } from '../../platform/currency-config.ts'
 import { type ExitCode, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
 import { groupCalled, groups, teamOf } from '../plan.ts'
+import { currencyProblem } from '../start/currency.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
 import { stopForRestart, supervisedProcesses } from './control.ts'
@@ -30,6 +32,11 @@ export async function restartRolling(
     say(obstacle)
     return exitCodes.error
   }
+  const ofCurrency = await currencyProblem(cluster, { mayOpenData: false })
+  if (ofCurrency !== undefined) {
+    say(`${ofCurrency}\nNothing was restarted.`)
+    return exitCodes.error
+  }
   const supervised = supervisedProcesses(cluster.directory)
   if (typeof supervised === 'number') return supervised
   const targets = supervised.filter(
@@ -44,6 +51,7 @@ export async function restartRolling(
     say(`There is no ${only} on this machine. The processes are: ${[...names].join(' ')}`)
     return exitCodes.notFound
   }
+  rememberCurrency(cluster.directory.path, cluster.config)
   let done = 0
   for (const group of groups) {
     const ofGroup = targets.filter(({ process }) => process.group === group)

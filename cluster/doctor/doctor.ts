@@ -5,12 +5,13 @@
 import { type Cluster, isOnOneMachine } from '../cluster.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { isDatabaseGroup, planCluster } from '../plan.ts'
+import { currencyProblem } from '../start/currency.ts'
 import { onThisMachine } from '../start/ports.ts'
 import { checkSettings } from '../start/settings-check.ts'
 import { checkCertificates } from './certificates.ts'
 import { checkCluster } from './cluster.ts'
 import { checkDataDirectory, checkSecrets } from './data-directory.ts'
-import type { Finding } from './finding.ts'
+import { error, type Finding, ok } from './finding.ts'
 import { checkMachine } from './machine.ts'
 import { checkSharedDatabase } from './shared-database.ts'
 import { checkSystem, thisSystem } from './system.ts'
@@ -32,8 +33,16 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
       local.some(({ group }) => isDatabaseGroup(group)),
     ),
     ...checkSecrets(cluster),
+    await checkCurrency(cluster),
     ...(await checkSharedDatabase(config)),
     await checkCertificates(config.tls, { isNeeded: !isOnOneMachine(cluster) }),
     ...(await checkCluster(cluster, local)),
   ]
+}
+
+async function checkCurrency(cluster: Cluster): Promise<Finding> {
+  const { currency, currencyDecimals } = cluster.config
+  const problem = await currencyProblem(cluster, { mayOpenData: false })
+  if (problem === undefined) return ok('currency', `${currency} with ${currencyDecimals} decimals`)
+  return error('currency', `Agora does not start with ${currency} as it is set`, problem)
 }

@@ -45,7 +45,9 @@ export function formatFindings(findings: readonly Finding[]): string {
   const lines = findings.flatMap(({ subject, level, found, advice }) => {
     const label = styled('stdout', styles[level], level.padEnd('warning'.length))
     const line = `${label}  ${subject.padEnd(width)}  ${found}`
-    return advice === undefined ? [line] : [line, `${' '.repeat(width + 11)}→ ${advice}`]
+    if (advice === undefined) return [line]
+    const indent = ' '.repeat(width + 11)
+    return [line, `${indent}→ ${advice.replaceAll('\n', `\n${indent}  `)}`]
   })
   return [...lines, '', summary(findings)].join('\n')
 }

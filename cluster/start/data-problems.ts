@@ -1,5 +1,6 @@
 /** Refuses a start that does not fit what the data was made with. */
 import { productDbsVariable, productGroupOf } from '../../common/product-groups.ts'
+import { rememberedCurrency } from '../../platform/currency-config.ts'
 import {
   contradictions,
   otherSecret,
@@ -53,7 +54,9 @@ export function dataProblems(cluster: Cluster): string[] {
         'away. Leave out --product-groups and PRODUCT_GROUPS to continue with it.',
     )
   }
-  problems.push(...contradictions(data, { currency: made.currency }, { currency: config.currency }))
+  const { currency, currencyDecimals } = config
+  const before = rememberedCurrency(directory.path, currency) ?? { currency: made.currency }
+  problems.push(...contradictions(data, before, { currency, currencyDecimals }))
   const isOtherSecret =
     made.secretDigest !== undefined && made.secretDigest !== secretDigest(config.clusterSecret)
   if (isOtherSecret && !config.clusterSecretChanged) problems.push(otherSecret(data))

@@ -3,6 +3,7 @@
  * group whose addresses belong to this machine. All machines need the same configuration.
  */
 import { formatHostPort } from '../../common/host-port.ts'
+import { rememberCurrency } from '../../platform/currency-config.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { ownDatabaseUrl } from '../../replication/replica/config.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -18,6 +19,7 @@ import {
   planCluster,
 } from '../plan.ts'
 import { stopLeftovers } from '../control/down.ts'
+import { currencyProblem } from './currency.ts'
 import { engineProblems } from './data-problems.ts'
 import { databaseProblems } from './database-problems.ts'
 import { onThisMachine, portProblems } from './ports.ts'
@@ -61,8 +63,10 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
   }
   if (isDatabaseGroup(group) && plans.length > 1) refuseSharedDatabase()
   const own = directory.ofGroup(group)
+  const ofCurrency = await currencyProblem(cluster, { mayOpenData: group === 'products' })
   const problems = [
     ...engineProblems(cluster),
+    ...(ofCurrency === undefined ? [] : [ofCurrency]),
     ...(group === 'buyers' ? rulesProblems(cluster) : []),
     ...(usesDatabaseUrl(cluster, group) ? await databaseProblems(cluster.config) : []),
     ...(await startProblems(own, group, plans)),
@@ -72,6 +76,7 @@ export async function startServerGroup(cluster: Cluster, group: Group): Promise<
     return exitCodes.error
   }
   directory.create()
+  rememberCurrency(directory.path, cluster.config)
   return await runUntilStopped({
     directory,
     plans,

@@ -6,6 +6,7 @@ import { messageOf } from '../../common/errors.ts'
 import { formatHostPort } from '../../common/host-port.ts'
 import { paymentAddress } from '../../payment-soap/config.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
+import { rememberCurrency } from '../../platform/currency-config.ts'
 import { whyForeign } from '../../platform/private-folder.ts'
 import { withoutCredentials } from '../../platform/secrets/hide.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
@@ -20,6 +21,7 @@ import type { ClusterPage } from '../page/server.ts'
 import type { ConsortiumPage } from '../consortium/page.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
 import { stopLeftovers } from '../control/down.ts'
+import { currencyProblem } from './currency.ts'
 import { dataProblems } from './data-problems.ts'
 import { databaseProblems } from './database-problems.ts'
 import { watchGroups } from './group-problems.ts'
@@ -69,6 +71,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
     say('Nothing was started.')
     return exitCodes.error
   }
+  rememberCurrency(directory.path, cluster.config)
   const advice = nodeAdvice(process.versions.node)
   if (advice !== undefined) say(advice)
   const startedAtUnixMs = Date.now()
@@ -142,6 +145,8 @@ async function startProblems(
   const unfit = [...dataProblems(cluster), ...rulesProblems(cluster)]
   if (unfit.length === 0) unfit.push(...(await databaseProblems(cluster.config)))
   if (unfit.length > 0) return unfit
+  const ofCurrency = await currencyProblem(cluster, { mayOpenData: true })
+  if (ofCurrency !== undefined) return [ofCurrency]
   directory.create()
   const { stopped, elsewhere } = await stopLeftovers(directory)
   if (stopped.length > 0) say(`Stopped what an earlier run had left: ${stopped.join(', ')}`)

@@ -6,6 +6,7 @@ import { AppError, errorTable } from '../../common/errors.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
+import { toldSettings } from '../../cluster/start/currency.ts'
 import { salvageAdvice } from '../../cluster/status/lost-majority.ts'
 import { allReady, GroupCopy, type GroupRows } from './copy-group.ts'
 import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts'
@@ -52,12 +53,16 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
   const ledger = new PaymentLedger(cluster)
   const opened: { close(): void }[] = [...groups, ledger]
   try {
+    const { currency } = cluster.config
+    // Those of the data: the settings here may be a mere default.
+    const told = await toldSettings(cluster.config)
+    const { currencyDecimals } = told.find((made) => made.currencyDecimals !== undefined) ?? {}
     const snapshots = await takeSnapshots({ groups, ledger })
     const takenAt = new Date().toISOString()
     const copies = snapshots.groups.map((snapshot) => new GroupCopy(cluster, snapshot))
     opened.push(...copies)
     await allReady(copies)
-    await writeGroups(writer, copies, { takenAt, currency: cluster.config.currency })
+    await writeGroups(writer, copies, { takenAt, currency, currencyDecimals })
     for (const payments of inBatches(await snapshots.payments)) await writer.write({ payments })
     return snapshots.pausedMs
   } catch (error) {
@@ -72,7 +77,7 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
 export async function writeGroups(
   writer: BackupWriter,
   groups: readonly GroupRows[],
-  about: Pick<Header, 'takenAt' | 'currency' | 'salvaged'>,
+  about: Pick<Header, 'takenAt' | 'currency' | 'currencyDecimals' | 'salvaged'>,
 ): Promise<void> {
   await writer.write({
     format: 'agora backup',

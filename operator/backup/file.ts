@@ -27,6 +27,8 @@ export type Header = {
   /** Of each group's rows. They differ during an upgrade. Version 9 has not written them. */
   readonly stateVersions?: Readonly<Partial<Record<ReplicaGroup['name'], number>>>
   readonly currency: string
+  /** Left out where the data has not stored them. */
+  readonly currencyDecimals?: number | undefined
   /** Only if its parts are not of one moment: that of each group, ISO 8601. */
   readonly salvaged?: Readonly<Partial<Record<ReplicaGroup['name'], string>>>
   readonly tables: Readonly<Partial<Record<ReplicaGroup['name'], readonly TableShape[]>>>

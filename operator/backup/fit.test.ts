@@ -28,6 +28,12 @@ it('one of the same version must have the same tables, and each group has its ow
   expect(fitting({ stateVersion: 12, stateVersions: { products: 11 } })).not.toThrow()
 })
 
+it('prices with other decimals do not fit', () => {
+  const backup = { stateVersion: 9, currency: 'HUF', currencyDecimals: 0 }
+  expect(fitting(backup, { currency: 'HUF', currencyDecimals: 0 })).not.toThrow()
+  expect(fitting(backup, { currency: 'HUF', currencyDecimals: 2 })).toThrow('CURRENCY_DECIMALS=0')
+})
+
 it('a group that is being upgraded, or has another currency, takes none', () => {
   expect(fitting({ stateVersion: 9 }, { isUpgrading: true })).toThrow('is being upgraded')
   expect(fitting({ stateVersion: 9 }, { currency: 'EUR' })).toThrow('CURRENCY=USD')

@@ -1,4 +1,5 @@
 /** Checks that a group can take its part of a backup, before anything is changed. */
+import { impliedDecimals } from '../../common/money.ts'
 import type { RestoreTarget } from '../../replication/backup/service.ts'
 import { oldestRestorable } from '../../replication/state-machine/restore.ts'
 import { schemaDifference } from '../../replication/transfer/state-schema.ts'
@@ -16,6 +17,14 @@ export function requireFit(header: Header, group: Group, target: RestoreTarget):
     throw new UsageError(
       `The backup has prices in ${header.currency}, and this marketplace uses ` +
         `${target.currency}. Start a new one with CURRENCY=${header.currency}.`,
+    )
+  }
+  const { currency, currencyDecimals: decimals = impliedDecimals(currency) } = header
+  const here = target.currencyDecimals ?? impliedDecimals(currency)
+  if (decimals !== here) {
+    throw new UsageError(
+      `The backup has prices with ${decimals} decimals, and this marketplace with ${here}. ` +
+        `Start a new one with CURRENCY=${currency} and CURRENCY_DECIMALS=${decimals}.`,
     )
   }
 }

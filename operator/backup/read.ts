@@ -36,6 +36,7 @@ const headerShape = z.object({
   stateVersion: count,
   stateVersions: z.record(groupName, count).optional(),
   currency: z.string().regex(/^[A-Z]{3}$/),
+  currencyDecimals: z.int().min(0).max(9).optional(),
   salvaged: z.record(groupName, z.iso.datetime()).optional(),
   tables: z.record(groupName, z.array(table)).refine((all) => all.customers && all.products),
 })

@@ -13,6 +13,7 @@ import { say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { summaryOf } from './backup.ts'
 import { fillCommand, rowsCommands } from './commands.ts'
+import { withDecimals } from './decimals.ts'
 import type { Header, Totals } from './file.ts'
 import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from './group-calls.ts'
@@ -45,7 +46,7 @@ export async function restore(
   const ledger = new PaymentLedger(cluster)
   try {
     const contents = await readContents(path)
-    const { header } = contents
+    const header = await withDecimals(contents.header, path, cluster.config)
     const empty = await groupsToFill(groups, header)
     doing = 'Restoring the payments'
     await (keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)

@@ -7,7 +7,7 @@ import { loadService } from '../../platform/rpc/proto.ts'
 import type { RpcService } from '../../platform/rpc/authorization.ts'
 import { unary } from '../../platform/rpc/unary.ts'
 import { contextOfCommand, parseRequest, resultOf } from '../replica/requests.ts'
-import type { ReplicatedLog } from '../replicated-log.ts'
+import type { DataSettings, ReplicatedLog } from '../replicated-log.ts'
 import type { AppliedResult, Command } from '../state-machine/application.ts'
 import { type HashBody, pauseCommand, type PauseOrder } from '../state-machine/group-commands.ts'
 import {
@@ -29,6 +29,8 @@ export type RestoreTarget = {
   /** Other members may still run an older program. Replicas of version 9 do not say it. */
   readonly isUpgrading?: boolean
   readonly currency: string | undefined
+  /** Replicas of version 10 do not say them. */
+  readonly currencyDecimals?: number | undefined
   readonly tables: readonly TableShape[]
   readonly isEmpty: boolean
   /** It has its data from this backup. */
@@ -40,7 +42,7 @@ type BackupServiceOptions = {
   readonly pause: Pause
   readonly transfer: { beginExport(): Promise<BegunExport> }
   readonly reads: ReadSource
-  readonly currency: string | undefined
+  readonly madeWith: DataSettings
   readonly groupTimeMs: () => number
   readonly requestLog: RequestLog
 }
@@ -108,7 +110,7 @@ async function pauseGroup(
 
 /** A member with the older program would not migrate the rows, or not know their columns. */
 async function refuseDuringUpgrade(
-  options: Pick<BackupServiceOptions, 'log' | 'reads' | 'currency'>,
+  options: Pick<BackupServiceOptions, 'log' | 'reads' | 'madeWith'>,
   { backupId }: { readonly backupId: string },
   deadline: Deadline,
 ): Promise<void> {
@@ -118,7 +120,10 @@ async function refuseDuringUpgrade(
 }
 
 async function describeTarget(
-  { reads, currency }: Pick<BackupServiceOptions, 'reads' | 'currency'>,
+  {
+    reads,
+    madeWith: { currency, currencyDecimals },
+  }: Pick<BackupServiceOptions, 'reads' | 'madeWith'>,
   backupId: string,
 ): Promise<RestoreTarget> {
   const client = await reads.pool.connect()
@@ -126,7 +131,14 @@ async function describeTarget(
     const [state] = (await client.query(restoreStateSql, [backupId])).rows
     const [group] = (await client.query('SELECT version FROM state.group_version')).rows
     const isUpgrading = group?.version !== stateVersion
-    return { stateVersion, isUpgrading, currency, tables: await stateTables(client), ...state }
+    return {
+      stateVersion,
+      isUpgrading,
+      currency,
+      currencyDecimals,
+      tables: await stateTables(client),
+      ...state,
+    }
   } catch (cause) {
     throw new AppError('UNAVAILABLE', { message: 'This replica cannot read its database', cause })
   } finally {

@@ -112,6 +112,7 @@ const reportSchema = z.object({
     z.object({
       members: optional(z.array(id)),
       currency: text,
+      currencyDecimals: optional(z.number()),
       productGroup: optional(z.number()),
     }),
   ),

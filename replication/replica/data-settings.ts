@@ -1,6 +1,7 @@
 /** Compares the settings that data was made with to those of now, and says what is wrong. */
 import type { MemberId } from '../../common/member.ts'
 import { productDbsVariable } from '../../common/product-groups.ts'
+import { otherDecimals } from '../../platform/currency-config.ts'
 import { deriveKey } from '../../platform/secrets/cluster-key.ts'
 import type { DataSettings } from '../replicated-log.ts'
 
@@ -22,6 +23,8 @@ export function contradictions(data: string, made: DataSettings, now: DataSettin
         `CURRENCY=${made.currency} on all machines. Another currency needs new data.`,
     )
   }
+  const ofDecimals = otherDecimals(data, made, now)
+  if (ofDecimals !== undefined) problems.push(ofDecimals)
   const [before, here] = [made.productGroup ?? 1, now.productGroup ?? 1]
   if (before !== here) {
     problems.push(

@@ -7,6 +7,8 @@
  * a replica also compares them with those of the other replicas.
  */
 import type { Client, ClientBase } from 'pg'
+import { impliedDecimals } from '../../common/money.ts'
+import { decimalsProblem, type ExamplePrice, isInDoubt } from '../../platform/currency-config.ts'
 import { GroupAdmin } from '../operator/client.ts'
 import type { DataSettings } from '../replicated-log.ts'
 import { contradictions, otherSecret, secretDigest } from './data-settings.ts'
@@ -31,7 +33,8 @@ const tableSql = `
     identity jsonb NOT NULL
   );`
 
-type Plan = Named & Pick<ReplicaPlan<never, never>, 'self' | 'members' | 'madeWith' | 'config'>
+type Plan = Named &
+  Pick<ReplicaPlan<never, never>, 'self' | 'members' | 'madeWith' | 'prices' | 'config'>
 
 export class DataIdentity {
   readonly #plan: Plan
@@ -56,16 +59,17 @@ export class DataIdentity {
     await client.query(tableSql)
     const { rows } = await client.query('SELECT identity FROM replica.identity')
     const stored: Partial<Stored> | undefined = rows[0]?.identity
+    const data = `The data of ${own.replica}`
     if (stored === undefined) {
       this.#isNew = true
       await this.#compareWithOthers()
     } else {
       if (stored.replica !== own.replica) throw new UnfitData(othersData(stored, own))
-      const data = `The data of ${own.replica}`
       const problems = contradictions(data, stored, own)
       if (stored.secret !== own.secret && !clusterSecretChanged) problems.push(otherSecret(data))
       if (problems.length > 0) throw new UnfitData(problems.join(' '))
     }
+    if (stored?.currencyDecimals === undefined) await this.#settleDecimals(client, data, stored)
     await client.query(
       `INSERT INTO replica.identity (one, identity) VALUES (true, $1)
        ON CONFLICT (one) DO UPDATE SET identity = excluded.identity`,
@@ -89,9 +93,22 @@ export class DataIdentity {
     }
   }
 
+  /** Data without decimals takes the configured ones, unless that would be a guess. */
+  async #settleDecimals(client: ClientBase, data: string, stored?: DataSettings): Promise<void> {
+    const { prices } = this.#plan
+    if (prices === undefined || impliedDecimals(prices.config.currency) !== undefined) return
+    // Another machine may have been given another answer.
+    if (stored !== undefined) await this.#compareWithOthers()
+    if (!isInDoubt({}, prices.config)) return
+    const example = await examplePrice(client, prices.exampleSql)
+    // The oldest data has stored no settings at all, but it has prices.
+    if (stored === undefined && example === undefined) return
+    throw new UnfitData(decimalsProblem(data, {}, prices.config, example))
+  }
+
   /** Replicas that do not answer are ignored: they will ask this one. */
   async #compareWithOthers(): Promise<void> {
-    const { group, self, members, madeWith, config } = this.#plan
+    const { group, self, members, madeWith, prices, config } = this.#plan
     const others = members.filter(({ id }) => id !== self.id)
     const admin = new GroupAdmin({ group, members: others, secret: config.clusterSecret })
     try {
@@ -100,11 +117,21 @@ export class DataIdentity {
         const data = `The data of ${groupNameOf(this.#plan)}-${report.self}`
         const [problem] = contradictions(data, report.madeWith, madeWith)
         if (problem !== undefined) throw new UnfitData(problem)
+        // A new replica is about to get that data.
+        const doubt = this.#isNew && prices && decimalsProblem(data, report.madeWith, prices.config)
+        if (doubt) throw new UnfitData(doubt)
       }
     } finally {
       admin.close()
     }
   }
+}
+
+/** Undefined: there are no tables yet, or no prices. */
+async function examplePrice(client: ClientBase, sql?: string): Promise<ExamplePrice | undefined> {
+  const { rows } = await client.query(`SELECT to_regnamespace('state') AS found`)
+  if (sql === undefined || rows[0].found === null) return undefined
+  return (await client.query(sql)).rows[0]
 }
 
 function othersData(stored: Partial<Stored>, { replica }: Stored): string {

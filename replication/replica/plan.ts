@@ -1,6 +1,7 @@
 /** What makes one replica different from another: its group, protocol, application and service. */
 import type { Client } from 'pg'
 import type { Member } from '../../common/host-port.ts'
+import type { CurrencyConfig } from '../../platform/currency-config.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import type { CommittedRows, ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
@@ -34,6 +35,8 @@ export type ReplicaPlan<Body extends { readonly type: string }, M> = {
   readonly members: readonly Member[]
   readonly config: ReplicaConfig
   readonly madeWith: DataSettings
+  /** For data with prices. `exampleSql` finds one as an ExamplePrice. */
+  readonly prices?: { readonly config: CurrencyConfig; readonly exampleSql?: string }
   readonly application: Application<Body>
   /**
    * Default: SqlStateMachine with `application`. `client` is pipelined, and nothing else uses it.

@@ -186,7 +186,7 @@ async function drive<Body extends { readonly type: string }, M>(
     pause: opened.pause,
     transfer,
     reads: database.reads,
-    currency: plan.madeWith.currency,
+    madeWith: plan.madeWith,
     groupTimeMs,
     requestLog,
   })

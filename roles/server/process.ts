@@ -27,6 +27,7 @@ import type { Groups, ProductGroup } from './groups.ts'
 import { groupsReadiness } from './readiness.ts'
 import { createSessions, type Sessions } from './sessions.ts'
 import { createSite, type Site, type SiteConfig } from './site/site.ts'
+import { requireStoredDecimals } from './stored-decimals.ts'
 
 /** How long a stopping server waits for its requests. A purchase takes up to 10 s. */
 const GRACE_MS = 12_000
@@ -107,6 +108,7 @@ export async function openShopProcess(
   for (const warning of config.warnings) logger.warn(warning)
   await startTraces({ name, logger })
   const shared = { secret: config.clusterSecret, logger }
+  await requireStoredDecimals(config, { groups: config.productGroups, ...shared })
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const connected = connectToProductGroups({ groups: config.productGroups, ...shared })
   const { all: products, each: productGroups, feed } = connected

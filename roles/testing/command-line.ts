@@ -57,8 +57,16 @@ export const shirt: ItemBody = {
   ],
 }
 
+/** Without `told`, the server is one that does not tell its decimals. */
+type Prices = { readonly currency: string; readonly told?: number }
+
 /** Somebody is logged in, at a terminal of 80 columns. It all ends with the test. */
-export async function commandLine(role: Role, runCli: RunCli, answers: Answers) {
+export async function commandLine(
+  role: Role,
+  runCli: RunCli,
+  answers: Answers,
+  { currency, told }: Prices = { currency: 'USD' },
+) {
   const sent: Sent[] = []
   const server = createServer(async (request, response) => {
     const { method, url = '', headers } = request
@@ -70,6 +78,7 @@ export async function commandLine(role: Role, runCli: RunCli, answers: Answers) 
     })
     const missing = { status: 404, code: 'ROUTE_NOT_FOUND' }
     const answer: { status?: number } = answers[`${method} ${url.split('?')[0]}`] ?? missing
+    if (told !== undefined) response.setHeader('Currency-Decimals', told)
     response.writeHead(answer.status ?? 200, { 'content-type': 'application/json', etag: '"3"' })
     response.end(JSON.stringify(answer))
   })
@@ -78,7 +87,7 @@ export async function commandLine(role: Role, runCli: RunCli, answers: Answers) 
   const folder = temporaryFolder()
   onTestFinished(() => server.close().closeAllConnections())
   const place = { folder, role, servers, profile: 'default', onWriteError: () => undefined }
-  new SessionFile(place).write({ token: 'T'.repeat(43), username: 'ann', currency: 'USD' })
+  new SessionFile(place).write({ token: 'T'.repeat(43), username: 'ann', currency })
   const environment = { stateDir: folder, locate: () => ({ servers, ca: undefined }) }
   const run = (line: string) => atTerminal(() => runCli(shellWords(line) ?? [], environment))
   return { run, sent, folder, server: servers[0] }

@@ -70,12 +70,14 @@ async function copyGroups(
   const copies = found.flatMap(({ copy }) => copy ?? [])
   try {
     const currency = currencyOf(found, earlier) ?? cluster.config.currency
+    const currencyDecimals = decimalsOf(found, earlier)
     await allReady(copies)
     const parts = found.map((one) => partOf(one, earlier))
     const reports = parts.map(({ report }) => report)
     const salvaged = Object.fromEntries(reports.map(({ group, asOf }) => [group, asOf]))
     const rows = parts.map((part) => part.rows)
-    await writeGroups(writer, rows, { takenAt: new Date().toISOString(), currency, salvaged })
+    const takenAt = new Date().toISOString()
+    await writeGroups(writer, rows, { takenAt, currency, currencyDecimals, salvaged })
     return reports
   } finally {
     for (const copy of copies) copy.close()
@@ -97,6 +99,15 @@ function currencyOf(found: readonly Found[], earlier: Earlier | undefined): stri
   const before = earlier?.header.currency
   if (own === undefined || before === undefined || own === before) return own ?? before
   throw new UsageError(`${earlier?.path} has prices in ${before}, and this marketplace in ${own}.`)
+}
+
+/** Undefined: neither has stored them. Throws UsageError. */
+function decimalsOf(found: readonly Found[], earlier: Earlier | undefined): number | undefined {
+  const told = found.flatMap(({ survey }) => survey.best?.status.madeWith?.currencyDecimals ?? [])
+  const [own] = told
+  const before = earlier?.header.currencyDecimals
+  if (own === undefined || before === undefined || own === before) return own ?? before
+  throw new UsageError(`${earlier?.path} has ${before} decimals, and this marketplace has ${own}.`)
 }
 
 /** The survivor's rows, unless the earlier backup has later ones. Throws AppError without both. */

@@ -10,8 +10,10 @@ import { productsReplicaConfig } from '../../../db-products/config.ts'
 import { productsReplica } from '../../../db-products/replica.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { removePostgresData } from '../../../platform/postgres/embedded/embedded-server.ts'
+import { startPostgres } from '../../../platform/postgres/postgres.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
+import { requireStoredDecimals } from '../../../roles/server/stored-decimals.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 
 const options = {
@@ -56,6 +58,18 @@ async function startProducts(id: number, settings: Settings = {}): Promise<void>
   running.push(await startReplica(productsReplica(config, self), options))
 }
 
+/** As far as the decimals go. Rejects where the process would end. */
+async function startServer(settings: Settings): Promise<void> {
+  const environment = { ...secret, DATA_DIR: root, PRODUCT_DBS: list(1), ...settings }
+  const config = loadConfig(productsReplicaConfig, environment)
+  const logger = Object.assign(Object.create(silent), { fatal: expect.fail })
+  await requireStoredDecimals(config, {
+    groups: [config.productDbs],
+    secret: config.clusterSecret,
+    logger,
+  })
+}
+
 describe('a replica with data', () => {
   it('of the customers group refuses other members, and accepts other addresses', async () => {
     await startCustomers(0, { CUSTOMER_DBS: list(3) })
@@ -75,6 +89,25 @@ describe('a replica with data', () => {
       /^The data of products-0 has prices in USD, and CURRENCY is JPY\. Set CURRENCY=USD/,
     )
     await startProducts(0)
+  })
+
+  it('asks what older prices in forints mean, and keeps the answer [M4]', async () => {
+    const forints = { CURRENCY: 'HUF' }
+    await startProducts(0, forints)
+    await stop()
+    const postgres = await startPostgres({ dataDir: join(root, 'products-0'), runtimeName: 'old' })
+    const client = await postgres.connect('test')
+    await client.query(`UPDATE replica.identity SET identity = identity - 'currencyDecimals'`)
+    await postgres.stop()
+    await expect(startProducts(0, forints)).rejects.toThrow('CURRENCY_DECIMALS=0  if an item')
+    await startProducts(0, { ...forints, CURRENCY_DECIMALS: '0' })
+    const otherDecimals = 'HUF with 0 decimals, and 2 would change them all'
+    // Neither a new replica nor a server that lacks the variable can reprice the data.
+    await expect(startProducts(1, forints)).rejects.toThrow(otherDecimals)
+    await expect(startServer(forints)).rejects.toThrow(otherDecimals)
+    await startServer({ ...forints, CURRENCY_DECIMALS: '0' })
+    await stop()
+    await expect(startProducts(0, forints)).rejects.toThrow(otherDecimals)
   })
 
   it('refuses another secret until it is told that the secret has changed', async () => {

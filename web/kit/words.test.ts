@@ -1,0 +1,12 @@
+import { expect, it } from 'vitest'
+import { priceText } from './words.ts'
+
+it('writes a price with the decimals of the marketplace, not those of the browser', () => {
+  const digitsOf = (currency: string, decimals: number | undefined) =>
+    priceText({ amount: 950, currency }, decimals).match(/\d+/g)
+  expect(digitsOf('HUF', 2)).toEqual(['9', '50'])
+  expect(digitsOf('HUF', 0)).toEqual(['950'])
+  expect(digitsOf('IQD', 3)).toEqual(['0', '950'])
+  expect(digitsOf('USD', undefined)).toEqual(['9', '50'])
+  expect(priceText({ amount: 950, currency: 'RSD' }, undefined)).toBe('950 minor units of RSD')
+})
