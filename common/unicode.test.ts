@@ -150,6 +150,8 @@ describe('a new username', () => {
     ['ann  lee', 'must not have two spaces in a row'],
     ['a\u200bda', 'must not contain the invisible character U+200B'],
     ['x'.repeat(33), 'must be 1 to 32 characters'],
+    ['\ua7ceda', 'must not contain U+A7CE, which is too new in Unicode'],
+    ['a\u{40000}', 'must not contain U+40000, which is too new in Unicode'],
   ])('cannot be %j', (username, problem) => {
     expect(usernameProblem(username)).toBe(problem)
   })

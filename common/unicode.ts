@@ -65,16 +65,55 @@ export function textProblem(
     return `must be ${lengthMin} to ${lengthMax} characters`
   const [hidden] = plainAscii.test(text) ? [] : (text.match(hiddenCharacter) ?? [])
   if (hidden === undefined) return undefined
-  const name = `U+${(hidden.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`
+  const name = nameOf(hidden)
   return isAccent.test(hidden)
     ? `must have a letter for each accent, and at most ${ACCENTS_MAX} accents on one (${name})`
     : `must not contain the invisible character ${name}`
 }
 
-/** The same for a new username, which must not look like somebody else's. */
+function nameOf(character: string): string {
+  return `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`
+}
+
+/**
+ * What Unicode 16 and 17 have added with a case, a decomposition, a combining class or a numeric
+ * value. Versions of Node.js know Unicode 15 to 17, so they treat these characters differently.
+ */
+const newIn16 = String.raw`\u0897\u1c89\u1c8a\ua7cb-\ua7cd\ua7da-\ua7dc\u{105c0}-\u{105ff}`.concat(
+  String.raw`\u{10d40}-\u{10d8f}\u{11380}-\u{113ff}\u{116d0}-\u{116ff}\u{11bc0}-\u{11bff}`,
+  String.raw`\u{16100}-\u{1613f}\u{16d40}-\u{16d7f}\u{1ccd6}-\u{1ccf9}\u{1e5d0}-\u{1e5ff}`,
+)
+const newIn17 = String.raw`\u1acf-\u1aeb\ua7ce\ua7cf\ua7d2\ua7d4\ua7f1\u{10efa}\u{10efb}`.concat(
+  String.raw`\u{11db0}-\u{11def}\u{16ea0}-\u{16edf}\u{16ff2}-\u{16ff6}\u{1e6c0}-\u{1e6ff}`,
+)
+const recent = new RegExp(`[${newIn16}${newIn17}]`, 'gu')
+/** Any of these may get a case later, except for those that are reserved for emoji. */
+const unassigned = /(?!\p{Extended_Pictographic})\p{Cn}/u
+/** Runs of what Unicode 16 has, and of what Unicode 15 has. */
+const olderText = [
+  new RegExp(`[^${newIn17}]+`, 'gu'),
+  new RegExp(`[^${newIn16}${newIn17}]+`, 'gu'),
+] as const
+
+/** Lower case that is the same on every version of Node.js, for what replicas decide. */
+export function stableLowerCase(text: string): string {
+  return text.replace(olderText[1], (run) => run.toLowerCase())
+}
+
+/** Whether the text has a digit or another number, likewise. */
+export function hasNumber(text: string): boolean {
+  return /\p{N}/u.test(text.replace(recent, ''))
+}
+
+/**
+ * The same as textProblem() for a new username, which must not look like somebody else's, and must
+ * have the same key on every version of Node.js.
+ */
 export function usernameProblem(username: string): string | undefined {
   const problem = textProblem(username, 1, NAME_LENGTH_MAX)
   if (problem !== undefined) return problem
+  const [tooNew] = username.match(unassigned) ?? username.match(recent) ?? []
+  if (tooNew !== undefined) return `must not contain ${nameOf(tooNew)}, which is too new in Unicode`
   if (username.includes('  ')) return 'must not have two spaces in a row'
   // 𝛼 belongs to no script, but is a Greek letter in italics. µ is on the keyboards of Latin users.
   const plain = normalized(username.replaceAll('µ', ''), 'NFKC')
@@ -158,6 +197,14 @@ const hiddenCharacter = new RegExp(`(?=${unseen.join('|')})(?!${needed.join('|')
 export function usernameKey(username: string): string {
   // Twice, because folding a character can give one that folds again.
   return foldCase(foldCase(username))
+}
+
+/** Other keys that this username has got if an older Node.js has created its account. Mostly none. */
+export function formerUsernameKeys(username: string): string[] {
+  if (username.search(recent) < 0) return []
+  const keys = new Set(olderText.map((run) => username.replace(run, usernameKey)))
+  keys.delete(usernameKey(username))
+  return [...keys]
 }
 
 /** One round of NFKC_Casefold. */

@@ -4,6 +4,7 @@
  * good. So it gets the first words of an item, and at most once other ones.
  */
 import { type Option, optionsText } from '../../common/listings.ts'
+import { hasNumber, stableLowerCase } from '../../common/unicode.ts'
 import type { ItemRow, OlderOffer } from '../items/tables.ts'
 
 export type Words = Pick<ItemRow, 'name' | 'keywords' | 'condition'>
@@ -41,11 +42,10 @@ export function olderOfferOf(
   return isSameThing ? told : undefined
 }
 
-const numbersAmong = (words: readonly string[]): string =>
-  words.filter((word) => /\p{N}/u.test(word)).join()
+const numbersAmong = (words: readonly string[]): string => words.filter(hasNumber).join()
 
 function fitted({ name, keywords, condition }: Words): Words {
   return { name, keywords: olderKeywords(keywords), condition }
 }
 
-const wordsIn = (name: string): string[] => name.toLowerCase().split(/[ ,]+/)
+const wordsIn = (name: string): string[] => stableLowerCase(name).split(/[ ,]+/)

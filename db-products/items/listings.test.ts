@@ -168,6 +168,8 @@ it('partners of version 9 are told other words at most once, and never those of 
   expect(await told({ name: 'Brass lamp', keywords: [] })).toBe('Desk lamp light')
   expect(await told({ name: 'Bulb' })).toBeUndefined()
   expect(await told({ name: 'Desk lamp 40W' })).toBeUndefined()
+  // A digit only since Unicode 17. All replicas must decide alike whether to hold the item.
+  expect(await told({ name: 'Desk lamp \u{11de1}' })).toBe('Desk lamp light')
   expect(await told({ name: 'Desk lamp', condition: 'used' })).toBeUndefined()
 })
 

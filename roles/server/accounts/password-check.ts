@@ -4,7 +4,7 @@
  */
 import type { Request, Response } from 'express'
 import type { Deadline } from '../../../common/deadline.ts'
-import { usernameKey } from '../../../common/unicode.ts'
+import { formerUsernameKeys, usernameKey } from '../../../common/unicode.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { type Attempts, afterAttempt, showLimit, tooMany } from '../attempt-limits.ts'
@@ -47,9 +47,16 @@ async function checkPassword(
   { groups: { customers }, sessions: { role }, passwords, config }: RoleOptions,
 ): Promise<Checked | undefined> {
   const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
-  const attempt = { role, usernameKey: usernameKey(username), address: clientAddressOf(request) }
-  const asked = { ...attempt, limit, windowSeconds, requestId }
-  const known = await customers.getCredentials(asked, { deadline })
+  const lookUp = async (key: string) => {
+    const attempt = { role, usernameKey: key, address: clientAddressOf(request) }
+    const asked = { ...attempt, limit, windowSeconds, requestId }
+    return { attempt, known: await customers.getCredentials(asked, { deadline }) }
+  }
+  let latest = await lookUp(usernameKey(username))
+  for (const key of formerUsernameKeys(username)) {
+    if (!latest.known.found) latest = await lookUp(key)
+  }
+  const { attempt, known } = latest
   const { account } = known
   if (known.answered && account !== null) return { account, checkedHash: '' }
   const show = (state: Attempts) =>

@@ -146,6 +146,20 @@ describe('a login', () => {
     expect([answer.status, badFields(answer.data)]).toEqual([400, ['username']])
   })
 
+  it('finds an account whose key a Node.js with older Unicode tables has made', async () => {
+    const groups = fakeGroups({
+      getCredentials: async ({ usernameKey }) => {
+        const found = usernameKey === '\ua7ceda'
+        const known = { found, account: found ? account() : null, passwordHash: oldHash }
+        return { ...known, answered: false, attemptsLeft: 3, retryAfterMs: 0 }
+      },
+      createSession: goodSession().checkSession as never,
+    })
+    const { http } = await accountServer(groups)
+    const login = { username: '\ua7ceDA', password: request.currentPassword }
+    expect((await http.post('/v1/sessions', login)).status).toBe(201)
+  })
+
   it('tells the group where it comes from, as harmless text', async () => {
     const credentials = { found: true, account: account(), passwordHash: oldHash, answered: false }
     const groups = fakeGroups({
