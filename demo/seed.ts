@@ -3,6 +3,7 @@
  * servers.
  */
 import { assert } from '../common/assert.ts'
+import { standardDecimals } from '../common/money.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
 import { progress } from '../platform/terminal/progress.ts'
 import { createSellerClient, type SellerClient } from '../seller/api.ts'
@@ -46,7 +47,8 @@ export async function seed(
     const client = createSellerClient({ servers, ca, onCall })
     try {
       const currency = await logIn(client, { username: seller.username, name: seller.name })
-      const added = await stock(client, seller.offers, { currency, withPictures })
+      const currencyDecimals = client.currencyDecimals ?? standardDecimals(currency)
+      const added = await stock(client, seller.offers, { currency, currencyDecimals, withPictures })
       await client.logout()
       return added
     } finally {

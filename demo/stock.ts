@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import type { FieldProblem } from '../common/errors.ts'
 import { allPages } from '../common/pages.ts'
 import { picturePath } from '../common/pictures.ts'
+import { type Currency, fromHundredths } from '../common/money.ts'
 import type { SellerClient } from '../seller/api.ts'
 import { ApiProblem, type ProblemBody } from '../roles/api/api-problem.ts'
 import type { ItemBody } from '../roles/api/bodies.ts'
@@ -12,13 +13,13 @@ import type { DemoItem, DemoOffer } from './items.ts'
 const BATCHES = 8
 const PICTURES_AT_ONCE = 8
 
-type Settings = { readonly currency: string; readonly withPictures: boolean }
+type Settings = Currency & { readonly withPictures: boolean }
 
 /** Resolves with the number of items that were added. */
 export async function stock(
   client: SellerClient,
   offers: readonly DemoOffer[],
-  { currency, withPictures }: Settings,
+  { currency, currencyDecimals, withPictures }: Settings,
 ): Promise<number> {
   const own = await ownItems(client)
   const known = new Set([...own.map(({ sku }) => sku), ...(await adopt(client, offers, own))])
@@ -29,7 +30,7 @@ export async function stock(
     const results = await client.createItems(
       missing.map((item) => {
         const { category, keywords, condition, amount, quantity } = item
-        const price = { amount, currency }
+        const price = { amount: fromHundredths(amount, currencyDecimals), currency }
         return { ...identityOf(item), category, keywords, condition, price, quantity }
       }),
     )

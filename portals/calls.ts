@@ -4,11 +4,12 @@
  */
 import { createHash, randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import type {
-  handleServerStreamingCall,
-  handleUnaryCall,
-  ServerUnaryCall,
-  ServerWritableStream,
+import {
+  type handleServerStreamingCall,
+  type handleUnaryCall,
+  Metadata,
+  type ServerUnaryCall,
+  type ServerWritableStream,
 } from '@grpc/grpc-js'
 import { Counter } from 'prom-client'
 import type { RequestDeadline } from '../common/deadline.ts'
@@ -20,7 +21,7 @@ import { statusOf } from '../platform/rpc/errors.ts'
 import { requestIdIn, shortName } from '../platform/rpc/unary.ts'
 import { type Admit, callerOf } from './access.ts'
 import type { Reply } from './gen/index.ts'
-import { IDEMPOTENCY_METADATA } from './protos.ts'
+import { DECIMALS_METADATA, IDEMPOTENCY_METADATA } from './protos.ts'
 
 type Call = Pick<ServerUnaryCall<unknown, unknown>, 'metadata' | 'getPeer' | 'getPath' | 'request'>
 
@@ -42,11 +43,18 @@ const streamsMax = 200
 export class Calls {
   readonly #requestLog: RequestLog
   readonly #stopping: AbortSignal
+  readonly #trailer = new Metadata()
   readonly #answered: Counter<'method' | 'code'>
   /** How many are open, by method. */
   readonly #streams = new Map<string, number>()
 
-  constructor(requestLog: RequestLog, metrics: Metrics, stopping: AbortSignal) {
+  constructor(
+    requestLog: RequestLog,
+    metrics: Metrics,
+    stopping: AbortSignal,
+    currencyDecimals: number,
+  ) {
+    this.#trailer.set(DECIMALS_METADATA, String(currencyDecimals))
     this.#requestLog = requestLog
     this.#stopping = stopping
     this.#answered = new Counter({
@@ -74,7 +82,7 @@ export class Calls {
   ): handleUnaryCall<Request, Found> {
     return (call, answer) =>
       void this.#run(admit, call, (options) => work(call.request, options())).then(
-        (found) => answer(null, found),
+        (found) => answer(null, found, this.#trailer.clone()),
         (error: AppError) => answer(statusOf(error)),
       )
   }
@@ -88,7 +96,7 @@ export class Calls {
       void this.#run(admit, call, (options) =>
         this.#send(call, (signal) => work(call.request, { options, signal })),
       ).then(
-        () => call.end(),
+        () => call.end(this.#trailer.clone()),
         (error: AppError) => call.emit('error', statusOf(error)),
       )
   }

@@ -6,7 +6,14 @@ import { randomInt, randomUUID } from 'node:crypto'
 import { isIP } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { checkServerIdentity } from 'node:tls'
-import { ChannelCredentials, Client, Metadata, type ServiceError, status } from '@grpc/grpc-js'
+import {
+  ChannelCredentials,
+  Client,
+  Metadata,
+  type ServiceError,
+  type StatusObject,
+  status,
+} from '@grpc/grpc-js'
 import { parseHostPort } from '../common/host-port.ts'
 import { unlessAborted } from '../platform/abort.ts'
 import { clientOptions } from '../platform/rpc/channel.ts'
@@ -20,6 +27,7 @@ import type {
 } from './gen/index.ts'
 import {
   adminPortal,
+  DECIMALS_METADATA,
   feedService,
   IDEMPOTENCY_METADATA,
   KEY_METADATA,
@@ -80,6 +88,8 @@ export class PortalClient {
   readonly #clients: readonly Client[]
   readonly #methods = { ...adminPortal(), ...orderPortal() }
   #current: number
+  /** Known once something was retrieved. Portals up to 0.2.0 do not tell them. */
+  currencyDecimals: number | undefined
 
   constructor(options: PortalClientOptions) {
     const { portals, ca } = options
@@ -99,15 +109,17 @@ export class PortalClient {
     return this.#atAnyPortal(async (client, metadata, options) => {
       const { path, requestSerialize: encode, responseDeserialize: decode } = method
       const answer = await new Promise<Reply__Output | undefined>((resolve, reject) =>
-        client.makeUnaryRequest(
-          path,
-          encode,
-          decode,
-          request as object,
-          metadata,
-          options,
-          (error, got) => (error ? reject(error) : resolve(got)),
-        ),
+        client
+          .makeUnaryRequest(
+            path,
+            encode,
+            decode,
+            request as object,
+            metadata,
+            options,
+            (error, got) => (error ? reject(error) : resolve(got)),
+          )
+          .on('status', this.#noteDecimals),
       )
       if (answer?.error) throw new PortalError(answer.error, answer.description ?? '')
       return answer as AnswerOf<Name>
@@ -125,6 +137,7 @@ export class PortalClient {
           { ID: clientId },
           ...rest,
         )
+        .on('status', this.#noteDecimals)
         .toArray(),
     )
   }
@@ -185,6 +198,11 @@ export class PortalClient {
       this.#current = (index + 1) % this.#clients.length
       if (attempts >= this.#clients.length) await unlessAborted(sleep(pauseMs), signal)
     }
+  }
+
+  readonly #noteDecimals = ({ metadata }: StatusObject): void => {
+    const [told] = metadata.get(DECIMALS_METADATA)
+    if (/^\d$/.test(String(told))) this.currencyDecimals = Number(told)
   }
 
   #metadata(): Metadata {

@@ -13,6 +13,8 @@ export const feedService = () => loadService<FeedDefinition>(watchProto, 'agora.
 
 export const KEY_METADATA = 'x-api-key'
 export const IDEMPOTENCY_METADATA = 'idempotency-key'
+/** In the trailer of what is retrieved: how many decimals the marketplace's prices have. */
+export const DECIMALS_METADATA = 'currency-decimals'
 
 /** Programs of businesses were generated from this file with different package names. */
 export function underAllPaths(definition: ServiceDefinition): ServiceDefinition[] {

@@ -100,7 +100,7 @@ async function serveCalls(): Promise<() => Promise<void>> {
     // A reader whose machine has died must not keep its stream for ever.
     'grpc.keepalive_time_ms': 60_000,
   })
-  const calls = new Calls(requestLog, metrics, stopping.signal)
+  const calls = new Calls(requestLog, metrics, stopping.signal, config.currencyDecimals)
   const { currency, currencyDecimals, categoryNames } = config
   const portal = { group, calls, admit, currency, currencyDecimals, categoryNames }
   for (const one of protos.underAllPaths(protos.adminPortal())) {

@@ -24,7 +24,7 @@ const definition: CliDefinition<SellerClient> = {
   addCommands,
   firstSteps: [
     'create-account ann',
-    "put 'Trail Shoe' --category clothing --price 89.90 --quantity 5 --keyword shoe trail",
+    "put 'Trail Shoe' --category clothing --price 90 --quantity 5 --keyword shoe trail",
     'items',
     'sales',
   ],

@@ -14,8 +14,9 @@ import type { Cluster } from '../../cluster/cluster.ts'
 export async function printFeed({ config }: Cluster, start: string): Promise<ExitCode> {
   const logger = createLogger({ name: 'feed', level: 'silent' })
   const shared = { secret: config.clusterSecret, logger }
+  const { currencyDecimals } = config
   const feeds = {
-    currencyDecimals: config.currencyDecimals,
+    currencyDecimals,
     customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
     products: createProductsFeed({ groups: config.productGroups, ...shared }),
   }
@@ -30,7 +31,7 @@ export async function printFeed({ config }: Cluster, start: string): Promise<Exi
     for await (const { changes, cursor, isCaughtUp } of batches) {
       // The cursor points after the whole batch.
       const lines = changes.map((one) =>
-        changeAsJson(one, one === changes.at(-1) ? { cursor } : {}),
+        changeAsJson(one, { currencyDecimals, ...(one === changes.at(-1) && { cursor }) }),
       )
       if (lines.length > 0) write('stdout', `${lines.join('\n')}\n`)
       if (isCaughtUp && !hasCaughtUp) say('Watching for changes. Ctrl-C ends it.')

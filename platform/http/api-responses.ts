@@ -93,6 +93,9 @@ const sharedHeaders = {
   'RateLimit-Policy': {
     description: 'Each limit: the requests allowed (q) in a time window of seconds (w).',
   },
+  'Currency-Decimals': {
+    description: 'How many digits of each amount are decimals: with 2, 1999 is 19.99.',
+  },
   'Retry-After': { description: 'The seconds to wait before trying again.', required: true },
   'WWW-Authenticate': { description: 'Bearer', required: true },
   'Idempotent-Replayed': {
@@ -116,7 +119,8 @@ export function registerResponseParts(registry: OpenAPIRegistry): void {
 export function responsesOf(operation: ResponseParts, idempotent: boolean) {
   const shared: SharedHeader[] = ['X-Request-Id', 'RateLimit', 'RateLimit-Policy']
   if (idempotent) shared.push('Idempotent-Replayed')
-  return { ...replies(operation.replies, shared), ...problems(operation, shared) }
+  const answered = replies(operation.replies, [...shared, 'Currency-Decimals'])
+  return { ...answered, ...problems(operation, shared) }
 }
 
 function replies(

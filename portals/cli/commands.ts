@@ -1,10 +1,16 @@
 /** The commands of `./agora portal`. Each is one call of a portal, or two for an update. */
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
-import { type Column, formatTable } from '../../platform/terminal/table.ts'
+import { formatTable } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { nameColumn } from '../../roles/cli/items.ts'
-import { describeFields, printResult, say } from '../../roles/cli/output.ts'
+import {
+  describeFields,
+  printResult,
+  type ShownColumn,
+  say,
+  withDecimals,
+} from '../../roles/cli/output.ts'
 import { examples } from '../../roles/cli/program.ts'
 import { type PortalClient, PortalError } from '../client.ts'
 import type { orderDocument } from '../documents.ts'
@@ -58,10 +64,10 @@ function addProductCommands(program: Command, context: () => Context): void {
   program
     .command('create-product <product> <name>')
     .description('put a product up for sale, to businesses and to buyers')
-    .requiredOption('--price <amount>', 'price per unit, for example 2.50')
+    .requiredOption('--price <amount>', 'price per unit, for example 3 or 2.50')
     .option('--quantity <units>', 'units for sale', '1')
     .addOption(setOption())
-    .addHelpText('after', examples("create-product pen 'Blue Pen' --price 2.50 --quantity 40"))
+    .addHelpText('after', examples("create-product pen 'Blue Pen' --price 3 --quantity 40"))
     .action((id: string, name: string, { set, ...given }) =>
       put('CreateProduct', id, { name, ...given, ...set }),
     )
@@ -77,7 +83,7 @@ function addProductCommands(program: Command, context: () => Context): void {
     .option('--price <amount>', 'price per unit')
     .option('--quantity <units>', 'units for sale, besides those that are held')
     .addOption(setOption())
-    .addHelpText('after', examples('update-product pen --price 2.80'))
+    .addHelpText('after', examples('update-product pen --price 4'))
     .action(async (id: string, flags) => {
       const changed = changesIn(flags)
       // Sending the quantity back would undo what is sold in between.
@@ -109,7 +115,7 @@ function addOrderCommands(program: Command, context: () => Context): void {
     .description('show an order')
     .action(async (id: string) => {
       const order = (await retrieve(context(), 'Order', id)) as Order
-      printResult(context(), order, describeOrder(order))
+      printResult(context(), order, describeOrder(order, context().client.currencyDecimals))
     })
   program
     .command('orders <client>')
@@ -118,7 +124,8 @@ function addOrderCommands(program: Command, context: () => Context): void {
       const found = await context().client.ordersOf(id)
       const orders = found.map(({ data }): Order => JSON.parse(data))
       if (orders.length === 0 && !context().json) return say(`Client ${id} has no orders.`)
-      printResult(context(), orders, formatTable(orders, orderColumns, { width: terminalWidth() }))
+      const columns = withDecimals(orderColumns, context().client.currencyDecimals)
+      printResult(context(), orders, formatTable(orders, columns, { width: terminalWidth() }))
     })
   program
     .command('update-order <order>')
@@ -179,34 +186,37 @@ function done(context: Context, sentence: string): void {
 
 function show(context: Context, fields: Fields): void {
   const shown = Object.entries(fields).map(([field, value]) => {
-    if (field === 'price' && typeof value === 'number') return [field, amountText(value)]
+    if (field === 'price' && typeof value === 'number')
+      return [field, amountText(value, context.client.currencyDecimals)]
     return [oneLine(field), typeof value === 'string' ? value : JSON.stringify(value)]
   })
   printResult(context, fields, describeFields(Object.fromEntries(shown)))
 }
 
-/** 2.50, 1250.00, 0.125 */
-function amountText(amount: number): string {
-  return /\.\d{3}/.test(String(amount)) ? String(amount) : amount.toFixed(2)
+/** As it is, if the portal has not told the decimals. */
+function amountText(amount: number, decimals: number | undefined): string {
+  return decimals === undefined ? String(amount) : amount.toFixed(decimals)
 }
 
-const totalText = ({ total, currency }: Order): string => `${amountText(total)} ${currency}`
+const totalText = ({ total, currency }: Order, decimals: number | undefined): string =>
+  `${amountText(total, decimals)} ${currency}`
 
-const lineColumns: readonly Column<Line>[] = [
+const lineColumns: readonly ShownColumn<Line>[] = [
   { title: 'product', value: ({ PID }) => PID },
   nameColumn,
   { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
-  { title: 'price', value: ({ price }) => amountText(price), align: 'right' },
+  { title: 'price', value: ({ price }, decimals) => amountText(price, decimals), align: 'right' },
 ]
 
-const orderColumns: readonly Column<Order>[] = [
+const orderColumns: readonly ShownColumn<Order>[] = [
   { title: 'order', value: ({ OID }) => OID },
   { title: 'state', value: ({ state }) => state },
   { title: 'lines', value: ({ products }) => String(products.length), align: 'right' },
   { title: 'total', value: totalText, align: 'right' },
 ]
 
-function describeOrder(order: Order): string {
-  const lines = formatTable(order.products, lineColumns, { width: terminalWidth() })
-  return `Order ${order.OID} of client ${order.CID} is ${order.state}.\n${lines}\nTotal ${totalText(order)}`
+function describeOrder(order: Order, decimals: number | undefined): string {
+  const columns = withDecimals(lineColumns, decimals)
+  const lines = formatTable(order.products, columns, { width: terminalWidth() })
+  return `Order ${order.OID} of client ${order.CID} is ${order.state}.\n${lines}\nTotal ${totalText(order, decimals)}`
 }

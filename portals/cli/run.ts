@@ -36,7 +36,7 @@ const definition = {
   ],
   firstSteps: [
     "create-client c1 'Corner Shop'",
-    "create-product pen 'Blue Pen' --price 2.50 --quantity 40",
+    "create-product pen 'Blue Pen' --price 3 --quantity 40",
     'create-order o1 c1 pen=3',
     'order o1',
   ],

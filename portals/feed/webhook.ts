@@ -10,7 +10,7 @@ import type { Change } from '../../db-products/api.ts'
 import { createHttpClient } from '../../platform/http/client.ts'
 import type { WebhookEndpoint } from '../config.ts'
 import type { OutletContext } from './claim.ts'
-import { changeAsJson, followEverything } from './everything.ts'
+import { changeAsJson, type Feeds, followEverything } from './everything.ts'
 import { isBadCursor } from './topics.ts'
 import { deliver, pauseMsAfter } from './webhook-request.ts'
 
@@ -56,8 +56,8 @@ async function postChanges(endpoint: WebhookEndpoint, outlet: OutletContext): Pr
   const from = { cursor: claim.cursor, signal, onProblem }
   try {
     for await (const batch of followEverything(feeds, from)) {
-      if (claim.cursor === '') await post(bodyOf('feed.reset', []))
-      for (const part of partsOf(batch.changes)) await post(bodyOf('feed.changes', part))
+      if (claim.cursor === '') await post(bodyOf('feed.reset', [], feeds))
+      for (const part of partsOf(batch.changes)) await post(bodyOf('feed.changes', part, feeds))
       claim.cursor = batch.cursor
     }
   } finally {
@@ -65,9 +65,9 @@ async function postChanges(endpoint: WebhookEndpoint, outlet: OutletContext): Pr
   }
 }
 
-function bodyOf(type: string, changes: readonly string[]): string {
-  const timestamp = new Date().toISOString()
-  return `{"type":"${type}","timestamp":"${timestamp}","changes":[${changes.join(',')}]}`
+function bodyOf(type: string, changes: readonly string[], { currencyDecimals }: Feeds): string {
+  const head = JSON.stringify({ type, timestamp: new Date().toISOString(), currencyDecimals })
+  return `${head.slice(0, -1)},"changes":[${changes.join(',')}]}`
 }
 
 /** A single change may be larger than the limit. */

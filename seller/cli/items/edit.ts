@@ -59,7 +59,7 @@ export function addEditCommand(program: Command, context: () => Context): void {
     .description('change the name or other fields of an item')
     .option('--name <name>', 'its new name; for a variant, without the options')
     .option('--category <category>', categoryHelp)
-    .option('--price <amount>', 'price per unit, for example 19.99')
+    .option('--price <amount>', 'price per unit, for example 20 or 19.99')
     .addOption(conditionFlag())
     .option('--keyword <word...>', `${keywordsHelp}, instead of those it has`)
     .option('--sku <sku>', skuHelp)

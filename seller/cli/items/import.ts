@@ -44,7 +44,7 @@ The file is an export of Shopify, WooCommerce, Etsy, eBay or another platform,
 or a table in CSV, TSV or xlsx that has at least a name and a price:
 
   name,category,price,quantity,condition,keywords,sku
-  Trail Shoe,Clothing,89.90,5,new,shoe trail,TS-42
+  Trail Shoe,Clothing,90,5,new,shoe trail,TS-42
 
 It may have ${FILE_BYTES_MAX / 2 ** 20} MiB and ${ROWS_MAX.toLocaleString('en')} rows. - is standard input.
 

@@ -5,7 +5,7 @@ import { runCli } from '../../cli.ts'
 
 async function reprice(typed: string, amount: number, prices: Parameters<typeof commandLine>[3]) {
   const item = { ...mug, price: { amount, currency: prices?.currency } }
-  const answers = { 'GET /v1/me': {}, 'PUT /v1/items/2-1/price': item }
+  const answers = { 'GET /v1/me': {}, 'PATCH /v1/items/2-1': item }
   const { run, sent } = await commandLine('seller', runCli, answers, prices)
   return { ...(await run(`price 2-1 ${typed}`)), stored: sent.find(({ body }) => body)?.body }
 }

@@ -55,7 +55,7 @@ export function addPutCommand(program: Command, context: () => Context): void {
     .command('put <name>')
     .description('put an item up for sale, or all its variants')
     .requiredOption('--category <category>', categoryHelp)
-    .requiredOption('--price <amount>', 'price per unit, for example 19.99')
+    .requiredOption('--price <amount>', 'price per unit, for example 20 or 19.99')
     .option('--quantity <units>', 'number of units for sale', wholeNumber(0), 1)
     .addOption(conditionFlag().default('new'))
     .option('--keyword <word...>', keywordsHelp, [])
@@ -67,7 +67,7 @@ export function addPutCommand(program: Command, context: () => Context): void {
     .addHelpText(
       'after',
       examples(
-        "put 'Trail Shoe' --category clothing --price 89.90 --quantity 5 --keyword shoe trail",
+        "put 'Trail Shoe' --category clothing --price 90 --quantity 5 --keyword shoe trail",
         "put 'Old Lamp' --category vintage --price 12 --condition used --picture lamp.jpg",
         'put Shirt --category clothing --price 39 --option Size=S,M,L --option Colour=Blue,Red',
       ),

@@ -11,7 +11,7 @@ export function addStockCommands(program: Command, context: () => Context): void
   program
     .command('price <item> <amount>')
     .description('change the price of an item')
-    .addHelpText('after', examples('price 2-1 19.99'))
+    .addHelpText('after', examples('price 2-1 20'))
     .action(async (itemId: string, amount: string) => {
       const price = await amountFrom(amount, context())
       const { item } = await context().client.changePrice(itemId, price)

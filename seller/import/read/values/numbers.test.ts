@@ -44,6 +44,14 @@ it('the rest of the column decides 1.299, or the seller does', async () => {
   ])
 })
 
+it('takes no cents for whole forints', async () => {
+  const file = await read('name,price in cents\nPen,270000', {
+    currency: 'HUF',
+    currencyDecimals: 0,
+  })
+  expect(file.problems).toMatchObject([{ message: expect.stringContaining('counts whole HUF') }])
+})
+
 it('knows how many decimals a currency has', async () => {
   expect(await prices(['¥1,800', '900', '9.5'], { currency: 'JPY', currencyDecimals: 0 })).toEqual([
     1800, 900,

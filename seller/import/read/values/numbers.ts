@@ -1,5 +1,11 @@
 /** Reads prices and quantities as people and programs write them. */
-import { AMOUNT_MAX, type Currency, formatMoney, QUANTITY_MAX } from '../../../../common/money.ts'
+import {
+  AMOUNT_MAX,
+  type Currency,
+  formatMoney,
+  QUANTITY_MAX,
+  standardDecimals,
+} from '../../../../common/money.ts'
 import { plainDigit } from '../../../../common/unicode.ts'
 import type { DecimalMark } from '../catalogue.ts'
 import { excerpt, RefusedRow, type Tell } from '../report.ts'
@@ -85,6 +91,9 @@ export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
     new RefusedRow(`price must be an amount such as 1299.50, not "${excerpt(cell)}"`)
   if (written === undefined || !written.marks.every(isCurrencyMark)) throw notANumber()
   for (const one of written.marks) requireCurrency(one, currency)
+  if (isInCents && currencyDecimals !== standardDecimals(currency)) {
+    throw new RefusedRow(`price is in cents, but this marketplace counts whole ${currency}`)
+  }
   const places = isInCents ? 0 : currencyDecimals
   const { digits } = written
   const decimal = decimalOf('price', digits, mark ?? markByCurrency(digits, places))
