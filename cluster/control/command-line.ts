@@ -15,7 +15,7 @@ type RestartFlags = {
 
 export function addDownCommand(program: Command): void {
   addClusterCommand(program, 'down', 'stop the cluster, or what is left of it')
-    .option('--purge', 'delete all its data, too')
+    .option('--purge', 'delete all its data, too; a secret that backups or partners need stays')
     .action(async ({ dataDir, purge }) => {
       const { down } = await import('./down.ts')
       process.exitCode = await down(openDirectory(dataDir), { purge: purge === true })

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { ClusterDirectory, openDirectory } from '../directory.ts'
+import { keepSecret } from '../secrets/keep.ts'
 import { down } from './down.ts'
 
 const folder = folderForEach()
@@ -59,6 +60,33 @@ describe('down --purge', () => {
     expect(found()).toEqual(others)
     expect(await purge()).toBe(0)
     expect(found()).toEqual(others)
+  })
+
+  it.each([
+    ['a restore of this marketplace needs it', {}],
+    ['your partners trust its key', { PARTNERS: 'nord https://nord.example KEY 10' }],
+    ['your databases need it', { PRODUCTS_ENGINE: 'postgres' }],
+  ])('keeps the secret, also the next time, if %s', async (reason, environment) => {
+    const directory = new ClusterDirectory(folder)
+    const secret = directory.secret()
+    directory.writeRecord({
+      supervisorPid: 2 ** 30,
+      startedAtUnixMs: 1,
+      environment,
+      processes: [],
+    })
+    if (Object.keys(environment).length === 0) keepSecret(directory)
+    write('payment/ledger.jsonl')
+    expect([await purge(), await purge()]).toEqual([0, 0])
+    expect(found()).toEqual(['cluster-secret', 'keep-secret'])
+    expect(directory.secret()).toBe(secret)
+    expect(printed.mock.calls.join('')).toContain(`Kept its secret, because ${reason}.`)
+  })
+
+  it('says that it deletes a secret which nobody is known to need', async () => {
+    new ClusterDirectory(folder).secret()
+    await purge()
+    expect(printed.mock.calls.join('')).toContain('Its secret is deleted, too.')
   })
 
   it('deletes the folder if nothing else is in it', async () => {

@@ -21,6 +21,7 @@ import {
   signalProcess,
   terminate,
 } from '../processes/running.ts'
+import { keepSecret, secretFiles, whoNeedsSecret } from '../secrets/keep.ts'
 
 /** Longer than the supervisor needs to stop all groups, one after the other. */
 const supervisorTimeoutMs = 60_000
@@ -108,7 +109,7 @@ const processName = '((customers|products\\d*|seller|buyer|(admin|order)-portal)
 const clusterFile = new RegExp(
   `^((open-)?logs/${processName}\\.log(\\.\\d)?|drills/${processName}|payment/ledger\\.jsonl|` +
     '(currency|members|trial)\\.json|' +
-    'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|cluster-secret)$',
+    'cluster(-(customers|products|payment|sellers|buyers|partners))?\\.json|(cluster|keep)-secret)$',
 )
 
 async function deleteData(directory: ClusterDirectory): Promise<void> {
@@ -118,6 +119,11 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
     return
   }
   const { CUSTOMERS_ENGINE, PRODUCTS_ENGINE } = directory.recordedEnvironment()
+  const hadSecret = existsSync(join(path, 'cluster-secret'))
+  const need = whoNeedsSecret(directory)
+  // The record that says so is deleted now.
+  if (need !== undefined) keepSecret(directory)
+  const kept: readonly string[] = need === undefined ? [] : secretFiles
   for (const name of replicaFolders(directory)) {
     const replica = join(path, name)
     await removePostgresData(replica)
@@ -130,15 +136,19 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
   for (const folder of ['payment', 'logs', 'drills', 'open-logs', '']) {
     for (const name of namesIn(join(path, folder))) {
       const file = posix.join(folder, name)
-      if (clusterFile.test(file)) rmSync(join(path, file))
+      if (clusterFile.test(file) && !kept.includes(file)) rmSync(join(path, file))
     }
     removeIfEmpty(join(path, folder))
   }
   say(`Deleted all data in ${path}.`)
+  if (need !== undefined) {
+    say(`Kept its secret, because ${need}. A marketplace that starts here uses it again.`)
+    say(`To delete it, too: rm ${kept.map((name) => join(path, name)).join(' ')}`)
+  } else if (hadSecret) say('Its secret is deleted, too. The next marketplace gets a new one.')
   if ([CUSTOMERS_ENGINE, PRODUCTS_ENGINE].includes('postgres')) {
     say('The databases in your own PostgreSQL are still there. Drop them before you begin anew.')
   }
-  const others = namesIn(path)
+  const others = namesIn(path).filter((name) => !kept.includes(name))
   if (others.length > 0) say(`Kept what is not of a cluster: ${others.join(', ')}`)
 }
 

@@ -1,0 +1,28 @@
+/**
+ * When the secret in a data directory outlives the data. A backup does not have it, and neither a
+ * partner nor a database elsewhere can give it back.
+ */
+import { existsSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { ClusterDirectory } from '../directory.ts'
+
+export const secretFiles = ['cluster-secret', 'keep-secret'] as const
+
+const notePath = ({ path }: ClusterDirectory): string => join(path, 'keep-secret')
+
+/** From now on `down --purge` leaves the secret, if the directory has one. */
+export function keepSecret(directory: ClusterDirectory): void {
+  if (!existsSync(join(directory.path, 'cluster-secret')) || existsSync(notePath(directory))) return
+  const text = 'While this file is here, "down --purge" keeps cluster-secret.\n'
+  writeFileSync(notePath(directory), text, { mode: 0o600, flush: true })
+}
+
+/** Who needs the secret when the data is gone. Undefined: nobody, as far as is known here. */
+export function whoNeedsSecret(directory: ClusterDirectory): string | undefined {
+  if (!existsSync(join(directory.path, 'cluster-secret'))) return undefined
+  const { PARTNERS, CUSTOMERS_ENGINE, PRODUCTS_ENGINE } = directory.recordedEnvironment()
+  // The partners of `up --consortium` are deleted with it.
+  if (PARTNERS && !existsSync(directory.trialSettings)) return 'your partners trust its key'
+  if ([CUSTOMERS_ENGINE, PRODUCTS_ENGINE].includes('postgres')) return 'your databases need it'
+  return existsSync(notePath(directory)) ? 'a restore of this marketplace needs it' : undefined
+}
