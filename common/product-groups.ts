@@ -4,11 +4,14 @@
  * All numbers that a group gives out lie in its *slot*: group 2 has those from 2,000,000,001 on,
  * group 3 those from 3,000,000,001 on, and the first group all below. So an id says where it is
  * kept, and a group that is added later takes a free slot. Nothing moves.
+ *
+ * The slots repeat every ten billion. Only the gaps that restores leave reach so far.
  */
 import { parseItemId } from './ids.ts'
 
 export const SLOTS = 8
 const SLOT_SIZE = 1_000_000_000
+const ROUND_SIZE = 10 * SLOT_SIZE
 
 /** The number just before the first one of a group. Groups are counted from 1. */
 export function slotStart(group: number): number {
@@ -17,7 +20,18 @@ export function slotStart(group: number): number {
 
 /** Of an item's serial, a store, or an order of a store. There may be no such group. */
 export function groupOfNumber(number: number): number {
-  return Math.max(1, Math.floor(number / SLOT_SIZE))
+  return Math.max(1, Math.floor((number % ROUND_SIZE) / SLOT_SIZE))
+}
+
+/**
+ * A number of the same group that is at least `gap` higher, and higher still for a larger gap. It
+ * lies in the first half of a slot, so that the group can go on counting.
+ */
+export function skipInSlot(number: number, gap: number): number {
+  const start = slotStart(groupOfNumber(number))
+  const half = SLOT_SIZE / 2
+  const place = Math.floor(number / ROUND_SIZE) * half + (number % ROUND_SIZE) - start + gap
+  return Math.floor(place / half) * ROUND_SIZE + start + (place % half)
 }
 
 export function groupOfItem(itemId: string): number {

@@ -85,6 +85,8 @@ export type TillOrder = {
   readonly lines: readonly OrderLine[]
   /** Null once it is accepted. */
   readonly answerBy: string | null
+  /** As in StoreOrderBody. Its offer does not end. */
+  readonly isRestored?: true | undefined
 }
 
 /** A store at one moment, for its till. */
@@ -109,7 +111,10 @@ export type TillRequest = Pick<TillNews, 'epoch' | 'position'> & {
   readonly reports: readonly Report[]
 }
 
-/** `taken`: the numbers of the reports of the request. `news`: null if nothing has changed. */
+/**
+ * `taken`: the numbers of the reports of the request, or none if the till must first hear that the
+ * marketplace has forgotten earlier ones. `news`: null if nothing has changed.
+ */
 export type TillAnswer = { readonly taken: readonly number[]; readonly news: TillNews | null }
 
 export type StoreBody = {
@@ -162,13 +167,23 @@ export type StoreOrderBody = {
   readonly passedBy: readonly number[]
   readonly reason: string | null
   readonly placedAt: string
+  /** It is open, and from a backup. It may have been delivered since, so no time limit ends it. */
+  readonly isRestored?: true | undefined
 }
+
+/** What a seller can make of an open order. `waiting`: a restored one goes on like any other. */
+export const orderEndings = ['delivered', 'cancelled', 'waiting'] as const
+export type OrderEnding = (typeof orderEndings)[number]
 
 export type ReceiptBody = {
   readonly number: number
   readonly id: string
   readonly soldAt: string
-  readonly lines: readonly (OrderLine & { readonly price: Money })[]
+  /** `isUnbooked`: a restore has lost the item, or that the store has it. No stock counts the line. */
+  readonly lines: readonly (OrderLine & {
+    readonly price: Money
+    readonly isUnbooked?: true | undefined
+  })[]
 }
 
 /** The refund of an order that nobody can deliver. No other refund has such an id. */

@@ -6,6 +6,7 @@ import type { Application } from '../replication/state-machine/application.ts'
 import { customersViews } from './audit.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
 import { customersFeed } from './feed.ts'
+import { restored } from './restored.ts'
 import { postpone, sweep } from './sweep.ts'
 import { migrations, translations } from './upgrade.ts'
 
@@ -25,6 +26,7 @@ export function customersApplication(): Application<CustomersCommand> {
     apply,
     groupTimeMoved: sweep,
     groupTimeCorrected: postpone,
+    restored,
     feed: customersFeed,
     audit: customersViews,
   }

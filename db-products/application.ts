@@ -1,30 +1,25 @@
 /** The products group as an Application: its schema, its commands, and what time does to it. */
 import { readFileSync } from 'node:fs'
-import { slotStart } from '../common/product-groups.ts'
 import { assetPath } from '../platform/assets.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
-import { lastNumber, nextNumber } from '../replication/state-machine/counters.ts'
 import { productsViews } from './audit/views.ts'
 import { type ProductsCommand, services } from './calls.ts'
 import { productsFeed } from './feed.ts'
+import { enterSlot, skipNumbers } from './numbers.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
+import { restoreStores } from './stores/restored.ts'
 import { migrations, translations } from './upgrade.ts'
 
 const commands = dispatchTo<ProductsCommand>(...services)
 const { apply } = commands
 
-/** Numbers that are seen outside their group, so no other group may give them out. */
-const uniqueNumbers = ['item_serial', 'sale_serial', 'store', 'store_order']
-
 /** The first command of a group moves its counters to its slot (common/product-groups.ts). */
 export function applyInGroup(group: number): typeof apply {
   if (group === 1) return apply
   return async (command, tables, groupTimeMs) => {
-    if ((await lastNumber('item_serial', tables)) === 0) {
-      for (const name of uniqueNumbers) await nextNumber(name, tables, slotStart(group))
-    }
+    await enterSlot(group, tables)
     return await apply(command, tables, groupTimeMs)
   }
 }
@@ -46,6 +41,11 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     },
     groupTimeCorrected: postpone,
     audit: productsViews,
+    async restored(tables, { gap }) {
+      await enterSlot(group, tables)
+      await skipNumbers(gap, tables)
+      await restoreStores(gap, tables)
+    },
     feed: productsFeed(currency),
   }
 }

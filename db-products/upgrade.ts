@@ -152,6 +152,11 @@ export const migrations: readonly Migration[] = [
 
 export const translations: readonly Translation<ProductsCommand>[] = [
   { from: 10, back: inVersion9 },
+  // Version 10 would cancel an order that is to go on.
+  {
+    from: 11,
+    back: (one) => (one.type === 'endOrder' && one.state === 'waiting' ? undefined : one),
+  },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,

@@ -82,7 +82,8 @@ const stores: View = {
       `SELECT category || '-' || serial AS item_id, sold, coalesce(units, 0) AS on_receipts
        FROM state.shelves JOIN state.items USING (serial) LEFT JOIN (
          SELECT ${serialOfLine} AS serial, sum(${unitsOfLine}) AS units
-         FROM state.reports, jsonb_array_elements(sold) line WHERE store_id = asked.key GROUP BY 1
+         FROM state.reports, jsonb_array_elements(sold) line
+         WHERE store_id = asked.key AND line -> 'isUnbooked' IS NULL GROUP BY 1
        ) receipts USING (serial)
        WHERE store_id = asked.key ORDER BY serial`,
     ),

@@ -103,7 +103,7 @@ export async function confirm(
   }
   await allowVotes(reservation, tables)
   await endTrades(reservation, 'sold', tables)
-  await placeOrders(sold, tables, groupTimeMs)
+  await placeOrders({ sold, heldAtMs: reservation.changed_at_ms }, tables, groupTimeMs)
   return end(reservation, 'confirmed', tables, groupTimeMs)
 }
 

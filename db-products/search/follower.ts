@@ -123,10 +123,11 @@ export class IndexFollower {
         serial,
       }))
       for (const item of await findRows(target.source, items, keys)) {
-        assert(item !== undefined, 'there is an item for every serial')
-        this.#index.add(item)
+        if (item !== undefined) this.#index.add(item)
         if (performance.now() >= this.#pauseAtMs) await this.#pause()
       }
+      if (this.#index.lastSerial === keys.at(-1)?.serial) continue
+      this.#index.lastSerial = await endOfGap(this.#index.lastSerial, target)
     }
   }
 
@@ -186,6 +187,13 @@ function itemsChangedBy({
 
 function numbersAfter(done: number, last: number): number[] {
   return Array.from({ length: Math.min(rowsAtOnce, last - done) }, (_, place) => done + 1 + place)
+}
+
+/** The last of the serials after `serial` that a restore has left out. */
+async function endOfGap(serial: number, { source, lastSerial }: Target): Promise<number> {
+  const text = 'SELECT serial FROM state.items WHERE serial > $1 ORDER BY serial LIMIT 1'
+  const [next] = await selectRows<{ serial: number }>(source.pool, 'next item', text, [serial])
+  return Math.min(lastSerial, (next?.serial ?? Infinity) - 1)
 }
 
 const targetSql = `

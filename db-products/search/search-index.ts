@@ -45,11 +45,11 @@ export class SearchIndex {
   readonly #vocabulary = new Vocabulary()
   readonly #descriptions = new Descriptions()
   readonly #namesShare: TermShare
-  readonly #slotStart: number
   readonly #placesMax: number
   readonly variants = new Variants((serial) => this.#segmentOf(serial))
-  /** Of the item that was added last. */
+  /** All items up to this serial are added. A restore leaves out serials, so it may have none. */
   lastSerial: number
+  #size = 0
 
   /**
    * `slotStart`: serials begin after it. `placesMax`: how many places one search may read. A
@@ -58,13 +58,17 @@ export class SearchIndex {
   constructor({ slotStart = 0, placesMax = 1_000_000, namesShare = new TermShare() } = {}) {
     this.#namesShare = namesShare
     this.lastSerial = slotStart
-    this.#slotStart = slotStart
     this.#placesMax = placesMax
   }
 
   add(item: IndexedItem): void {
-    assert(item.serial === this.lastSerial + 1, 'serials have no gaps')
-    if (!this.#segments.at(-1)?.hasRoom) this.#segments.push(new Segment(item.serial))
+    assert(item.serial > this.lastSerial, 'items are added in the order of their serials')
+    const last = this.#segments.at(-1)
+    if (!last?.hasRoom || last.firstSerial + last.size !== item.serial) {
+      if (last?.hasRoom) last.close()
+      this.#segments.push(new Segment(item.serial))
+    }
+    this.#size += 1
     this.lastSerial = item.serial
     this.update(item)
     this.#segmentOf(item.serial).grow()
@@ -150,7 +154,7 @@ export class SearchIndex {
     })
     const counts = {
       known: terms.reduce((bits, { isFound }, term) => bits | (Number(isFound) << term), 0),
-      listings: this.lastSerial - this.#slotStart - this.variants.repeats,
+      listings: this.#size - this.variants.repeats,
       withTerm: terms.map((term) => (terms.length > 1 ? listingsWith(term, segments) : 0)),
     }
     // One of several groups cannot know what is rare, and its scores must fit those of the others.

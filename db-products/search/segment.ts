@@ -62,8 +62,13 @@ export class Segment {
   /** The item at the next place has been set, with its terms. */
   grow(): void {
     this.size += 1
-    this.hasRoom = this.size < segmentItems && this.postings.size < termsMax
-    if (!this.hasRoom) this.postings.pack()
+    if (this.size >= segmentItems || this.postings.size >= termsMax) this.close()
+  }
+
+  /** It gets no more items. */
+  close(): void {
+    this.hasRoom = false
+    this.postings.pack()
   }
 
   /** Everything but the terms. */

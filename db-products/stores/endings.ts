@@ -1,20 +1,22 @@
 /** The commands that end an order other than at a till: for its seller, or after its refund. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { openOrderStates } from '../../common/stores.ts'
+import { orderEndings } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { serialNumber } from './access.ts'
 import { jsonReply } from './messages.ts'
-import { cancel, withdraw } from './orders.ts'
-import { storeOrders } from './tables.ts'
-import { addToItem } from './units.ts'
+import { cancel, deliver, routeSome, takeBack, unassigned } from './orders.ts'
+import { deliverAgain } from './restored.ts'
+import { unitsOf } from './routing.ts'
+import { isOpen, isRestored, type StoreOrderRow, storeOrders } from './tables.ts'
+import { updateStore } from './units.ts'
 
 const ending = z.object({
   sellerId: field.accountId,
   id: serialNumber,
-  state: z.enum(['delivered', 'cancelled']),
+  state: z.enum(orderEndings),
 })
 
 export const endingCalls = {
@@ -43,25 +45,50 @@ export const endingCalls = {
   }),
 }
 
-/** The seller cancels an order, or has delivered one from the warehouse. */
 async function endOrder(
   { sellerId, id, state }: z.output<typeof ending>,
   tables: TableSession,
+  groupTimeMs: number,
 ): Promise<Outcome<object>> {
   const order = await tables.get(storeOrders, { id })
-  if (order?.seller_id !== sellerId || !openOrderStates.some((open) => open === order.state)) {
+  if (order?.seller_id !== sellerId || !isOpen(order)) {
     return refuse('ORDER_NOT_FOUND', { message: `You have no open order ${id}` })
   }
-  if (state === 'delivered') {
-    const message = `Order ${id} is for a store to deliver, not for your warehouse`
-    if (order.state !== 'warehouse') return refuse('ORDER_NOT_FOUND', { message })
-    tables.put(storeOrders, { ...order, state })
+  if (state === 'delivered') return await noteDelivery(order, tables)
+  if (state === 'waiting') return await resume(order, tables, groupTimeMs)
+  await takeBack(order, tables)
+  tables.put(storeOrders, { ...order, ...(await cancel(order, 'seller', tables)) })
+  return succeed({})
+}
+
+/** For a store, the seller may say it only after a restore, because its till may not. */
+async function noteDelivery(order: StoreOrderRow, tables: TableSession): Promise<Outcome<object>> {
+  if (order.state === 'warehouse') tables.put(storeOrders, { ...order, state: 'delivered' })
+  else if (!isRestored(order)) {
+    const message = `Order ${order.id} is for a store to deliver, not for your warehouse`
+    return refuse('ORDER_NOT_FOUND', { message })
+  } else if (order.store_id !== null) await deliver(order, tables)
+  else await deliverAgain(order, { store_id: null, offer: 0, handed: unitsOf(order.lines) }, tables)
+  return succeed({})
+}
+
+/** The seller knows that nobody has delivered a restored order. Its time limits begin anew. */
+async function resume(
+  order: StoreOrderRow,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  if (!isRestored(order)) {
+    const message = `Order ${order.id} is not held up by a restore, and goes on by itself`
+    return refuse('ORDER_NOT_FOUND', { message })
+  }
+  const usual = { ...order, setback: null, placed_at_ms: groupTimeMs }
+  if (order.state === 'waiting' || order.state === 'offered') {
+    await takeBack(order, tables)
+    await routeSome([{ ...usual, ...unassigned }], tables, groupTimeMs)
     return succeed({})
   }
-  if (order.store_id !== null) await withdraw(order, { why: 'seller', asksAgain: true }, tables)
-  for (const { serial, quantity } of order.state === 'warehouse' ? order.lines : []) {
-    await addToItem(serial, { waiting: quantity }, tables)
-  }
-  tables.put(storeOrders, { ...order, ...(await cancel(order, 'seller', tables)) })
+  tables.put(storeOrders, usual)
+  if (order.store_id !== null) await updateStore(order.store_id, () => ({}), tables)
   return succeed({})
 }

@@ -15,7 +15,15 @@ import type {
 import type { JsonList__Output, JsonReply__Output } from '../gen/index.ts'
 import type { ItemRow } from '../items/tables.ts'
 import { isOnline } from './routing.ts'
-import type { ItemLine, ReportRow, Setback, ShelfRow, StoreOrderRow, StoreRow } from './tables.ts'
+import {
+  isRestored,
+  type ItemLine,
+  type ReportRow,
+  type Setback,
+  type ShelfRow,
+  type StoreOrderRow,
+  type StoreRow,
+} from './tables.ts'
 import { warehouseOf } from './units.ts'
 
 export function jsonReply(value: object, replayed: boolean): JsonReply__Output {
@@ -82,18 +90,21 @@ function showLine({ category, serial, name, quantity }: ItemLine): OrderLine {
   return { itemId: itemId(category, serial), name, quantity }
 }
 
-/** Buyers read these, too. */
+/** Buyers read those of refunds, too. */
 const reasons: Readonly<Record<Setback, string>> = {
   refused: 'The stores that have these units cannot deliver them.',
   unanswered: 'No store that has these units has answered in time.',
   gone: 'The store no longer has these units. They were sold at its counter, or are missing.',
   seller: 'The seller has cancelled this order.',
   refunded: 'It was refunded before it was delivered.',
+  restored:
+    'The marketplace was restored from a backup, and this order may have been delivered since. ' +
+    'It waits for a till or for you, without a time limit.',
 }
 
 export function showOrder(order: StoreOrderRow): StoreOrderBody {
   const { id, state, setback } = order
-  const isOff = state === 'refunding' || state === 'cancelled'
+  const hasReason = state === 'refunding' || state === 'cancelled' || isRestored(order)
   return {
     id,
     purchaseId: order.purchase_id,
@@ -101,10 +112,14 @@ export function showOrder(order: StoreOrderRow): StoreOrderBody {
     storeId: order.store_id,
     lines: order.lines.map(showLine),
     passedBy: order.passed_by,
-    reason: isOff && setback !== null ? reasons[setback] : null,
+    reason: hasReason && setback !== null ? reasons[setback] : null,
     placedAt: timeOf(order.placed_at_ms),
+    ...(isRestored(order) && { isRestored: true }),
   }
 }
+
+/** Tills take an order without a time for accepted, so an offer that does not end has this one. */
+const NEVER_MS = Date.UTC(9999, 11, 31)
 
 export function showOffer(order: StoreOrderRow): TillOrder {
   const { id, offer, due_at_ms } = order
@@ -114,11 +129,16 @@ export function showOffer(order: StoreOrderRow): TillOrder {
     state: order.state === 'accepted' ? 'accepted' : 'offered',
     purchaseId: order.purchase_id,
     lines: order.lines.map(showLine),
-    answerBy: due_at_ms === null ? null : timeOf(due_at_ms),
+    answerBy: order.state === 'accepted' ? null : timeOf(due_at_ms ?? NEVER_MS),
+    ...(isRestored(order) && { isRestored: true }),
   }
 }
 
 export function showReceipt({ number, id, at_ms, sold }: ReportRow, currency: string): ReceiptBody {
-  const lines = sold.map((line) => ({ ...showLine(line), price: { amount: line.price, currency } }))
+  const lines = sold.map((line) => ({
+    ...showLine(line),
+    price: { amount: line.price, currency },
+    ...(line.isUnbooked && { isUnbooked: line.isUnbooked }),
+  }))
   return { number, id, soldAt: timeOf(at_ms), lines }
 }

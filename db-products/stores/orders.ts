@@ -16,7 +16,9 @@ import { items } from '../items/tables.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
 import { isOnline, type Part, partsOf, split } from './routing.ts'
 import {
+  beforeRestore,
   IS_OPEN,
+  isRestored,
   type Setback,
   type StoreOrderLine,
   type StoreOrderRow,
@@ -32,7 +34,7 @@ export const unassigned = { state: 'waiting', store_id: null, offer: 0, due_at_m
 
 /** Makes one order for each seller, of those sales of a purchase whose items were handed out. */
 export async function placeOrders(
-  sold: readonly SaleRow[],
+  { sold, heldAtMs }: { readonly sold: readonly SaleRow[]; readonly heldAtMs: number },
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
@@ -57,7 +59,10 @@ export async function placeOrders(
   for (const [seller_id, what] of bySeller) {
     const id = await nextNumber('store_order', tables)
     const order = { ...what, ...unassigned, id, seller_id, placed_at_ms: groupTimeMs }
-    await route({ ...order, passed_by: [], setback: null }, tables, groupTimeMs)
+    // If a backup has the reservation, the lost marketplace may have sold and delivered it, too.
+    const restoredUntilMs = await lastNumber(beforeRestore.holds, tables)
+    const setback = restoredUntilMs > 0 && heldAtMs <= restoredUntilMs ? 'restored' : null
+    await route({ ...order, passed_by: [], setback }, tables, groupTimeMs)
   }
 }
 
@@ -84,7 +89,8 @@ async function send(
       await setAside(store_id, order.lines, 1, tables)
       await updateStore(store_id, () => ({ last_offer: offer }), tables)
       await listAtStore({ ...order, store_id }, tables)
-      return { state: 'offered', store_id, offer, due_at_ms: groupTimeMs + 1_000 * answer_within_s }
+      const due_at_ms = isRestored(order) ? null : groupTimeMs + 1_000 * answer_within_s
+      return { state: 'offered', store_id, offer, due_at_ms }
     }
     case 'warehouse':
       for (const { serial, quantity } of order.lines) {
@@ -161,10 +167,18 @@ export async function withdraw(
     ...unassigned,
     due_at_ms: order.placed_at_ms,
     passed_by,
-    setback: why,
+    setback: isRestored(order) ? order.setback : why,
   }
   tables.put(storeOrders, waiting)
   return waiting
+}
+
+/** Lets the lines of an open order wait, wherever it is. The caller must store its next state. */
+export async function takeBack(order: StoreOrderRow, tables: TableSession): Promise<void> {
+  if (order.store_id !== null) await withdraw(order, { why: 'seller', asksAgain: true }, tables)
+  for (const { serial, quantity } of order.state === 'warehouse' ? order.lines : []) {
+    await addToItem(serial, { waiting: quantity }, tables)
+  }
 }
 
 export async function deliver(order: StoreOrderRow, tables: TableSession): Promise<void> {
@@ -210,7 +224,7 @@ export const ordersSql = {
   due: `SELECT * FROM state.store_orders WHERE due_at_ms <= $1
         ORDER BY due_at_ms, id LIMIT ${LINES_AT_ONCE}`,
   waiting: `SELECT * FROM state.store_orders WHERE seller_id = $1 AND state = 'waiting'
-            ORDER BY id LIMIT ${LINES_AT_ONCE}`,
+            AND due_at_ms IS NOT NULL ORDER BY id LIMIT ${LINES_AT_ONCE}`,
   ofPurchase: `SELECT * FROM state.store_orders WHERE purchase_id = $1 AND ${IS_OPEN}
                ORDER BY id DESC`,
 } as const

@@ -9,6 +9,7 @@ import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import { reportIdPattern, reportKinds, storeLimits, unitsOn } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
+import { lastNumber } from '../../replication/state-machine/counters.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { findItem } from '../items/rows.ts'
@@ -16,8 +17,11 @@ import { items } from '../items/tables.ts'
 import { serialNumber, tillsStore, wrongKey } from './access.ts'
 import { jsonReply } from './messages.ts'
 import { deliver, ordersSql, routeSome, selectOrders, withdraw } from './orders.ts'
-import { isOnline, split } from './routing.ts'
+import { acceptAgain, deliverAgain, orderFromBefore } from './restored.ts'
+import { isOnline, split, unitsOf } from './routing.ts'
 import {
+  beforeRestore,
+  isOpen,
   type ReportRow,
   reports,
   type ShelfKey,
@@ -83,7 +87,7 @@ type Context = {
   readonly tables: TableSession
   readonly groupTimeMs: number
   /** The orders that these reports have taken away from the store. */
-  readonly withdrawn: StoreOrderRow[]
+  readonly withdrawn: Set<number>
 }
 
 async function takeReports(
@@ -98,14 +102,24 @@ async function takeReports(
     reports,
     told.map((one) => ({ store_id: id, number: one.number, id: one.id })),
   )
-  const context: Context = { store_id: id, tables, groupTimeMs, withdrawn: [] }
+  const context: Context = { store_id: id, tables, groupTimeMs, withdrawn: new Set() }
   for (const report of told) await takeOnce(report, context)
   // Only now, so that no order comes back to this store and is withdrawn again and again.
   const waiting = isOnline(store, groupTimeMs)
-    ? context.withdrawn
+    ? await stillWaiting(context)
     : await selectOrders(ordersSql.waiting, store.seller_id, tables)
   await routeSome(waiting, tables, groupTimeMs)
   return succeed({})
+}
+
+/** After a restore, a later report may have brought an order back. */
+async function stillWaiting({ withdrawn, tables }: Context): Promise<StoreOrderRow[]> {
+  const waiting: StoreOrderRow[] = []
+  for (const id of withdrawn) {
+    const order = await tables.get(storeOrders, { id })
+    if (order?.state === 'waiting') waiting.push(order)
+  }
+  return waiting
 }
 
 async function takeOnce(report: Report, context: Context): Promise<void> {
@@ -114,7 +128,8 @@ async function takeOnce(report: Report, context: Context): Promise<void> {
   const { last_report, count_round } = await storeAt(store_id, tables)
   if (await tables.get(reports, { store_id, number, id })) return
 
-  const lines = await linesOnShelves(report, context)
+  const named = await namedLines(report, context)
+  const lines = named.filter(({ isUnbooked }) => !isUnbooked)
   // The same number with other content: the till has lost what it knew, and maybe sales with it.
   // A gap, or an unknown item: this group was restored from a backup.
   const isInDoubt = number !== last_report + 1 || lines.length < report.lines.length
@@ -125,7 +140,9 @@ async function takeOnce(report: Report, context: Context): Promise<void> {
   await updateStore(store_id, () => now, tables)
   await carryOut(report, lines, context)
   const at_ms = Math.min(atMs, groupTimeMs + CLOCK_LEAD_MS)
-  tables.put(reports, { store_id, number, id, kind, at_ms, sold: kind === 'sale' ? lines : [] })
+  // Replicas of version 10 keep no other lines, and a group with one of them was never restored.
+  const sold = named.length > lines.length && (await wasRestored(tables)) ? named : lines
+  tables.put(reports, { store_id, number, id, kind, at_ms, sold: kind === 'sale' ? sold : [] })
 }
 
 /** Tills go on after the last number. Somebody with a stolen key must not use them all up. */
@@ -134,12 +151,17 @@ const GAP_MAX = 1_000_000
 /** Group time is up to 5 s behind a good clock. A till that is further ahead has a wrong one. */
 const CLOCK_LEAD_MS = 10_000
 
-async function linesOnShelves({ lines }: Report, { store_id, tables }: Context): Promise<Lines> {
+const wasRestored = async (tables: TableSession): Promise<boolean> =>
+  (await lastNumber(beforeRestore.offers, tables)) > 0
+
+async function namedLines({ lines }: Report, { store_id, tables }: Context): Promise<Lines> {
+  const { seller_id } = await storeAt(store_id, tables)
   const found: Lines[number][] = []
   for (const { itemId, quantity, price } of lines) {
     const item = await findItem(itemId, tables)
-    if (item?.stores?.ids.includes(store_id))
-      found.push({ ...itemId, name: item.name, quantity, price })
+    const name = item?.seller_id === seller_id ? item.name : 'Unknown item'
+    const line = { ...itemId, name, quantity, price }
+    found.push(item?.stores?.ids.includes(store_id) ? line : { ...line, isUnbooked: true })
   }
   return found
 }
@@ -208,7 +230,8 @@ async function withdrawOffers(key: ShelfKey, units: number, { tables, withdrawn 
     assert(order !== undefined, 'orders are never deleted')
     if (order.state !== 'offered' || !order.lines.some(({ serial }) => serial === key.serial))
       continue
-    withdrawn.push(await withdraw(order, { why: 'gone', asksAgain: true }, tables))
+    await withdraw(order, { why: 'gone', asksAgain: true }, tables)
+    withdrawn.add(id)
     if (await isEnough()) return
   }
 }
@@ -244,8 +267,12 @@ async function orderOf({ order: named }: Report, { store_id, tables }: Context) 
 
 /** An answer that comes too late has no effect. A store may still refuse what it has accepted. */
 async function answer(report: Report, context: Context): Promise<void> {
-  const { tables, withdrawn } = context
+  const { store_id, tables, withdrawn } = context
   const order = await orderOf(report, context)
+  if (order === undefined && report.kind === 'accept' && report.order !== null) {
+    const restored = await orderFromBefore(report.order, store_id, tables)
+    if (restored) await acceptAgain(restored, { store_id, offer: report.order.offer }, tables)
+  }
   if (order === undefined || order.state === 'delivered') return
   if (report.kind === 'accept') {
     tables.put(storeOrders, { ...order, state: 'accepted', due_at_ms: null })
@@ -253,17 +280,26 @@ async function answer(report: Report, context: Context): Promise<void> {
   }
   // A store that gives up an order for lack of one item may still deliver the others.
   const asksAgain = report.kind === 'give-up'
-  withdrawn.push(await withdraw(order, { why: asksAgain ? 'gone' : 'refused', asksAgain }, tables))
+  await withdraw(order, { why: asksAgain ? 'gone' : 'refused', asksAgain }, tables)
+  withdrawn.add(order.id)
 }
 
 /** An offline till may hand over units that were cancelled meanwhile. They count as missing. */
 async function handOver(report: Report, lines: Lines, context: Context): Promise<void> {
   const { store_id, tables } = context
-  const order = await orderOf(report, context)
-  if (order?.state === 'delivered') return
-  if (order !== undefined) await deliver(order, tables)
-  const ordered = new Map(order?.lines.map(({ serial, quantity }) => [serial, quantity]))
-  const [, cancelled] = split(lines, ordered)
+  const restored = await orderFromBefore(report.order, store_id, tables)
+  const order = restored ?? (await orderOf(report, context))
+  if (order?.state === 'delivered' && order.store_id === store_id) return
+  let delivered: StoreOrderRow['lines'] = []
+  if (restored !== undefined && isOpen(restored)) {
+    const handed = unitsOf(report.lines.map((line) => ({ ...line, ...line.itemId })))
+    const from = { store_id, offer: report.order?.offer ?? 0 }
+    delivered = await deliverAgain(restored, { ...from, handed }, tables)
+  } else if (order !== undefined && restored === undefined) {
+    await deliver(order, tables)
+    delivered = order.lines
+  }
+  const [, cancelled] = split(lines, unitsOf(delivered))
   for (const { serial, quantity } of cancelled) {
     await takeOff({ store_id, serial }, { units: quantity, by: 'hand-over' }, context)
   }

@@ -5,6 +5,7 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { itemAt, type ItemRow } from '../items/tables.ts'
 import {
+  isRestored,
   type ItemLine,
   type Setback,
   type StoreOrderLine,
@@ -36,7 +37,7 @@ type Lines = readonly StoreOrderLine[]
 export type Part = { readonly lines: Lines } & (
   | { readonly to: 'store'; readonly store: StoreRow }
   | { readonly to: 'warehouse' }
-  | { readonly to: 'wait'; readonly untilMs: number }
+  | { readonly to: 'wait'; readonly untilMs: number | null }
   | { readonly to: 'nobody'; readonly why: Setback }
 )
 
@@ -57,6 +58,7 @@ export async function partsOf(
   for (const { serial } of order.lines) wanted.push(await itemAt(serial, tables))
   const holders = await holdersOf(wanted, tables)
   const willing = holders.filter(({ store }) => !order.passed_by.includes(store.id))
+  if (isRestored(order)) return [placeOfRestored(order, holders)]
   const canAsk = ({ store }: Holder): boolean => isOnline(store, groupTimeMs) && hasRoom(store)
   const { parts, rest } = shareAmong(willing.filter(canAsk), order.lines)
 
@@ -80,6 +82,18 @@ export async function partsOf(
     { to: 'nobody', lines: hopeless, why },
   )
   return parts.filter(({ lines }) => lines.length > 0)
+}
+
+/**
+ * Any store that has its units may have delivered it since the backup. So it is offered only if
+ * there is no other, and then also to a store that is offline. Otherwise it waits for its seller.
+ */
+function placeOfRestored({ lines, passed_by }: StoreOrderRow, holders: readonly Holder[]): Part {
+  const [only, another] = holders
+  const isAsked = only && !another && !passed_by.includes(only.store.id) && hasRoom(only.store)
+  if (isAsked && split(lines, only.stock)[1].length === 0)
+    return { to: 'store', store: only.store, lines }
+  return { to: 'wait', lines, untilMs: null }
 }
 
 /** `late`: the order has waited for them in vain. `passed`: they were asked. */
@@ -120,6 +134,11 @@ function shareAmong(holders: readonly Holder[], lines: Lines): { parts: Part[]; 
 
 const coveredBy = (stock: ReadonlyMap<number, number>, { serial, quantity }: ItemLine): number =>
   Math.min(quantity, stock.get(serial) ?? 0)
+
+/** The units of these lines, by serial. */
+export function unitsOf(lines: readonly Pick<ItemLine, 'serial' | 'quantity'>[]): Stock {
+  return new Map(lines.map(({ serial, quantity }) => [serial, quantity]))
+}
 
 /** What the stock is enough for, and the rest. */
 export function split<Line extends ItemLine>(

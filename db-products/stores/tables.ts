@@ -100,8 +100,11 @@ export type ItemLine = {
 /** `sale`: the serial of its sale. */
 export type StoreOrderLine = ItemLine & { readonly sale: number }
 
-/** Why an order has left a store, or was cancelled. `gone`: its units are no longer there. */
-export type Setback = 'refused' | 'unanswered' | 'gone' | 'seller' | 'refunded'
+/**
+ * Why an order has left a store, or was cancelled. `gone`: its units are no longer there.
+ * `restored`: it is from a backup (restored.ts). This one stays when the order leaves a store.
+ */
+export type Setback = 'refused' | 'unanswered' | 'gone' | 'seller' | 'refunded' | 'restored'
 
 export type StoreOrderRow = {
   id: number
@@ -119,6 +122,20 @@ export type StoreOrderRow = {
   /** When the offer ends, or a waiting order is looked at again. Otherwise null. */
   due_at_ms: number | null
 }
+
+export const isOpen = ({ state }: StoreOrderRow): boolean =>
+  openOrderStates.some((open) => open === state)
+
+export const isRestored = (order: StoreOrderRow): boolean =>
+  order.setback === 'restored' && isOpen(order)
+
+/** Rows of `counters` that say what is from before the latest restore. Without one, they are 0. */
+export const beforeRestore = {
+  /** The offers up to this number. */
+  offers: 'offers before the restore',
+  /** The reservations that were made until this time. */
+  holds: 'holds before the restore',
+} as const
 
 /** For SQL. Indexes in schema.sql have the same condition. */
 export const IS_OPEN = `state IN ('${openOrderStates.join("', '")}')`
@@ -147,8 +164,8 @@ export type ReportRow = {
   id: string
   kind: Report['kind']
   at_ms: number
-  /** Empty unless it is a sale. `price`: for one unit. */
-  sold: readonly (ItemLine & { readonly price: number })[]
+  /** Empty unless it is a sale. `price`: for one unit. `isUnbooked`: see ReceiptBody. */
+  sold: readonly (ItemLine & { readonly price: number; readonly isUnbooked?: true })[]
 }
 
 export const reports = defineTable<ReportRow>()({

@@ -11,6 +11,7 @@ import { salvageAdvice } from '../../cluster/status/lost-majority.ts'
 import { allReady, GroupCopy, type GroupRows } from './copy-group.ts'
 import { BackupWriter, formatVersion, type Header, type Totals } from './file.ts'
 import { callAllGroups } from './group-calls.ts'
+import { secretMarkOf } from './lost-time.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { takeSnapshots } from './snapshots.ts'
 
@@ -62,7 +63,8 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
     const copies = snapshots.groups.map((snapshot) => new GroupCopy(cluster, snapshot))
     opened.push(...copies)
     await allReady(copies)
-    await writeGroups(writer, copies, { takenAt, currency, currencyDecimals })
+    const secretMark = secretMarkOf(cluster)
+    await writeGroups(writer, copies, { takenAt, currency, currencyDecimals, secretMark })
     for (const payments of inBatches(await snapshots.payments)) await writer.write({ payments })
     return snapshots.pausedMs
   } catch (error) {
@@ -77,7 +79,7 @@ async function copyAll(cluster: Cluster, writer: BackupWriter): Promise<number> 
 export async function writeGroups(
   writer: BackupWriter,
   groups: readonly GroupRows[],
-  about: Pick<Header, 'takenAt' | 'currency' | 'currencyDecimals' | 'salvaged'>,
+  about: Pick<Header, 'takenAt' | 'currency' | 'currencyDecimals' | 'secretMark' | 'salvaged'>,
 ): Promise<void> {
   await writer.write({
     format: 'agora backup',

@@ -1,11 +1,13 @@
 /** The commands `./agora backup` and `./agora restore`. */
-import type { Command } from 'commander'
+import { type Command, InvalidArgumentError, Option } from 'commander'
 import { AppError, errorTable } from '../../common/errors.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { gapRule, gapSchema } from '../../replication/state-machine/gap.ts'
 import { say } from '../../roles/cli/output.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
 import { addClusterCommand } from '../../cluster/flags.ts'
+import { keepSecret } from '../../cluster/secrets/keep.ts'
 
 const exitCodesHelp = `
 Exit codes: 0 done, 1 failed, 2 refused, 7 a group or the payment service does not answer.`
@@ -27,6 +29,7 @@ export function addBackupCommands(program: Command): void {
       const { backup } = await import('./backup.ts')
       const { salvage } = await import('./salvage/salvage.ts')
       const cluster = clusterWithReplicas(dataDir)
+      keepSecret(cluster.directory)
       process.exitCode = await exitCodeOf(() =>
         isSalvage ? salvage(cluster, file, { fillFrom, json }) : backup(cluster, file),
       )
@@ -34,15 +37,27 @@ export function addBackupCommands(program: Command): void {
   addClusterCommand(program, 'restore', 'fill a new, running marketplace from a backup')
     .argument('<file>', 'what ./agora backup has written')
     .option('--keep-payments', 'the payment service still has its ledger: leave it as it is')
+    .addOption(gapOption())
     .addHelpText(
       'after',
       `\nIt may have other numbers of replicas. If it is interrupted, repeat it.${exitCodesHelp}`,
     )
-    .action(async (file: string, { dataDir, keepPayments = false }) => {
+    .action(async (file: string, { dataDir, keepPayments = false, gap }) => {
       const { restore } = await import('./restore.ts')
       const cluster = clusterWithReplicas(dataDir)
-      process.exitCode = await exitCodeOf(() => restore(cluster, file, { keepPayments }))
+      process.exitCode = await exitCodeOf(() => restore(cluster, file, { keepPayments, gap }))
     })
+}
+
+function gapOption(): Option {
+  const usual = `${gapRule.base}, and ${gapRule.perSecond} for each second since the backup`
+  return new Option('--gap <ids>', `how many ids to leave out (default: ${usual})`).argParser(
+    (text) => {
+      const { data } = gapSchema.safeParse(Number(text))
+      if (data !== undefined) return data
+      throw new InvalidArgumentError(`Expected a whole number from 1 to ${gapRule.max}.`)
+    },
+  )
 }
 
 /** Throws UsageError if a group has an engine that makes its own backups. */

@@ -2,7 +2,6 @@
 import { randomUUID } from 'node:crypto'
 import {
   isRestored,
-  oldestRestorable,
   type RestoreBody,
   restoreId,
   storedRowsId,
@@ -33,11 +32,12 @@ export async function* rowsCommands(path: string, backupId: string): AsyncGenera
   }
 }
 
-/** It follows all rows of its group. */
+/** It follows all rows of its group. A group that the backup lacks gets only the gap. */
 export function fillCommand(
   header: Header,
   totals: Totals,
   group: Group,
+  gap: number,
 ): { readonly requestId: string; readonly body: Extract<RestoreBody, { type: 'restore' }> } {
   const tables = (header.tables[group] ?? []).filter(isRestored).map(({ name, columns }) => ({
     name,
@@ -45,10 +45,8 @@ export function fillCommand(
     rows: totals[`${group}.${name}`] ?? 0,
   }))
   const version = stateVersionOf(header, group)
-  // Replicas of version 9 refuse a command that names it.
-  const named = version === oldestRestorable ? {} : { version }
   return {
     requestId: restoreId(header.id, randomUUID()),
-    body: { type: 'restore', backupId: header.id, ...named, tables },
+    body: { type: 'restore', backupId: header.id, version, gap, tables },
   }
 }

@@ -15,11 +15,11 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import type { ReplicaGroup } from '../../cluster/plan.ts'
 import type { Row } from './lines.ts'
 
-export const formatVersion = 1
+export const formatVersion = 2
 
 export type Header = {
   readonly format: 'agora backup'
-  readonly version: typeof formatVersion
+  readonly version: number
   readonly id: string
   readonly takenAt: string
   /** The highest of `stateVersions`. */
@@ -29,6 +29,8 @@ export type Header = {
   readonly currency: string
   /** Left out where the data has not stored them. */
   readonly currencyDecimals?: number | undefined
+  /** Tells whether a secret is the one of its marketplace. Format 1 has none. */
+  readonly secretMark?: string
   /** Only if its parts are not of one moment: that of each group, ISO 8601. */
   readonly salvaged?: Readonly<Partial<Record<ReplicaGroup['name'], string>>>
   readonly tables: Readonly<Partial<Record<ReplicaGroup['name'], readonly TableShape[]>>>

@@ -34,6 +34,10 @@ it('prices with other decimals do not fit', () => {
   expect(fitting(backup, { currency: 'HUF', currencyDecimals: 2 })).toThrow('CURRENCY_DECIMALS=0')
 })
 
+it('a marketplace that cannot leave a gap takes none', () => {
+  expect(fitting({ stateVersion: 9 }, { stateVersion: 10 })).toThrow('runs an older Agora')
+})
+
 it('a group that is being upgraded, or has another currency, takes none', () => {
   expect(fitting({ stateVersion: 9 }, { isUpgrading: true })).toThrow('is being upgraded')
   expect(fitting({ stateVersion: 9 }, { currency: 'EUR' })).toThrow('CURRENCY=USD')

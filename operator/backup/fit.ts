@@ -9,6 +9,9 @@ import { type Header, stateVersionOf } from './file.ts'
 
 type Group = ReplicaGroup['name']
 
+/** Older replicas cannot leave a gap, and would give ids out again. */
+const oldestTarget = 11
+
 /** Throws UsageError. */
 export function requireFit(header: Header, group: Group, target: RestoreTarget): void {
   const problem = versionProblem(header, group, target)
@@ -37,6 +40,9 @@ function versionProblem(header: Header, group: Group, target: RestoreTarget): st
   }
   if (version < oldestRestorable) {
     return `${about}. Restore it with the version of Agora that has made it, and upgrade then.`
+  }
+  if (target.stateVersion < oldestTarget) {
+    return `The ${group} group runs an older Agora than this command. Start it with this one.`
   }
   if (target.isUpgrading) {
     return `The ${group} group is being upgraded. Restore when all its replicas run the new version.`

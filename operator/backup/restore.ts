@@ -17,6 +17,7 @@ import { withDecimals } from './decimals.ts'
 import type { Header, Totals } from './file.ts'
 import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from './group-calls.ts'
+import { compareSecrets, gapSince, momentOf } from './lost-time.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { readBackup } from './read.ts'
 
@@ -36,7 +37,7 @@ const groupLimits = { timeoutMs: 3_600_000, patienceMs: 3_600_000 }
 export async function restore(
   cluster: Cluster,
   path: string,
-  { keepPayments }: { readonly keepPayments: boolean },
+  { keepPayments, ...given }: { readonly keepPayments: boolean; readonly gap?: number | undefined },
 ): Promise<void> {
   const startedAtMs = performance.now()
   let doing = `Reading ${path}`
@@ -47,6 +48,7 @@ export async function restore(
   try {
     const contents = await readContents(path)
     const header = await withDecimals(contents.header, path, cluster.config)
+    const gap = given.gap ?? gapSince(momentOf(header))
     const empty = await groupsToFill(groups, header)
     doing = 'Restoring the payments'
     await (keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
@@ -55,11 +57,13 @@ export async function restore(
     })
     for (const group of empty) {
       doing = `Filling the ${group.group} group`
-      await fill(group, contents)
+      await fill(group, contents, gap)
     }
+    compareSecrets(cluster, header)
     if (!process.stderr.isTTY) return
     const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
     say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
+    say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
   } finally {
     done()
     for (const one of [...groups, ledger]) one.close()
@@ -97,8 +101,7 @@ async function groupsToFill(groups: readonly GroupCalls[], header: Header): Prom
   let isBegun = false
   for (const calls of groups) {
     const target = await calls.describeTarget(header.id)
-    // The marketplace may have more groups than the backup.
-    if (header.tables[calls.group] === undefined && target.isEmpty) continue
+    // The marketplace may have more groups than the backup, as the lost one may have had.
     if (header.tables[calls.group]) requireFit(header, calls.group, target)
     if (target.isRestored) isBegun = true
     else if (target.isEmpty) empty.push(calls)
@@ -169,7 +172,7 @@ async function sendRows(
   await Promise.all(Array.from({ length: parallel }, worker))
 }
 
-async function fill(calls: GroupCalls, { header, totals }: Contents): Promise<void> {
-  const { requestId, body } = fillCommand(header, totals, calls.group)
+async function fill(calls: GroupCalls, { header, totals }: Contents, gap: number): Promise<void> {
+  const { requestId, body } = fillCommand(header, totals, calls.group, gap)
   await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, groupLimits)
 }

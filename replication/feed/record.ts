@@ -115,11 +115,11 @@ export async function beginFeed(tables: TableSession, unixMs: number): Promise<v
 }
 
 /** After all rows were replaced: no cursor from before is valid any more. */
-export async function restartFeed(tables: TableSession): Promise<void> {
+export async function restartFeed(tables: TableSession, epochs: number): Promise<void> {
   const before = await tables.get(extent, theOne)
   if (before === undefined) return
   await tables.execute('DELETE FROM state.changes', [], [changes])
-  tables.put(extent, { ...before, epoch: before.epoch + 1, first: before.last + 1 })
+  tables.put(extent, { ...before, epoch: before.epoch + epochs, first: before.last + 1 })
 }
 
 /** Bounds the time for which one trim holds up other commands. */

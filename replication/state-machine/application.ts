@@ -63,6 +63,14 @@ export type Translation<Body> = {
   back(body: Body): Body | undefined
 }
 
+/** What an application is told when its rows have come from a backup. */
+export type Restored = {
+  /** How many numbers each counter must leave out (gap.ts). */
+  readonly gap: number
+  /** Unix ms. Group time may not have caught up with it yet. */
+  readonly atMs: number
+}
+
 export interface Application<Body extends { readonly type: string }> {
   /** Creates the missing tables of schema `state`. Runs at every start. */
   readonly schemaSql: string
@@ -93,6 +101,11 @@ export interface Application<Body extends { readonly type: string }> {
    * group time must end that much later. Must be deterministic.
    */
   groupTimeCorrected(tables: TableSession, byMs: number): Promise<void>
+  /**
+   * Called when the rows have come from a backup, before group time moves. What has happened since
+   * the backup is lost here, but not outside. Must be deterministic.
+   */
+  restored?(tables: TableSession, restored: Restored): Promise<void>
   /** Which rows readers hear of when they change. Default: there is no feed. */
   readonly feed?: Feed
   /** What `./agora audit` reads. */

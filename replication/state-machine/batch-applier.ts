@@ -6,7 +6,7 @@ import { assert } from '../../common/assert.ts'
 import { refuse, succeed } from '../../common/errors.ts'
 import type { SqlTableSession } from '../../platform/postgres/tables/table-session.ts'
 import { extent, theOne } from '../feed/feed.ts'
-import { beginFeed, Recorder, restartFeed, trimFeed } from '../feed/record.ts'
+import { beginFeed, Recorder, trimFeed } from '../feed/record.ts'
 import type { LogIndex, Ordered, Position } from '../replicated-log.ts'
 import type { AppliedResult, Application, Command, RequestContext } from './application.ts'
 import {
@@ -149,13 +149,12 @@ export class BatchApplier<Body extends { readonly type: string }> {
     const tables = new Recorder(session, this.#application.feed)
     session.beginCommand()
     const outcome = isRestoreBody(body)
-      ? await applyRestore(body, session, this.#application)
+      ? await applyRestore(body, session, this.#application, time.unixMs)
       : await this.#application.apply(body, tables, time.unixMs)
     // A refusal must change nothing, even if the application did before it refused.
     if (outcome.ok) session.keepCommand()
     else await session.undoCommand()
-    if (outcome.ok)
-      await (body.type === 'restore' ? restartFeed(session) : tables.record(time.unixMs))
+    if (outcome.ok) await tables.record(time.unixMs)
     session.put(resultsTable, {
       request_id: request.requestId,
       fingerprint: request.fingerprint,

@@ -4,14 +4,17 @@
  *   storeRows  has no effect except that its result is kept: the rows, for a day. So repeating it
  *              is harmless, and what an interrupted restore leaves behind disappears by itself.
  *   restore    puts all stored rows into their tables at once. Rows of an older version first go
- *              through the migrations since then.
+ *              through the migrations since then. Then the application leaves out a gap of ids.
+ *   skipAhead  only the last of these steps, for a database that PostgreSQL's tools have restored.
  */
 import { DatabaseError, escapeIdentifier, escapeLiteral } from 'pg'
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import type { Application } from './application.ts'
+import { restartFeed } from '../feed/record.ts'
+import type { Application, Restored } from './application.ts'
+import { gapSchema } from './gap.ts'
 import { migrationsAfter, upgradeSql } from './migrations.ts'
 import { stateVersion } from './versions.ts'
 
@@ -33,6 +36,8 @@ export const restoreCommandSchema = z.discriminatedUnion('type', [
     backupId,
     /** Of the rows. Undefined: 9, whose programs know no other. */
     version: z.number().int().min(oldestRestorable).max(stateVersion).optional(),
+    /** Programs before version 11 leave none. */
+    gap: gapSchema.optional(),
     tables: z.array(
       z.strictObject({
         name,
@@ -44,6 +49,7 @@ export const restoreCommandSchema = z.discriminatedUnion('type', [
 ])
 
 export type RestoreBody = z.infer<typeof restoreCommandSchema>
+export type SkipAheadBody = Restored & { readonly type: 'skipAhead' }
 type Restore = Extract<RestoreBody, { readonly type: 'restore' }>
 type RestoredTable = Restore['tables'][number]
 type Schemas = Pick<Application<never>, 'schemaSql' | 'migrations' | 'formerSchemaSql'>
@@ -75,8 +81,8 @@ const rowsPrefix = (backup: string, table: string): string => `restore/${backup}
 
 type AnyBody = { readonly type: string }
 
-export function isRestoreBody(body: AnyBody): body is RestoreBody {
-  return body.type === 'storeRows' || body.type === 'restore'
+export function isRestoreBody(body: AnyBody): body is RestoreBody | SkipAheadBody {
+  return body.type === 'storeRows' || body.type === 'restore' || body.type === 'skipAhead'
 }
 
 /** A group is empty as long as it has numbered nothing: no account, no item. */
@@ -93,11 +99,30 @@ export const restoreStateSql = `
 
 /** FORBIDDEN if the group has data; INVALID_ARGUMENT if rows are missing or do not fit. */
 export async function applyRestore(
-  body: RestoreBody,
+  body: RestoreBody | SkipAheadBody,
+  session: TableSession,
+  application: Schemas & Pick<Application<never>, 'restored'>,
+  groupTimeMs: number,
+): Promise<Outcome<unknown>> {
+  if (body.type === 'storeRows') return succeed(body.rows)
+  if (body.type === 'skipAhead') {
+    await application.restored?.(session, body)
+    // The epoch is that of the copy, which may have been restored before.
+    await restartFeed(session, body.gap)
+    return succeed({})
+  }
+  const outcome = await fillEmpty(body, session, application)
+  if (!outcome.ok) return outcome
+  if (body.gap) await application.restored?.(session, { gap: body.gap, atMs: groupTimeMs })
+  await restartFeed(session, 1)
+  return outcome
+}
+
+async function fillEmpty(
+  body: Restore,
   session: TableSession,
   schemas: Schemas,
 ): Promise<Outcome<unknown>> {
-  if (body.type === 'storeRows') return succeed(body.rows)
   const [found] = (await session.select(`SELECT ${isEmpty} AS "isEmpty"`)).rows
   if (found?.isEmpty !== true)
     return refuse('FORBIDDEN', { message: 'This group has data already' })

@@ -21,6 +21,10 @@ const flag = (description: string) => z.boolean().meta({ description })
 const storeId = count('The number of the store.')
 const storeName = z.string().meta({ examples: ['Main Street'] })
 const named = { itemId, name: item.shape.name }
+const ifTrue = (description: string) => z.literal(true).meta({ description }).optional()
+const isRestored = ifTrue(
+  'It is from a backup, and may be delivered already. No time limit ends it.',
+)
 const orderLine = z.object({ ...named, quantity: count('Units.') })
 
 const seconds = (limits: { min: number; usual: number; max: number }, description: string) =>
@@ -101,8 +105,9 @@ export const storeOrder = z
     storeId: storeId.nullable(),
     lines: z.array(orderLine),
     passedBy: z.array(storeId).meta({ description: 'They have refused it, or not answered.' }),
-    reason: z.string().nullable().meta({ description: 'Why it is cancelled.' }),
+    reason: z.string().nullable().meta({ description: 'Why it is cancelled, or held up.' }),
     placedAt: time,
+    isRestored,
   })
   .meta({ id: 'StoreOrder' }) satisfies z.ZodType<StoreOrderBody>
 
@@ -116,7 +121,12 @@ export const receipt = z
     number: count('The number of its report.'),
     id: reportId,
     soldAt: time.meta({ description: 'By the clock of the till.' }),
-    lines: z.array(orderLine.extend({ price: money })),
+    lines: z.array(
+      orderLine.extend({
+        price: money,
+        isUnbooked: ifTrue('A restore has lost the item, or that the store has it.'),
+      }),
+    ),
   })
   .meta({ id: 'Receipt' }) satisfies z.ZodType<ReceiptBody>
 
@@ -177,6 +187,7 @@ export const tillAnswer = z.object({
           purchaseId,
           lines: z.array(orderLine),
           answerBy: time.nullable(),
+          isRestored,
         }),
       ),
     })

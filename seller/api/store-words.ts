@@ -6,7 +6,7 @@ export function whereIs(order: StoreOrderBody, nameOf: (storeId: number) => stri
   const store = order.storeId === null ? '' : nameOf(order.storeId)
   switch (order.state) {
     case 'waiting':
-      return 'Waits for a store'
+      return order.isRestored ? 'Waits for a till or for you' : 'Waits for a store'
     case 'offered':
       return `Offered to ${store}`
     case 'accepted':

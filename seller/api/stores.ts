@@ -1,5 +1,11 @@
 /** The methods of a seller's client that are about stores. Most can throw STORE_NOT_FOUND. */
-import type { ReceiptBody, StockBody, StoreBody, StoreOrderBody } from '../../common/stores.ts'
+import type {
+  OrderEnding,
+  ReceiptBody,
+  StockBody,
+  StoreBody,
+  StoreOrderBody,
+} from '../../common/stores.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { PageBody, PageQuery } from '../../roles/api/bodies.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
@@ -29,12 +35,8 @@ export function storeMethods(api: ApiClient) {
     /** ITEM_NOT_FOUND, TOO_FEW_UNITS. */
     setStock: (id: number, body: StockRequest, options?: WriteOptions): Promise<StockBody> =>
       api.call({ method: 'post', path: `/v1/stores/${id}/stock`, body, ...options }),
-    /** Only an order of the warehouse can be `delivered`. ORDER_NOT_FOUND. */
-    endOrder(
-      orderId: number,
-      state: 'delivered' | 'cancelled',
-      options?: WriteOptions,
-    ): Promise<void> {
+    /** Only an order of the warehouse, or a restored one, can be `delivered`. ORDER_NOT_FOUND. */
+    endOrder(orderId: number, state: OrderEnding, options?: WriteOptions): Promise<void> {
       const path = `/v1/store-orders/${orderId}`
       return api.call({ method: 'patch', path, body: { state }, ...options })
     },

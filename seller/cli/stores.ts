@@ -189,15 +189,29 @@ function addLists(stores: Command, context: () => Context): void {
         for (const { id, reason } of context().json ? [] : all) {
           if (reason !== null) say(`Order ${id}: ${reason}`)
         }
+        if (!context().json && all.some(({ isRestored }) => isRestored)) {
+          const [yes, no] = ['delivered', 'resume'].map((one) =>
+            asTyped(context(), `stores ${one}`),
+          )
+          say(`Ask your stores. If it is delivered: ${yes} ORDER. If not: ${no} ORDER`)
+        }
       })
     })
   stores
     .command('delivered')
     .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
-    .description('say that you have delivered an order from your warehouse')
+    .description('say that an order of your warehouse, or a restored one, is delivered')
     .action(async (id: number) => {
       await context().client.endOrder(id, 'delivered')
       printResult(context(), { id }, `Order ${id} is delivered.`)
+    })
+  stores
+    .command('resume')
+    .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
+    .description('let an order go on that is held up since a restore; nobody has delivered it')
+    .action(async (id: number) => {
+      await context().client.endOrder(id, 'waiting')
+      printResult(context(), { id }, `Order ${id} goes on.`)
     })
   stores
     .command('cancel')
@@ -211,10 +225,20 @@ function addLists(stores: Command, context: () => Context): void {
     .argument(...storeOperand)
     .action(async (id: number, { limit }) => {
       const ask = (query: { limit: number }) => context().client.listReceipts(id, query)
-      await showUpTo(limit, ask, context(), (all) =>
-        printTable(context(), all, all, receiptColumns, `Store ${id} has not reported any sale.`),
-      )
+      await showUpTo(limit, ask, context(), (all) => {
+        printTable(context(), all, all, receiptColumns, `Store ${id} has not reported any sale.`)
+        if (!context().json) all.forEach(sayUnbooked)
+      })
     })
+}
+
+function sayUnbooked({ number, lines }: ReceiptBody): void {
+  for (const { quantity, itemId } of lines.filter(({ isUnbooked }) => isUnbooked)) {
+    say(
+      `Receipt ${number}: ${quantity} × ${itemId} are in no stock. ` +
+        'A restore has lost this item, or that the store has it.',
+    )
+  }
 }
 
 const withLimit = (command: Command): Command => command.addOption(limitOption())

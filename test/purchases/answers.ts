@@ -64,7 +64,8 @@ export const productsAnswers: Answers = {
   [salesOfPurchaseSql]: (tables, [id]) => tables.all(sales).filter((one) => one.purchase_id === id),
   [ordersSql.due]: (tables, [now]) =>
     ordersIn(tables, ({ due_at_ms }) => due_at_ms !== null && due_at_ms <= Number(now)),
-  [ordersSql.waiting]: (tables) => ordersIn(tables, ({ state }) => state === 'waiting'),
+  [ordersSql.waiting]: (tables) =>
+    ordersIn(tables, ({ state, due_at_ms }) => state === 'waiting' && due_at_ms !== null),
   [ordersSql.ofPurchase]: (tables, [id]) =>
     ordersIn(
       tables,

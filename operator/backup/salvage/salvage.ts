@@ -16,6 +16,7 @@ import { printResult } from '../../../roles/cli/output.ts'
 import { intoFile, summaryOf, writeGroups } from '../backup.ts'
 import { allReady, GroupCopy, type GroupRows } from '../copy-group.ts'
 import { type BackupWriter, stateVersionOf } from '../file.ts'
+import { secretMarkOf } from '../lost-time.ts'
 import { inBatches, PaymentLedger } from '../payments.ts'
 import { readBackup } from '../read.ts'
 import { type Contents, readContents } from '../restore.ts'
@@ -76,8 +77,9 @@ async function copyGroups(
     const reports = parts.map(({ report }) => report)
     const salvaged = Object.fromEntries(reports.map(({ group, asOf }) => [group, asOf]))
     const rows = parts.map((part) => part.rows)
+    const secretMark = secretMarkOf(cluster)
     const takenAt = new Date().toISOString()
-    await writeGroups(writer, rows, { takenAt, currency, currencyDecimals, salvaged })
+    await writeGroups(writer, rows, { takenAt, currency, currencyDecimals, secretMark, salvaged })
     return reports
   } finally {
     for (const copy of copies) copy.close()

@@ -1,6 +1,6 @@
 /** The REST operations of sellers for their stores. That of the tills is in reports.ts. */
 import { type ZodType, z } from 'zod'
-import { storeLimits } from '../../../common/stores.ts'
+import { orderEndings, storeLimits } from '../../../common/stores.ts'
 import type { JsonList__Output } from '../../../db-products/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { page } from '../../../roles/api/bodies.ts'
@@ -138,12 +138,14 @@ function addEnding(api: Api, options: SellerOptions): void {
       path: '/v1/store-orders/{id}',
       id: 'endOrder',
       summary: 'Cancel an open order, or say that you have delivered it from your warehouse',
-      description: 'The buyer of a cancelled order is refunded, and its units are for sale again.',
+      description:
+        'The buyer of a cancelled order is refunded, and its units are for sale again. An order ' +
+        'that `isRestored` can be `delivered` wherever it is, and `waiting` lets it go on as usual.',
       params: z.strictObject({ id: field.orderId }),
       body: z.strictObject({
-        state: z.enum(['delivered', 'cancelled'], { error: 'must be delivered or cancelled' }),
+        state: z.enum(orderEndings, { error: 'must be delivered, cancelled or waiting' }),
       }),
-      replies: { 204: { description: 'It has ended' } },
+      replies: { 204: { description: 'It has ended, or goes on' } },
       problems: ['ORDER_NOT_FOUND', 'IDEMPOTENCY_MISMATCH'],
     },
     async ({ request, params: { id }, body, deadline }) => {

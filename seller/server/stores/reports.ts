@@ -2,7 +2,12 @@
 import { randomUUID } from 'node:crypto'
 import { z } from 'zod'
 import type { Deadline } from '../../../common/deadline.ts'
-import { storeLimits, type TillAnswer, type TillRequest } from '../../../common/stores.ts'
+import {
+  storeLimits,
+  type TillAnswer,
+  type TillNews,
+  type TillRequest,
+} from '../../../common/stores.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import * as field from '../../../roles/api/fields.ts'
 import type { Products } from '../../../roles/server/groups.ts'
@@ -13,6 +18,7 @@ import { tillAnswer, tillRequest } from '../../api/store-bodies.ts'
 const description = `Send the key of the store as \`Authorization: Bearer …\`.
 
 - Send the oldest reports that are not taken yet, and repeat them until they are. Each counts once.
+- Keep them afterwards. If \`lastReport\` falls, the marketplace was restored: send those after it again.
 - A request has at most ${storeLimits.lines} lines and 256 KiB.
 - Call every few seconds, also without reports. Otherwise the store goes offline.`
 
@@ -27,7 +33,9 @@ export function addReports(api: Api, { groups }: SellerOptions): void {
       description,
       params: z.strictObject({ id: field.storeId }),
       body: tillRequest,
-      replies: { 200: { description: 'All reports are taken', schema: tillAnswer } },
+      replies: {
+        200: { description: 'All reports are taken, or none after a restore', schema: tillAnswer },
+      },
       problems: ['UNAUTHENTICATED'],
     },
     async ({ request, params, body, deadline }) => {
@@ -46,6 +54,8 @@ export async function answerTill(
   const read = () => products.getTillNews({ storeId, keyHash, epoch, position }, { deadline })
   // First, so that nobody without the key causes a write.
   let news = await read()
+  const before: TillNews | null = JSON.parse(news.json)
+  if (before !== null && skipsForgotten(asked, before)) return { taken: [], news: before }
   if (asked.reports.length > 0 || news.needsTouch) {
     const reports = asked.reports.map(({ lines, order, position = 0, ...report }) => ({
       ...report,
@@ -58,4 +68,16 @@ export async function answerTill(
     news = await read()
   }
   return { taken: asked.reports.map(({ number }) => number), news: JSON.parse(news.json) }
+}
+
+/**
+ * Whether the till does not know yet that the marketplace was restored without its latest reports.
+ * It must send those first: a count that came after later sales would undo them.
+ */
+function skipsForgotten(
+  { epoch, position, reports: [first] }: TillRequest,
+  news: TillNews,
+): boolean {
+  const isUnaware = epoch !== 0 && (epoch !== news.epoch || position > news.position)
+  return isUnaware && first !== undefined && first.number > news.lastReport + 1
 }

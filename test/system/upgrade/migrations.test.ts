@@ -104,8 +104,8 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
       if (rows.group === group) await apply(rows.requestId, rows.body)
     }
     const fill = (change = (body: Fill): Fill => body) => {
-      const { requestId, body } = fillCommand(header, totals, group)
-      return apply(requestId, change(body))
+      const { requestId, body } = fillCommand(header, totals, group, 1_000)
+      return apply(requestId, change({ ...body, gap: undefined }))
     }
     return { client, fill }
   }
@@ -118,6 +118,20 @@ describe.each(backups)('a backup of version $version of the $group group', (one)
     expect(await fill()).toEqual({ ok: true, value: {} })
     expect(await shape(client)).toEqual(await shape(upgraded))
     expect(await lastingRows(client)).toEqual(await lastingRows(upgraded))
+  })
+
+  it('leaves a gap in all counters of ids', async () => {
+    const counted = async (gap: number | undefined): Promise<Record<string, number>> => {
+      const { client, fill } = await beginRestore()
+      await fill((body) => ({ ...body, gap }))
+      const { rows } = await client.query('SELECT name, value FROM state.counters')
+      return Object.fromEntries(rows.map(({ name, value }) => [name, value]))
+    }
+    const [before, after] = [await counted(undefined), await counted(1_000)]
+    const ids = Object.keys(before).filter((name) => !/^(client|stores of|held by)/.test(name))
+    expect(ids.length).toBeGreaterThan(2)
+    for (const name of ids)
+      expect([name, after[name]]).toEqual([name, Number(before[name]) + 1_000])
   })
 
   it('leaves nothing behind if a table does not fit, and can be tried again', async () => {

@@ -88,7 +88,8 @@ describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way)
   beforeAll(async () => {
     cluster = await ways[way]()
     if (way === 'backup') {
-      const run = cluster.agora(['restore', oldFile(version, 'backup.gz')])
+      // With a gap of its own, so that the clock of this machine does not matter.
+      const run = cluster.agora(['restore', '--gap', '1000000', oldFile(version, 'backup.gz')])
       expect(run).toEqual({ status: 0, stdout: '', stderr: '' })
     }
     seller = createSellerClient({ servers: cluster.report.sellers, giveUpAfterMs: 60_000 })

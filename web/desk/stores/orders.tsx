@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks'
 import {
   openOrderStates,
+  type OrderEnding,
   type StoreBody,
   type StoreOrderBody,
   type StoreOrderState,
@@ -38,7 +39,7 @@ type Props = {
 export function Orders({ stores, round, onChange }: Props) {
   const { run } = useAction(toastProblem)
   const [cancelling, setCancelling] = useState<number>()
-  const end = (id: number, state: 'delivered' | 'cancelled') =>
+  const end = (id: number, state: OrderEnding) =>
     run(async () => {
       await session
         .require(() => seller.endOrder(id, state))
@@ -85,8 +86,13 @@ export function Orders({ stores, round, onChange }: Props) {
             </small>
             {openOrderStates.some((state) => state === order.state) && (
               <div class="row">
-                {order.state === 'warehouse' && (
-                  <Button onClick={() => end(order.id, 'delivered')}>I have delivered it</Button>
+                {(order.state === 'warehouse' || order.isRestored) && (
+                  <Button onClick={() => end(order.id, 'delivered')}>
+                    {order.state === 'warehouse' ? 'I have delivered it' : 'It is delivered'}
+                  </Button>
+                )}
+                {order.isRestored && (
+                  <Button onClick={() => end(order.id, 'waiting')}>Not delivered: go on</Button>
                 )}
                 <Button look="quiet" onClick={() => setCancelling(order.id)}>
                   Cancel order {order.id}

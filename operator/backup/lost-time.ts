@@ -1,0 +1,45 @@
+/** What a restore does about the world outside, which has gone on since the backup. */
+import { createHash } from 'node:crypto'
+import type { Cluster } from '../../cluster/cluster.ts'
+import { keepSecret } from '../../cluster/secrets/keep.ts'
+import { secretDigest } from '../../replication/replica/data-settings.ts'
+import { gapAfter } from '../../replication/state-machine/gap.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { say } from '../../roles/cli/output.ts'
+import type { Header } from './file.ts'
+
+/** For the rows of this moment, in Unix ms. Throws UsageError. */
+export function gapSince(takenAtMs: number, nowMs: number = Date.now()): number {
+  const gap = gapAfter(nowMs - takenAtMs)
+  if (gap !== undefined) return gap
+  const [taken, now] = [takenAtMs, nowMs].map((unixMs) => new Date(unixMs).toISOString())
+  throw new UsageError(
+    `The backup is of ${taken}, and this machine's clock says ${now}. Nothing was changed. ` +
+      'Set the clock, or say with --gap how many ids to leave out.',
+  )
+}
+
+/** Of its oldest part, if it was salvaged. */
+export function momentOf({ takenAt, salvaged = {} }: Header): number {
+  return Math.min(
+    ...[takenAt, ...Object.values(salvaged)].map((time = takenAt) => Date.parse(time)),
+  )
+}
+
+/** Tells secrets apart. It is too short to confirm a guess. */
+export function secretMarkOf({ config }: Cluster): string {
+  return createHash('sha256').update(secretDigest(config.clusterSecret)).digest('hex').slice(0, 6)
+}
+
+const otherSecret = `This marketplace has another secret than the one that made the backup. So:
+- Its consortium key is new. Partners refuse it until you send them your new line.
+- The key of the payment service is new, as is each machine's part of the secret.
+- A request that is repeated with an idempotency key from before counts as new.
+If you have the old secret, put it into CLUSTER_SECRET or the file cluster-secret, and start once
+with CLUSTER_SECRET_CHANGED=yes. Passwords, sessions, the keys of tills and webhooks work either way.`
+
+/** Backups of format 1 do not say which secret has made them. */
+export function compareSecrets(cluster: Cluster, { secretMark }: Header): void {
+  if (secretMark === secretMarkOf(cluster)) keepSecret(cluster.directory)
+  else if (secretMark !== undefined) say(otherSecret)
+}
