@@ -5,6 +5,7 @@
  * not taken yet. When they are, the answer brings news that includes them.
  */
 import type { Report, TillAnswer, TillNews, TillOrder, TillShelf } from '../common/stores.ts'
+import { Answered, type AnsweredSummary } from './answered.ts'
 import { Floor } from './floor.ts'
 
 export type Connection = {
@@ -34,13 +35,23 @@ type Facts = Pick<TillNews, 'name' | 'epoch' | 'position' | 'lastReport' | 'coun
   readonly orders: readonly TillOrder[]
   /** The latest sales that are taken, oldest first. */
   readonly receipts: readonly Report[]
+  /** By item id: the names of what the store had before the latest restore, and not after it. */
+  readonly lostNames: Readonly<Record<string, string>>
 }
 
+/** Journals of version 2 have no `atMs`, no `answered` and no `forgotten`. */
 export type Entry =
   | { readonly type: 'report'; readonly report: Report }
-  | { readonly type: 'answer'; readonly answer: TillAnswer }
+  | { readonly type: 'answer'; readonly answer: TillAnswer; readonly atMs?: number }
+  // The marketplace has no reports after this number any more, so they are pending again.
+  | { readonly type: 'forgotten'; readonly after: number }
   | { readonly type: 'facts'; readonly facts: Partial<Facts> }
-  | { readonly type: 'summary'; readonly facts: Facts; readonly shelves: readonly TillShelf[] }
+  | {
+      readonly type: 'summary'
+      readonly facts: Facts
+      readonly shelves: readonly TillShelf[]
+      readonly answered?: AnsweredSummary
+    }
   | { readonly type: 'damaged' }
 
 const RECEIPTS_KEPT = 100
@@ -59,11 +70,13 @@ export class Books {
     answers: 0,
     orders: [],
     receipts: [],
+    lostNames: {},
   }
   /** The reports that are not taken yet, oldest first. */
   pending: Report[] = []
   /** As the marketplace has last told them. */
   #shelves = new Map<string, TillShelf>()
+  #answered = new Answered()
   #floor: Floor | undefined
 
   /** The shelves and orders as they are now. */
@@ -80,13 +93,20 @@ export class Books {
         this.#note({ lastNumber: Math.max(this.facts.lastNumber, entry.report.number) })
         break
       case 'answer':
-        this.#applyAnswer(entry.answer)
+        this.#applyAnswer(entry.answer, entry.atMs)
+        break
+      case 'forgotten':
+        this.pending = [...this.#answered.takeAfter(entry.after), ...this.pending]
+        this.#floor = undefined
+        this.#note({ receipts: this.facts.receipts.filter(({ number }) => number <= entry.after) })
         break
       case 'facts':
         this.#note(entry.facts)
         break
       case 'summary':
         this.#shelves = new Map(entry.shelves.map((shelf) => [shelf.itemId, shelf]))
+        this.#answered = new Answered(entry.answered)
+        if (entry.answered === undefined) this.#answered.add(entry.facts.receipts)
         this.#note(entry.facts)
         break
       // It may have been news, so all is asked for again. Or a report, so its number is left out,
@@ -99,16 +119,19 @@ export class Books {
 
   /** One entry that stands for all so far. Only while no report is pending. */
   summary(): Entry {
-    return { type: 'summary', facts: this.facts, shelves: [...this.#shelves.values()] }
+    const [shelves, answered] = [[...this.#shelves.values()], this.#answered.summary()]
+    return { type: 'summary', facts: this.facts, shelves, answered }
   }
 
   #note(facts: Partial<Facts>): void {
     this.facts = { ...this.facts, ...facts }
   }
 
-  #applyAnswer({ taken, news }: TillAnswer): void {
+  #applyAnswer({ taken, news }: TillAnswer, atMs: number | undefined): void {
     const numbers = new Set(taken)
-    const sold = this.pending.filter(({ number, kind }) => numbers.has(number) && kind === 'sale')
+    const answered = this.pending.filter(({ number }) => numbers.has(number))
+    this.#answered.add(answered, atMs)
+    const sold = answered.filter(({ kind }) => kind === 'sale')
     this.pending = this.pending.filter(({ number }) => !numbers.has(number))
     this.#floor = undefined
     const { receipts, answers, lastNumber } = this.facts
@@ -117,9 +140,18 @@ export class Books {
     if (news === null) return
 
     const { name, epoch, position, lastReport, countRound, orders, isWhole } = news
+    if (epoch !== this.facts.epoch) this.#noteLost(news.shelves)
     if (isWhole) this.#shelves.clear()
     for (const shelf of news.shelves) this.#shelves.set(shelf.itemId, shelf)
     this.#note({ name, epoch, position, lastReport, countRound, orders })
     this.#note({ lastNumber: Math.max(lastNumber, lastReport) })
+  }
+
+  /** Only the till still knows what it has sold under these ids. */
+  #noteLost(left: readonly TillShelf[]): void {
+    const ids = new Set(left.map(({ itemId }) => itemId))
+    const lost = [...this.#shelves.values()].filter((one) => !ids.has(one.itemId) && !one.isRemoved)
+    const lostNames = Object.fromEntries(lost.map(({ itemId, name }) => [itemId, name]))
+    if (lost.length > 0) this.#note({ lostNames })
   }
 }

@@ -3,6 +3,8 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import type { TillOrder } from '../common/stores.ts'
 import { folderForEach } from '../platform/testing/temporary-folder.ts'
+import { answeredLimits } from './answered.ts'
+import { Books } from './books.ts'
 import { Journal, journalVersion } from './journal.ts'
 import { answerWith, lamp, stockedTill } from './testing.ts'
 import { Till } from './till.ts'
@@ -95,6 +97,65 @@ describe('a till', () => {
     answerWith(till, { lastReport: 9 })
     till.sell(lamps(1))
     expect(kindsIn(till)).toEqual(['start 2', 'sale 10'])
+  })
+})
+
+describe('a till whose marketplace is restored', () => {
+  const dayMs = 86_400_000
+  const restoredTo = (till: Till, lastReport: number): string[] => {
+    const news = { ...till.books.facts, openedAt: '', isWhole: true, ...plenty }
+    till.takeAnswer(till.ask(), { taken: [], news: { ...news, epoch: news.epoch + 1, lastReport } })
+    return kindsIn(till)
+  }
+
+  it('sends again what is forgotten, before all else, also after its journal was compacted', () => {
+    const till = stockedTill(folder, plenty)
+    for (const units of [1, 2]) till.sell(lamps(units))
+    till.count(lamps(50))
+    appendFileSync(join(folder, 'journal'), `${' '.repeat(1_000_000)} (torn)\n`)
+    answerWith(reopened(), plenty)
+    expect(statSync(join(folder, 'journal')).size).toBeLessThan(10_000)
+    till.sell(lamps(4))
+    expect(restoredTo(reopened(), 2)).toEqual(['sale 3', 'count 4', 'sale 5', 'start 6'])
+    expect(ownOf(reopened())).toBe(45)
+    answerWith(till, plenty)
+    expect(till.books.facts.receipts.map(({ number }) => number)).toEqual([2, 3, 5])
+    expect(restoredTo(till, 4)).toEqual(['sale 5', 'start 6', 'start 7'])
+  })
+
+  it.each([
+    ['30 days', 30, dayMs, ['sale 2', 'start 3']],
+    ['31 days', 31, dayMs, ['start 3']],
+    ['a jump of its clock', 1, 3_650 * dayMs, ['sale 2', 'start 3']],
+  ])('after %s, it sends what it has kept', (_, steps, stepMs, sent) => {
+    let nowMs = Date.now()
+    stockedTill(folder, plenty).sell(lamps(1))
+    const till = new Till(new Journal(folder), { nowMs: () => nowMs })
+    for (let step = 0; step <= steps; step += 1, nowMs += stepMs) answerWith(till, plenty)
+    expect(restoredTo(till, 1)).toEqual(sent)
+  })
+
+  it('keeps only so many lines', () => {
+    const books = new Books()
+    const lines = Array.from({ length: 100 }, () => lamps(1)).flat()
+    const taken = Array.from({ length: answeredLimits.lines / 100 + 2 }, (_, place) => place + 1)
+    for (const number of taken) {
+      books.apply({ type: 'report', report: { number, id: '', atMs: 0, kind: 'count', lines } })
+    }
+    books.apply({ type: 'answer', answer: { taken, news: null }, atMs: 0 })
+    books.apply({ type: 'forgotten', after: 0 })
+    expect(books.pending.map(({ number }) => number)).toEqual(taken.slice(2))
+  })
+
+  it('has the latest receipts from a journal of version 2', () => {
+    const till = stockedTill(folder, plenty)
+    till.sell(lamps(1))
+    answerWith(till, plenty)
+    const { lostNames: _, ...facts } = till.books.facts
+    const books = new Books()
+    books.apply({ type: 'summary', facts: facts as Books['facts'], shelves: [] })
+    books.apply({ type: 'forgotten', after: 1 })
+    expect(books.pending).toEqual(facts.receipts)
   })
 })
 

@@ -149,12 +149,15 @@ export class Till {
       const { facts } = books
       // Another process was faster, and its news may be newer.
       if (facts.answers !== answers || facts.isNetworkOff) return []
-      // One side has lost reports. The marketplace does not expect the next number of this till
-      // then, so a report with that number makes it ask for a count.
+      // One side has lost reports. Unless this till can send them all again, the marketplace does
+      // not expect its next number, so a report with that number makes it ask for a count.
       const lastReport = answer.news?.lastReport ?? facts.lastReport
       const isOutOfStep = lastReport > facts.lastNumber || lastReport < facts.lastReport
       const start = isOutOfStep ? this.#reports(books, { kind: 'start', lines: [] }) : []
-      return [...start, { type: 'answer', answer }]
+      const forgotten: Entry[] =
+        lastReport < facts.lastReport ? [{ type: 'forgotten', after: lastReport }] : []
+      // In this order, because a power cut may leave only the first entries.
+      return [...forgotten, ...start, { type: 'answer', answer, atMs: Math.round(this.#nowMs()) }]
     })
   }
 

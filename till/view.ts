@@ -41,6 +41,10 @@ export type TillView = {
   readonly receipts: readonly Receipt[]
 }
 
+export const restoredWarning =
+  'The marketplace was restored from a backup. Ask the seller whether this order was delivered ' +
+  'already.'
+
 export const counted = (count: number, thing: string): string =>
   `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`
 
@@ -81,10 +85,13 @@ export function shelvesOf({ floor, facts }: Books): Shelf[] {
     .sort((a, b) => byName.compare(a.name, b.name))
 }
 
-export function receiptOf({ number, id, atMs, lines: sold }: Report, { floor }: Books): Receipt {
+export function receiptOf(
+  { number, id, atMs, lines: sold }: Report,
+  { floor, facts }: Books,
+): Receipt {
   const currency = floor.shelves.values().next().value?.price.currency ?? 'XXX'
   const lines = sold.map(({ itemId, quantity, price = 0 }) => {
-    const name = floor.shelves.get(itemId)?.name ?? itemId
+    const name = floor.shelves.get(itemId)?.name ?? facts.lostNames[itemId] ?? itemId
     return { itemId, name, quantity, price: { amount: price, currency } }
   })
   const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
@@ -98,4 +105,19 @@ export function receiptsOf(books: Books, limit: number): Receipt[] {
     .slice(-limit)
     .reverse()
     .map((sale) => receiptOf(sale, books))
+}
+
+/** What the latest receipts have of the items that the store has lost in a restore. */
+export function lostSales({ facts, floor, pending }: Books): OrderLine[] {
+  const lost = Object.entries(facts.lostNames).filter(([itemId]) => !floor.shelves.has(itemId))
+  if (lost.length === 0) return []
+  const sold = new Map<string, number>()
+  for (const { kind, lines } of [...facts.receipts, ...pending]) {
+    for (const { itemId, quantity } of kind === 'sale' ? lines : []) {
+      sold.set(itemId, (sold.get(itemId) ?? 0) + quantity)
+    }
+  }
+  return lost
+    .map(([itemId, name]) => ({ itemId, name, quantity: sold.get(itemId) ?? 0 }))
+    .filter(({ quantity }) => quantity > 0)
 }

@@ -1,10 +1,10 @@
 /** What every command of a till gets, and what they all say about its state. */
 import { progress } from '../../platform/terminal/progress.ts'
-import { styled } from '../../platform/terminal/style.ts'
+import { oneLine, styled } from '../../platform/terminal/style.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { CliEnvironment } from '../../roles/cli/run.ts'
 import type { OpenTill } from '../connect.ts'
-import { counted, type Status, statusOf } from '../view.ts'
+import { counted, lostSales, type Status, statusOf } from '../view.ts'
 
 export type Context = Pick<CliEnvironment, 'locate'> & {
   readonly storeId: number
@@ -52,7 +52,14 @@ export function sayNeeds(context: Context): void {
 
 export function sayTasks(context: Context): void {
   const { isKeyRefused, itemsToCount } = statusNow(context)
-  if (isKeyRefused) say(`Its key was replaced. Enter the new one: ${context.typed('connect')}`)
+  if (isKeyRefused) {
+    say(`Its key was replaced. Enter the new one: ${context.typed('connect')}`)
+    say('After a restore from a backup, the seller must make one, or open the store again.')
+  }
+  for (const { quantity, name, itemId } of lostSales(context.open().till.books)) {
+    const sold = `${quantity} × ${oneLine(name)} (${itemId})`
+    say(`Tell the seller that ${sold} were sold. The marketplace has lost this item in a restore.`)
+  }
   if (itemsToCount > 0) {
     const todo = `Please count ${counted(itemsToCount, 'item')}: ${context.typed('count')}`
     say(`The stock in the books may be wrong. ${todo}`)

@@ -22,7 +22,14 @@ import {
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { FloorOrder } from '../floor.ts'
 import type { OrderAction } from '../till.ts'
-import { counted, type Receipt, receiptsOf, type Shelf, shelvesOf } from '../view.ts'
+import {
+  counted,
+  type Receipt,
+  receiptsOf,
+  restoredWarning,
+  type Shelf,
+  shelvesOf,
+} from '../view.ts'
 import { type Context, catchUp, refresh, sayNeeds } from './context.ts'
 
 export function addCounterCommands(program: Command, context: () => Context): void {
@@ -200,9 +207,10 @@ async function askForCounts(all: readonly Shelf[], context: Context): Promise<Un
   return lines
 }
 
-function orderState({ isAccepting, answerBy }: FloorOrder): string {
+function orderState({ isAccepting, answerBy, isRestored }: FloorOrder): string {
   if (isAccepting) return 'accepted, not confirmed yet'
-  return answerBy === null ? 'accepted' : `offered until ${shownTime(answerBy).slice(11)}`
+  if (answerBy === null) return 'accepted'
+  return isRestored ? 'offered' : `offered until ${shownTime(answerBy).slice(11)}`
 }
 
 const orderColumns: readonly Column<FloorOrder>[] = [
@@ -226,6 +234,9 @@ function addOrders(program: Command, context: () => Context): void {
       await refresh(context())
       const orders = [...context().open().till.books.floor.orders.values()]
       printTable(context(), orders, orders, orderColumns, 'There are no orders.')
+      for (const { id, isRestored } of context().json ? [] : orders) {
+        if (isRestored) say(`Order ${id}: ${restoredWarning}`)
+      }
       sayNeeds(context())
     })
   for (const [action, description] of Object.entries(actions) as [OrderAction, string][]) {

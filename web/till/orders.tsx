@@ -3,8 +3,8 @@ import { PackageCheck } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { FloorOrder } from '../../till/floor.ts'
 import type { OrderAction } from '../../till/till.ts'
-import type { TillView } from '../../till/view.ts'
-import { Badge, Button, Dialog, Empty } from '../kit/components.tsx'
+import { restoredWarning, type TillView } from '../../till/view.ts'
+import { Badge, Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading, toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { act, clockText, toastTrouble } from './till.ts'
@@ -32,9 +32,10 @@ export function OrdersPage({ view: { orders, status } }: { readonly view: TillVi
   )
 }
 
-function State({ order: { answerBy, isAccepting } }: { readonly order: FloorOrder }) {
+function State({ order: { answerBy, isAccepting, isRestored } }: { readonly order: FloorOrder }) {
   if (isAccepting) return <Badge>Waits for the marketplace</Badge>
   if (answerBy === null) return <Badge tone="good">Accepted</Badge>
+  if (isRestored) return <Badge tone="warning">Offered</Badge>
   return <Badge tone="warning">Answer by {clockText(answerBy)}</Badge>
 }
 
@@ -61,6 +62,7 @@ function Order({ order }: { readonly order: FloorOrder }) {
         </p>
       ))}
       <small class="muted">Purchase {purchaseId}</small>
+      {order.isRestored && <Notice tone="warning">{restoredWarning}</Notice>}
       <div class="pair">
         <Button look="danger" isOff={isBusy} onClick={() => setAsking('refuse')}>
           Refuse
@@ -75,7 +77,11 @@ function Order({ order }: { readonly order: FloorOrder }) {
       </div>
       {asking === 'refuse' && (
         <Dialog title={`Refuse order ${id}?`} onClose={() => setAsking(undefined)}>
-          <p>It goes to another store. If nobody else can deliver it, its buyer is refunded.</p>
+          <p>
+            {order.isRestored
+              ? 'Its seller then decides what becomes of it.'
+              : 'It goes to another store. If nobody else can deliver it, its buyer is refunded.'}
+          </p>
           <Button look="danger" isBusy={isBusy} onClick={() => answer('refuse', 'refused')}>
             Refuse it
           </Button>

@@ -28,7 +28,7 @@ export type Surroundings = {
 const ASK_EVERY_MS = 4_000
 const keyHash = 'a'.repeat(64)
 
-class MemoryDisk implements Disk {
+export class MemoryDisk implements Disk {
   readonly entries: Entry[] = []
   readonly #books = new Books()
 

@@ -1,13 +1,15 @@
 /** A backup of a busy marketplace, restored into others of another size. */
-import { statSync } from 'node:fs'
+import { statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
+import { whoNeedsSecret } from '../../../cluster/secrets/keep.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
 import { begin, cardNumber, offer } from '../../e2e/checkout/market.ts'
+import { type OpenStore, openStore } from './restored-store.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { goodCard, lamp, password } from '../../../demo/people.ts'
@@ -20,12 +22,15 @@ afterAll(async () => {
   for (const cluster of clusters) await cluster.remove()
 })
 
-async function start(customers: number, products: number): Promise<TestCluster> {
+async function start(customers: number, products: number, secret?: string): Promise<TestCluster> {
   const sizes = ['--customers', String(customers), '--products', String(products)]
   const cluster = await startCluster({
     flags: [...sizes, '--sellers', '1', '--buyers', '1'],
     // Otherwise, sessions may end between the backup and the comparison.
     environment: { SESSION_IDLE_SECONDS: '86400', ARGON2_MEMORY_KIB: '1024' },
+    async prepare(dataDir) {
+      if (secret) writeFileSync(join(dataDir, 'cluster-secret'), secret, { mode: 0o600 })
+    },
   })
   clusters.push(cluster)
   return cluster
@@ -47,13 +52,14 @@ async function backUp(cluster: TestCluster): Promise<{ path: string; contents: B
   return { path, contents: await contentsOf(path) }
 }
 
-/** Without what a restore adds, and what soon expires. */
+/** Without what a restore adds or advances, and what soon expires. */
 const lasting = ({ rows, payments }: BackupContents) => {
-  const passing = /\.(results|attempts)$/
-  return {
-    ...Object.fromEntries(Object.entries(rows).filter(([name]) => !passing.test(name))),
-    payments,
-  }
+  const passing = /\.(results|attempts|counters)$/
+  const advanced = { version: null, position: null, setback: null, due_at_ms: null }
+  const kept = Object.entries(rows)
+    .filter(([name]) => !passing.test(name))
+    .map(([name, all]) => [name, all.map((row) => ({ ...row, ...advanced }))])
+  return { ...Object.fromEntries(kept), payments }
 }
 
 /**
@@ -104,6 +110,8 @@ describe('a backup of a busy marketplace', () => {
   const username = uniqueName('b')
   let path: string
   let contents: BackupContents
+  let store: OpenStore
+  let secret: string | undefined
 
   it('has no purchase that is half there', async () => {
     const cluster = await start(3, 3)
@@ -116,8 +124,10 @@ describe('a backup of a busy marketplace', () => {
     expect(halfPurchases(busy.contents)).toEqual([])
 
     await addReviewAndRefund(cluster)
+    store = await openStore(cluster, folder)
     await interruptPurchase(cluster, username)
     const latest = await backUp(cluster)
+    await store.goOn()
     expect(openPurchases(latest.contents)).toBe(1)
     expect(halfPurchases(latest.contents)).toEqual([])
     // What copies would be like that are made one after the other.
@@ -135,21 +145,24 @@ describe('a backup of a busy marketplace', () => {
     const onto = cluster.agora(['restore', latest.path])
     expect([onto.status, onto.stderr]).toEqual([2, expect.stringContaining('has data already')])
     ;({ path, contents } = latest)
+    expect(whoNeedsSecret(cluster.directory)).toContain('a restore')
+    secret = cluster.directory.readSecret()
     await end(cluster)
   })
 
   it.each([
-    [1, 5],
-    [3, 1],
+    [1, 5, 'the same'],
+    [3, 1, 'another'],
   ])(
-    'fills a marketplace with %i replicas of customers and %i of products',
-    async (customers, products) => {
-      const cluster = await start(customers, products)
+    'fills a marketplace with %i replicas of customers and %i of products, under %s secret',
+    async (customers, products, which) => {
+      const cluster = await start(customers, products, which === 'another' ? undefined : secret)
       // It would finish the purchase that was under way.
       expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
       const kept = cluster.agora(['restore', '--keep-payments', path])
       expect([kept.status, kept.stderr]).toEqual([2, expect.stringContaining('lacks payments')])
-      expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr: '' })
+      const stderr = which === 'another' ? expect.stringContaining('Partners refuse it') : ''
+      expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr })
       const restored = await backUp(cluster)
       expect(lasting(restored.contents)).toEqual(lasting(contents))
       for (const group of ['customers', 'products'] as const) {
@@ -170,6 +183,9 @@ describe('a backup of a busy marketplace', () => {
       expect([openPurchases(settled.contents), halfPurchases(settled.contents)]).toEqual([0, []])
       const found = await buyer.search({ keywords: ['lamp'] })
       expect(found.items.length).toBeGreaterThan(0)
+      await store.meet(cluster)
+      expect((await buyer.search({ keywords: ['laptop'] })).items).toHaveLength(1)
+      expect(cluster.agora(['audit']).status).toBe(0)
       await end(cluster)
     },
   )
