@@ -18,7 +18,7 @@ const advices: readonly (readonly [RegExp, string])[] = [
     'In DATABASE_URL, name the host as its certificate does; hostaddr=IP can say where it is. ' +
       'To check only the authority, write uselibpqcompat=true&sslmode=verify-ca&sslrootcert=FILE',
   ],
-  [/^(CERT_\w+|\w*CRL\w*) /, "Renew the server's certificate, or the file of sslcrl"],
+  [/^CERT_\w+ |CRL/, "Renew the server's certificate, or the file of sslcrl"],
   [
     /does not support SSL/,
     'Switch TLS on in the server. If the network is private, you can write sslmode=disable in ' +
@@ -34,6 +34,7 @@ const advices: readonly (readonly [RegExp, string])[] = [
     `Check the user and password of DATABASE_URL. Percent-encode the password: ${howToEncode}`,
   ],
   [/client password must be/, 'The server wants a password. Write it in DATABASE_URL'],
+  [/^(42704|22023) .*parameter/, 'Correct options in DATABASE_URL, or PGOPTIONS'],
   [/^28000 /, "Correct DATABASE_URL, or the server's pg_hba.conf"],
   [
     /unsupported startup parameter/,

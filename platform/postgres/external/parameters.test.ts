@@ -46,7 +46,8 @@ it.each<[string, string, Variables?]>([
   ['sslmode=require', 'full'],
   ['sslmode=verify-ca&sslrootcert=ca.pem', 'full'],
   ['ssl=true', 'full'],
-  ['requiressl=1', 'full'],
+  ['requiressl=1&ssl=0', 'full'],
+  ['ssl_min_protocol_version=TLSv1.3', 'full'],
   ['channel_binding=require', 'full'],
   ['sslnegotiation=direct', 'full'],
   ['sslrootcert=system', 'full'],
@@ -101,6 +102,10 @@ it.each([
   'postgres://db1/shop?ssl=true&gssencmode=disable&target_session_attrs=read-write',
 ])('follows all of %s', (url) => {
   expect(read(url)).toMatchObject({ encryption: 'full', unused: [] })
+})
+
+it('lists an authority that is not asked as unused', () => {
+  expect(withQuery('sslmode=no-verify&sslrootcert=ca.pem').unused).toEqual(['sslrootcert'])
 })
 
 it('lists the parameters of other programs as unused', () => {

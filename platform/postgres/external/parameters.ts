@@ -1,6 +1,6 @@
 /**
  * What the parameters of DATABASE_URL and libpq's PG* variables mean to Agora. Each is followed,
- * refused by name, or listed as unused. One that concerns security is never unused.
+ * refused by name, or listed as unused.
  */
 import { isIP } from 'node:net'
 import { parseUrl, UrlProblem } from '../url.ts'
@@ -89,6 +89,14 @@ type Values = UrlSettings['values']
 /** An unknown name like this may be a misspelt demand for security, or another driver's. */
 const ofSecurity = /ssl|sll|tls|cert|crypt|secur|verif|auth|scram|bind|channel|requir|mode$/i
 
+/** Parameters that contradict an `sslmode`, which wins. */
+const overruled: Readonly<Record<Encryption, readonly Name[]>> = {
+  off: ['sslrootcert', 'sslcert', 'sslkey', 'sslcrl', 'ssl_min_protocol_version'],
+  none: ['sslrootcert'],
+  authority: [],
+  full: [],
+}
+
 type Variables = (name: string) => string | undefined
 
 /** Throws UrlProblem. */
@@ -115,6 +123,7 @@ export function readUrl(
   }
   const encryption = encryptionOf(own, values)
   refuseConflicts(values, encryption)
+  unused.push(...overruled[encryption].filter((name) => own[name] !== undefined))
   const hosts = hostsOf(values, variables)
   return { hosts, database: path || values.dbname, encryption, values, unused }
 }
@@ -150,10 +159,12 @@ function encryptionOf(own: Values, values: Values): Encryption {
 function impliedMode(values: Values): string | undefined {
   if (values.sslrootcert ?? values.sslcert ?? values.sslkey ?? values.sslcrl) return 'verify-full'
   const needsTls =
+    values.ssl_min_protocol_version !== undefined ||
     values.requiressl === '1' ||
     values.channel_binding === 'require' ||
     values.sslnegotiation === 'direct'
-  return values.ssl ?? (needsTls ? 'verify-full' : undefined)
+  if (!needsTls) return values.ssl
+  return values.ssl === 'no-verify' ? 'no-verify' : 'verify-full'
 }
 
 function refuseConflicts(values: Values, encryption: Encryption): void {

@@ -155,6 +155,7 @@ describe('a URL', () => {
     ['', /^plain$/],
     ['host=~&sslmode=require', /^plain$/],
     ['user=by_tls', /write sslmode=verify-full/],
+    ['options=-c%20unknown%3D1', /Correct options/],
     ['password=wrong', /Percent-encode the password/],
     ['sslmode=require', /not trusted.*sslrootcert=FILE.*sslmode=no-verify/],
     ['sslmode=require&sslrootcert=~/other.pem', /not trusted/],

@@ -1,12 +1,13 @@
-/** Commands for the processes that `./agora start-server-group` runs, here without databases. */
+/** Commands for the processes that `./agora start-server-group` runs. */
 import { execFile } from 'node:child_process'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
-import { freePort } from '../../../platform/testing/ports.ts'
+import { firstPort, freePort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
+import { scratchPostgres, urlOf } from '../../integration/postgres/postgres-fixture.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 
 let dataDir = ''
@@ -34,7 +35,7 @@ function agora(...args: string[]): Promise<{ code: number; said: string }> {
   })
 }
 
-const pidOf = (group: 'payment' | 'sellers', name: string): number =>
+const pidOf = (group: 'payment' | 'sellers' | 'products', name: string): number =>
   new ClusterDirectory(dataDir, group).findProcess(name)?.pid ?? 0
 
 it('restart, kill and down find the processes of a group', async () => {
@@ -66,4 +67,20 @@ it('a rolling restart stops no server while another one does not work', async ()
   expect(pidOf('sellers', 'seller-0')).toBe(before)
   expect(await agora('down', '--purge')).toMatchObject({ code: 0 })
   expect(await group).toMatchObject({ code: 0 })
+})
+
+describe('a replica with DATABASE_URL', () => {
+  const server = scratchPostgres()
+
+  it('is not wiped, also from a terminal that lacks the variable', async () => {
+    environment.PRODUCT_DBS = `0-127.0.0.1:${firstPort}`
+    environment.DATABASE_URL = urlOf(server(), 'postgres')
+    const group = agora('start-server-group', 'products')
+    await until(() => pidOf('products', 'products-0') > 0)
+    environment.DATABASE_URL = ''
+    const said = expect.stringContaining('products-0 has no data on this machine')
+    expect(await agora('wipe', 'products-0')).toEqual({ code: 1, said })
+    expect(await agora('down')).toMatchObject({ code: 0 })
+    await group
+  })
 })
