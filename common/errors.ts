@@ -90,6 +90,7 @@ export const errorTable = {
   PARTNER_UNAVAILABLE: row('failedPrecondition', 409, 'The partner cannot sell this now'),
   CART_EMPTY: row('failedPrecondition', 409, 'The cart is empty'),
   CART_CHANGED: row('failedPrecondition', 409, 'The cart has changed'),
+  ALREADY_BOUGHT: row('failedPrecondition', 409, 'This was already bought'),
   PURCHASE_IN_PROGRESS: row('failedPrecondition', 409, 'A purchase is in progress'),
   PAYMENT_DECLINED: row('failedPrecondition', 402, 'The payment was declined'),
   PURCHASE_REFUSED: row('failedPrecondition', 402, 'We cannot accept this purchase'),

@@ -21,7 +21,7 @@ export function customersApplication(): Application<CustomersCommand> {
     migrations,
     formerSchemaSql: (version) =>
       readFileSync(assetPath(`db-customers/schemas/${version}.sql`), 'utf8'),
-    translations: [...dispatch.gate, ...translations],
+    translations: [...translations, ...dispatch.gate],
     prefetch: dispatch.prefetch,
     apply,
     groupTimeMoved: sweep,

@@ -58,6 +58,7 @@ function showRefund(refund: RefundRow) {
     total: { amount: total.amount, currency: total.currency },
     restock,
     reason: refund.reason ?? undefined,
+    failure: refund.failure ?? undefined,
     createdAt: new Date(refund.opened_at_ms).toISOString(),
   }
 }

@@ -65,11 +65,12 @@ CREATE INDEX IF NOT EXISTS sessions_by_expiry ON state.sessions (expires_at_ms, 
 CREATE INDEX IF NOT EXISTS sessions_by_account
   ON state.sessions (role, account_id, started_at_ms, id);
 
--- An empty cart has no row. lines: [{itemId, quantity, price}].
+-- An empty cart without a base has no row. lines and base: [{itemId, quantity, price}].
 CREATE TABLE IF NOT EXISTS state.carts (
   token_hash text  COLLATE "C" PRIMARY KEY,
   lines      jsonb NOT NULL,
-  locked_by  text  COLLATE "C"
+  locked_by  text  COLLATE "C",
+  base       jsonb
 );
 
 -- An empty saved cart has no row.
@@ -142,7 +143,8 @@ CREATE TABLE IF NOT EXISTS state.refunds (
   total        jsonb   NOT NULL,
   restock      boolean NOT NULL,
   opened_at_ms bigint  NOT NULL,
-  reason       text    COLLATE "C"
+  reason       text    COLLATE "C",
+  failure      text    COLLATE "C"
 );
 CREATE INDEX IF NOT EXISTS refunds_by_purchase ON state.refunds (purchase_id, serial);
 CREATE INDEX IF NOT EXISTS refunds_open ON state.refunds (serial)

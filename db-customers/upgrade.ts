@@ -38,6 +38,13 @@ export const migrations: readonly Migration[] = [
     // A refund can have a reason. Data from before version 7 gets the table only after this.
     sql: 'ALTER TABLE IF EXISTS state.refunds ADD COLUMN reason text COLLATE "C"',
   },
+  {
+    to: 11,
+    // Carts can be merged with the saved cart, and a refund says why it has failed.
+    sql: `
+      ALTER TABLE state.carts ADD COLUMN base jsonb;
+      ALTER TABLE IF EXISTS state.refunds ADD COLUMN failure text COLLATE "C"`,
+  },
 ]
 
 /** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */
@@ -57,6 +64,32 @@ export const translations: readonly Translation<CustomersCommand>[] = [
       if (command.type === 'addToCart' && command.renames) return undefined
       if (command.type !== 'acceptCartPrices') return command
       return command.prices.some(({ renames }) => renames) ? undefined : command
+    },
+  },
+  {
+    from: 11,
+    // Copies of the saved cart know of each other, and refunds say why they have failed. Logins,
+    // purchases and refunds cannot wait for that.
+    back(command) {
+      switch (command.type) {
+        case 'createSession': {
+          const { hasBase: _, ...older } = command
+          return older
+        }
+        case 'openPurchase': {
+          const { inAdditionTo: _, ...older } = command
+          return older
+        }
+        case 'advanceRefund': {
+          const { failure: _, ...older } = command
+          return older
+        }
+        case 'mergeCart':
+          // This changes nothing, and its answer says that the cart is not saved.
+          return { type: 'acceptCartPrices', tokenHash: command.tokenHash, prices: [] }
+        default:
+          return command
+      }
     },
   },
 ]

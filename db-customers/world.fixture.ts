@@ -6,14 +6,15 @@ import assertStrict from 'node:assert/strict'
 import type { Outcome } from '../common/errors.ts'
 import type { ItemId, PurchaseId } from '../common/ids.ts'
 import type { Money } from '../common/money.ts'
-import type { PurchaseState } from '../common/purchase-states.ts'
+import { isOpen, type PurchaseState } from '../common/purchase-states.ts'
 import { withDeclaredRefusals } from '../replication/replica/declarations.fixture.ts'
 import { MemoryTables } from '../replication/state-machine/memory-tables.fixture.ts'
 import * as application from './application.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
 import type { Role } from './accounts/tables.ts'
-import type { PurchaseRow } from './purchases/tables.ts'
-import { sessions } from './sessions/tables.ts'
+import { openPurchasesSql } from './carts/copies.ts'
+import { type PurchaseRow, purchases } from './purchases/tables.ts'
+import { type SessionRow, sessions } from './sessions/tables.ts'
 import type { AccountView } from './accounts/outcomes.ts'
 import type { CartOutcome } from './carts/outcomes.ts'
 import type { SessionOutcome } from './sessions/outcomes.ts'
@@ -26,14 +27,22 @@ export const usd = (amount: number): Money => ({ amount, currency: 'USD' })
 export const idleTimeoutSeconds = 300
 
 export class World {
-  /** The only SQL of commands finds the sessions of an account. */
-  readonly tables: MemoryTables = new MemoryTables((_, [role, accountId]) => ({
-    rows: this.tables
-      .all(sessions)
-      .filter((session) => session.role === role && session.account_id === accountId)
-      .map((session) => ({ ...session, id: `id-${session.token_hash}` })),
+  /** The SQL of commands finds the open purchases of a buyer, or the sessions of an account. */
+  readonly tables: MemoryTables = new MemoryTables((sql, values) => ({
+    rows: sql === openPurchasesSql ? this.#openPurchases(values) : this.#sessions(values),
   }))
   nowMs = 1_700_000_000_000
+
+  #openPurchases([buyerId]: readonly unknown[]): PurchaseRow[] {
+    return this.tables.all(purchases).filter((one) => one.buyer_id === buyerId && isOpen(one.state))
+  }
+
+  #sessions([role, accountId]: readonly unknown[]): (SessionRow & { id: string })[] {
+    return this.tables
+      .all(sessions)
+      .filter((session) => session.role === role && session.account_id === accountId)
+      .map((session) => ({ ...session, id: `id-${session.token_hash}` }))
+  }
 
   async apply<T>(body: CustomersCommand): Promise<Outcome<T>> {
     const before = structuredClone(this.tables.contents())

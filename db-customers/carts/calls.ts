@@ -4,16 +4,22 @@
  */
 import { z } from 'zod'
 import { AppError, type Outcome, succeed } from '../../common/errors.ts'
-import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import {
+  findRows,
+  type ReadSource,
+  selectRows,
+} from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { CartReply__Output } from '../gen/index.ts'
+import { purchases } from '../purchases/tables.ts'
 import { needsTouch, recordActivity, type RecordedActivity } from '../sessions/idle.ts'
 import { liveSession, prefetchHolder, prefetchSession } from '../sessions/rows.ts'
 import { sessions } from '../sessions/tables.ts'
-import { acceptPrices, addUnits, type Lines, removeUnits, sameLines } from './lines.ts'
+import { baseOf, marksIn, otherPurchases, otherPurchasesAmong } from './copies.ts'
+import { acceptPrices, addUnits, type Lines, mergeLines, removeUnits } from './lines.ts'
 import { type CartOutcome, cartOutcome } from './outcomes.ts'
 import { getSavedLines, putCart, putSavedLines, unlockedCart } from './rows.ts'
 import { type CartRow, carts, type SavedCartRow, savedCarts } from './tables.ts'
@@ -44,7 +50,7 @@ export const cartCalls = {
     }),
     apply({ tokenHash, itemId, quantity, price, renames, available }, tables, groupTimeMs) {
       const added = { itemId, quantity, price, ...(renames && { renames }) }
-      return changeCart(tokenHash, tables, groupTimeMs, (lines) =>
+      return changeCart(tokenHash, tables, groupTimeMs, ({ lines }) =>
         addUnits(lines, added, available),
       )
     },
@@ -60,7 +66,7 @@ export const cartCalls = {
       quantity: z.union([z.literal(0), field.quantity], { error: 'must be 0 to 10^6' }),
     }),
     apply: ({ tokenHash, ...units }, tables, groupTimeMs) =>
-      changeCart(tokenHash, tables, groupTimeMs, (lines) => removeUnits(lines, units)),
+      changeCart(tokenHash, tables, groupTimeMs, ({ lines }) => removeUnits(lines, units)),
   }),
 
   clearCart: command('clearCart', {
@@ -76,10 +82,20 @@ export const cartCalls = {
     since: 1,
     shape: ownCart,
     apply: ({ tokenHash }, tables, groupTimeMs) =>
-      changeCart(tokenHash, tables, groupTimeMs, (lines, buyerId) => {
-        putSavedLines(buyerId, lines, tables)
-        return succeed(lines)
-      }),
+      changeCart(tokenHash, tables, groupTimeMs, ({ lines }) => succeed(lines), 'save'),
+  }),
+
+  /** Applies this session's changes to the saved cart. Both carts are then the result. */
+  mergeCart: command('mergeCart', {
+    ...anyChange,
+    since: 11,
+    refusals: [...anyChange.refusals, 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
+    shape: ownCart,
+    apply({ tokenHash }, tables, groupTimeMs) {
+      const merge: Change = (cart, saved) =>
+        mergeLines({ base: baseOf(cart, saved), own: cart.lines, saved })
+      return changeCart(tokenHash, tables, groupTimeMs, merge, 'merge')
+    },
   }),
 
   acceptCartPrices: command('acceptCartPrices', {
@@ -93,7 +109,7 @@ export const cartCalls = {
       cartVersion: field.cartVersion,
     }),
     apply: ({ tokenHash, prices, cartVersion: seen }, tables, groupTimeMs) =>
-      changeCart(tokenHash, tables, groupTimeMs, (lines) => acceptPrices(lines, prices, seen)),
+      changeCart(tokenHash, tables, groupTimeMs, ({ lines }) => acceptPrices(lines, prices, seen)),
   }),
 
   getCart: query({
@@ -103,33 +119,54 @@ export const cartCalls = {
     async answer({ tokenHash }, source, { groupTimeMs }) {
       const found = await findCart(source, tokenHash)
       if (found === undefined) throw new AppError('UNAUTHENTICATED')
-      return { ...cartReply(found), needsTouch: needsTouch(found.session, groupTimeMs()) }
+      const { cart, saved, session } = found
+      const lines = cart?.lines ?? []
+      const marked = await findRows(
+        source,
+        purchases,
+        marksIn(lines).map((id) => ({ id })),
+      )
+      const outcome = cartOutcome(cart, saved, otherPurchasesAmong(marked, lines))
+      return { ...cartReply(outcome), needsTouch: needsTouch(session, groupTimeMs()) }
     },
   }),
 }
 
+type Change = (cart: CartRow, saved: Lines) => Outcome<Lines>
+
+/** With `saving`, the result becomes the saved cart, too. */
 async function changeCart(
   tokenHash: string,
   tables: TableSession,
   groupTimeMs: number,
-  change: (lines: Lines, buyerId: number) => Outcome<Lines>,
+  change: Change,
+  saving?: 'save' | 'merge',
 ): Promise<Outcome<CartOutcome>> {
   const found = await liveSession({ role: 'buyer', tokenHash }, tables, groupTimeMs)
   if (!found.ok) return found
   const buyerId = found.value.account_id
   const cart = await unlockedCart(tokenHash, tables)
   if (!cart.ok) return cart
-  const changed = change(cart.value.lines, buyerId)
+  const saved = await getSavedLines(buyerId, tables)
+  const changed = change(cart.value, saved)
   if (!changed.ok) return changed
 
   const lines = changed.value
   recordActivity(found.value, tables, groupTimeMs)
-  putCart({ ...cart.value, lines }, tables)
-  const saved = sameLines(lines, await getSavedLines(buyerId, tables))
-  return succeed({ lines, saved, lockedBy: null })
+  // Older versions know saveCart, too, so it must not give a base to a cart that has none.
+  const isNewBase = saving === 'merge' || (saving === 'save' && cart.value.base !== null)
+  const now = { ...cart.value, lines, base: isNewBase ? lines : cart.value.base }
+  putCart(now, tables)
+  if (saving) putSavedLines(buyerId, lines, tables)
+  const others = await otherPurchases(lines, tables)
+  return succeed(cartOutcome(now, { lines: saving ? lines : saved }, others))
 }
 
-type CartFound = CartOutcome & { readonly session: RecordedActivity }
+type CartFound = {
+  readonly cart: Pick<CartRow, 'lines' | 'locked_by'> | undefined
+  readonly saved: Pick<SavedCartRow, 'lines'> | undefined
+  readonly session: RecordedActivity
+}
 
 /** Undefined when no buyer has this session. Only touchSession decides whether it has expired. */
 async function findCart(
@@ -141,7 +178,7 @@ async function findCart(
   if (session && cart !== undefined) {
     if (session.role !== 'buyer') return undefined
     const saved = rows.find(savedCarts, { buyer_id: session.account_id })
-    if (saved !== undefined) return { ...cartOutcome(cart.row, saved.row), session }
+    if (saved !== undefined) return { cart: cart.row, saved: saved.row, session }
   }
   const text = `
     SELECT carts.lines, carts.locked_by, saved_carts.lines AS saved,
@@ -158,13 +195,21 @@ async function findCart(
   const [found] = await selectRows<Found>(pool, 'cart', text, [tokenHash])
   if (!found) return undefined
   const { lines, locked_by, saved } = found
-  const cartRow = { lines: lines ?? [], locked_by }
-  return { ...cartOutcome(cartRow, { lines: saved ?? [] }), session: found }
+  return { cart: { lines: lines ?? [], locked_by }, saved: { lines: saved ?? [] }, session: found }
 }
 
 function cartReply(cart: CartOutcome, replayed = false): CartReply__Output {
-  const lines = cart.lines.map((line) => ({ ...line, renames: line.renames ?? 0 }))
-  const lockedByPurchase = cart.lockedBy ?? ''
-  // A change of the cart has recorded the activity itself.
-  return { lines, saved: cart.saved, lockedByPurchase, replayed, needsTouch: false }
+  return {
+    lines: cart.lines.map(({ boughtIn: _, ...line }) => ({ ...line, renames: line.renames ?? 0 })),
+    saved: cart.saved,
+    lockedByPurchase: cart.lockedBy ?? '',
+    otherPurchases: (cart.otherPurchases ?? []).map((one) => ({
+      ...one,
+      itemIds: [...one.itemIds],
+    })),
+    canMerge: true,
+    replayed,
+    // A change of the cart has recorded the activity itself.
+    needsTouch: false,
+  }
 }

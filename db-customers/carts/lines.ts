@@ -8,6 +8,10 @@ import { cartVersion } from './version.ts'
 
 export type Lines = readonly CartLine[]
 
+const tooManyLines = refuse('QUANTITY_LIMIT', {
+  message: `A cart holds at most ${CART_LINES_MAX} different items`,
+})
+
 /**
  * OUT_OF_STOCK when the line would have more than `available` units; QUANTITY_LIMIT when a line,
  * the number of lines or the total would be too large; CURRENCY_MISMATCH. An existing line keeps
@@ -27,11 +31,7 @@ export function addUnits(lines: Lines, added: CartLine, available: number): Outc
       message: `A cart holds at most ${QUANTITY_MAX} units of an item`,
     })
   }
-  if (!present && lines.length >= CART_LINES_MAX) {
-    return refuse('QUANTITY_LIMIT', {
-      message: `A cart holds at most ${CART_LINES_MAX} different items`,
-    })
-  }
+  if (!present && lines.length >= CART_LINES_MAX) return tooManyLines
   if (!present) return checkTotal([...lines, added])
   return checkTotal(lines.map((line) => (line === present ? { ...line, quantity } : line)))
 }
@@ -86,6 +86,36 @@ export function acceptPrices(
   return checkTotal(accepted)
 }
 
+/**
+ * A three-way merge: `saved` with the changes that have led from `base` to `own`. Units add up, and
+ * a price that was accepted in `own` counts. QUANTITY_LIMIT, CURRENCY_MISMATCH.
+ */
+export function mergeLines(
+  carts: Readonly<Record<'base' | 'own' | 'saved', Lines>>,
+): Outcome<Lines> {
+  const added = carts.own.filter(({ itemId }) => !lineOf(itemId, carts.saved))
+  const merged = [...carts.saved, ...added]
+    .map((line) => {
+      const base = lineOf(line.itemId, carts.base)
+      const own = lineOf(line.itemId, carts.own)
+      const saved = lineOf(line.itemId, carts.saved)
+      const units = (saved?.quantity ?? 0) + (own?.quantity ?? 0) - (base?.quantity ?? 0)
+      const { price, renames } = own && !(base && sameTerms(own, base)) ? own : line
+      // Units that other sessions have bought have left the saved cart, so only its marks count.
+      const boughtIn = saved?.boughtIn
+      return { ...line, quantity: Math.min(units, QUANTITY_MAX), price, renames, boughtIn }
+    })
+    .filter(({ quantity }) => quantity > 0)
+  return merged.length > CART_LINES_MAX ? tooManyLines : checkTotal(merged)
+}
+
+export function lineOf<Line extends { readonly itemId: string }>(
+  itemId: string,
+  lines: readonly Line[],
+): Line | undefined {
+  return lines.find((line) => line.itemId === itemId)
+}
+
 /** Σ price × quantity, of a cart that is not empty. */
 export function totalOfLines(lines: Lines): Money {
   const currency = lines[0]?.price.currency
@@ -101,13 +131,17 @@ export function sameLines(some: Lines, others: Lines): boolean {
     some.every((line, index) => {
       const other = others[index]
       return (
-        line.itemId === other?.itemId &&
-        line.quantity === other.quantity &&
-        line.price.amount === other.price.amount &&
-        line.price.currency === other.price.currency &&
-        line.renames === other.renames
+        line.itemId === other?.itemId && line.quantity === other.quantity && sameTerms(line, other)
       )
     })
+  )
+}
+
+function sameTerms(line: CartLine, other: CartLine): boolean {
+  return (
+    line.price.amount === other.price.amount &&
+    line.price.currency === other.price.currency &&
+    line.renames === other.renames
   )
 }
 

@@ -11,6 +11,8 @@ export type CartLine = {
   readonly price: Money
   /** How often the item had been renamed when the buyer saw that price. Undefined: never. */
   readonly renames?: number | undefined
+  /** Purchases of other sessions that had a copy of this line (copies.ts). Some may have failed. */
+  readonly boughtIn?: readonly string[] | undefined
 }
 
 export type CartRow = {
@@ -19,12 +21,17 @@ export type CartRow = {
   lines: readonly CartLine[]
   /** The open purchase of this cart. Until it ends, the lines do not change. */
   locked_by: string | null
+  /**
+   * The saved cart when this one last equalled it: what differs from that are this session's own
+   * changes. Null in sessions that a version before 11 has begun.
+   */
+  base: readonly CartLine[] | null
 }
 
 export const carts = defineTable<CartRow>()({
   name: 'state.carts',
   key: ['token_hash'],
-  columns: { token_hash: 'text', lines: 'jsonb', locked_by: 'text' },
+  columns: { token_hash: 'text', lines: 'jsonb', locked_by: 'text', base: 'jsonb' },
 })
 
 export type SavedCartRow = { buyer_id: number; lines: readonly CartLine[] }

@@ -12,6 +12,7 @@ import { isLegalTransition, isOpen, isWaiting } from '../../common/purchase-stat
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { accountAt, accounts } from '../accounts/tables.ts'
+import { savedAfter } from '../carts/copies.ts'
 import { withoutUnits } from '../carts/lines.ts'
 import { getSavedLines, putCart, putSavedLines } from '../carts/rows.ts'
 import { carts } from '../carts/tables.ts'
@@ -241,21 +242,19 @@ function failedBecause(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
 }
 
 /** Counts the units for the buyer, and takes them out of the saved cart. */
-async function recordBoughtUnits(
-  { buyer_id, lines }: PurchaseRow,
-  tables: TableSession,
-): Promise<void> {
+async function recordBoughtUnits(purchase: PurchaseRow, tables: TableSession): Promise<void> {
+  const { buyer_id, lines } = purchase
   const buyer = await accountAt('buyer', buyer_id, tables)
   tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased + unitsIn(lines) })
   const saved = await getSavedLines(buyer_id, tables)
-  if (saved.length > 0) putSavedLines(buyer_id, withoutUnits(saved, lines), tables)
+  if (saved.length > 0) putSavedLines(buyer_id, savedAfter(purchase, saved), tables)
 }
 
-/** The units that were bought leave the cart. */
+/** The units that were bought leave the cart. They leave its base, as they do the saved cart. */
 async function unlockCart(purchase: PurchaseRow, tables: TableSession): Promise<void> {
   const cart = await tables.get(carts, { token_hash: purchase.token_hash })
   if (cart?.locked_by !== purchase.id) return
-  const isBought = purchase.state === 'completed'
-  const lines = isBought ? withoutUnits(cart.lines, purchase.lines) : cart.lines
-  putCart({ ...cart, lines, locked_by: null }, tables)
+  const bought = purchase.state === 'completed' ? purchase.lines : []
+  const base = cart.base && withoutUnits(cart.base, bought)
+  putCart({ ...cart, lines: withoutUnits(cart.lines, bought), base, locked_by: null }, tables)
 }

@@ -4,9 +4,11 @@
  */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import type { PurchaseId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
+import { MARKS_MAX, markCopies, otherPurchases, refuseAgain } from '../carts/copies.ts'
 import { totalOfLines } from '../carts/lines.ts'
 import { putCart, unlockedCart } from '../carts/rows.ts'
 import { cartVersion } from '../carts/version.ts'
@@ -31,6 +33,11 @@ const newPurchase = z.object({
   cartVersion: field.cartVersion,
   cardTag: unlessEmpty(field.ascii(1, 16)),
   address: unlessEmpty(field.clientAddress),
+  /** Other purchases of these lines that the buyer knows of. Missing before version 11. */
+  inAdditionTo: z
+    .array(field.purchaseId)
+    .max(field.CART_LINES_MAX * MARKS_MAX)
+    .optional(),
 })
 
 export const openCalls = {
@@ -43,6 +50,7 @@ export const openCalls = {
       'PURCHASE_IN_PROGRESS',
       'CART_EMPTY',
       'CART_CHANGED',
+      'ALREADY_BOUGHT',
     ],
     shape: newPurchase,
     prefetch(body, keys) {
@@ -68,7 +76,7 @@ async function openPurchase(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<PurchaseView>> {
-  const { tokenHash, purchaseId } = body
+  const { tokenHash, purchaseId, inAdditionTo } = body
   const found = await liveSession({ role: 'buyer', tokenHash }, tables, groupTimeMs)
   if (!found.ok) return found
   const cart = await unlockedCart(tokenHash, tables)
@@ -80,6 +88,9 @@ async function openPurchase(
       message: 'The cart has changed since you saw it. Nothing was bought. Look at it again first',
     })
   }
+  const others = await otherPurchases(lines, tables)
+  const unknown = others.find((other) => !inAdditionTo?.includes(other.purchaseId as PurchaseId))
+  if (unknown) return refuseAgain(unknown)
   if (await tables.get(purchases, { id: purchaseId })) {
     return refuse('INVALID_ARGUMENT', {
       message: 'This purchase id is in use; generate another one',
@@ -120,5 +131,6 @@ async function openPurchase(
   recordActivity(found.value, tables, groupTimeMs)
   tables.put(purchases, purchase)
   putCart({ ...cart.value, locked_by: purchaseId }, tables)
+  if (inAdditionTo) await markCopies(purchaseId, { session: found.value, cart: cart.value }, tables)
   return succeed(purchaseView(purchase))
 }

@@ -48,6 +48,7 @@ type NewRefund = z.output<typeof newRefund>
 const refundStep = z.object({
   refundId: field.purchaseId,
   to: z.enum(['repaid', 'completed', 'failed']),
+  failure: unlessEmpty(field.message),
 })
 
 export const refundCalls = {
@@ -114,6 +115,7 @@ async function openRefund(
     restock,
     opened_at_ms: groupTimeMs,
     reason: body.reason ?? null,
+    failure: null,
   }
   tables.put(refunds, refund)
   tables.put(purchases, withRefunded(purchase, lines, 1))
@@ -152,7 +154,7 @@ function linesToRefund(
 
 /** A step that was taken before changes nothing. */
 async function advanceRefund(
-  { refundId: id, to }: z.output<typeof refundStep>,
+  { refundId: id, to, failure }: z.output<typeof refundStep>,
   tables: TableSession,
 ): Promise<Outcome<RefundView>> {
   const refund = await tables.get(refunds, { id })
@@ -166,8 +168,9 @@ async function advanceRefund(
     const items_purchased = buyer.items_purchased - unitsIn(refund.lines)
     tables.put(accounts, { ...buyer, items_purchased })
   }
-  tables.put(refunds, { ...refund, state: to })
-  return succeed(refundView({ ...refund, state: to }))
+  const advanced = { ...refund, state: to, failure: failure ?? null }
+  tables.put(refunds, advanced)
+  return succeed(refundView(advanced))
 }
 
 function withRefunded(purchase: PurchaseRow, given: RefundRow['lines'], sign: 1 | -1): PurchaseRow {

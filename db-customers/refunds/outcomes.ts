@@ -15,10 +15,11 @@ const refundColumns = [
 ] as const
 
 export type RefundView = Pick<RefundRow, (typeof refundColumns)[number]> &
-  Partial<Pick<RefundRow, 'reason'>>
+  Partial<Pick<RefundRow, 'reason' | 'failure'>>
 
-/** Replicas of a version without reasons must store the same result. */
+/** Replicas of a version without reasons or failures must store the same result. */
 export const refundView = (refund: RefundRow): RefundView => ({
   ...columnsOf(refund, refundColumns),
   ...(refund.reason !== null && { reason: refund.reason }),
+  ...(refund.failure !== null && { failure: refund.failure }),
 })

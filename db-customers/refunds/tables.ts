@@ -17,6 +17,8 @@ export type RefundRow = {
   opened_at_ms: number
   /** Why nobody can deliver its units. Null if somebody has asked for it. */
   reason: string | null
+  /** Why it has failed. Versions before 11 do not say. */
+  failure: string | null
 }
 
 export const refunds = defineTable<RefundRow>()({
@@ -33,5 +35,6 @@ export const refunds = defineTable<RefundRow>()({
     restock: 'boolean',
     opened_at_ms: 'bigint',
     reason: 'text',
+    failure: 'text',
   },
 })

@@ -8,8 +8,8 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { accountView } from '../accounts/outcomes.ts'
 import { accountAt, accounts } from '../accounts/tables.ts'
-import { getSavedLines } from '../carts/rows.ts'
-import { carts } from '../carts/tables.ts'
+import { copySavedCart } from '../carts/copies.ts'
+import { getSavedLines, putCart } from '../carts/rows.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { isExpired, recordActivity, sessionExpiresAtMs } from './idle.ts'
@@ -46,12 +46,15 @@ const newSession = z.object({
   sessionsMax: integer(0, 1_000_000).optional(),
 })
 
+/** `hasBase`: the cart remembers what it has copied. Versions before 11 do not. */
+type NewSession = z.output<typeof newSession> & { readonly hasBase?: true }
+
 export const sessionCalls = {
   createSession: command('createSession', {
     since: 1,
     callers: ['sellers', 'buyers'],
     refusals: ['ACCOUNT_NOT_FOUND', 'BAD_CREDENTIALS'],
-    shape: newSession,
+    shape: newSession.transform((body): NewSession => ({ ...body, hasBase: true })),
     prefetch(body, keys) {
       prefetchSession(body, keys)
       prefetchAccount(body.role, body.accountId, keys)
@@ -135,7 +138,7 @@ export const sessionCalls = {
  * checked: a new password ends all sessions of the old one, also those that are about to begin.
  */
 async function createSession(
-  body: z.output<typeof newSession>,
+  body: NewSession,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<SessionOutcome>> {
@@ -164,8 +167,9 @@ async function createSession(
   if (sessionsMax > 0) await makeRoom(session, sessionsMax, tables)
   tables.put(sessions, session)
   if (role === 'buyer') {
-    const lines = await getSavedLines(accountId, tables)
-    if (lines.length > 0) tables.put(carts, { token_hash: tokenHash, lines, locked_by: null })
+    const lines = await (body.hasBase ? copySavedCart : getSavedLines)(accountId, tables)
+    const base = body.hasBase ? lines : null
+    putCart({ token_hash: tokenHash, lines, locked_by: null, base }, tables)
   }
   return succeed({ session: sessionView(session), account: accountView(account) })
 }

@@ -58,14 +58,15 @@ type FoundSession = Pick<SessionRow, 'token_hash' | 'role' | 'expires_at_ms'> & 
   readonly id: string
 }
 
+export const sessionsOfAccountSql = `
+  SELECT id, token_hash, role, expires_at_ms FROM state.sessions
+  WHERE role = $1 AND account_id = $2 ORDER BY started_at_ms, id`
+
 export async function sessionsOfAccount(
   { role, account_id }: SessionRow,
   tables: TableSession,
 ): Promise<FoundSession[]> {
-  const sql = `
-    SELECT id, token_hash, role, expires_at_ms FROM state.sessions
-    WHERE role = $1 AND account_id = $2 ORDER BY started_at_ms, id`
-  const { rows } = await tables.select(sql, [role, account_id])
+  const { rows } = await tables.select(sessionsOfAccountSql, [role, account_id])
   return rows as FoundSession[]
 }
 

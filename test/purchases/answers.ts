@@ -1,8 +1,11 @@
 /** What the SQL of the groups finds, for tables that are in memory. */
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { openOrderStates } from '../../common/stores.ts'
+import { openPurchasesSql } from '../../db-customers/carts/copies.ts'
 import { purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
+import { sessionsOfAccountSql } from '../../db-customers/sessions/rows.ts'
+import { sessions } from '../../db-customers/sessions/tables.ts'
 import { staleOffersSql } from '../../db-products/consortium/catalogue.ts'
 import { heldTradesSql } from '../../db-products/consortium/selling.ts'
 import { offers, type TradeRow, trades } from '../../db-products/consortium/tables.ts'
@@ -28,6 +31,10 @@ export const customersAnswers: Answers = {
       .filter((row) => row.claim_expires_at_ms <= Number(now))
       .sort((a, b) => a.stepped_at_ms - b.stepped_at_ms || a.serial - b.serial)
       .slice(0, Number(limit)),
+  [sessionsOfAccountSql]: (tables, [role, id]) =>
+    tables.all(sessions).filter((one) => one.role === role && one.account_id === id),
+  [openPurchasesSql]: (tables, [id]) =>
+    tables.all(purchases).filter(({ buyer_id, state }) => buyer_id === id && isOpen(state)),
   'open refunds': (tables) => tables.all(refunds).filter(({ state }) => isRefundOpen(state)),
   refunds: (tables, [ids]) =>
     tables.all(refunds).filter(({ purchase_id }) => (ids as string[]).includes(purchase_id)),

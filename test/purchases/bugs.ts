@@ -91,7 +91,7 @@ export const bugs: Readonly<Record<string, PlantedBug>> = {
         quantity,
         price: ceiling,
       }))
-      tables.put(carts, { token_hash: tokenHash, lines: lines ?? [], locked_by: null })
+      tables.put(carts, { token_hash: tokenHash, lines: lines ?? [], locked_by: null, base: null })
     }),
   },
   'a purchase counts as one unit': {
@@ -154,6 +154,15 @@ export const bugs: Readonly<Record<string, PlantedBug>> = {
     payments: 'voiding an unknown payment has no effect',
   },
   'a repeated charge charges again': { payments: 'a repeated charge charges again' },
+}
+
+/** Only scenarios with copies of one saved cart show these. */
+export const copyBugs: Readonly<Record<string, PlantedBug>> = {
+  'a purchase marks no copies of the saved cart': {
+    customers: replacing('openPurchase', (apply, { inAdditionTo: _, ...body }, tables, nowMs) =>
+      apply(body, tables, nowMs),
+    ),
+  },
 }
 
 /** Treats an error of the payment service as a decline. */

@@ -1,10 +1,17 @@
 /** Purchases over the real code of both groups and of the buyer servers: see run.ts. */
 import { describe, expect, it } from 'vitest'
-import { bugs } from './bugs.ts'
+import { bugs, copyBugs } from './bugs.ts'
 import { expectBugFound } from './planted.ts'
 import { expectRulesKept, expectSameRuns, fixedUnlessAsked } from './property.ts'
 import { run } from './run.ts'
-import { alive, type Cart, type Request, type Scenario, scenarios } from './scenario.ts'
+import {
+  alive,
+  type Cart,
+  copyScenarios,
+  type Request,
+  type Scenario,
+  scenarios,
+} from './scenario.ts'
 import { waitingBugs } from './waiting-bugs.ts'
 
 const request: Request = { afterMs: 0, key: 0, diesAfter: alive }
@@ -41,6 +48,10 @@ describe('purchases, whatever dies and however late messages arrive', () => {
   // test/system/seeds/ runs many more.
   it('keep the rules [P1, P2, P3, P4, P5, P6, P7, P8, P9, P12, P13, P15, P18, R2, R3]', async () => {
     await expectRulesKept(scenarios, run, fixedUnlessAsked(10))
+  })
+
+  it('pay for a saved cart once, however many sessions buy their copies [P19]', async () => {
+    await expectRulesKept(copyScenarios, run, fixedUnlessAsked(10))
   })
 
   it('complete without the card once they are in the queue, wherever their server dies [W4]', async () => {
@@ -112,6 +123,7 @@ describe('purchases, whatever dies and however late messages arrive', () => {
     const carts = Array.from({ length: 12 }, (_, buyer) => ({
       ...cart,
       buyer,
+      isSaved: false,
       lines: [{ item: 0, quantity: 1 }],
     }))
     const { problems, endings } = await run({ ...calm, carts }, within30s)
@@ -126,6 +138,14 @@ describe('purchases, whatever dies and however late messages arrive', () => {
 describe('the property test finds each planted bug', () => {
   it.each(Object.entries({ ...bugs, ...waitingBugs }))('%s', (name, bug) =>
     expectBugFound(name, { scenarios, withBug: (one) => run(one, { bug }), withoutBug: run }),
+  )
+
+  it.each(Object.entries(copyBugs))('%s', (name, bug) =>
+    expectBugFound(name, {
+      scenarios: copyScenarios,
+      withBug: (one) => run(one, { bug }),
+      withoutBug: run,
+    }),
   )
 
   it('and can replay it, because a scenario always gives the same run', () =>

@@ -52,8 +52,12 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   for (const edit of scenario.edits) time.after(edit.atMs, () => void applyEdit(world, edit))
   for (const [index, cart] of scenario.carts.entries()) {
     const buyerId = accountIds[cart.buyer % buyers] ?? 1
-    await logIn(world, index, buyerId)
-    time.after(cart.filledAtMs, () => void fill(world, index, cart))
+    const isCopy = scenario.hasOneSavedCart && index > 0
+    if (!isCopy) await logIn(world, index, buyerId)
+    time.after(
+      cart.filledAtMs,
+      () => void (isCopy ? logIn(world, index, buyerId) : fill(world, index, cart)),
+    )
     const openedAtMs = cart.filledAtMs + cart.boughtAfterMs
     for (const [n, request] of cart.requests.entries()) {
       const begin = () => buy(world, { index, n, request }, told)
@@ -211,7 +215,7 @@ const tokenOf = (index: number): Buffer => Buffer.alloc(32, index + 1)
 async function logIn({ customers }: World, index: number, accountId: number): Promise<void> {
   const tokenHash = tokenOf(index).toString('hex')
   const session = { role: 'buyer', accountId, tokenHash, idleTimeoutSeconds: 300 } as const
-  await customers.apply({ type: 'createSession', ...session })
+  await customers.apply({ type: 'createSession', ...session, hasBase: true })
 }
 
 async function fill(world: World, index: number, { lines, isSaved }: Cart): Promise<void> {
@@ -244,6 +248,9 @@ async function applyEdit({ products }: World, { item, what, by }: Edit): Promise
       : { type: 'changePrice', ...about, price: Math.max(1, row.price + by) },
   )
 }
+
+/** A copy's first request may overtake its login. */
+const refusals = ['CART_EMPTY', 'PURCHASE_IN_PROGRESS', 'ALREADY_BOUGHT', 'UNAUTHENTICATED']
 
 type Buying = { readonly index: number; readonly n: number; readonly request: Request }
 
@@ -282,7 +289,6 @@ async function buy(world: World, { index, n, request }: Buying, told: Told[]): P
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     // The purchase was not opened, or it is not known whether it was.
-    const isRefusal = error.code === 'CART_EMPTY' || error.code === 'PURCHASE_IN_PROGRESS'
-    if (!isRefusal && !isRetryable(error)) throw error
+    if (!refusals.includes(error.code) && !isRetryable(error)) throw error
   }
 }

@@ -74,6 +74,8 @@ export type Scenario = {
   readonly tiers: readonly Tier[]
   readonly queueMax: number
   readonly stores?: readonly Store[]
+  /** The first cart is saved. The other sessions begin at `filledAtMs`, with only its copy. */
+  readonly hasOneSavedCart?: true
 }
 
 /** Ids of purchases are `p-CART-KEY`, and those of refunds `r-CART-NUMBER`. */
@@ -174,6 +176,20 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
   tiers: fc.array(fc.constantFrom(...tiers), { minLength: 3, maxLength: 3 }),
   queueMax: fc.constantFrom(1, 100, 100),
 })
+
+/** Sessions begin before, during and after the purchases of the others. */
+export const copyScenarios: fc.Arbitrary<Scenario> = fc
+  .tuple(scenarios, cart)
+  .map(([scenario, first]) => {
+    const same = { buyer: 0, changedAfterMs: undefined }
+    const copies = scenario.carts.map((one) => ({
+      ...one,
+      ...same,
+      filledAtMs: 1 + 4 * one.filledAtMs,
+    }))
+    const carts = [{ ...first, ...same, filledAtMs: 0, isSaved: true }, ...copies]
+    return { ...scenario, carts, hasOneSavedCart: true }
+  })
 
 /** The warehouse keeps only so many units, so that most orders depend on the stores. */
 const spare = fc.constantFrom(0, 0, 0, 2)

@@ -38,6 +38,11 @@ export function verdict(world: World, told: readonly Told[]): readonly string[] 
   checkCounts(world, rows, expect)
   checkTold(rows, told, expect)
   checkStores(world, expect)
+  const paid = rows.filter(({ state }) => state === 'completed').map(({ id }) => id)
+  expect(
+    !world.scenario.hasOneSavedCart || paid.length <= 1,
+    `P19: ${paid} paid for one saved cart`,
+  )
   const references = new Set(rows.map(({ id }) => id))
   for (const [reference, { payment }] of world.payments.ledger) {
     const hasPurchase = references.has(reference)

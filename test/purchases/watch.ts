@@ -128,6 +128,12 @@ export class Watch {
       const cart = customers.all(carts).find((row) => row.token_hash === body.tokenHash)
       this.#opened.set(body.purchaseId, cart?.lines ?? [])
     }
+    if (body.type === 'openPurchase' && !outcome.ok && outcome.details?.purchaseId) {
+      const other = customers.all(purchases).find(({ id }) => id === outcome.details?.purchaseId)
+      const code = other?.state === 'completed' ? 'ALREADY_BOUGHT' : 'PURCHASE_IN_PROGRESS'
+      const isTrue = other !== undefined && other.state !== 'failed' && outcome.code === code
+      this.#expect(isTrue, `P19: ${outcome.code} because of a purchase that is ${other?.state}`)
+    }
     for (const purchase of customers.all(purchases)) {
       if (isOpen(purchase.state)) this.#checkOpen(purchase, customers)
       else if (!this.#ended.has(purchase.id)) this.#checkEnded(purchase, customers)
