@@ -15,6 +15,7 @@ import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
 import { createOutcomes } from './purchase/outcomes.ts'
 import { reservations } from './purchase/owners.ts'
+import { watchPayments } from './purchase/payment-trouble.ts'
 import type { Ports, ReportProblem } from './purchase/ports.ts'
 import { startRecovery } from './purchase/recovery.ts'
 import { openRefundOf } from './purchase/refund.ts'
@@ -39,6 +40,9 @@ const payments = createPaymentClient({
   timeoutMs: PAYMENT_TIMEOUT_MS,
   trusted: paymentTls(config.paymentUrl, config.tls, config.payment.clusterSecret)?.trusted,
 })
+const watched = watchPayments(payments, (trouble, error) =>
+  logger.error({ err: error }, `${trouble}; no purchase or refund can succeed at this server`),
+)
 const clock = {
   nowMs: () => Date.now(),
   steadyMs: () => performance.now(),
@@ -50,9 +54,11 @@ const consortium = home && joinConsortium(home)
 const ports: Ports = {
   records: purchaseRecords(groups.customers),
   reservations: reservations(shop.productGroups, consortium, config.currencyDecimals),
-  payments,
+  payments: watched.payments,
   screen: createScreen(() => screening.rules, { products: groups.products, clock }),
   boughtTogether: createBoughtTogether(groups.products),
+  tellOperator: (purchaseId, details) =>
+    logger.error({ purchaseId }, `${details}. To compare all payments: ./agora audit`),
   clock,
   random: seededRandom(Math.floor(Math.random() * 2 ** 32)),
 }
@@ -83,7 +89,10 @@ consortium?.run({
 const readiness: typeof shop.readiness = async () => {
   const { ready, checks } = await shop.readiness()
   const note = screening.isValid ? {} : { screening: { ready: true, reason: invalidRulesNote } }
-  return { ready, checks: { ...checks, ...note } }
+  const reason = watched.trouble()
+  // It stays ready: carts and searches work, and another server may be no better.
+  const payment = reason === undefined ? {} : { payment: { ready: true, reason } }
+  return { ready, checks: { ...checks, ...note, ...payment } }
 }
 const others = home && { others: routesForPartners(home, config) }
 const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })

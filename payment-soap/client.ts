@@ -40,17 +40,21 @@ export type PaymentResult =
   | { readonly status: 'AUTHORIZED'; readonly authorizationId: string; readonly charged: Charged }
   | { readonly status: 'APPROVED'; readonly authorizationId: string; readonly charged: Charged }
   | { readonly status: 'DECLINED'; readonly reason: DeclineReason; readonly charged: Charged }
-  /** Reversed, or refused before anybody charged it. */
-  | { readonly status: 'VOIDED' }
+  /** Reversed, or refused before anybody charged it. Only getPayment() tells which, by `charged`. */
+  | { readonly status: 'VOIDED'; readonly charged?: Charged }
   | { readonly status: 'UNKNOWN' }
 
-export type Charged = { readonly amount: Money; readonly last4: string }
+/** `refunded`: in minor units. Missing if nothing was. */
+export type Charged = { readonly amount: Money; readonly last4: string; readonly refunded?: number }
+
+/** OTHER_AMOUNT: an earlier refund with this reference has given another amount back. */
+export type RefundResult = 'REFUNDED' | 'DECLINED' | 'OTHER_AMOUNT'
 
 /**
  * All methods reject with an AppError. INVALID_ARGUMENT (definite, with fields) means that the
  * service has refused the request. PAYMENT_UNAVAILABLE (indefinite) means that there was no
- * answer, so repeat the call with the same reference. Each call waits for `timeoutMs`, but never
- * past `deadline`.
+ * answer, so repeat the call with the same reference; with `details.isKeyRefused`, that helps only
+ * once the key is right. Each call waits for `timeoutMs`, but never past `deadline`.
  */
 export type PaymentClient = {
   /** Charges once per reference. A repeat gets the first answer; after a void it gets VOIDED. */
@@ -60,7 +64,7 @@ export type PaymentClient = {
   /** Takes up to the amount that is held, once. It needs no card. */
   capturePayment(request: CaptureRequest, deadline?: Deadline): Promise<PaymentResult>
   /** Once per reference. DECLINED, for good, unless the payment has that much left. */
-  refundPayment(request: RefundRequest, deadline?: Deadline): Promise<'REFUNDED' | 'DECLINED'>
+  refundPayment(request: RefundRequest, deadline?: Deadline): Promise<RefundResult>
   getPayment(reference: string, deadline?: Deadline): Promise<PaymentResult>
   /** Reverses a payment. An unknown reference is refused from then on. A decline stays. */
   voidPayment(reference: string, deadline?: Deadline): Promise<PaymentResult>
@@ -140,35 +144,51 @@ export function createPaymentClient(options: PaymentClientOptions): PaymentClien
     capturePayment: ({ reference, amount }, deadline) =>
       call('CapturePayment', { reference, ...amount }, deadline).then(readPayment),
     refundPayment: ({ amount, ...references }, deadline) =>
-      call('RefundPayment', { ...references, ...amount }, deadline).then(readRefund),
+      call('RefundPayment', { ...references, ...amount }, deadline).then((answer) =>
+        readRefund(answer, amount),
+      ),
     getPayment: (reference, deadline) =>
-      call('GetPayment', { reference }, deadline).then(readPayment),
+      call('GetPayment', { reference }, deadline).then(readLookUp),
     voidPayment: (reference, deadline) =>
       call('VoidPayment', { reference }, deadline).then(readPayment),
     close,
   }
 }
 
-function readRefund(answer: unknown): 'REFUNDED' | 'DECLINED' {
-  const status = childOf(childOf(answer, 'refund'), 'status')
-  if (status === 'REFUNDED' || status === 'DECLINED') return status
-  throw unavailable('the answer has an unknown status')
+function readRefund(answer: unknown, asked: Money): RefundResult {
+  const refund = childOf(answer, 'refund')
+  const status = childOf(refund, 'status')
+  if (status === 'DECLINED') return status
+  if (status !== 'REFUNDED') throw unavailable('the answer has an unknown status')
+  return Number(childOf(refund, 'amount')) === asked.amount ? status : 'OTHER_AMOUNT'
+}
+
+function readLookUp(answer: unknown): PaymentResult {
+  const [result, payment] = [readPayment(answer), childOf(answer, 'payment')]
+  const wasCharged = result.status === 'VOIDED' && childOf(payment, 'amount') !== undefined
+  return wasCharged ? { status: 'VOIDED', charged: chargedIn(payment) } : result
+}
+
+function chargedIn(payment: unknown): Charged {
+  const text = (name: string): string => String(childOf(payment, name) ?? '')
+  const refunded = Number(text('refunded'))
+  return {
+    amount: { amount: Number(text('amount')), currency: text('currency') },
+    last4: text('last4'),
+    ...(refunded > 0 && { refunded }),
+  }
 }
 
 function readPayment(answer: unknown): PaymentResult {
   const payment = childOf(answer, 'payment')
   const text = (name: string): string => String(childOf(payment, name) ?? '')
-  const charged = (): Charged => ({
-    amount: { amount: Number(text('amount')), currency: text('currency') },
-    last4: text('last4'),
-  })
   const status = text('status')
   switch (status) {
     case 'AUTHORIZED':
     case 'APPROVED':
-      return { status, authorizationId: text('authorizationId'), charged: charged() }
+      return { status, authorizationId: text('authorizationId'), charged: chargedIn(payment) }
     case 'DECLINED':
-      return { status, reason: text('reason') as DeclineReason, charged: charged() }
+      return { status, reason: text('reason') as DeclineReason, charged: chargedIn(payment) }
     case 'VOIDED':
     case 'UNKNOWN':
       return { status }
@@ -191,8 +211,10 @@ function translate(error: unknown): AppError {
     return unavailable(typeof code === 'string' ? code : 'the answer cannot be read')
   }
   const message = String(childOf(fault, 'faultstring') ?? '')
-  // A missing API key, or a refusal by HTTP, says nothing about the fields of the request.
-  const isRefusal = /(^|:)Client$/.test(String(childOf(fault, 'faultcode')))
+  const faultCode = String(childOf(fault, 'faultcode'))
+  if (/(^|:)Client\.Authentication$/.test(faultCode)) return keyRefused(message)
+  // A refusal by HTTP says nothing about the fields of the request.
+  const isRefusal = /(^|:)Client$/.test(faultCode)
   if (!isRefusal || status !== 500) return unavailable(message)
   return new AppError('INVALID_ARGUMENT', { definite: true, message, fields: fieldsOf(fault) })
 }
@@ -209,6 +231,15 @@ function fieldsOf(fault: unknown): FieldProblem[] {
 function childOf(value: unknown, name: string): unknown {
   if (typeof value !== 'object' || value === null) return undefined
   return (value as Record<string, unknown>)[name]
+}
+
+/** Indefinite, because it says nothing about an earlier call, which may have had the right key. */
+function keyRefused(fault: string): AppError {
+  const message =
+    `The payment service refuses the key: ${fault}. ` +
+    'Give it and the buyer servers the same PAYMENT_API_KEY'
+  const details = { isKeyRefused: true }
+  return new AppError('PAYMENT_UNAVAILABLE', { definite: false, message, details })
 }
 
 function unavailable(reason: string): AppError {

@@ -2,6 +2,7 @@
 import type { Card } from '../../common/card.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
+import { cardProblem } from './disagreements.ts'
 import type { Ports, Purchase, PurchaseFailure, Step } from './ports.ts'
 import { SLOW_MS } from './timing.ts'
 
@@ -37,7 +38,7 @@ export function watched<T>(work: Promise<T>, { ports, onSlow }: Context): Promis
 
 export const interrupted: PurchaseFailure = {
   code: 'PURCHASE_ABANDONED',
-  message: 'The purchase was interrupted and given up; nothing was charged.',
+  message: 'The purchase was interrupted and given up; you pay nothing for it.',
 }
 
 /**
@@ -46,6 +47,14 @@ export const interrupted: PurchaseFailure = {
  */
 export function abandonAfter(error: unknown): Step {
   if (!(error instanceof AppError) || isRetryable(error)) throw error
-  const message = `The purchase was given up; nothing was charged. The reason: ${error.message}`
+  const ofCard = cardProblem(error)
+  if (ofCard !== undefined) return abandon(ofCard)
+  const message =
+    'The purchase was given up because of a fault on our side, not of your card. You pay nothing ' +
+    'for it.'
+  return { ...abandon(message), forOperator: `a call was refused: ${error.message}` }
+}
+
+export function abandon(message: string): Step {
   return { to: 'releasing', failure: { code: 'PURCHASE_ABANDONED', message } }
 }

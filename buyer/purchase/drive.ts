@@ -71,6 +71,9 @@ async function record(
   try {
     const advanced = await retry((attempt) => ports.records.advance(purchase, step, attempt))
     assert(advanced.state === step.to, `a recorded step leads to its state: ${step.to}`)
+    // Not before: a server that has lost its claim may have met the void of its successor.
+    if (step.forOperator)
+      ports.tellOperator(purchase.id, `A purchase is given up: ${step.forOperator}`)
     return advanced
   } catch (error) {
     if (isClaimLost(error)) return 'lost'

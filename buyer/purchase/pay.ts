@@ -8,7 +8,8 @@
 import { assert } from '../../common/assert.ts'
 import { refusedMessage } from '../../common/purchase-states.ts'
 import type { PaymentResult } from '../../payment-soap/client.ts'
-import { abandonAfter, type Context, interrupted, watched } from './action.ts'
+import { abandon, abandonAfter, type Context, interrupted, watched } from './action.ts'
+import { describeMoney, describePayment, purchaseDisagreement } from './disagreements.ts'
 import type { Purchase, PurchaseFailure, Screening, Step } from './ports.ts'
 
 const refused: PurchaseFailure = { code: 'PURCHASE_REFUSED', message: refusedMessage }
@@ -21,7 +22,10 @@ export async function joinQueue(purchase: Purchase, context: Context): Promise<S
   if (screening?.verdict === 'decline') return { to: 'releasing', failure: refused, screening }
   try {
     const payment = await useCard('authorizePayment', purchase, context)
-    if (payment.status !== 'AUTHORIZED') return releaseAfter(payment)
+    // After a restore, a repeated request may find its payment made already.
+    if (!('authorizationId' in payment && agree(purchase, payment))) {
+      return releaseAfter(purchase, payment)
+    }
     return { to: 'queued', authorizationId: payment.authorizationId, queueMax: queue.max }
   } catch (error) {
     return abandonAfter(error)
@@ -42,9 +46,13 @@ export async function screenAndPay(purchase: Purchase, context: Context): Promis
 
     const operation = review ? 'authorizePayment' : 'processPayment'
     const payment = known.status === 'UNKNOWN' ? await useCard(operation, purchase, context) : known
-    if (payment.status !== 'AUTHORIZED') return { ...stepAfter(purchase, payment), screening }
-    if (review === undefined) return { ...(await capture(purchase, context)), screening }
+    if (payment.status !== 'AUTHORIZED' || !agree(purchase, payment)) {
+      return { ...stepAfter(purchase, payment), screening }
+    }
     const { authorizationId } = payment
+    if (review === undefined) {
+      return { ...(await capture({ ...purchase, authorizationId }, context)), screening }
+    }
     return { to: 'review', authorizationId, limitSeconds: review.reviewSeconds, screening }
   } catch (error) {
     return abandonAfter(error)
@@ -103,15 +111,27 @@ export async function endReview(purchase: Purchase): Promise<Step> {
   return { to: 'releasing', failure: refused, screening }
 }
 
-function stepAfter({ total }: Purchase, payment: PaymentResult): Step {
-  if (payment.status !== 'APPROVED') return releaseAfter(payment)
-  assert(payment.charged.amount.amount === total.amount, 'the total is what was charged')
-  return { to: 'paid', authorizationId: payment.authorizationId }
+function agree(purchase: Purchase, payment: PaymentResult): boolean {
+  return purchaseDisagreement(purchase, payment) === undefined
 }
 
-function releaseAfter(payment: PaymentResult): Step {
+function stepAfter(purchase: Purchase, payment: PaymentResult): Step {
+  if (payment.status === 'APPROVED' && agree(purchase, payment)) {
+    return { to: 'paid', authorizationId: payment.authorizationId }
+  }
+  return releaseAfter(purchase, payment)
+}
+
+function releaseAfter(purchase: Purchase, payment: PaymentResult): Step {
+  const disagreement = purchaseDisagreement(purchase, payment)
+  if (disagreement !== undefined) {
+    const ours = `${describeMoney(purchase.total)}, card …${purchase.cardLast4}`
+    const forOperator = `it is of ${ours}, but the payment service has: ${describePayment(payment)}`
+    return { ...abandon(disagreement), forOperator }
+  }
   if (payment.status !== 'DECLINED') return { to: 'releasing', failure: interrupted }
-  const message = declineMessages[payment.reason]
+  // Another service may have further reasons.
+  const message = declineMessages[payment.reason] ?? declineMessages.CARD_DECLINED
   return { to: 'releasing', failure: { code: 'PAYMENT_DECLINED', message } }
 }
 

@@ -67,7 +67,11 @@ export type Refund = {
   readonly openedAtMs: number
   /** Why nobody can deliver its units. Empty if somebody has asked for it. */
   readonly reason: string
+  /** Why it has failed. Empty otherwise. */
+  readonly failure: string
 }
+
+export type RefundStep = { readonly to: RefundState; readonly failure?: string }
 
 /** Units that are paid for, but that nobody can deliver. `id`: of their refund. */
 export type Undeliverable = Pick<Refund, 'id' | 'purchaseId' | 'lines' | 'reason'>
@@ -98,8 +102,8 @@ export type Purchase = {
   readonly refunds: readonly Refund[]
 }
 
-/** A transition, and what is recorded with it. */
-export type Step = { readonly screening?: Screening | undefined } & (
+/** A transition, and what is recorded with it. `forOperator` goes to the log instead. */
+export type Step = { readonly screening?: Screening | undefined; readonly forOperator?: string } & (
   | { readonly to: 'queued'; readonly authorizationId: string; readonly queueMax: number }
   | {
       readonly to: 'reserved'
@@ -146,7 +150,7 @@ export type PurchaseRecords = {
   /** Once for each id. NOT_REFUNDABLE if somebody has refunded all its units already. */
   openRefund(units: Undeliverable, deadline: Deadline): Promise<Refund>
   /** Returns the refund as it is then, which may be further. */
-  advanceRefund(refund: Refund, to: RefundState, deadline: Deadline): Promise<Refund>
+  advanceRefund(refund: Refund, step: RefundStep, deadline: Deadline): Promise<Refund>
 }
 
 export type ReserveRequest = {
@@ -202,6 +206,8 @@ export type Ports = {
   screen(purchase: Purchase, deadline: Deadline): Promise<Verdict | undefined>
   /** What is known right now. If nothing is, it starts to find out, for the next call. */
   boughtTogether(purchase: Purchase): readonly Suggestion[]
+  /** For what only a person can set right. `details` are not for buyers or sellers. */
+  tellOperator(purchaseId: string, details: string): void
   readonly clock: Clock
   readonly random: Random
 }

@@ -7,17 +7,18 @@
  */
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
-import { isRefundOpen, type RefundState } from '../../common/purchase-states.ts'
+import { isRefundOpen } from '../../common/purchase-states.ts'
 import { refundIdOf, type StoreOrderBody } from '../../common/stores.ts'
-import type { Ports, Refund, Undeliverable } from './ports.ts'
+import { describeMoney, describePayment, refundDisagreement } from './disagreements.ts'
+import type { Ports, Refund, RefundStep, Undeliverable } from './ports.ts'
 import { withRetry } from './retry.ts'
 
 /** When the deadline passes, it throws the last AppError. The refund then stays open. */
 export async function driveRefund(refund: Refund, ports: Ports, deadline: Deadline): Promise<void> {
   for (let current = refund; isRefundOpen(current.state); ) {
     const act = current.state === 'pending' ? repay : count
-    const to = await withRetry((attempt) => act(refund, ports, attempt), ports, deadline)
-    const record = (attempt: Deadline) => ports.records.advanceRefund(refund, to, attempt)
+    const step = await withRetry((attempt) => act(refund, ports, attempt), ports, deadline)
+    const record = (attempt: Deadline) => ports.records.advanceRefund(refund, step, attempt)
     current = await withRetry(record, ports, deadline)
   }
 }
@@ -60,16 +61,27 @@ export async function refundOrder(
   return true
 }
 
-async function repay(refund: Refund, { payments }: Ports, attempt: Deadline): Promise<RefundState> {
-  const request = {
-    reference: refund.id,
-    paymentReference: refund.purchaseId,
-    amount: refund.total,
-  }
-  return (await payments.refundPayment(request, attempt)) === 'REFUNDED' ? 'repaid' : 'failed'
+const otherRefund =
+  "The payment service has already refunded another amount for it. Ask the marketplace's operator."
+
+async function repay(refund: Refund, ports: Ports, attempt: Deadline): Promise<RefundStep> {
+  const { id, purchaseId, total: amount } = refund
+  const request = { reference: id, paymentReference: purchaseId, amount }
+  const result = await ports.payments.refundPayment(request, attempt)
+  if (result === 'REFUNDED') return { to: 'repaid' }
+  // The answer has no reason, but the payment shows it.
+  const payment = await ports.payments.getPayment(purchaseId, attempt)
+  const { total } = await ports.records.get(purchaseId, attempt)
+  const failure = result === 'DECLINED' ? refundDisagreement(payment, total) : otherRefund
+  ports.tellOperator(
+    purchaseId,
+    `Refund ${id} of ${describeMoney(amount)} has failed (${result}). The purchase was of ` +
+      `${describeMoney(total)}, and the payment service has: ${describePayment(payment)}`,
+  )
+  return { to: 'failed', failure }
 }
 
-async function count(refund: Refund, ports: Ports, attempt: Deadline): Promise<RefundState> {
+async function count(refund: Refund, ports: Ports, attempt: Deadline): Promise<RefundStep> {
   await ports.reservations.countRefund(refund, attempt)
-  return 'completed'
+  return { to: 'completed' }
 }

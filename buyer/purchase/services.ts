@@ -68,8 +68,8 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
       const request = { ...what, context: contextOf('open refund', refundId), sellerId: 0 }
       return refundOf((await customers.openRefund(request, { deadline })).refund)
     },
-    async advanceRefund({ id: refundId }, to, deadline) {
-      const request = { context: contextOf('advance refund', refundId, to), refundId, to }
+    async advanceRefund({ id: refundId }, step, deadline) {
+      const request = { context: contextOf('advance refund', refundId, step.to), refundId, ...step }
       return refundOf((await customers.advanceRefund(request, { deadline })).refund)
     },
   }

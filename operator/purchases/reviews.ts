@@ -79,6 +79,7 @@ export async function show(desk: Desk, purchaseId: string): Promise<void> {
     purchase: purchase.id,
     buyer: `${account?.username} (id ${id})`,
     state: failure ? `${state}: ${failure.code}` : state,
+    ...(failure?.message && { failure: failure.message }),
     rule: ruleText(purchase),
     ...(screening && {
       [state === 'review' ? 'if nobody decides' : 'outcome']: outcomeText(purchase),

@@ -195,6 +195,13 @@ export const refund = z
         description: 'Only if nobody has asked for it: why these units cannot be delivered.',
         examples: ['No store that has these units has answered in time.'],
       }),
+    failure: z
+      .string()
+      .optional()
+      .meta({
+        description: 'Only if it has failed: why.',
+        examples: ['The payment service has no record of the payment.'],
+      }),
     createdAt: time,
   })
   .meta({ id: 'Refund' })

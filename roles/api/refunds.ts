@@ -25,8 +25,13 @@ export async function followRefund(
     refund = now
   }
   if (refund.state !== 'failed') return refund
-  const detail = 'The payment service has declined the refund. Nothing has changed.'
-  throw new ApiProblem(409, { code: 'NOT_REFUNDABLE', detail })
+  const detail = `The refund has failed, and has changed nothing. ${refundFailure(refund)}`
+  throw new ApiProblem(409, { code: 'NOT_REFUNDABLE', detail, refundId: refund.id })
+}
+
+/** Of a refund that has failed. Older versions have recorded no reason. */
+export function refundFailure({ failure }: Pick<RefundBody, 'failure'>): string {
+  return failure ?? 'The payment service has declined it.'
 }
 
 export function refundText(

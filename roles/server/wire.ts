@@ -115,6 +115,7 @@ export function refundBody(refund: Refund | null): RefundBody {
     total: moneyOf(refund.total),
     restock: refund.restock,
     ...(refund.reason ? { reason: refund.reason } : {}),
+    ...(refund.failure ? { failure: refund.failure } : {}),
     createdAt: timeOf(refund.openedAtMs),
   }
 }

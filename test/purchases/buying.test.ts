@@ -92,7 +92,8 @@ describe('buying a cart', () => {
     let charge = (): Promise<PaymentResult> => Promise.reject(new Error('nothing was charged'))
     const processPayment: typeof payments.processPayment = async (request) => {
       charge = () => payments.processPayment(request)
-      throw new AppError('INVALID_ARGUMENT', { message: 'expiration is in the past' })
+      const fields = [{ path: 'expiration', message: 'is in the past' }]
+      throw new AppError('INVALID_ARGUMENT', { fields })
     }
     const ports = { ...market.ports, payments: { ...payments, processPayment } }
     const { http } = await buyerServer({ ...market, ports })

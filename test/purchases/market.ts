@@ -70,12 +70,14 @@ export async function openMarket(options: MarketOptions = {}) {
     customers: customers.clientOver<Customers>(carry),
     products: products.clientOver<ProductGroup>(carry),
   }
+  const toldOperator: string[] = []
   const ports: Ports = {
     records: purchaseRecords(groups.customers),
     reservations: reservations([groups.products]),
     payments: payments.clientOver(async (_deadline, effect) => effect()),
     screen: async () => undefined,
     boughtTogether: () => [],
+    tellOperator: (_, details) => void toldOperator.push(details),
     clock: {
       nowMs: () => Date.now(),
       steadyMs: () => performance.now(),
@@ -85,7 +87,7 @@ export async function openMarket(options: MarketOptions = {}) {
   }
   const changePrice = (to: number) => offer(products, { stock: 2, price: to })
   const tables = { customers: customers.tables, products: products.tables }
-  return { groups, ports, payments, changePrice, ...tables }
+  return { groups, ports, payments, changePrice, toldOperator, ...tables }
 }
 
 export function turnsOf(ports: Ports, { atOnce = 64, queueMax = 100 } = {}): Turns {

@@ -127,6 +127,11 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
           return { screening: { ...rule, decidedBy: '', note: '' }, reviewSeconds }
         },
         boughtTogether: () => [],
+        tellOperator: (id, details) => {
+          // The network brings faults, but nobody meddles with the payment of a purchase.
+          if (details.includes('but the payment service has'))
+            watch.complain(`P20: ${id} is a false alarm: ${details}`)
+        },
         clock: server,
         random,
       }

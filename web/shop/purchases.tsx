@@ -4,6 +4,7 @@ import { ReceiptText, ThumbsDown, ThumbsUp } from 'lucide-preact'
 import { useEffect } from 'preact/hooks'
 import type { PurchaseBody } from '../../buyer/api.ts'
 import { isOpen } from '../../common/purchase-states.ts'
+import { refundFailure } from '../../roles/api/refunds.ts'
 import { NeedsAccount } from '../kit/account.tsx'
 import { Badge, Button, Empty, Notice } from '../kit/components.tsx'
 import { Heading, NotFound, toastProblem } from '../kit/frame.tsx'
@@ -107,7 +108,14 @@ function Outcome({ id }: { readonly id: string }) {
 
 type Props = { readonly purchase: PurchaseBody }
 
-function Progress({ purchase: { state, place, authorizationId } }: Props) {
+const steps: Partial<Record<PurchaseBody['state'], string>> = {
+  reserved: 'We are waiting for the payment service.',
+  approved: 'We are waiting for the payment service.',
+  paid: 'You have paid. We are recording the sale.',
+  releasing: 'It cannot be completed, and is being cancelled.',
+}
+
+function Progress({ purchase: { state, place } }: Props) {
   const goesOn = 'The purchase goes on even if you close this page.'
   if (state === 'queued') {
     return (
@@ -125,10 +133,9 @@ function Progress({ purchase: { state, place, authorizationId } }: Props) {
       </Notice>
     )
   }
-  const hasWaited = authorizationId !== null
   return (
     <Notice tone="plain">
-      {hasWaited ? 'Almost done.' : 'This takes longer than usual.'} {goesOn}
+      {steps[state] ?? 'This takes longer than usual.'} {goesOn}
     </Notice>
   )
 }
@@ -144,17 +151,26 @@ function StateBadge({ purchase: { state, lines, refunds } }: Props) {
   return <Badge tone="good">Paid</Badge>
 }
 
+const refundWords = {
+  pending: { tone: 'plain', verb: 'is on its way back' },
+  repaid: { tone: 'good', verb: 'went back' },
+  completed: { tone: 'good', verb: 'went back' },
+  failed: { tone: 'warning', verb: 'could not be refunded' },
+} as const
+
 function Refunds({ purchase: { lines, refunds } }: Props) {
   const unitsText = ({ itemId, quantity }: { itemId: string; quantity: number }): string =>
     `${quantity} × ${isolated(lines.find((line) => line.itemId === itemId)?.name ?? itemId)}`
-  return refunds
-    .filter(({ state }) => state !== 'failed')
-    .map(({ id, state, total, createdAt, lines: given, reason }) => (
-      <Notice key={id} tone={state === 'pending' ? 'plain' : 'good'}>
-        {moneyText(total)} {state === 'pending' ? 'is on its way' : 'went'} back to your card, for{' '}
-        {listed(given.map(unitsText))}. {reason} <small>{timeText(createdAt)}</small>
+  return refunds.map((refund) => {
+    const { id, state, total, createdAt, lines: given, reason } = refund
+    const { tone, verb } = refundWords[state]
+    return (
+      <Notice key={id} tone={tone}>
+        {moneyText(total)} {verb} to your card, for {listed(given.map(unitsText))}. {reason}{' '}
+        {state === 'failed' && refundFailure(refund)} <small>{timeText(createdAt)}</small>
       </Notice>
-    ))
+    )
+  })
 }
 
 function Receipt({ purchase }: Props) {
@@ -175,7 +191,11 @@ function Receipt({ purchase }: Props) {
         </div>
       </div>
       {failure && (
-        <p class="muted">{sentence(failure.message || 'It has failed')} You were not charged.</p>
+        <p class="muted">
+          {sentence(failure.message || 'It has failed')}
+          {/* The message of such a purchase says what has become of the money. */}
+          {failure.code !== 'PURCHASE_ABANDONED' && ' You were not charged.'}
+        </p>
       )}
       <ul class="lines">
         {lines.map(({ itemId, price, ...line }) => (

@@ -6,6 +6,10 @@ import type { BuyerClient, PurchaseBody } from '../../../buyer/api.ts'
 import { usualRules } from '../../../buyer/config.ts'
 import { isCardNumber } from '../../../common/card.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
+import { createPaymentClient } from '../../../payment-soap/client.ts'
+import { paymentConfig, paymentTls } from '../../../payment-soap/config.ts'
+import { loadConfig } from '../../../platform/config.ts'
+import { ClusterDirectory } from '../../../cluster/directory.ts'
 import type { ListedPayment } from '../../../payment-soap/ledger-copy.ts'
 import type { ItemRequest, SellerClient } from '../../../seller/api.ts'
 import { until } from '../../../platform/until.ts'
@@ -75,6 +79,15 @@ export async function outcomeOf(buyer: BuyerClient, { id }: PurchaseBody): Promi
 export async function paymentOf({ report }: TestCluster, id: string) {
   const ledger = (await readLedger(report)) as ListedPayment[]
   return ledger.find(({ reference }) => reference === id)
+}
+
+/** At the payment service, behind Agora's back. */
+export async function voidByHand({ report }: TestCluster, reference: string): Promise<void> {
+  const secret = new ClusterDirectory(report.dataDir).readSecret() ?? ''
+  const { apiKey } = loadConfig(paymentConfig, { CLUSTER_SECRET: secret }).payment
+  const trusted = paymentTls(report.payment, undefined, secret)?.trusted
+  const client = createPaymentClient({ url: report.payment, apiKey, trusted, timeoutMs: 30_000 })
+  await client.voidPayment(reference).finally(client.close)
 }
 
 /** Another valid number for each `n`. None is a test card, so nine in ten are approved. */

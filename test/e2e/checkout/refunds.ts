@@ -6,7 +6,7 @@ import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
 import { password, usd } from '../../../demo/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
-import { type Market, offer, paymentOf } from './market.ts'
+import { type Market, offer, paymentOf, voidByHand } from './market.ts'
 
 /** A purchase of three lamps of one seller, at 10.00, and two of another one, at 3.00. */
 async function sold(market: Market) {
@@ -88,6 +88,14 @@ export function refundRules(market: () => Market): void {
     ])
     await untilLeftWith(2)
     expect(await counts()).toMatchObject({ sold: 0, repaid: 3_000 })
+  })
+
+  it('a refund of a payment that was voided by hand fails, and says why [R6]', async () => {
+    const { buyer, id } = await sold(market())
+    await voidByHand(market(), id)
+    const failure = expect.stringContaining('cancelled at the payment service')
+    expect(await command(market(), 'refund', id)).toMatchObject({ status: 5, stderr: failure })
+    expect((await buyer.getPurchase(id)).refunds).toMatchObject([{ state: 'failed', failure }])
   })
 
   it('an operator refunds all that is left of a purchase [R5]', async () => {

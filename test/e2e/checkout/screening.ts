@@ -8,7 +8,7 @@ import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
 import { usd } from '../../../demo/people.ts'
 import { newBuyer, newSeller } from '../people.ts'
-import { begin, type Market, offer, outcomeOf, paymentOf, rule } from './market.ts'
+import { begin, type Market, offer, outcomeOf, paymentOf, rule, voidByHand } from './market.ts'
 
 export function screeningRules(market: () => Market): void {
   /** A new buyer, and an item of which there are five, at 900.00. */
@@ -55,6 +55,20 @@ export function screeningRules(market: () => Market): void {
       status: 1,
       stderr: expect.stringMatching(/totl.*Nothing was started/s),
     })
+  })
+
+  it('a purchase whose authorization is voided during its review says so [P20]', async () => {
+    await market().useRules(rule(dear, 'review'))
+    const { buyer, item, left } = await scene()
+    const waiting = await begin(buyer, item.id)
+    await voidByHand(market(), waiting.id)
+    const told = expect.stringContaining('cancelled at the payment service')
+    const { stdout, stderr } = await screening('approve', waiting.id)
+    expect(stdout + stderr).toEqual(told)
+    expect((await outcomeOf(buyer, waiting)).failure?.message).toEqual(told)
+    expect(await left()).toBe(5)
+    const logs = [0, 1].map((n) => readFileSync(market().directory.logPath(`buyer-${n}`), 'utf8'))
+    expect(logs.join('')).toMatch(new RegExp(`${waiting.id}.*900.00 USD.*VOIDED`))
   })
 
   it('a review holds units and money until a person decides [G4, G5, P18]', async () => {

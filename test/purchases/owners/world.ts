@@ -197,6 +197,7 @@ export class World {
       ),
       screen: async () => undefined,
       boughtTogether: () => [],
+      tellOperator: () => undefined,
       clock: server,
       random: this.network.random,
     }

@@ -1,0 +1,54 @@
+/**
+ * Notices when the payment service refuses this server's calls because of a setting. Waiting does
+ * not help then, so the log and `./agora status` must say so.
+ */
+import { AppError } from '../../common/errors.ts'
+import type { Payments } from './ports.ts'
+
+export type WatchedPayments = {
+  readonly payments: Payments
+  /** For /readyz, which strangers can read. Undefined once such a call has been answered again. */
+  trouble(): string | undefined
+}
+
+const troubles = {
+  key: 'the payment service refuses its key',
+  currency: 'the payment service refuses its currency',
+} as const
+
+function troubleIn(error: unknown): keyof typeof troubles | undefined {
+  if (!(error instanceof AppError)) return undefined
+  if (error.details.isKeyRefused === true) return 'key'
+  return error.fields.some(({ path }) => path === 'currency') ? 'currency' : undefined
+}
+
+/** `onTrouble` is called when it begins, not for every call. */
+export function watchPayments(
+  payments: Payments,
+  onTrouble: (trouble: string, error: unknown) => void,
+): WatchedPayments {
+  let current: keyof typeof troubles | undefined
+  async function watch<Answer>(call: Promise<Answer>, hasAmount = true): Promise<Answer> {
+    try {
+      const answer = await call
+      if (hasAmount || current === 'key') current = undefined
+      return answer
+    } catch (error) {
+      const found = troubleIn(error)
+      if (found !== undefined && found !== current) onTrouble(troubles[found], error)
+      current = found ?? current
+      throw error
+    }
+  }
+  return {
+    trouble: () => current && troubles[current],
+    payments: {
+      processPayment: (...call) => watch(payments.processPayment(...call)),
+      authorizePayment: (...call) => watch(payments.authorizePayment(...call)),
+      capturePayment: (...call) => watch(payments.capturePayment(...call)),
+      refundPayment: (...call) => watch(payments.refundPayment(...call)),
+      getPayment: (...call) => watch(payments.getPayment(...call), false),
+      voidPayment: (...call) => watch(payments.voidPayment(...call), false),
+    },
+  }
+}
