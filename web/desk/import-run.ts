@@ -34,7 +34,11 @@ session.holder.subscribe(readLastImport)
 addEventListener('storage', readLastImport)
 
 /** `newestSerial`: of the seller's items when the import began. */
-const unfinished = stored<{ readonly file: string; readonly newestSerial: number }>('open import')
+type Unfinished = { readonly file: string; readonly newestSerial: number }
+const unfinishedOf = (sellerId: number | undefined) =>
+  stored<Unfinished>(`open import of seller ${sellerId}`)
+/** Where 0.2.0 has kept it, for all sellers. */
+const formerUnfinished = stored<Unfinished>('open import')
 
 const serialOf = (id: string): number => parseItemId(id)?.serial ?? 0
 
@@ -44,6 +48,10 @@ function forThisSeller() {
   const isStillHere = (): boolean => session.holder.value?.id === sellerId
   return {
     sellerId,
+    finish(): void {
+      unfinishedOf(sellerId).write(undefined)
+      formerUnfinished.write(undefined)
+    },
     call<Value>(work: () => Promise<Value>): Promise<Value> {
       return isStillHere() ? session.call(work) : Promise.reject(new Error('You have logged out.'))
     },
@@ -67,7 +75,7 @@ export type Prepared = {
 
 export async function runImport(prepared: Prepared): Promise<Outcome> {
   const { catalogue, own, plan, update, pictures } = prepared
-  const { call } = forThisSeller()
+  const { call, finish } = forThisSeller()
   const remember = undoRecorder(prepared)
   const run = new ImportRun(catalogue, plan)
   const step = <Value>(work: () => Promise<Value>): Promise<Value> => {
@@ -93,7 +101,7 @@ export async function runImport(prepared: Prepared): Promise<Outcome> {
   if (galleries.length > 0) {
     await sendPictures(galleries, run, { client, load: pictures.load, own, update, onProgress })
   }
-  unfinished.write(undefined)
+  finish()
   news.items.value += 1
   return run.outcome
 }
@@ -105,7 +113,8 @@ export async function runImport(prepared: Prepared): Promise<Outcome> {
 function undoRecorder({ file, own }: Prepared): (ids: readonly string[]) => void {
   const { sellerId, save } = forThisSeller()
   const name = JSON.stringify([sellerId, file.name, file.size])
-  const earlier = unfinished.read()
+  const unfinished = unfinishedOf(sellerId)
+  const earlier = unfinished.read() ?? formerUnfinished.read()
   const newestSerial =
     earlier?.file === name ? earlier.newestSerial : serialOf(own.at(-1)?.id ?? '')
   unfinished.write({ file: name, newestSerial })
@@ -119,8 +128,8 @@ function undoRecorder({ file, own }: Prepared): (ids: readonly string[]) => void
 
 /** Removes what this import has put up. Items that were there before it stay. */
 export async function undoImport(last: Import): Promise<void> {
-  const { call, save } = forThisSeller()
-  unfinished.write(undefined)
+  const { call, save, finish } = forThisSeller()
+  finish()
   for (let { ids } = last; ids.length > 0; ) {
     await call(() => seller.removeItems(ids.slice(0, batchLimits.items)))
     ids = ids.slice(batchLimits.items)
