@@ -85,6 +85,14 @@ const cartProblem = z
   })
   .meta({ id: 'CartProblem' })
 
+const otherPurchase = z
+  .object({
+    purchaseId,
+    completed: z.boolean().meta({ description: 'False while it is open.' }),
+    itemIds: z.array(itemId),
+  })
+  .meta({ id: 'OtherPurchase' })
+
 /** From the cart that a buyer sees to the purchase of that cart, or to accepting its prices. */
 export const cartVersion = z
   .string({ error: 'must be a string' })
@@ -108,6 +116,14 @@ export const cart = z
       .string()
       .nullable()
       .meta({ description: 'The open purchase, which locks the cart.' }),
+    otherPurchases: z
+      .array(otherPurchase)
+      .optional()
+      .meta({
+        description:
+          'Only if other sessions are buying, or have bought, their copies of these lines. The ' +
+          'cart can then be bought only with `inAdditionTo`.',
+      }),
   })
   .meta({ id: 'Cart' })
 
@@ -177,6 +193,7 @@ export type FoundItemBody = z.infer<typeof foundItem>
 export type CartLineBody = z.infer<typeof cartLine>
 export type CartProblemCode = z.infer<typeof cartProblem>['code']
 export type CartBody = z.infer<typeof cart>
+export type OtherPurchaseBody = z.infer<typeof otherPurchase>
 export type PurchaseBody = z.infer<typeof purchase>
 
 export type SearchQuery = {

@@ -1,7 +1,7 @@
 /** The methods of a buyer's client for the cart. Each resolves with the cart as it is then. */
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import { type ApiClient, pathWithQuery } from '../../roles/api/http-client.ts'
-import type { CartBody } from './bodies.ts'
+import type { CartBody, OtherPurchaseBody } from './bodies.ts'
 
 /** The cart that the buyer has seen: any answer of the cart's operations. */
 export type SeenCart = Pick<CartBody, 'version' | 'pricesVersion'>
@@ -21,10 +21,26 @@ export function cartMethods(api: ApiClient) {
       api.call({ method: 'delete', path: '/v1/cart', ...options }),
     saveCart: (options?: WriteOptions): Promise<CartBody> =>
       api.call({ method: 'post', path: '/v1/cart/save', ...options }),
+    /** Saves this session's changes, and takes over those that other sessions have saved. */
+    mergeCart: (options?: WriteOptions): Promise<CartBody> =>
+      api.call({ method: 'post', path: '/v1/cart/merge', ...options }),
     /** Accepts the current prices of the seen cart. CART_CHANGED when it has others now. */
     acceptPrices(seen: SeenCart, options?: WriteOptions): Promise<CartBody> {
       const body = { pricesVersion: seen.pricesVersion }
       return api.call({ method: 'post', path: '/v1/cart/prices', body, ...options })
     },
   }
+}
+
+/** `Red shoe is already being bought`, with the names that the cart has for the items. */
+export function alreadyBoughtText(
+  { completed, itemIds }: OtherPurchaseBody,
+  { lines }: CartBody,
+  quoted: (name: string) => string,
+): string {
+  const names = lines.filter(({ itemId }) => itemIds.includes(itemId)).map(({ name }) => name)
+  const isAll = names.length > 1 && names.length === lines.length
+  const what = isAll ? 'This cart' : new Intl.ListFormat('en-GB').format(names.map(quoted))
+  const [is, was] = isAll || names.length === 1 ? ['is', 'was'] : ['are', 'were']
+  return `${what} ${completed ? `${was} already bought` : `${is} already being bought`}`
 }

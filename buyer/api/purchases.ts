@@ -19,15 +19,18 @@ const SETTLED_WITHIN_MS = 45_000
 const WAIT = { prefer: 'wait=10' }
 const POLL_MS = 300
 
+/** `inAdditionTo`: the ids of the cart's `otherPurchases`, if the buyer wants their items again. */
+type StartOptions = WriteOptions & { readonly inAdditionTo?: readonly string[] | undefined }
 /** `onQueued` is called if the purchase has to wait in the queue. */
-type BuyOptions = WriteOptions & { readonly onQueued?: (purchase: PurchaseBody) => void }
+type BuyOptions = StartOptions & { readonly onQueued?: (purchase: PurchaseBody) => void }
 
 export function purchaseMethods(api: ApiClient) {
   return {
     /**
      * Buys the whole cart and waits for the outcome. PAYMENT_DECLINED, OUT_OF_STOCK, PRICE_CHANGED,
      * CART_EMPTY, CART_CHANGED (it is not the seen one any more), PURCHASE_REFUSED,
-     * PURCHASE_ABANDONED. PURCHASE_IN_PROGRESS also during a review, which may take hours.
+     * PURCHASE_ABANDONED. PURCHASE_IN_PROGRESS also during a review, which may take hours. It,
+     * or ALREADY_BOUGHT, also means that the cart has `otherPurchases`.
      */
     async buy(seen: SeenCart, card: Card, options?: BuyOptions): Promise<PurchaseBody> {
       const started = await startPurchase(api, seen, card, options)
@@ -35,7 +38,7 @@ export function purchaseMethods(api: ApiClient) {
       return settledPurchase(api, started)
     },
     /** Like `buy`, but returns as soon as the purchase has to wait in the queue or for a review. */
-    startPurchase: (seen: SeenCart, card: Card, options?: WriteOptions): Promise<PurchaseBody> =>
+    startPurchase: (seen: SeenCart, card: Card, options?: StartOptions): Promise<PurchaseBody> =>
       startPurchase(api, seen, card, options),
     /** Newest first. */
     listPurchases: (query?: PageQuery): Promise<PageBody<PurchaseBody>> =>
@@ -50,12 +53,14 @@ async function startPurchase(
   api: ApiClient,
   { version: cartVersion }: SeenCart,
   card: Card,
-  options: WriteOptions = {},
+  options: StartOptions = {},
 ): Promise<PurchaseBody> {
+  const { inAdditionTo = [] } = options
   return await api.call({
     method: 'post',
     path: '/v1/purchases',
-    body: { card, cartVersion },
+    // Older servers refuse the field.
+    body: { card, cartVersion, ...(inAdditionTo.length > 0 && { inAdditionTo }) },
     attemptTimeoutMs: PURCHASE_TIMEOUT_MS,
     lineMs: LINE_WAIT_MAX_MS,
     idempotencyKey: options.idempotencyKey,

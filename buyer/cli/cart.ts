@@ -7,6 +7,7 @@ import { asTyped, type CliContext } from '../../roles/cli/context.ts'
 import { moneyColumn, printTable, say, type ShownColumn } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { BuyerClient, CartBody, CartLineBody, SeenCart } from '../api.ts'
+import { alreadyBoughtText } from '../api/cart.ts'
 
 type Context = CliContext<BuyerClient>
 
@@ -63,6 +64,10 @@ export function addCartCommands(program: Command, context: () => Context): void 
     .description('save the cart for later sessions')
     .action(() => changed((client) => client.saveCart()))
   program
+    .command('merge')
+    .description('save your changes of the cart, and take over those of other sessions')
+    .action(() => changed((client) => client.mergeCart()))
+  program
     .command('accept-prices')
     .description('accept the current prices and names of the items')
     .action(() => changed(async (client) => client.acceptPrices(await shownPrices(context()))))
@@ -78,6 +83,14 @@ async function shownPrices({ client, shownCart }: Context): Promise<SeenCart> {
 
 export function sayProblems({ problems }: CartBody): void {
   for (const { message } of problems) say(`! ${oneLine(message)}`)
+}
+
+export function sayOtherPurchases(context: Context, cart: CartBody): void {
+  for (const other of cart.otherPurchases ?? []) {
+    context.seen.add('purchase', other.purchaseId)
+    const what = alreadyBoughtText(other, cart, oneLine)
+    say(`! ${what} in another session: ${asTyped(context, `purchase ${other.purchaseId}`)}`)
+  }
 }
 
 /** Whether a price has risen, or an item has another name or condition. */
@@ -119,4 +132,8 @@ function printCart(context: Context, cart: CartBody): void {
     say(`To buy this cart, first accept what has changed: ${asTyped(context, 'accept-prices')}`)
   }
   if (cart.purchaseId !== null) say(`Purchase ${cart.purchaseId} of this cart is in progress.`)
+  else if (cart.otherPurchases) {
+    sayOtherPurchases(context, cart)
+    say(`To buy it a second time: ${asTyped(context, 'buy --again')}`)
+  }
 }

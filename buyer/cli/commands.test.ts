@@ -1,5 +1,5 @@
 /** What the buyer's command line sends and says, with a server whose answers are prepared. */
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import {
@@ -114,4 +114,47 @@ describe('an item that was renamed in the cart', () => {
       { request: 'POST /v1/purchases', body: { card, cartVersion: 'mug' } },
     ])
   })
+})
+
+describe('a cart that another session is buying', () => {
+  const cart = {
+    ...{ version: 'mug', pricesVersion: 'mug', total: mug.price, saved: true, purchaseId: null },
+    lines: [{ itemId: '2-1', name: 'Mug', quantity: 1, price: mug.price }],
+    problems: [],
+    otherPurchases: [{ purchaseId: 'p1', completed: false, itemIds: ['2-1'] }],
+  }
+
+  it('leads to that purchase, before anybody is asked for a card', async () => {
+    const { run } = await buyer({ 'GET /v1/cart': cart })
+    const notice = /! Mug is already being bought in another session: .*purchase p1\n.*buy --again/s
+    expect((await run('cart')).said).toMatch(notice)
+    expect(await run('buy')).toEqual({ code: 5, said: expect.stringMatching(notice) })
+  })
+
+  it('is bought with --again, and an unknown outcome is no reason to repeat that', async () => {
+    const unknown = { status: 500, code: 'INTERNAL' }
+    const { run, sent, folder } = await buyer({
+      'GET /v1/cart': cart,
+      'POST /v1/purchases': unknown,
+    })
+    const card = { name: 'B', number: '4', expiration: '12/39', securityCode: '123' }
+    writeFileSync(join(folder, 'card'), JSON.stringify(card))
+    const { said } = await run(`buy --again --card-file ${join(folder, 'card')}`)
+    expect(sent.map(({ body }) => body)).toContainEqual({
+      card,
+      cartVersion: 'mug',
+      inAdditionTo: ['p1'],
+    })
+    expect(said).toMatch(/It may have been bought. Check first: .*purchases/)
+  })
+})
+
+it('does not complete the purchases of whoever was logged in before', async () => {
+  const session = { token: 'U'.repeat(43), account: { username: 'bob' }, currency: 'USD' }
+  const { run, folder } = await buyer({ 'POST /v1/sessions': session })
+  const ids = join(folder, 'buyer-default.ids')
+  writeFileSync(ids, 'item\t2-2\nitem\t2-1\npurchase\tp1\nsession\tabc\n')
+  writeFileSync(join(folder, 'password'), 'long enough')
+  await run(`login bob --password-file ${join(folder, 'password')}`)
+  expect(readFileSync(ids, 'utf8')).toBe('item\t2-2\nitem\t2-1\n')
 })

@@ -21,8 +21,8 @@ import {
   shownTime,
 } from '../../roles/cli/output.ts'
 import { examples } from '../../roles/cli/program.ts'
-import type { BuyerClient, PurchaseBody, SeenCart } from '../api.ts'
-import { needsAccepting, sayBoughtTogether, sayProblems } from './cart.ts'
+import type { BuyerClient, CartBody, PurchaseBody, SeenCart } from '../api.ts'
+import { needsAccepting, sayBoughtTogether, sayOtherPurchases, sayProblems } from './cart.ts'
 import { buyWithProgress, waitingFor } from './waiting.ts'
 
 type Context = CliContext<BuyerClient>
@@ -51,19 +51,22 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
     .command('buy')
     .description('buy everything in the cart; asks for a card')
     .option('--card-file <file>', cardFileHelp)
+    .option('--again', 'also buy what another session is buying, or has bought, of the saved cart')
     .addHelpText('after', examples('buy', 'buy --card-file card.json'))
-    .action(async ({ cardFile }) => {
+    .action(async ({ cardFile, again = false }) => {
       if (context().inPrompt && cardFile === '-') {
         throw new UsageError('The prompt reads standard input, so the card must be in a file.')
       }
       const { shownCart } = context()
       // With a card file nobody is asked, so only what was shown before counts.
-      const seen =
-        cardFile !== undefined && shownCart !== undefined
+      const seen: SeenCart & Pick<CartBody, 'otherPurchases'> =
+        cardFile !== undefined && shownCart !== undefined && !again
           ? shownCart
-          : await showWhatIsBought(context())
+          : await showWhatIsBought(context(), again)
+      const inAdditionTo = again ? seen.otherPurchases?.map(({ purchaseId }) => purchaseId) : []
       const card = await readCard(cardFile)
-      const purchase = await buyWithProgress(context(), await atShownPrices(context(), seen), card)
+      const order = { seen: await atShownPrices(context(), seen), card, inAdditionTo }
+      const purchase = await buyWithProgress(context(), order)
       context().seen.add('purchase', purchase.id)
       const total = formatMoney(purchase.total, context().currencyDecimals)
       const text = `Bought for ${total}; purchase ${purchase.id}.`
@@ -93,9 +96,10 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
 /**
  * Shows what the buyer is about to pay for, before asking for the card. Throws CART_EMPTY;
  * CART_CHANGED when another cart was shown before, because people do not compare totals; and
- * PRICE_CHANGED for an item that was renamed, because no card could buy it.
+ * PRICE_CHANGED for an item that was renamed, because no card could buy it. Unless it is meant
+ * `again`, it also throws what the server would for a cart that has other purchases.
  */
-async function showWhatIsBought(context: Context): Promise<SeenCart> {
+async function showWhatIsBought(context: Context, again: boolean): Promise<CartBody> {
   const { client, shownCart } = context
   const cart = await client.cart()
   if (cart.lines.length === 0) {
@@ -103,6 +107,14 @@ async function showWhatIsBought(context: Context): Promise<SeenCart> {
   }
   if (shownCart !== undefined && shownCart.version !== cart.version) throw cartChanged()
   context.shownCart = cart
+  sayOtherPurchases(context, cart)
+  const [other] = cart.otherPurchases ?? []
+  if (other !== undefined && !again) {
+    const { purchaseId, itemIds, completed } = other
+    const code = completed ? 'ALREADY_BOUGHT' : 'PURCHASE_IN_PROGRESS'
+    const detail = 'Nothing was bought a second time.'
+    throw new ApiProblem(409, { code, detail, purchaseId, itemIds })
+  }
   const units = unitsIn(cart.lines)
   const total = formatMoney(cart.total, context.currencyDecimals)
   say(`Buying ${units} ${units === 1 ? 'unit' : 'units'} for ${total}.`)
@@ -139,11 +151,13 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
       `${quantity} × ${itemId}${name === null ? '' : ` ${name}`} at ${formatMoney(price, decimals)}` +
       (soldBy ? `, sold by ${soldBy}` : ''),
   )
-  const refunds = purchase.refunds.flatMap(({ createdAt, total, lines, state, reason }) => {
-    const units = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`).join(', ')
-    const what = `${shownTime(createdAt)} ${formatMoney(total, decimals)} for ${units}: ${state}`
-    return reason === undefined ? [what] : [what, reason]
-  })
+  const refunds = purchase.refunds.flatMap(
+    ({ createdAt, total, lines, state, reason, failure }) => {
+      const units = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`).join(', ')
+      const what = `${shownTime(createdAt)} ${formatMoney(total, decimals)} for ${units}: ${state}`
+      return [what, reason, failure].filter((text) => text !== undefined)
+    },
+  )
   return describeFields({
     purchase: purchase.id,
     state: isOpen(purchase.state) ? `${purchase.state}: ${waitingFor(purchase)}` : purchase.state,

@@ -6,17 +6,23 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Card } from '../../common/card.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { asTyped } from '../../roles/cli/context.ts'
+import { ifInDoubt } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { BuyerClient, PurchaseBody, SeenCart } from '../api.ts'
 
 const FIRST_LOOK_MS = 1_000
 const POLL_MS = 1_000
 
+type Order = {
+  readonly seen: SeenCart
+  readonly card: Card
+  readonly inAdditionTo: readonly string[] | undefined
+}
+
 /** Throws what `buy` throws. */
 export async function buyWithProgress(
   context: CliContext<BuyerClient>,
-  seen: SeenCart,
-  card: Card,
+  { seen, card, inAdditionTo }: Order,
 ): Promise<PurchaseBody> {
   // The cart may change, so the prompt has to count its units again.
   context.unitsInCart = undefined
@@ -32,7 +38,9 @@ export async function buyWithProgress(
   }
   void watchPurchase(context.client, tell, settled.signal)
   try {
-    return await context.client.buy(seen, card, { onQueued: tell })
+    return await context.client.buy(seen, card, { onQueued: tell, inAdditionTo })
+  } catch (error) {
+    throw ifInDoubt(error, `It may have been bought. Check first: ${asTyped(context, 'purchases')}`)
   } finally {
     settled.abort()
     context.waitingFor = undefined

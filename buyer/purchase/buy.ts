@@ -34,6 +34,8 @@ export type Order = {
   readonly card: Card
   /** Empty: any cart. Null: the request fills a cart of its own, which nobody else can change. */
   readonly cartVersion: string | null
+  /** Purchases of the same saved lines that the buyer knows of. */
+  readonly inAdditionTo?: string[]
   /** Only asked if no turn is free. */
   readonly identify: () => Promise<{ readonly tier: Tier; readonly idempotency: Idempotency }>
   /** Finds the session, and calls `open` with it. After a wait, it has a later deadline. */
@@ -66,7 +68,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
     (failure?.code === 'OUT_OF_STOCK' && tooLate.take(`${buyerId}`, performance.now()).waitMs === 0)
 
   return async (order) => {
-    const { request, card, cartVersion } = order
+    const { request, card, cartVersion, inAdditionTo = [] } = order
     const timeoutMs = order.deadline.atUnixMs - Date.now()
     const fromNow = () => ({ ...order.deadline, atUnixMs: Date.now() + timeoutMs })
     const address = clientAddressOf(request)
@@ -84,7 +86,7 @@ export function createBuy({ customers, checkout, config, serverName }: BuyOption
           // A repeat gets the first answer even now.
           if (!(await findOpened(customers, idempotency, deadline))) throw error
         }
-        const opening = { tokenHash, cartVersion, ...ofCard, address, claimedBy }
+        const opening = { tokenHash, cartVersion, inAdditionTo, ...ofCard, address, claimedBy }
         return await openOnce(customers, idempotency, opening, deadline)
       }, deadline)
     }
@@ -114,6 +116,7 @@ export function tagOf({ number }: Pick<Card, 'number'>, secret: string): string 
 type Opening = {
   readonly tokenHash: Buffer
   readonly cartVersion: Order['cartVersion']
+  readonly inAdditionTo: string[]
   readonly cardLast4: string
   readonly cardTag: string
   readonly address: string

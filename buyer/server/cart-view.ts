@@ -41,6 +41,7 @@ export function cartBody(
       ...renamingOf(line, items.get(line.itemId)),
     ]),
     purchaseId: locked === '' ? null : locked,
+    ...(cart.otherPurchases.length > 0 && { otherPurchases: cart.otherPurchases }),
   }
 }
 

@@ -17,6 +17,8 @@ describe('the cart', () => {
     lines,
     saved: false,
     lockedByPurchase: '',
+    otherPurchases: [],
+    canMerge: true,
     replayed: false,
     needsTouch: false,
   })

@@ -26,6 +26,7 @@ export function addCartOperations(api: Api, options: BuyerOptions): void {
   addAddToCart(api, options)
   addRemoveFromCart(api, options)
   addWholeCartOperations(api, options)
+  addMergeCart(api, options)
 }
 
 const replies = { 200: { description: 'The cart as it is now', schema: cart } }
@@ -182,6 +183,38 @@ function addWholeCartOperations(api: Api, options: BuyerOptions): void {
             return item?.price?.amount === price?.amount && item?.renames === renames
           })
         return { cart, items, isDoneIn }
+      }),
+  )
+}
+
+function addMergeCart(api: Api, options: BuyerOptions): void {
+  const { customers } = options.groups
+  api.operation(
+    {
+      method: 'post',
+      path: '/v1/cart/merge',
+      id: 'mergeCart',
+      tag: 'Cart',
+      summary: 'Save the changes of this session, and take over those that others have saved',
+      session: true,
+      idempotent: true,
+      replies: {
+        200: {
+          description:
+            'The cart as it is now. During an upgrade it may be unchanged and not `saved`',
+          schema: cart,
+        },
+      },
+      problems: [...problems, 'QUANTITY_LIMIT'],
+    },
+    ({ request, deadline }) =>
+      changeCart({ request, deadline }, options, async (write) => {
+        const asked = { context: {}, tokenHash: write.tokenHash }
+        const now = await customers.getCart(asked, { deadline })
+        // An older replica would refuse the call, and count as unavailable for all other calls.
+        if (!now.canMerge) return { cart: now }
+        const cart = await customers.mergeCart(write, { deadline })
+        return { cart, isDoneIn: ({ saved }) => saved === cart.saved }
       }),
   )
 }

@@ -35,7 +35,16 @@ function addBuy(api: Api, options: BuyerOptions): void {
       'Of the cart that the buyer has seen. If the cart is another one now, nothing is bought ' +
       '(CART_CHANGED). Without it, you buy whatever is in the cart.',
   })
-  const purchaseRequest = z.strictObject({ card: paymentCard, cartVersion })
+  const inAdditionTo = z
+    .array(field.purchaseId, { error: 'must be a list of purchase ids' })
+    .optional()
+    .meta({
+      description:
+        "The ids of the cart's `otherPurchases`, if the buyer wants their items a second time. If " +
+        'one is missing, nothing is bought (PURCHASE_IN_PROGRESS or ALREADY_BOUGHT).',
+      examples: [[]],
+    })
+  const purchaseRequest = z.strictObject({ card: paymentCard, cartVersion, inAdditionTo })
   const schema = bodies.purchase
   const headers = { Location: 'The path of the purchase' }
   api.operation(
@@ -61,6 +70,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
       problems: [
         'CART_EMPTY',
         'CART_CHANGED',
+        'ALREADY_BOUGHT',
         'IDEMPOTENCY_MISMATCH',
         'CURRENCY_MISMATCH',
         'PURCHASE_IN_PROGRESS',
@@ -73,7 +83,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
       ],
     },
     async ({ request, response, body, deadline }) => {
-      const { card, cartVersion = '' } = body
+      const { card, cartVersion = '', inAdditionTo = [] } = body
       let idempotency: Idempotency | undefined
       const onlyKey = (accountId: number): Idempotency => {
         idempotency ??= keyOf(request, accountId, options)
@@ -88,7 +98,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
         return { tier: tierOf(account), idempotency: onlyKey(account.id) }
       }
       const order = { request, response, deadline, card, cartVersion, identify, inSession }
-      return replyTo(await buy(order), response)
+      return replyTo(await buy({ ...order, inAdditionTo }), response)
     },
   )
 }

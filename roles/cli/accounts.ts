@@ -175,7 +175,9 @@ async function logIn(context: Context, typed: string, password: string) {
   const session = await context.client.login({ username: typed, password })
   // Usernames have many spellings.
   const { username } = session.account
+  if (username !== context.username) context.seen.forgetPrivate()
   context.username = username
+  context.nextPage = undefined
   context.unitsInCart = undefined
   context.shownCart = undefined
   context.currency = session.currency

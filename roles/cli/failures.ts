@@ -19,6 +19,13 @@ export class Interrupted extends Error {
   override readonly name = 'Interrupted'
 }
 
+/** Adds `advice` if no server has said yes or no. Repeating the command would be a new request. */
+export function ifInDoubt(error: unknown, advice: string): unknown {
+  if (!(error instanceof ApiProblem) || error.status < 500) return error
+  const detail = `${error.detail.replace(/\.$/, '')}. ${advice}`
+  return new ApiProblem(error.status, { ...error.body, detail }, error.retryAfterSeconds)
+}
+
 type ReportContext = TypedContext & { readonly json: boolean }
 
 /** Prints the error and returns the exit code. Rethrows unexpected errors. */
@@ -104,11 +111,13 @@ export function hintFor(
       return `Begin again: ${typed('watch')}`
     case 'NOT_IN_CART':
       return `See your cart: ${typed('cart')}`
+    case 'ALREADY_BOUGHT':
     case 'PURCHASE_IN_PROGRESS':
-    case 'DEADLINE_EXCEEDED':
-      return body.purchaseId === undefined
-        ? undefined
-        : `See its state: ${typed(`purchase ${body.purchaseId}`)}`
+    case 'DEADLINE_EXCEEDED': {
+      if (body.purchaseId === undefined) return undefined
+      const again = body.itemIds ? `   Buy it a second time: ${typed('buy --again')}` : ''
+      return `See its state: ${typed(`purchase ${body.purchaseId}`)}${again}`
+    }
     case 'ROUTE_NOT_FOUND':
       return `Is this a server for ${context.role}s? Sellers and buyers have different ones.`
     case 'UNAVAILABLE':

@@ -8,6 +8,7 @@ import { removeState, writeState } from '../../platform/terminal/state-folder.ts
 /** The names of operands in the help. */
 const kinds = ['item', 'purchase', 'seller', 'session', 'category'] as const
 export type IdKind = (typeof kinds)[number]
+const publicKinds: readonly IdKind[] = ['item', 'seller', 'category']
 
 /** How many ids of each kind are kept. */
 export const idsMax = 100
@@ -65,6 +66,13 @@ export class SeenIds {
     this.#ids.clear()
     this.#fresh = []
     removeState(this.#path)
+  }
+
+  /** Another user has logged in. What anybody can see stays. */
+  forgetPrivate(): void {
+    const left = publicKinds.map((kind) => [kind, this.of(kind)] as const)
+    this.forget()
+    for (const [kind, ids] of left) for (const id of ids.toReversed()) this.add(kind, id)
   }
 
   #put(kind: string, id: string): void {

@@ -1,7 +1,8 @@
 /** The commands that show sales and the seller's rating, and refund units of a sale. */
 import type { Command } from 'commander'
 import { followRefund, refundText } from '../../roles/api/refunds.ts'
-import type { CliContext } from '../../roles/cli/context.ts'
+import { asTyped, type CliContext } from '../../roles/cli/context.ts'
+import { ifInDoubt } from '../../roles/cli/failures.ts'
 import { nameColumn, ratingText } from '../../roles/cli/items.ts'
 import { limitOption } from '../../roles/cli/lists.ts'
 import {
@@ -58,7 +59,10 @@ export function addRefundCommand(program: Command, context: () => Context): void
     .addHelpText('after', examples('refund 17 1', 'refund 17 2 --restock'))
     .action(async (sale: number, quantity: number, { restock = false }) => {
       const { client } = context()
-      const opened = await client.refund(String(sale), { quantity, restock })
+      const opened = await client.refund(String(sale), { quantity, restock }).catch((error) => {
+        const advice = `It may have been refunded. Check first: ${asTyped(context(), 'sales')}`
+        throw ifInDoubt(error, advice)
+      })
       const refund = await followRefund(opened, (id) => client.getRefund(id))
       printResult(context(), refund, refundText(refund, context().currencyDecimals))
     })

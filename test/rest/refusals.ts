@@ -18,6 +18,7 @@ const outOfReach: Readonly<Record<string, ErrorCode>> = {
   openRefund: 'PURCHASE_NOT_FOUND',
   // The server passes on the prices of the items in the cart. The marketplace has one currency.
   acceptCartPrices: 'CURRENCY_MISMATCH',
+  mergeCart: 'CURRENCY_MISMATCH',
   // These requests have only their path, which is part of the request id, and passwords, which the
   // fingerprint leaves out.
   changePassword: 'IDEMPOTENCY_MISMATCH',

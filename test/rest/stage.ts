@@ -166,6 +166,8 @@ function replyTo(role: Role, { nothingFound = false, isUnreachable = false }: Fa
     lines: nothingFound ? [] : [{ itemId: '3-1', quantity: 1, price }],
     saved: false,
     lockedByPurchase: '',
+    otherPurchases: [],
+    canMerge: true,
     purchase: {
       id: 'pAAAAAAAAAAAAAAAAAAAAAA',
       buyerId: 7,

@@ -3,9 +3,10 @@ import { signal } from '@preact/signals'
 import { type CartBody, createBuyerClient } from '../../buyer/api.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
-import { useLoad } from '../kit/loading.tsx'
+import { Cancelled, useLoad } from '../kit/loading.tsx'
 import { clientOptions } from '../kit/market.ts'
 import { Session } from '../kit/session.ts'
+import { isUndecided } from '../kit/words.ts'
 
 export const buyer = createBuyerClient(clientOptions)
 export const session = new Session('buyer', buyer)
@@ -19,29 +20,52 @@ export const unitsInCart = (): number =>
 /** Calls about the cart take turns, so that an older answer never replaces a newer one. */
 let latest: Promise<unknown> = Promise.resolve()
 
-function inTurn(call: () => Promise<CartBody>): Promise<CartBody> {
-  const answer = latest.then(async () => {
-    const { token } = buyer
+/** Shows the cart that a call answers with. Throws Cancelled once another session has begun. */
+type Show = (call: () => Promise<CartBody>) => Promise<CartBody>
+
+function inTurn(work: (show: Show) => Promise<CartBody>): Promise<CartBody> {
+  const { token } = buyer
+  const show: Show = async (call) => {
+    if (buyer.token !== undefined && buyer.token !== token) throw new Cancelled()
     const now = await call()
     if (token === buyer.token) cart.value = now
     return now
-  })
+  }
+  const answer = latest.then(() => work(show))
   latest = answer.catch(() => undefined)
   return answer
 }
 
-export const loadCart = (): Promise<CartBody> => session.call(() => inTurn(() => buyer.cart()))
+/** The cart, with what other devices have changed. If it cannot be merged, it is shown as it is. */
+async function refreshed(show: Show): Promise<CartBody> {
+  const now = await buyer.cart()
+  const isSettled = now.saved || now.purchaseId !== null
+  return await show(async () => (isSettled ? now : buyer.mergeCart().catch(() => now)))
+}
+
+export const loadCart = (): Promise<CartBody> => session.call(() => inTurn(refreshed))
 
 /** A cart ends with its session, after a few idle minutes. So each change is saved, too. */
 export function changeCart(change: () => Promise<CartBody>): Promise<CartBody> {
-  return session.require(async () => {
-    try {
-      return await inTurn(change)
-    } finally {
-      // Also after an error: the change may have taken effect, or the cart is not what it seemed.
-      inTurn(() => buyer.saveCart().catch(() => buyer.cart())).catch(() => undefined)
-    }
-  })
+  return session.require(() =>
+    inTurn(async (show) => {
+      // Also if it seems saved: a session from before an upgrade must first learn what is its own.
+      const before = await show(() =>
+        buyer
+          .mergeCart()
+          .catch((error) => (isUndecided(error) ? Promise.reject(error) : buyer.cart())),
+      )
+      const changed = await show(change).catch((error: unknown) => {
+        // The change may have taken effect, or the cart is not what it seemed.
+        refreshCart()
+        throw error
+      })
+      const merged = await show(() => buyer.mergeCart()).catch(() => changed)
+      // During an upgrade nothing is merged. Replacing a saved cart that was this one loses nothing.
+      if (!merged.saved && before.saved) await show(() => buyer.saveCart()).catch(() => undefined)
+      return changed
+    }),
+  )
 }
 
 /** Only for the number in the header. Pages that show the cart report their own problems. */

@@ -12,6 +12,7 @@ type Attempt = {
   readonly idempotencyKey: string
   readonly seen: CartBody
   readonly card: Card
+  readonly inAdditionTo: readonly string[]
 }
 
 /** Outside of any page, because the buyer may look elsewhere and come back. */
@@ -28,13 +29,20 @@ export function isUnanswered(cart?: CartBody): boolean {
 const isVerdict = (error: unknown): boolean =>
   error instanceof ApiProblem && [402, 409, 422].includes(error.status)
 
-/** Resolves with the id of the purchase, which may still be under way. */
-export async function buy(shown: CartBody, card: Card): Promise<string> {
+/**
+ * Resolves with the id of the purchase, which may still be under way. `inAdditionTo`: the other
+ * purchases whose items the buyer wants a second time.
+ */
+export async function buy(
+  shown: CartBody,
+  card: Card,
+  inAdditionTo: readonly string[],
+): Promise<string> {
   const earlier = isUnanswered(shown) ? unanswered.value : undefined
-  const attempt = earlier ?? (await prepare(shown, card))
+  const attempt = earlier ?? { ...(await prepare(shown)), card, inAdditionTo }
   try {
     const { id } = await session.require(() =>
-      buyer.startPurchase(attempt.seen, attempt.card, { idempotencyKey: attempt.idempotencyKey }),
+      buyer.startPurchase(attempt.seen, attempt.card, attempt),
     )
     unanswered.value = undefined
     return id
@@ -47,8 +55,8 @@ export async function buy(shown: CartBody, card: Card): Promise<string> {
   }
 }
 
-async function prepare(shown: CartBody, card: Card): Promise<Attempt> {
+async function prepare(shown: CartBody): Promise<Omit<Attempt, 'card' | 'inAdditionTo'>> {
   // A lower price is accepted first, so that it cannot rise again before the purchase (P16).
   const seen = shown.problems.length > 0 ? await changeCart(() => buyer.acceptPrices(shown)) : shown
-  return { buyerId: session.holder.value?.id, idempotencyKey: newKey(), seen, card }
+  return { buyerId: session.holder.value?.id, idempotencyKey: newKey(), seen }
 }

@@ -13,13 +13,16 @@ import { counted, isolated } from '../kit/words.ts'
 import { buyer, cart, changeCart, loadCart, session, unitsInCart } from './buyer.ts'
 import { isUnanswered } from './buying.ts'
 import { BoughtTogether, Line } from './items.tsx'
+import { OtherPurchases, wouldBuyTwice } from './other-purchases.tsx'
 import { Stepper } from './stepper.tsx'
 
 type Props = { readonly seen: CartBody }
 
 /** A price that has fallen stops nobody. */
-export const isBlocked = ({ problems, purchaseId }: CartBody): boolean =>
-  purchaseId !== null || problems.some(({ code }) => code !== 'PRICE_FELL')
+export const isBlocked = (seen: CartBody): boolean =>
+  seen.purchaseId !== null ||
+  wouldBuyTwice(seen) ||
+  seen.problems.some(({ code }) => code !== 'PRICE_FELL')
 
 /** At today's prices. A buyer pays a higher one only after accepting it. */
 export const totalText = ({ lines }: CartBody): string =>
@@ -39,7 +42,7 @@ export function CartPage() {
             <div class="card stack">
               <Total seen={seen} />
               {isBlocked(seen) ? (
-                <p class="muted">You can check out once the notes beside your items are settled.</p>
+                <p class="muted">You can check out once the notes on this page are settled.</p>
               ) : (
                 <a class="button primary" href="/checkout">
                   Check out
@@ -81,10 +84,14 @@ function LoadedCart({ children }: WithCartProps) {
       {(seen) =>
         seen.lines.length === 0 ? (
           <Empty icon={ShoppingBag} title="Your cart is empty">
-            {isUnanswered() && (
+            {isUnanswered() ? (
               <p>
                 Your last payment got no answer, but may have gone through.{' '}
                 <a href="/purchases">See your purchases.</a>
+              </p>
+            ) : (
+              <p>
+                What you have paid for, on any device, is in <a href="/purchases">your history</a>.
               </p>
             )}
             <a class="button primary" href="/">
@@ -99,6 +106,7 @@ function LoadedCart({ children }: WithCartProps) {
                 <a href={`/purchases/${seen.purchaseId}`}>See how far that is.</a>
               </Notice>
             )}
+            {seen.purchaseId === null && <OtherPurchases seen={seen} />}
             {children(seen)}
           </>
         )
@@ -149,7 +157,7 @@ function CartLine({
   const { itemId, name, quantity, available, price, currentPrice } = line
   const { isBusy, run } = useAction(toastProblem)
   const change = (call: () => Promise<CartBody>) => run(() => changeCart(call))
-  const remove = () => change(() => buyer.removeFromCart(itemId))
+  const remove = () => change(() => withUnits(itemId, 0))
   const setUnits = (units: number) => change(() => withUnits(itemId, units))
   const prices = `from ${moneyText(price)} to ${moneyText(currentPrice)}`
   const accept = { way: acceptText(seen), solve: () => change(() => buyer.acceptPrices(seen)) }

@@ -7,11 +7,13 @@ import type { Card } from '../../common/card.ts'
 import { type CardBehaviour, testCards } from '../../payment-soap/card.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { Button, Field, Form, Notice, Select } from '../kit/components.tsx'
+import { toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { fieldProblem, formProblem, hasCode } from '../kit/words.ts'
 import { session } from './buyer.ts'
 import { buy, isUnanswered } from './buying.ts'
 import { CartLines, isBlocked, Total, totalText, WithCart } from './cart.tsx'
+import { wantedAgain } from './other-purchases.tsx'
 
 export function CheckoutPage() {
   return (
@@ -61,8 +63,14 @@ function Payment({ seen }: { readonly seen: CartBody }) {
     securityCode: '123',
   })
   const { route } = useLocation()
-  const { isBusy, error, run } = useAction()
-  const pay = () => run(async () => route(`/purchases/${await buy(seen, card)}`, true))
+  // By now its lines have left the cart, and this page with them.
+  const { isBusy, error, run } = useAction((error) => {
+    if (!(error instanceof ApiProblem) || error.code !== 'ALREADY_BOUGHT') return
+    toast('This was already bought, so you have not paid for it a second time.')
+    route(`/purchases/${error.body.purchaseId}`, true)
+  })
+  const pay = () =>
+    run(async () => route(`/purchases/${await buy(seen, card, wantedAgain.value)}`, true))
   const field = (name: keyof Card) => ({
     value: card[name],
     required: true,
@@ -123,6 +131,8 @@ const refusals: Readonly<Record<string, string>> = {
 function explain(error: unknown): string | undefined {
   if (hasCode(error, 'IDEMPOTENCY_MISMATCH'))
     return 'Your earlier attempt went through: see your purchases. Pay again only if you want all this twice.'
+  if (hasCode(error, 'PURCHASE_IN_PROGRESS'))
+    return 'There is another purchase of this cart, so it was not paid for a second time.'
   if (hasCode(error, 'PARTNER_UNAVAILABLE')) return `${formProblem(error)} You were not charged.`
   const known = error instanceof ApiProblem ? refusals[error.code] : undefined
   const text = known ?? formProblem(error)

@@ -98,6 +98,43 @@ export function cartRules(cluster: () => TestCluster): void {
     ])
   })
 
+  it('a copy of a saved cart that was bought is paid again only on purpose [P19]', async () => {
+    const { id } = await putUp(await newSeller(report()))
+    const username = uniqueName('b')
+    const first = await newBuyer(report(), username)
+    await first.addToCart(id, 1)
+    await first.saveCart()
+    const both = [first, await buyerAgain(report(), username)]
+    const outcomes = await Promise.allSettled(both.map((buyer) => buyCart(buyer)))
+    expect(outcomes.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected'])
+    const late = both[outcomes.findIndex(({ status }) => status === 'rejected')] as BuyerClient
+    const purchaseId = (await late.listPurchases()).items[0]?.id ?? ''
+    const seen = await late.cart()
+    expect(seen.otherPurchases).toEqual([{ purchaseId, completed: true, itemIds: [id] }])
+    expect(await codeOf(late.buy(seen, goodCard))).toBe('ALREADY_BOUGHT')
+    await late.buy(seen, goodCard, { inAdditionTo: [purchaseId] })
+    expect((await late.me()).itemsPurchased).toBe(2)
+  })
+
+  it('merging keeps what other sessions have added and removed [C15]', async () => {
+    const seller = await newSeller(report())
+    const [a, b, c] = [await putUp(seller), await putUp(seller), await putUp(seller)]
+    const username = uniqueName('b')
+    const phone = await newBuyer(report(), username)
+    await phone.addToCart(a.id, 1)
+    await phone.mergeCart()
+    const laptop = await buyerAgain(report(), username)
+    await phone.removeFromCart(a.id)
+    await phone.addToCart(b.id, 1)
+    await phone.mergeCart()
+    await laptop.addToCart(c.id, 2)
+    expect((await laptop.mergeCart()).saved).toBe(true)
+    expect(await linesOf(await buyerAgain(report(), username))).toEqual([
+      [b.id, 1],
+      [c.id, 2],
+    ])
+  })
+
   it('the cart shows what has changed, and current prices can be accepted [C10, C11]', async () => {
     const seller = await newSeller(report())
     const buyer = await newBuyer(report())

@@ -1,4 +1,5 @@
 /** Refunds, reviews, the queue and "bought together" in Chromium. Its server has one turn. */
+import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
 import { type Market, offer, openMarket, rule } from '../../e2e/checkout/market.ts'
@@ -8,6 +9,8 @@ import { needs } from '../../../platform/testing/needs.ts'
 import { follow, logIn, look, press, see, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { atCheckout, newUsername } from './shopping.ts'
+
+const totalOn = (page: Page) => page.getByText(/^Total for/).textContent()
 
 describe('in a browser', needs(browser), () => {
   let cluster: Market
@@ -104,5 +107,53 @@ describe('in a browser', needs(browser), () => {
       await see(page, ending)
       if (decision === 'refuse') await look(page, 'shop-refused')
     }
+  })
+
+  it('two devices share a cart, and do not pay for it twice [C15, P19]', async () => {
+    await cluster.useRules(rule('true', 'review'))
+    const seller = await newSeller(cluster.report)
+    const [watch, strap] = [
+      await offer(seller, { name: 'Watch' }),
+      await offer(seller, { name: 'Strap' }),
+    ]
+    const username = newUsername()
+    const phone = await atCheckout(visit(), watch.id, username)
+    const laptop = await windows.open(`${cluster.report.buyers[0]}/cart`)
+    await logIn(laptop, username)
+    await see(laptop, 'Total for 1 unit')
+    await phone.goto(`${cluster.report.buyers[0]}/items/${strap.id}`)
+    await press(phone, 'Add to cart')
+    await follow(phone, 'Go to cart')
+    await see(phone, 'Total for 2 units')
+    await press(laptop, /^Take out .Watch/)
+    await laptop.getByRole('button', { name: /^Take out .Strap/ }).waitFor()
+    await expect.poll(async () => (await phone.reload()) && totalOn(phone)).toBe('Total for 1 unit')
+    await follow(laptop, 'Check out')
+    await follow(phone, 'Check out')
+    await press(phone, /^Pay/)
+    await see(phone, 'We are checking your purchase')
+    const address = phone.url()
+
+    await press(phone, 'Log out')
+    await logIn(phone, username)
+    await follow(phone, 'Cart')
+    await see(phone, /Strap. is already being bought/)
+    expect(await phone.getByRole('link', { name: 'Check out' }).count()).toBe(0)
+    await look(phone, 'shop-cart-being-bought')
+    await press(phone, 'Buy it a second time')
+    await follow(phone, 'Check out')
+    await press(phone, /^Pay/)
+    await see(phone, 'We are checking your purchase')
+    expect(phone.url()).not.toBe(address)
+
+    // This page has shown the cart since before the first purchase.
+    await cluster.agoraMeanwhile(['screening', 'approve', address.split('/').at(-1) ?? ''])
+    await until(async () => (await seller.listSales()).items.length === 1, 'it is sold')
+    await cluster.agoraMeanwhile(['screening', 'refuse', phone.url().split('/').at(-1) ?? ''])
+    await see(phone, 'Not bought')
+    await press(laptop, /^Pay/)
+    await see(laptop, 'This was already bought')
+    await laptop.waitForURL(address)
+    expect((await seller.listSales()).items).toHaveLength(1)
   })
 })

@@ -168,6 +168,28 @@ export function shopTests(visit: () => Visit): void {
     expect((await elsewhere.listPurchases()).items).toHaveLength(1)
   })
 
+  it('saves the cart at servers that cannot merge, unless that would wipe something', async () => {
+    const username = newUsername()
+    const page = await atCheckout(visit(), '2-1', username)
+    await page.route('**/v1/cart/merge', (route) => route.fulfill({ status: 404, json: {} }))
+    const elsewhere = createBuyerClient({ servers: visit().cluster.report.buyers })
+    const savedUnits = async () => {
+      await elsewhere.login({ username, password })
+      return (await elsewhere.cart()).lines.map(({ quantity }) => quantity)
+    }
+    await follow(page, 'Change')
+    await press(page, 'One more')
+    await expect.poll(savedUnits).toEqual([2])
+    await elsewhere.addToCart('2-2', 1)
+    await elsewhere.saveCart()
+    await press(page, 'One more')
+    await see(page, 'Total for 3 units')
+    await page.unroute('**/v1/cart/merge')
+    await page.reload()
+    await see(page, 'Total for 4 units')
+    expect(await savedUnits()).toEqual([3, 1])
+  })
+
   it('does not pay for somebody else who logs in at the checkout', async () => {
     const { report } = visit().cluster
     const [first, second] = [newUsername(), newUsername()]

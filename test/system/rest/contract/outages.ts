@@ -63,7 +63,14 @@ export function outageContract(market: () => Market): void {
     accepted = buy('buyCart', { token, body: { card: goodCard } })
     const isOpen = async () => (await buy('showCart', { token })).body.purchaseId !== null
     await until(isOpen, 'the purchase is open')
-    const changes = ['addToCart', 'removeFromCart', 'clearCart', 'saveCart', 'acceptPrices']
+    const changes = [
+      'addToCart',
+      'removeFromCart',
+      'clearCart',
+      'saveCart',
+      'mergeCart',
+      'acceptPrices',
+    ]
     for (const id of [...changes, 'buyCart']) {
       expect([id, await mine(id)]).toEqual([id, '409 PURCHASE_IN_PROGRESS'])
     }

@@ -1,7 +1,7 @@
 /** Purchases, as the OpenAPI documents describe them. */
 import { expect, it } from 'vitest'
 import { AMOUNT_MAX } from '../../../../common/money.ts'
-import { type CallOptions, newSession } from '../../../rest/caller.ts'
+import { type CallOptions, newSession, password } from '../../../rest/caller.ts'
 import { decliningCard, lamp, usd } from '../../../../demo/people.ts'
 import { type Market, newKey, outcomeOf, statusOf } from './market.ts'
 
@@ -58,6 +58,28 @@ export function purchaseContract(market: () => Market): void {
     expect(outcomeOf(await sell('showRefund', goodOptions('showRefund')))).toBe(
       '404 REFUND_NOT_FOUND',
     )
+  })
+
+  it('is refused for the copy of a cart that was bought, as is a merge above the limit', async () => {
+    const { sell, buy, buyer, goodOptions } = market()
+    const { token, username } = await newSession(buyer)
+    const outcome = async (id: string, token: string, options = goodOptions(id)) =>
+      outcomeOf(await buy(id, { ...options, token }))
+    for (const id of ['addToCart', 'mergeCart']) expect(await outcome(id, token)).toBe('200')
+    const copy: string = (await buyer('logIn', { body: { username, password } })).body.token
+    expect(await outcome('buyCart', token)).toBe('201')
+    expect(await outcome('buyCart', copy)).toBe('409 ALREADY_BOUGHT')
+    expect(await outcome('showCart', copy)).toBe('200')
+    await market().logInAgain()
+    const yacht = (await sell('createItem', { body: { ...lamp, price: usd(AMOUNT_MAX) } })).body
+    for (const one of [token, copy]) {
+      await outcome('mergeCart', one)
+      expect(await outcome('addToCart', one, { body: { itemId: yacht.id, quantity: 1 } })).toBe(
+        '200',
+      )
+    }
+    expect(await outcome('mergeCart', token)).toBe('200')
+    expect(await outcome('mergeCart', copy)).toBe('409 QUANTITY_LIMIT')
   })
 
   it('is refused if units are missing, a price has risen, or the total is too high', async () => {

@@ -95,6 +95,7 @@ export function repeatContract(market: () => Market): void {
     const changes: [string, () => Promise<unknown>][] = [
       ['acceptPrices', raisePrice],
       ['saveCart', () => add(1)],
+      ['mergeCart', () => add(1)],
       ['clearCart', () => add(1)],
       ['buyCart', () => add(2)],
     ]

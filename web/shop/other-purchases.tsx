@@ -1,0 +1,40 @@
+/** Says which lines of the cart another session is buying or has bought, and what can be done. */
+import { signal } from '@preact/signals'
+import type { CartBody } from '../../buyer/api.ts'
+import type { OtherPurchaseBody } from '../../buyer/api/bodies.ts'
+import { alreadyBoughtText } from '../../buyer/api/cart.ts'
+import { Button, Notice } from '../kit/components.tsx'
+import { abridged, isolated } from '../kit/words.ts'
+import { session } from './buyer.ts'
+
+/** The ids of the purchases whose items the buyer wants a second time. */
+export const wantedAgain = signal<readonly string[]>([])
+
+session.holder.subscribe(() => {
+  wantedAgain.value = []
+})
+
+const isWanted = ({ purchaseId }: OtherPurchaseBody): boolean =>
+  wantedAgain.value.includes(purchaseId)
+
+export const wouldBuyTwice = ({ otherPurchases = [] }: CartBody): boolean =>
+  !otherPurchases.every(isWanted)
+
+export function OtherPurchases({ seen }: { readonly seen: CartBody }) {
+  return (seen.otherPurchases ?? []).map((other) => {
+    const want = (): void => {
+      wantedAgain.value = [...wantedAgain.value, other.purchaseId]
+    }
+    return (
+      <Notice
+        key={other.purchaseId}
+        tone={isWanted(other) ? 'plain' : 'warning'}
+        action={!isWanted(other) && <Button onClick={want}>Buy it a second time</Button>}
+      >
+        {alreadyBoughtText(other, seen, (name) => isolated(abridged(name)))}.{' '}
+        {isWanted(other) && 'You have chosen to buy it a second time. '}
+        <a href={`/purchases/${other.purchaseId}`}>See that purchase.</a>
+      </Notice>
+    )
+  })
+}
