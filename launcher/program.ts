@@ -17,7 +17,7 @@ import { addSecretCommands } from '../cluster/secrets/command-line.ts'
 import { addStartServerGroupCommand, addUpCommand } from '../cluster/start/command-line.ts'
 import { addStatusCommand } from '../cluster/status/command-line.ts'
 import { addAuditCommand } from '../operator/audit/command-line.ts'
-import { addBackupCommands } from '../operator/backup/command-line.ts'
+import { addAfterRestoreCommand, addBackupCommands } from '../operator/backup/command-line.ts'
 import { addConsortiumCommands } from '../operator/consortium/command-line.ts'
 import { addFeedCommand } from '../operator/feed/command-line.ts'
 import { addPurchaseCommands } from '../operator/purchases/command-line.ts'
@@ -40,6 +40,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addFeedCommand,
     addAuditCommand,
     addBackupCommands,
+    addAfterRestoreCommand,
   ],
   'Maintain the cluster:': [
     addRestartCommand,

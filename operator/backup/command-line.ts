@@ -49,6 +49,23 @@ export function addBackupCommands(program: Command): void {
     })
 }
 
+export function addAfterRestoreCommand(program: Command): void {
+  addClusterCommand(program, 'after-restore', 'make a restored copy of your own PostgreSQL safe')
+    .addOption(gapOption())
+    .addHelpText(
+      'after',
+      `\nRun it before you start Agora. See docs/operating/own-postgresql.md.${exitCodesHelp}`,
+    )
+    .action(async ({ dataDir, gap: given }) => {
+      const { afterRestore } = await import('./after-restore.ts')
+      const { config } = operatorCluster(dataDir)
+      process.exitCode = await exitCodeOf(async () => {
+        const gap = (await afterRestore(config, given)).toLocaleString('en')
+        say(`You can start Agora. New ids leave a gap of ${gap}, and open orders wait.`)
+      })
+    })
+}
+
 function gapOption(): Option {
   const usual = `${gapRule.base}, and ${gapRule.perSecond} for each second since the backup`
   return new Option('--gap <ids>', `how many ids to leave out (default: ${usual})`).argParser(
@@ -66,7 +83,8 @@ function clusterWithReplicas(dataDir: string | undefined): Cluster {
   const { customers, products } = cluster.config.engines
   if (customers === 'replicas' && products === 'replicas') return cluster
   throw new UsageError(
-    'A group keeps its data in a PostgreSQL of yours. Use the backups of PostgreSQL for it.',
+    'A group keeps its data in a PostgreSQL of yours. Use the backups of PostgreSQL for it, ' +
+      'and then ./agora after-restore.',
   )
 }
 

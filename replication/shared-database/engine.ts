@@ -22,6 +22,7 @@ import { isUpToDate } from '../state-machine/migrations.ts'
 import { type Connection, SharedLog } from './log.ts'
 import { SharingMembers } from './members.ts'
 import { Reconnecting } from './reconnecting.ts'
+import { finishRestore } from './restored.ts'
 import { SharedStateMachine } from './state-machine.ts'
 
 type Connected<Body extends { readonly type: string }> = Connection<
@@ -152,6 +153,7 @@ async function connect<Body extends { readonly type: string }, M>(
   try {
     const writer = traces?.queryingWith(postgres.writer) ?? postgres.writer
     const stateMachine = await SharedStateMachine.open(writer, application, members)
+    await finishRestore(writer, stateMachine)
     const apply: Connected<Body>['apply'] = (commands) =>
       traces?.apply(commands, () => stateMachine.apply(commands)) ?? stateMachine.apply(commands)
     return { ...postgres, host: postgres.primary.host, stateMachine, apply }

@@ -1,6 +1,7 @@
 /** Processes that share one PostgreSQL, which here does not replicate itself. */
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest'
+import { afterRestore } from '../../../operator/backup/after-restore.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { connectTo, Places, urlOf } from '../postgres/postgres-fixture.ts'
 import { checkSharedDatabase } from '../../../cluster/doctor/shared-database.ts'
@@ -80,6 +81,31 @@ it.each<GroupName>(['customers', 'products'])(
     await Promise.all([admin.end(), client.end()])
   },
 )
+
+it('leave a gap in the ids, once, after their database was restored', async () => {
+  const databaseUrl = urlOf(server, 'copy')
+  const engine = { customers: 'replicas', products: 'postgres' } as const
+  const config = { engines: engine, databaseUrl, productGroups: [[]] }
+  await expect(afterRestore(config)).rejects.toThrow('has no marketplace')
+  three = await startThree('products', { ...engines, DATABASE_URL: databaseUrl })
+  const group = three
+  await group.write(1)
+  await expect(afterRestore(config)).rejects.toThrow('is running, and nothing was changed')
+  await Promise.all([0, 1, 2].map((id) => group.stop(id)))
+  // PostgreSQL may notice a little later that the processes are gone.
+  let gap = 0
+  await eventually(async () => {
+    gap = await afterRestore(config)
+  })
+  expect(gap).toBeGreaterThanOrEqual(1_000_000)
+  await Promise.all([0, 1, 2].map((id) => group.start(id)))
+  await group.serving()
+  await group.write(1)
+  const client = await connectTo(server, 'copy_products')
+  const { rows } = await client.query('SELECT serial FROM state.items ORDER BY serial')
+  await client.end()
+  expect(rows).toEqual([{ serial: 1 }, { serial: gap + 2 }])
+})
 
 it('do not begin empty when their database is dropped', async () => {
   three = await startThree('customers', { ...engines, DATABASE_URL: urlOf(server, 'lost') })
