@@ -5,7 +5,7 @@ import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { shopConfig } from '../roles/config.ts'
 
-export const usualRules = assetPath('buyer/screening/rules.yaml')
+export const usualRules = assetPath('buyer/screening/usual-rules.yaml')
 /** What /readyz tells `./agora status`. */
 export const invalidRulesNote = 'its screening file is not valid, so the earlier rules stay'
 

@@ -109,7 +109,7 @@ await serveShop(shop, app, async () => {
 
 function rulesOrExit() {
   try {
-    return followRules(config.screeningRules, logger)
+    return followRules(config.screeningRules, config, logger)
   } catch (error) {
     logger.fatal((error as Error).message)
     process.exit(2)

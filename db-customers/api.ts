@@ -13,7 +13,9 @@ import type { CustomersDefinition } from './gen/index.ts'
 
 export type { AuditedPurchase, AuditedRefund, CustomersRecords } from './audit.ts'
 export { cartVersion } from './carts/version.ts'
+export { CART_LINES_MAX } from './fields.ts'
 export type * from './gen/index.ts'
+export { CARDS_MAX } from './screening/activity.ts'
 
 export const customersProto = 'db-customers/customers.proto'
 

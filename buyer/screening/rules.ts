@@ -1,15 +1,20 @@
 /** Reads a file of screening rules, checks it, and applies it to the facts of a purchase. */
 import { Environment } from '@marcbachmann/cel-js'
-import { parseDocument } from 'yaml'
 import { z } from 'zod'
+import type { Currency } from '../../common/money.ts'
 import { nfc, textProblem } from '../../common/unicode.ts'
+import { nearest } from '../../platform/settings/names.ts'
 import type { Verdict } from '../purchase/ports.ts'
+import { amount, dollars } from './amounts.ts'
+import { Budget } from './cost.ts'
 import { type Facts, factTypes, type Subject } from './facts.ts'
+import { refuseMistakes } from './mistakes.ts'
+import { RulesError, type RulesYaml, readYaml } from './rules-yaml.ts'
+import { ConditionError } from './syntax.ts'
 
-/** The message says where the file is wrong, and how. */
-export class RulesError extends Error {
-  override readonly name = 'RulesError'
-}
+export { RulesError }
+
+const PROBLEMS_SHOWN_MAX = 5
 
 export type Rules = {
   readonly names: readonly string[]
@@ -35,13 +40,13 @@ const ruleShape = z.strictObject({
   }),
 })
 
+const reviewShape = z.strictObject({
+  limitMinutes: z.number(minutes).min(0.01, minutes).max(10_080, minutes).default(60),
+  atLimit: z.enum(['approve', 'refuse'], 'must be approve or refuse').default('refuse'),
+})
+
 const fileShape = z.strictObject({
-  review: z
-    .strictObject({
-      limitMinutes: z.number(minutes).min(0.01, minutes).max(10_080, minutes).default(60),
-      atLimit: z.enum(['approve', 'refuse'], 'must be approve or refuse').default('refuse'),
-    })
-    .prefault({}),
+  review: reviewShape.prefault({}),
   rules: z
     .array(ruleShape, { error: 'must be a list; without any rules: []' })
     .refine((rules) => new Set(rules.map(({ name }) => name)).size === rules.length, {
@@ -49,14 +54,23 @@ const fileShape = z.strictObject({
     }),
 })
 
+const knownKeys = [fileShape, reviewShape, ruleShape].flatMap(({ shape }) => Object.keys(shape))
+
 const subjects = Object.keys(factTypes) as Subject[]
 
 /** Throws RulesError. */
-export function parseRules(text: string): Rules {
-  const { review, rules } = readFile(text)
-  const cel = new Environment()
-  for (const name of subjects) cel.registerVariable({ name, schema: factTypes[name] })
-  const compiled = rules.map((rule) => ({ ...rule, test: compile(rule, cel) }))
+export function parseRules(text: string, currency: Currency): Rules {
+  const yaml = readYaml(text)
+  const { review, rules } = contentOf(yaml)
+  const compile = compilerFor(currency)
+  const compiled = rules.map((rule, place) => {
+    try {
+      return { ...rule, test: compile(rule.when) }
+    } catch (error) {
+      const line = yaml.lineOf(['rules', place, 'when'])
+      throw new RulesError(`line ${line}: rule "${rule.name}": ${reasonOf(error, rule.when)}`)
+    }
+  })
   const reviewSeconds = Math.ceil(review.limitMinutes * 60)
   const undecided = { approvesAtLimit: review.atLimit === 'approve', decidedBy: '', note: '' }
   return {
@@ -76,38 +90,69 @@ export function parseRules(text: string): Rules {
   }
 }
 
-function readFile(text: string): z.output<typeof fileShape> {
-  const document = parseDocument(text)
-  const [error] = document.errors
-  if (error !== undefined) throw new RulesError(error.message.trimEnd())
-  const parsed = fileShape.safeParse(document.toJS() ?? {})
+function contentOf({ value, lineOf }: RulesYaml): z.output<typeof fileShape> {
+  const parsed = fileShape.safeParse(value ?? {})
   if (parsed.success) return parsed.data
-  const problems = parsed.error.issues.map(({ path, message }) => {
+  const problems = parsed.error.issues.slice(0, PROBLEMS_SHOWN_MAX).map((issue) => {
+    const { path } = issue
     const [first, place, ...rest] = path
     const where =
       typeof place === 'number' && first === 'rules' ? [`rule ${place + 1}`, ...rest] : path
-    return [...where, message].join(': ')
+    if (issue.code !== 'unrecognized_keys') {
+      return [`line ${lineOf(path)}`, ...where, issue.message].join(': ')
+    }
+    const [key = ''] = issue.keys
+    const meant = knownKeys.includes(key) ? undefined : nearest(key, knownKeys)
+    const message = `"${key.slice(0, 60)}" does not belong here${meant ? `. Did you mean ${meant}?` : ''}`
+    return [`line ${lineOf([...path, key])}`, ...where, message].join(': ')
   })
   throw new RulesError(problems.join('\n'))
 }
 
-/** The test returns undefined if it needs a fact that is missing, or cannot be computed. */
-function compile({ name, when }: z.output<typeof ruleShape>, cel: Environment) {
-  const { error, type } = cel.check(when)
-  if (error !== undefined) throw new RulesError(`rule "${name}": ${error.message}`)
-  if (type !== 'bool')
-    throw new RulesError(`rule "${name}": when: must be true or false, not ${type}`)
-  if (/\b(total|highestPrice)\s*[<>=!]=?\s*\d+\.\d/.test(when))
-    throw new RulesError(`rule "${name}": amounts are in minor units. Write 10000 for 100.00`)
-  const evaluate = cel.parse(when)
-  return (values: Record<string, unknown>): boolean | undefined => {
-    try {
-      return evaluate(values)
-    } catch {
-      // Functions throw errors of all kinds, such as for a time zone that does not exist.
-      return undefined
+/** Undefined if it needs a fact that is missing, or cannot be computed. */
+type Test = (values: Record<string, unknown>) => boolean | undefined
+
+/** For the conditions of one file, which share a budget. */
+function compilerFor(currency: Currency): (when: string) => Test {
+  const inDollars = (count: bigint | number): bigint => dollars(Number(count), currency)
+  const cel = new Environment()
+    .registerFunction('amount(string): int', (text: string) => amount(text, currency))
+    .registerFunction('dollars(int): int', inDollars)
+    .registerFunction('dollars(double): int', inDollars)
+  for (const name of subjects) cel.registerVariable({ name, schema: factTypes[name] })
+  const budget = new Budget()
+  return (when) => {
+    const evaluate = cel.parse(when)
+    // First, because the other checks can take as long as the condition.
+    budget.spend(evaluate.ast)
+    refuseMistakes(evaluate.ast, { currency, evaluate: (source) => cel.evaluate(source) })
+    const { error, type } = evaluate.check()
+    if (error !== undefined) throw error
+    if (type !== 'bool') throw new ConditionError(`when: must be true or false, not ${type}`)
+    return (values) => {
+      // CEL throws an error for each use of a missing fact, and its stack would cost the most.
+      const { stackTraceLimit } = Error
+      Error.stackTraceLimit = 0
+      try {
+        return evaluate(values)
+      } catch {
+        // Functions throw errors of all kinds, such as for a division by zero.
+        return undefined
+      } finally {
+        Error.stackTraceLimit = stackTraceLimit
+      }
     }
   }
+}
+
+/** The library quotes the line of the condition below its message, however long that is. */
+function reasonOf(error: unknown, when: string): string {
+  if (error instanceof RangeError) return 'it is nested too deeply'
+  const { message } = error as Error
+  if (error instanceof ConditionError) return message.slice(0, 500)
+  const [summary = ''] = message.split('\n')
+  if (summary.includes('#')) return `${summary}. Within a condition, a comment begins with //`
+  return when.length > 500 ? summary.slice(0, 500) : message
 }
 
 /** Its integers are bigints. */

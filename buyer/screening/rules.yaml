@@ -1,12 +1,5 @@
-# The rules that screen each purchase before its card is used. docs/operating/screening.md lists the facts.
-#
-# To change them, copy this file and name the copy in SCREENING_RULES. To try them first:
-#   ./agora screening test my-rules.yaml
-#
-# The first rule that fires decides. If none does, the purchase is allowed.
-#   when:       a condition in CEL (https://cel.dev). Amounts are in minor units: 500 is 5.00.
-#   then:       allow, decline or review
-#   ifUnknown:  allow, decline, review or skip: what happens when its facts cannot be had
+# Agora's rules are in usual-rules.yaml. These are those of 0.2.0, whose servers watch this file
+# during a rolling upgrade. So it must stay, and have nothing that they do not understand.
 
 review:
   # If nobody decides within this time, the purchase is refused (or write: approve).

@@ -9,6 +9,7 @@ import { parseRules } from './rules.ts'
 import { createScreen } from './screen.ts'
 
 const usd = (amount: number) => ({ amount, currency: 'USD' })
+const dollars = { currency: 'USD', currencyDecimals: 2 }
 const recent = { purchases: 3, declines: 0, declinedCards: 0, cardTotals: [100, 900] }
 const purchase = {
   buyerId: 7,
@@ -33,7 +34,10 @@ const answering = {
 
 async function screened(text: string, products: object = answering) {
   const clock = { nowMs: () => 1_000, steadyMs: () => 0, sleep }
-  const screen = createScreen(() => parseRules(text), { products: products as Lookups, clock })
+  const screen = createScreen(() => parseRules(text, dollars), {
+    products: products as Lookups,
+    clock,
+  })
   return (await screen(purchase, { atUnixMs: Infinity }))?.screening
 }
 
@@ -57,7 +61,7 @@ describe('screening', () => {
 
   it('does what a rule says for unknown facts, unless the known ones decide [G3]', async () => {
     const unknown = { verdict: 'review', lackedFacts: true }
-    const noSuchZone = 'timestamp(account.ageSeconds).getHours("Europe/Talinn") < 6'
+    const noSuchZone = 'timestamp(account.ageSeconds).getHours(account.tier) < 6'
     for (const when of ['address.cards > 1', 'purchase.total / account.declines > 1', noSuchZone]) {
       expect(await screened(fileOf([when, 'decline', 'review']))).toMatchObject(unknown)
       expect(await screened(fileOf([when, 'decline', 'skip']))).toBeUndefined()
@@ -94,5 +98,5 @@ it.each([
   ['rules: []\nreview: {limitMinutes: 0}', 'review: limitMinutes: must be'],
   ['rules: []\nrevue: {}', 'revue'],
 ])('a file that is wrong is refused with the place: %j', (text, message) => {
-  expect(() => parseRules(text)).toThrow(message)
+  expect(() => parseRules(text, dollars)).toThrow(message)
 })

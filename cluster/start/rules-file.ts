@@ -13,7 +13,7 @@ export const howToCheckRules = 'to see what is wrong with it: ./agora screening 
 /** Of the file that this configuration names. */
 export function rulesProblems({ config }: Cluster): string[] {
   try {
-    readRules(config.screeningRules)
+    readRules(config.screeningRules, config)
     return []
   } catch (error) {
     if (error instanceof RulesError) return [error.message]

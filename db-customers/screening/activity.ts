@@ -12,7 +12,7 @@ import { type Activity, activity, type ActivityRow, type BuyerFacts } from './ta
 const HOUR_MS = 3_600_000
 /** Counts leave the hour a whole period at a time. So it has 55 to 60 minutes. */
 const PERIOD_MS = 300_000
-const CARDS_MAX = 20
+export const CARDS_MAX = 20
 
 export const accountKey = (id: number) => ({ subject: `account ${id}` })
 export const addressKey = (address: string) => ({ subject: `address ${address}` })

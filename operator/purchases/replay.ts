@@ -3,6 +3,7 @@ import type { Purchase, Screening } from '../../buyer/purchase/ports.ts'
 import { gatherFacts } from '../../buyer/screening/facts.ts'
 import { type Rules, RulesError } from '../../buyer/screening/rules.ts'
 import { readRules } from '../../buyer/screening/screen.ts'
+import type { Currency } from '../../common/money.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { terminalWidth } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
@@ -20,7 +21,7 @@ const changesShownMax = 20
 
 /** It changes nothing. Throws UsageError if the file is not valid. */
 export async function replay(desk: Desk, file: string, limit: number): Promise<void> {
-  const rules = rulesIn(file)
+  const rules = rulesIn(file, desk)
   const fired = rules.names.map((rule): Fired => ({ rule, purchases: 0, completed: 0 }))
   const changed: Changed[] = []
   let replayed = 0
@@ -50,9 +51,9 @@ function wasScreened({ screening, transitions, failure }: Purchase): boolean {
   return transitions.some(({ state }) => state === 'paid')
 }
 
-function rulesIn(file: string): Rules {
+function rulesIn(file: string, currency: Currency): Rules {
   try {
-    return readRules(file)
+    return readRules(file, currency)
   } catch (error) {
     throw error instanceof RulesError ? new UsageError(error.message) : error
   }
