@@ -127,7 +127,7 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
   if (invalid > 0 || pictures?.problems.length) throw new CommanderError(1, 'import.problems', '')
 }
 
-function fileAt(path: string): CatalogueFile {
+export function fileAt(path: string): CatalogueFile {
   if (path === '-') return { name: 'Standard input', stream: () => process.stdin }
   const about = statSync(path)
   if (about.isDirectory()) throw new UsageError(`${path} is a folder. Give the name of a file.`)

@@ -15,6 +15,8 @@ const tooLong = `has more than ${ROW_BYTES_MAX / 2 ** 20} MiB. Is a closing quot
 /** As many as a sheet of Excel has, which writes empty ones, too. */
 const CELLS_MAX = 2 ** 14
 const EMPTY_ROWS_MAX = 2 ** 20
+/** The parser is this much slower for a row with another number of cells than the first. */
+const UNEVEN_ROW_WEIGHT = 20
 
 export async function delimitedSheet(
   text: AsyncGenerator<string>,
@@ -99,6 +101,7 @@ class RowCounter {
   #linesTaken = 0
   #emptyRows = 0
   #lengthOfRow = 0
+  #firstWidth: number | undefined
   #tooWideAt: number | undefined
 
   /** Of the row that is being read. */
@@ -115,9 +118,10 @@ class RowCounter {
     const line = this.lineAfter(skipped)
     this.#linesTaken += cells.reduce((sum, cell) => sum + lineBreaksIn(cell), 1)
     this.#lengthOfRow = 0
+    this.#firstWidth ??= cells.length
     if (cells.length > CELLS_MAX) this.#tooWideAt ??= line
     else if (cells.some((cell) => cell.trim() !== '')) return { line, cells: cells.map(unpadded) }
-    this.#emptyRows += 1
+    this.#emptyRows += cells.length === this.#firstWidth ? 1 : UNEVEN_ROW_WEIGHT
     return undefined
   }
 
@@ -127,7 +131,7 @@ class RowCounter {
       throw new UnreadableFile(`Line ${this.#tooWideAt} has more than ${CELLS_MAX} cells.`)
     }
     if (this.#emptyRows + skipped > EMPTY_ROWS_MAX) {
-      throw new UnreadableFile(`This file has more than ${EMPTY_ROWS_MAX} empty rows.`)
+      throw new UnreadableFile('This file has too many empty rows. Delete them.')
     }
     if (this.#lengthOfRow > ROW_BYTES_MAX)
       throw new UnreadableFile(`Line ${this.lineAfter(skipped)} ${tooLong}`)
