@@ -15,21 +15,24 @@ const firstTimeoutMs = 5_000
 const patienceMs = 10_000
 const retryMs = 250
 
+type Reachable = { readonly config: Pick<Cluster['config'], 'engines' | 'clusterSecret'> }
 type Replica = { readonly name: string; readonly client: RpcClient; hasAnswered: boolean }
+
+export type GroupViews = Pick<AuditedGroup, 'keys' | 'read' | 'nowMs'>
 
 export class AuditedGroup {
   readonly name: ReplicaGroup['name']
-  /** Why replicas were left out, by their names. */
-  readonly silent = new Map<string, string>()
   /** Those that the group's own consistency check has found to be wrong. */
   readonly diverged = new Set<string>()
   /** Group time at the latest read. */
   nowMs = 0
   readonly #replicas: readonly Replica[]
+  /** Why replicas are no longer asked, by their names. */
+  readonly #silent = new Map<string, string>()
   /** All members have the same PostgreSQL, so any one will do. */
   readonly #isShared: boolean
 
-  constructor({ config }: Pick<Cluster, 'config'>, { kind, name, members }: ReplicaGroup) {
+  constructor({ config }: Reachable, { kind, name, members }: ReplicaGroup) {
     this.name = name
     this.#isShared = config.engines[kind] === 'postgres'
     this.#replicas = members.map((member) => ({
@@ -41,7 +44,12 @@ export class AuditedGroup {
 
   /** How many copies of the rows it reads. */
   get copies(): number {
-    return this.#isShared ? 1 : this.#replicas.length - this.silent.size
+    return this.#isShared ? 1 : this.#replicas.length - this.#silent.size
+  }
+
+  /** The replicas whose rows it has not seen, each with the reason. */
+  get leftOut(): [name: string, reason: string][] {
+    return this.#isShared ? [] : [...this.#silent]
   }
 
   /** The next keys at each replica. Rejects with an AppError. */
@@ -79,11 +87,11 @@ export class AuditedGroup {
     for (const giveUpAtMs = performance.now() + patienceMs; ; await sleep(retryMs)) {
       const { answers, failures } = await this.#askOnce(call)
       if (answers.size > 0) {
-        for (const [name, { message }] of failures) this.silent.set(name, message)
+        for (const [name, { message }] of failures) this.#silent.set(name, message)
         return answers
       }
       // Those that were left out may be back.
-      this.silent.clear()
+      this.#silent.clear()
       if (performance.now() < giveUpAtMs) continue
       const [[name, { message }]] = failures as [[string, AppError]]
       const about = `No replica of ${this.name} can be read (${name}: ${message}).`
@@ -105,7 +113,7 @@ export class AuditedGroup {
         failures.push([replica.name, error])
       }
     }
-    const asked = this.#replicas.filter(({ name }) => !this.silent.has(name))
+    const asked = this.#replicas.filter(({ name }) => !this.#silent.has(name))
     if (!this.#isShared) await Promise.all(asked.map(askOne))
     else for (const replica of asked) if (answers.size === 0) await askOne(replica)
     return { answers: new Map([...answers].sort(([a], [b]) => (a < b ? -1 : 1))), failures }

@@ -1,7 +1,7 @@
 /** Compares our trades with the lists of the partners, as `./agora consortium statement` does. */
 import type { Cluster } from '../../cluster/cluster.ts'
 import { AppError } from '../../common/errors.ts'
-import { reservationIdOf } from '../../common/trades.ts'
+import { monthOf, reservationIdOf } from '../../common/trades.ts'
 import { openHome } from '../../consortium/http.ts'
 import type { Home } from '../../consortium/link.ts'
 import { readStatement } from '../../consortium/operator.ts'
@@ -12,11 +12,14 @@ import type { Look, Subject } from './subjects.ts'
 /** Its keys are the `statements` of looks. `skip` is told of those that cannot be compared. */
 export function statements(
   { config }: Pick<Cluster, 'config'>,
-  keys: ReadonlySet<string>,
+  traded: ReadonlySet<string>,
   skip: (sentence: string) => void,
 ): Subject {
   return {
     async *pages() {
+      // After a restore, only the partner may know of this month's trades.
+      const latest = config.partners.map(({ name }) => `${name} ${monthOf(Date.now())}`)
+      const keys = new Set([...traded, ...latest])
       if (keys.size > 0) yield [...keys].sort()
     },
     async look(some) {

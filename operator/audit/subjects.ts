@@ -9,14 +9,15 @@ import { checkBuyer, checkSeller } from './checks/people.ts'
 import { checkPurchase } from './checks/purchase.ts'
 import { onlyIn, unequalValues, type Version, versionsIn } from './copies.ts'
 import { type Difference, type Differences, identityOf } from './difference.ts'
-import type { AuditedGroup, Copies } from './group.ts'
+import type { Copies, GroupViews } from './group.ts'
 import type { AuditedLedger } from './ledger.ts'
 
 export type Sources = {
-  readonly customers: AuditedGroup
-  readonly products: readonly AuditedGroup[]
-  readonly ledger: AuditedLedger
+  readonly customers: GroupViews
+  readonly products: readonly GroupViews[]
+  readonly ledger: Pick<AuditedLedger, 'references' | 'payments'>
   readonly currency: string
+  readonly decimals: number | undefined
 }
 
 /** What one look at a key has shown. `counts` go into the report of what was covered. */
@@ -62,7 +63,7 @@ type Numbered<Found> = {
 
 /** For a view whose records are checked by themselves. */
 function numbered<View extends keyof Records>(
-  group: AuditedGroup,
+  group: GroupViews,
   view: View,
   { noun, check, idOf, isCounted }: Numbered<Records[View]>,
 ): Subject {
@@ -85,7 +86,7 @@ function numbered<View extends keyof Records>(
 }
 
 function purchases(sources: Sources): Subject {
-  const { customers, products, ledger, currency } = sources
+  const { customers, products, ledger, currency, decimals } = sources
   const views = [
     [customers, 'purchases'] as const,
     ...products.map((group) => [group, 'reservations'] as const),
@@ -101,7 +102,13 @@ function purchases(sources: Sources): Subject {
         ...views.map(([group, view]) => group.read(view, ids)),
       ])
       return ids.map((id, place) => {
-        const given = { id, payment: payments[place] ?? null, nowMs: customers.nowMs, currency }
+        const given = {
+          id,
+          payment: payments[place] ?? null,
+          nowMs: customers.nowMs,
+          currency,
+          decimals,
+        }
         const booksOf = ([recorded, ...groups]: readonly unknown[]): PurchaseBooks => ({
           ...given,
           ...(recorded as CustomersRecords['purchases']),
@@ -130,7 +137,7 @@ function covered({ purchase, refunds, payment, groups }: PurchaseBooks) {
   return { counts, statements: trades.map(({ partner, month }) => `${partner} ${month}`) }
 }
 
-type Listed = readonly (readonly [group: AuditedGroup, view: string])[]
+type Listed = readonly (readonly [group: GroupViews, view: string])[]
 
 /** Every key that any replica has in any of these views. */
 async function* keysOf(views: Listed, order: (a: string, b: string) => number) {

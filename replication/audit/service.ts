@@ -29,10 +29,9 @@ export function auditService(context: AuditContext, views: Views): RpcService {
       ListKeys: readCall(
         context,
         z.object({ view, after: z.string(), limit: integer(1, pageKeysMax) }),
-        async ({ pool }, { view, after, limit }) => {
-          const start = after === '' && view.keyType === 'bigint' ? -1 : after
-          return { keys: await selectTexts(pool, keysSql(view), [start, limit]) }
-        },
+        async ({ pool }, { view, after, limit }) => ({
+          keys: await selectTexts(pool, keysSql(view), [after, limit]),
+        }),
       ),
       ReadRecords: readCall(
         context,

@@ -29,11 +29,12 @@ export const sumOf = (term: string, from: string): string =>
 
 const withShared = ({ shared }: View): string => (shared ? `WITH ${shared}` : '')
 
-/** Its parameters: the key after which it begins, and the limit. */
+/** Its parameters: the key after which it begins or an empty text, and the limit. */
 export function keysSql(view: View): string {
+  const after = view.keyType === 'text' ? '$1' : "coalesce(nullif($1, '')::bigint, -1)"
   const next = view.keys.map(
     (query) => `(SELECT DISTINCT key FROM (${query}) AS listed (key)
-                 WHERE key > $1::${view.keyType} ORDER BY key LIMIT $2)`,
+                 WHERE key > ${after} ORDER BY key LIMIT $2)`,
   )
   return `${withShared(view)}
     SELECT key::text AS text FROM (${next.join(' UNION ')}) AS next ORDER BY key LIMIT $2`

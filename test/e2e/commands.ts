@@ -5,6 +5,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { join } from 'node:path'
 import { Command } from 'commander'
+import { addAuditCommand } from '../../operator/audit/command-line.ts'
 import { addPurchaseCommands } from '../../operator/purchases/command-line.ts'
 import type { ClusterDirectory } from '../../cluster/directory.ts'
 import { findCurrency, findServers } from '../../cluster/servers.ts'
@@ -21,7 +22,7 @@ const prompts = {
 }
 
 type PromptName = keyof typeof prompts
-type Name = PromptName | 'screening' | 'refund' | 'tier' | 'consortium'
+type Name = PromptName | 'screening' | 'refund' | 'tier' | 'consortium' | 'audit'
 
 const isPrompt = (name: Name): name is PromptName => name in prompts
 
@@ -67,6 +68,7 @@ async function asUser(dataDir: string, name: PromptName, words: readonly string[
 
 async function asOperator(dataDir: string, words: readonly string[]): Promise<number> {
   const program = new Command('agora').enablePositionalOptions().exitOverride()
+  addAuditCommand(program)
   addPurchaseCommands(program)
   addConsortiumCommands(program)
   await program.parseAsync([...words, '--data-dir', dataDir], { from: 'user' })

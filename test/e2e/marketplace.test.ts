@@ -11,6 +11,7 @@ import { firstPort } from '../../platform/testing/ports.ts'
 import { until } from '../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../torture/cluster/databases.ts'
+import { auditOf, expectNoDifferences } from './audit.ts'
 import { kill, memberWithRole, untilReady } from './outages.ts'
 import { goodCard, lamp, password, usd } from '../../demo/people.ts'
 import { readLedger } from '../../torture/checks/ledger.ts'
@@ -134,10 +135,10 @@ describe('while clients work', () => {
     for (const name of names) cluster.signal(name, 'SIGKILL')
     // The supervisor starts them again.
     await untilReady(cluster, ...names)
-    await moreWork(workload, 40)
+    await Promise.all([moreWork(workload, 40), expectNoDifferences(cluster)])
   }
 
-  it('kill -9 of the Raft leader, then of one process of each kind, only delays calls, and nothing is lost', async () => {
+  it('kill -9 of the Raft leader, then of one process of each kind, only delays calls, and nothing is lost [E4]', async () => {
     workload = await startWorkload(cluster.report, traders)
     await moreWork(workload, 40)
     await crash(await memberWithRole(cluster, 'leader'))
@@ -160,6 +161,11 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
     expect((await buyer.addToCart(item.id, 1)).lines[0]?.quantity).toBe(quantity)
     expect((await buyer.cart()).lines).toHaveLength(1)
   }
+  expect(await auditOf(cluster)).toMatchObject({
+    differences: [],
+    replicas: { customers: 3, products: 5 },
+    skipped: [expect.stringMatching(/^customers-3 /), expect.stringMatching(/^customers-4 /)],
+  })
 
   kill(cluster, 'customers-2')
   const { token } = buyer

@@ -1,6 +1,6 @@
 /** All that is recorded under the id of one purchase, and how its parts are compared. */
 import { itemId } from '../../../common/ids.ts'
-import { formatMoney } from '../../../common/money.ts'
+import { formatMoney, type Money } from '../../../common/money.ts'
 import type { CustomersRecords } from '../../../db-customers/api.ts'
 import type { ProductsRecords } from '../../../db-products/api.ts'
 import type { AuditedPayment } from '../../../payment-soap/ledger-pages.ts'
@@ -17,6 +17,12 @@ export type PurchaseBooks = CustomersRecords['purchases'] & {
   /** The time of the customers group. */
   readonly nowMs: number
   readonly currency: string
+  readonly decimals: number | undefined
+}
+
+/** A bare amount is in the currency of the marketplace. */
+export function shown(money: Money | number, { currency, decimals }: PurchaseBooks): string {
+  return formatMoney(typeof money === 'number' ? { amount: money, currency } : money, decimals)
 }
 
 /** `price`: for one unit. Undefined where this record does not decide it. */
@@ -39,15 +45,13 @@ export function unitsOf(id: string, lines: readonly Line[]): number {
 /** `2 units at 4.50 USD`, for each item of which the lists have other units or prices. */
 export function* unequalLines(
   lists: readonly [readonly Line[], readonly Line[]],
-  currency: string,
+  books: PurchaseBooks,
 ): Generator<{ readonly item: string; readonly texts: readonly string[] }> {
   for (const item of new Set(lists.flat().map((line) => line.itemId))) {
     const own = lists.map((lines) => lines.filter((line) => line.itemId === item))
     const hasPrices = own.flat().every(({ price }) => price !== undefined)
     const textOf = ({ quantity, price = 0 }: Line): string =>
-      hasPrices
-        ? `${units(quantity)} at ${formatMoney({ amount: price, currency })}`
-        : units(quantity)
+      hasPrices ? `${units(quantity)} at ${shown(price, books)}` : units(quantity)
     const texts = own.map((lines) => lines.map(textOf).join(' and ') || 'nothing')
     if (texts[0] !== texts[1]) yield { item, texts }
   }

@@ -1,11 +1,12 @@
 /** A reservation against the orders of stores and portals, and against trades: T9, O11 and U5. */
-import { formatMoney } from '../../../common/money.ts'
+import { unitsIn } from '../../../common/money.ts'
 import { refundIdOf } from '../../../common/stores.ts'
 import { type Difference, type Differences, sum, units } from '../difference.ts'
 import {
   type GroupBooks,
   type Line,
   type PurchaseBooks,
+  shown,
   unequalLines,
   unitsOf,
   withItemId,
@@ -33,15 +34,13 @@ export function* storeOrdersFitSales({ id, groups }: PurchaseBooks): Differences
   }
 }
 
-/** What a store or a partner cannot deliver is refunded, and only that is refunded as such. */
+/** What a store or a partner cannot deliver is refunded. */
 export function* undeliveredIsRefunded(books: PurchaseBooks): Differences {
-  const { id, purchase, refunds, groups } = books
+  const { id, purchase, groups } = books
   const orders = groups.flatMap(({ storeOrders }) => storeOrders)
   const trades = groups.flatMap((group) => group.trades)
-  const linesOf = (some: typeof orders): Line[] =>
-    some.flatMap(({ lines }) => lines.map(withItemId))
   const cancelled = [
-    ...linesOf(orders.filter(({ state }) => state === 'cancelled')),
+    ...orders.flatMap(({ state, lines }) => (state === 'cancelled' ? lines.map(withItemId) : [])),
     ...trades.flatMap(({ lines }) =>
       lines.map((line) => ({ itemId: line.copyId ?? '', quantity: line.cancelled })),
     ),
@@ -58,16 +57,19 @@ export function* undeliveredIsRefunded(books: PurchaseBooks): Differences {
       sentence: `Nobody delivers ${units(undelivered)} of item ${itemId} in purchase ${id}, but the buyer was refunded for ${refunded}.`,
     }
   }
-  for (const { id: order, state } of orders) {
+}
+
+export function* refundsFitStoreOrders({ id, refunds, groups }: PurchaseBooks): Differences {
+  for (const { id: order, state, lines } of groups.flatMap(({ storeOrders }) => storeOrders)) {
     const part = refundIdOf(order)
-    const isRefunded = refunds.some((refund) => refund.id === part)
-    if (!isRefunded || state === 'refunding' || state === 'cancelled') continue
+    const refunded = unitsIn(refunds.find((refund) => refund.id === part)?.lines ?? [])
+    if (refunded <= (state === 'refunding' || state === 'cancelled' ? unitsIn(lines) : 0)) continue
     yield {
       kind: 'store-order',
       subject: id,
       part,
-      facts: { order, state },
-      sentence: `Order ${order} of purchase ${id} was refunded because nobody could deliver it, but it has the state ${state}.`,
+      facts: { order, state, units: unitsIn(lines), refunded },
+      sentence: `Order ${order} of purchase ${id} has ${units(unitsIn(lines))} and the state ${state}, but ${refunded} were refunded because nobody could deliver them.`,
     }
   }
 }
@@ -75,7 +77,8 @@ export function* undeliveredIsRefunded(books: PurchaseBooks): Differences {
 const reservationOfOrder = { open: 'held', delivered: 'confirmed' } as const
 
 /** Only the first group has such orders. A cancelled one has no row. */
-export function* portalOrderFitsReservation({ id, groups, currency }: PurchaseBooks): Differences {
+export function* portalOrderFitsReservation(books: PurchaseBooks): Differences {
+  const { id, groups } = books
   const { order = null, reservation = null } = groups[0] ?? {}
   if (order === null && !id.startsWith('order:')) return
   const state = reservation?.state ?? 'missing'
@@ -87,7 +90,7 @@ export function* portalOrderFitsReservation({ id, groups, currency }: PurchaseBo
   }
   if (order === null || reservation === null) return
   const lists = [order.lines.map(withItemId), reservation.lines.map(withItemId)] as const
-  for (const { item, texts } of unequalLines(lists, currency)) {
+  for (const { item, texts } of unequalLines(lists, books)) {
     const [inOrder = '', inReservation = ''] = texts
     yield {
       ...about,
@@ -134,22 +137,23 @@ export function* tradesFitReservations(books: PurchaseBooks): Differences {
 function* tradeAddsUp(
   trade: Trade,
   reservation: NonNullable<GroupBooks['reservation']>,
-  { purchase, currency }: PurchaseBooks,
+  books: PurchaseBooks,
 ): Generator<[part: string, facts: Difference['facts'], text: string]> {
   const traded = trade.lines.map((line) => ({ ...line, itemId: line.copyId ?? line.itemId }))
-  const paidFor = (id: string) => purchase?.lines.find(({ itemId }) => itemId === id)?.price?.amount
+  const paidFor = (id: string) =>
+    books.purchase?.lines.find(({ itemId }) => itemId === id)?.price?.amount
   const agreed = reservation.lines.map(withItemId).flatMap((line): Line[] => {
     if (trade.side === 'selling') return [line]
     return line.origin?.partner === trade.partner ? [{ ...line, price: paidFor(line.itemId) }] : []
   })
-  for (const { item, texts } of unequalLines([traded, agreed], currency)) {
+  for (const { item, texts } of unequalLines([traded, agreed], books)) {
     const [inTrade = '', bought = ''] = texts
     yield [item, { inTrade, bought }, `has ${inTrade} of item ${item}, but its buyer has ${bought}`]
   }
   const worth = sum(trade.lines, ({ quantity, cancelled, price }) => (quantity - cancelled) * price)
   const lines = trade.state === 'sold' ? worth : 0
   if (trade.amount === lines) return
-  const [owed, right] = [trade.amount, lines].map((amount) => formatMoney({ amount, currency }))
+  const [owed, right] = [trade.amount, lines].map((amount) => shown(amount, books))
   const facts = { amount: trade.amount, lines }
   yield ['amount', facts, `has an amount of ${owed}, but what is delivered comes to ${right}`]
 }

@@ -3,7 +3,7 @@
  *
  * Each step is taken before it is recorded. So a record allows what it says, and the next step.
  */
-import { formatMoney, type Money } from '../../../common/money.ts'
+import type { Money } from '../../../common/money.ts'
 import {
   isOpen,
   isRefundOpen,
@@ -13,7 +13,7 @@ import {
 import type { AuditedPurchase, AuditedRefund } from '../../../db-customers/api.ts'
 import type { AuditedPayment } from '../../../payment-soap/ledger-pages.ts'
 import { type Differences, sum, units } from '../difference.ts'
-import { type PurchaseBooks, unitsOf } from './books.ts'
+import { type PurchaseBooks, shown, unitsOf } from './books.ts'
 
 /** Four times what the servers need to finish the work of one that has died. */
 const stuckAfterMs = 120_000
@@ -49,7 +49,7 @@ const chargedIn = ({ amount, currency }: AuditedPayment, books: PurchaseBooks): 
 function whatServiceDid(books: PurchaseBooks): string {
   const { payment } = books
   if (payment === null) return 'has no such payment'
-  const money = formatMoney(chargedIn(payment, books))
+  const money = shown(chargedIn(payment, books), books)
   const done = {
     AUTHORIZED: `holds ${money} on the card`,
     APPROVED: `has charged ${money}`,
@@ -82,7 +82,7 @@ export function* paymentFitsPurchase(books: PurchaseBooks): Differences {
   const facts = { state, total: total.amount, status, amount: payment?.amount ?? null }
   const service = `the payment service ${whatServiceDid(books)}`
   if (!statusesOf[state].includes(status)) {
-    const sentence = `Purchase ${id} of ${formatMoney(total)} has the state ${state}, but ${service}.`
+    const sentence = `Purchase ${id} of ${shown(total, books)} has the state ${state}, but ${service}.`
     yield { kind: 'payment-state', subject: id, facts, sentence }
     return
   }
@@ -92,11 +92,12 @@ export function* paymentFitsPurchase(books: PurchaseBooks): Differences {
   const isTotal =
     payment.amount === total.amount || (status === 'AUTHORIZED' && payment.amount === inCart)
   if (isTotal && payment.currency === total.currency) return
-  const sentence = `Purchase ${id} has a total of ${formatMoney(total)}, but ${service}.`
+  const sentence = `Purchase ${id} has a total of ${shown(total, books)}, but ${service}.`
   yield { kind: 'payment-amount', subject: id, facts, sentence }
 }
 
-export function* purchaseAddsUp({ id, purchase, refunds }: PurchaseBooks): Differences {
+export function* purchaseAddsUp(books: PurchaseBooks): Differences {
+  const { id, purchase, refunds } = books
   if (purchase === null) return
   const { total, lines } = purchase
   const amount = sum(lines, ({ price, ceiling, quantity }) => (price ?? ceiling).amount * quantity)
@@ -105,7 +106,7 @@ export function* purchaseAddsUp({ id, purchase, refunds }: PurchaseBooks): Diffe
       kind: 'purchase-total',
       subject: id,
       facts: { total: total.amount, lines: amount },
-      sentence: `Purchase ${id} has a total of ${formatMoney(total)}, but its lines add up to ${formatMoney({ ...total, amount })}.`,
+      sentence: `Purchase ${id} has a total of ${shown(total, books)}, but its lines add up to ${shown({ ...total, amount }, books)}.`,
     }
   }
   const given = refunds.flatMap((refund) => (refund.state === 'failed' ? [] : refund.lines))
@@ -122,11 +123,12 @@ export function* purchaseAddsUp({ id, purchase, refunds }: PurchaseBooks): Diffe
   }
 }
 
-export function* refundsFitPurchase({ id, purchase, refunds }: PurchaseBooks): Differences {
+export function* refundsFitPurchase(books: PurchaseBooks): Differences {
+  const { id, purchase, refunds } = books
   for (const refund of refunds) {
     const about = { subject: id, part: refund.id }
     const { total } = refund
-    const named = `Refund ${refund.id} of purchase ${id} has a total of ${formatMoney(total)}`
+    const named = `Refund ${refund.id} of purchase ${id} has a total of ${shown(total, books)}`
     if (purchase?.state !== 'completed') {
       const facts = { total: total.amount, state: purchase?.state ?? null }
       const sentence = `${named}, but there is no such completed purchase.`
@@ -135,7 +137,7 @@ export function* refundsFitPurchase({ id, purchase, refunds }: PurchaseBooks): D
     }
     const amount = worthOf(refund, purchase)
     if (amount === total.amount && total.currency === purchase.total.currency) continue
-    const sentence = `${named}, but its units have cost ${formatMoney({ ...purchase.total, amount })}.`
+    const sentence = `${named}, but its units have cost ${shown({ ...purchase.total, amount }, books)}.`
     const facts = { total: total.amount, lines: amount }
     yield { kind: 'refund-total', ...about, facts, sentence }
   }
@@ -146,10 +148,10 @@ function worthOf(refund: AuditedRefund, { lines }: AuditedPurchase): number {
 }
 
 export function* repaymentsFitRefunds(books: PurchaseBooks): Differences {
-  const { id, purchase, refunds, payment, currency } = books
+  const { id, purchase, refunds, payment } = books
   const repayments = new Map(payment?.refunds.map(({ reference, amount }) => [reference, amount]))
   const service = (amount: number | null): string =>
-    `has given ${amount === null ? 'nothing' : formatMoney({ amount, currency })} back`
+    `has given ${amount === null ? 'nothing' : shown(amount, books)} back`
   for (const { id: part, state, total } of refunds) {
     const amount = repayments.get(part) ?? null
     repayments.delete(part)
@@ -160,7 +162,7 @@ export function* repaymentsFitRefunds(books: PurchaseBooks): Differences {
       subject: id,
       part,
       facts: { state, total: total.amount, amount },
-      sentence: `Refund ${part} of purchase ${id} is for ${formatMoney(total)} and has the state ${state}, but the payment service ${service(amount)}.`,
+      sentence: `Refund ${part} of purchase ${id} is for ${shown(total, books)} and has the state ${state}, but the payment service ${service(amount)}.`,
     }
   }
   if (purchase === null) return
@@ -176,7 +178,8 @@ export function* repaymentsFitRefunds(books: PurchaseBooks): Differences {
 }
 
 /** The queue has no time limit. A review has its own. */
-export function* nothingIsStuck({ id, purchase, refunds, nowMs }: PurchaseBooks): Differences {
+export function* nothingIsStuck(books: PurchaseBooks): Differences {
+  const { id, purchase, refunds, nowMs } = books
   const since = (atMs: number): string => `since ${new Date(atMs).toISOString()}`
   if (purchase !== null && isOpen(purchase.state) && purchase.state !== 'queued') {
     const { state, total } = purchase
@@ -186,7 +189,7 @@ export function* nothingIsStuck({ id, purchase, refunds, nowMs }: PurchaseBooks)
         kind: 'purchase-stuck',
         subject: id,
         facts: { state, total: total.amount, sinceMs },
-        sentence: `Purchase ${id} of ${formatMoney(total)} is stuck in the state ${state}, ${since(sinceMs)}.`,
+        sentence: `Purchase ${id} of ${shown(total, books)} is stuck in the state ${state}, ${since(sinceMs)}.`,
       }
     }
   }
@@ -197,7 +200,7 @@ export function* nothingIsStuck({ id, purchase, refunds, nowMs }: PurchaseBooks)
       subject: id,
       part,
       facts: { state, total: total.amount, sinceMs },
-      sentence: `Refund ${part} of purchase ${id}, for ${formatMoney(total)}, is stuck in the state ${state}, ${since(sinceMs)}.`,
+      sentence: `Refund ${part} of purchase ${id}, for ${shown(total, books)}, is stuck in the state ${state}, ${since(sinceMs)}.`,
     }
   }
 }

@@ -3,6 +3,7 @@ import type { Difference, Differences } from '../difference.ts'
 import type { PurchaseBooks } from './books.ts'
 import {
   portalOrderFitsReservation,
+  refundsFitStoreOrders,
   storeOrdersFitSales,
   tradesFitReservations,
   undeliveredIsRefunded,
@@ -29,6 +30,7 @@ const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
   salesFitRefunds,
   storeOrdersFitSales,
   undeliveredIsRefunded,
+  refundsFitStoreOrders,
   portalOrderFitsReservation,
   tradesFitReservations,
 ]

@@ -31,7 +31,7 @@ function whatGroupDid({ reservation }: GroupBooks): string {
 }
 
 export function* reservationsFitPurchase(books: PurchaseBooks): Differences {
-  const { id, purchase, currency } = books
+  const { id, purchase } = books
   // Other ids are those of portals and partners.
   if (parsePurchaseId(id) === undefined) return
   for (const [place, group] of books.groups.entries()) {
@@ -56,7 +56,7 @@ export function* reservationsFitPurchase(books: PurchaseBooks): Differences {
       const lines = reserved
         .map(withItemId)
         .map((line) => (line.origin ? { ...line, price: undefined } : line))
-      for (const { item, texts } of unequalLines([bought, lines], currency)) {
+      for (const { item, texts } of unequalLines([bought, lines], books)) {
         const [inPurchase = '', inReservation = ''] = texts
         yield {
           kind: 'reservation-line',
@@ -70,13 +70,14 @@ export function* reservationsFitPurchase(books: PurchaseBooks): Differences {
   }
 }
 
-export function* salesFitReservations({ id, groups, currency }: PurchaseBooks): Differences {
+export function* salesFitReservations(books: PurchaseBooks): Differences {
+  const { id, groups } = books
   const confirmed = groups
     .flatMap(({ reservation }) => (reservation?.state === 'confirmed' ? reservation.lines : []))
     .filter(({ origin }) => !origin)
     .map(withItemId)
   const sold = groups.flatMap(({ sales }) => sales.map(withItemId))
-  for (const { item, texts } of unequalLines([sold, confirmed], currency)) {
+  for (const { item, texts } of unequalLines([sold, confirmed], books)) {
     const [inSales = '', inReservation = ''] = texts
     yield {
       kind: 'sale',

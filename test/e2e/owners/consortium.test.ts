@@ -1,5 +1,6 @@
 /** The rules of docs/using/rules.md about the consortium, on three small marketplaces. */
-import { afterAll, beforeAll, describe } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { auditOf } from '../audit.ts'
 import { honestyTests } from './honesty.ts'
 import { startThree, type Three } from './three.ts'
 import { tradeTests } from './trade.ts'
@@ -11,6 +12,14 @@ beforeAll(async () => {
 afterAll(() => three?.remove())
 
 describe('trade', () => tradeTests(() => three))
+
+it('the audit finds no difference on either side of these trades [E4]', async () => {
+  for (const side of [three.sud, three.nord]) {
+    const { differences, covered } = await auditOf(side)
+    expect(differences).toEqual([])
+    expect(Math.min(covered.trades ?? 0, covered.statements ?? 0)).toBeGreaterThan(0)
+  }
+})
 
 // Last, because it leaves differences in the statements.
 describe('a dishonest partner', () => honestyTests(() => three))

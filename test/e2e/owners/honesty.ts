@@ -17,6 +17,8 @@ import {
 } from '../../../consortium/signatures.ts'
 import { until } from '../../../platform/until.ts'
 import { lamp } from '../../../demo/people.ts'
+import { existingCluster } from '../../../cluster/cluster.ts'
+import { audit } from '../../../operator/audit/audit.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { buyCart, newBuyer } from '../people.ts'
 import { type Three, whileDown } from './three.ts'
@@ -96,6 +98,8 @@ export function honestyTests(three: () => Three): void {
       { purchaseId: 'twice', side: 'selling', theirs: 'nothing' },
     ])
     expect((await sud.partners('statement', 'nord')).status).toBe(5)
+    const audited = await audit(existingCluster(sud.directory.path), { patienceMs: 0 })
+    expect(audited.differences).toMatchObject([{ kind: 'partner-statement', part: 'nord' }])
     const evidence = await sud.json('evidence', 'nord', 'twice')
     expect(evidence).toMatchObject({
       states: ['sold'],

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
+import { auditRules } from '../audit.ts'
 import { commandLineTests } from './command-line.ts'
 import { crashRules } from './crashes.ts'
 import { operatorFeedRules } from './operator-feed.ts'
@@ -43,6 +44,7 @@ describe.concurrent('meanwhile', () => {
 describe('the command line', () => commandLineTests(here))
 describe('the feed of the operator', () => operatorFeedRules(here))
 describe('while a portal and the leader die', () => crashRules(here))
+describe('the audit', () => auditRules(here))
 
 it('in the end, all replicas hold the same rows', async () => {
   expect(await differences(cluster, 'products')).toEqual([])

@@ -1,0 +1,95 @@
+/** `./agora audit` on a whole cluster. test/integration/audit has a plant for each of its checks. */
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeAll, expect, it } from 'vitest'
+import type { ClusterDirectory } from '../../cluster/directory.ts'
+import { goodCard, lamp, usd } from '../../demo/people.ts'
+import type { AuditReport } from '../../operator/audit/audit.ts'
+import { withDatabase } from '../../torture/cluster/databases.ts'
+import type { TestCluster } from '../../torture/cluster/temporary-cluster.ts'
+import { command } from './commands.ts'
+import { kill, startAgain } from './outages.ts'
+import { newBuyer, newSeller } from './people.ts'
+
+type Running = { readonly directory: ClusterDirectory }
+
+export async function auditOf(cluster: Running): Promise<AuditReport> {
+  const { status, stdout, stderr } = await command(cluster, 'audit', '--json')
+  expect(stderr).toBe('')
+  const report: AuditReport = JSON.parse(stdout)
+  expect(status).toBe(report.differences.length === 0 ? 0 : 5)
+  return report
+}
+
+/** Resolves with what was covered. */
+export async function expectNoDifferences(cluster: Running): Promise<AuditReport['covered']> {
+  const { differences, covered } = await auditOf(cluster)
+  expect(differences).toEqual([])
+  return covered
+}
+
+/** For a cluster with three replicas of products. They leave its ledger wrong. */
+export function auditRules(cluster: () => TestCluster): void {
+  const replicas = ['products-0', 'products-1', 'products-2']
+  let [itemId, purchaseId] = ['', '']
+  beforeAll(async () => {
+    const [seller, buyer] = [await newSeller(cluster().report), await newBuyer(cluster().report)]
+    itemId = (await seller.createItem({ ...lamp, price: usd(7_351), quantity: 9 })).item.id
+    purchaseId = (await buyer.buy(await buyer.addToCart(itemId, 1), goodCard)).id
+    // Every replica has applied the purchase afterwards.
+    await expectNoDifferences(cluster())
+  })
+
+  async function withMore<T>(column: string, names: readonly string[], work: () => Promise<T>) {
+    const sql = `UPDATE state.items SET ${column} = ${column} + $1 WHERE serial = $2`
+    const add = async (more: number): Promise<void> => {
+      for (const name of names) {
+        const values = [more, itemId.split('-')[1]]
+        await withDatabase(cluster().report.dataDir, name, (client) => client.query(sql, values))
+      }
+    }
+    await add(1)
+    return await work().finally(() => add(-1))
+  }
+  const sentences = async () => (await auditOf(cluster())).differences.map((one) => one.sentence)
+
+  it('names a unit too many, and says what it has covered [E2]', async () => {
+    const { status, stdout } = await withMore('quantity', replicas, () =>
+      cluster().agoraMeanwhile(['audit']),
+    )
+    expect(status).toBe(5)
+    expect(stdout.trim().split('\n')).toEqual([
+      `Item ${itemId} was put up with 9 units, but its books have 10: 9 for sale, 1 sold online.`,
+      '',
+      expect.stringMatching(/^Checked \d+ purchases?, \d+ payments?, .*\d+ portal orders/),
+      'Read 1 replica of customers, 3 replicas of products.',
+      '1 difference. See docs/operating/audit.md for what to do.',
+    ])
+  })
+
+  it('names a unit or a cent that only one replica has [E3]', async () => {
+    expect(await withMore('quantity', ['products-1'], sentences)).toEqual([
+      `In products-1: Item ${itemId} was put up with 9 units, but its books have 10: 9 for sale, 1 sold online.`,
+      `The replicas disagree about item ${itemId}: item.quantity is 8 in products-0, products-2, but 9 in products-1.`,
+    ])
+    expect(await withMore('price', ['products-0'], sentences)).toEqual([
+      `The replicas disagree about item ${itemId}: item.price is 7352 in products-0, but 7351 in products-1, products-2.`,
+    ])
+  })
+
+  it('names a cent in the file of the ledger, before and after a restart [E1]', async () => {
+    const path = join(cluster().report.dataDir, 'payment', 'ledger.jsonl')
+    writeFileSync(path, readFileSync(path, 'utf8').replace('"amount":7351', '"amount":7350'))
+    expect((await auditOf(cluster())).differences).toMatchObject([{ id: 'ledger-file ledger' }])
+    kill(cluster(), 'payment')
+    expect(await command(cluster(), 'audit')).toMatchObject({
+      status: 7,
+      stdout: '',
+      stderr: expect.stringContaining('The audit is not complete'),
+    })
+    await startAgain(cluster(), 'payment')
+    expect(await sentences()).toEqual([
+      `Purchase ${purchaseId} has a total of 73.51 USD, but the payment service has charged 73.50 USD.`,
+    ])
+  })
+}

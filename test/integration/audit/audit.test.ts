@@ -1,0 +1,141 @@
+/** The audit's views and checks, on the data that older versions have stored. */
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { AuditedGroup } from '../../../operator/audit/group.ts'
+import type { Payments } from '../../../payment-soap/payments.ts'
+import { folderForAll, temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
+import { pageKeysMax } from '../../../replication/audit/service.ts'
+import { connectTo, emptiedDatabase, scratchPostgres, urlOf } from '../postgres/postgres-fixture.ts'
+import { secret } from '../replicas/replica-fixture.ts'
+import { startThree } from '../replicas/three-replicas.ts'
+import { oldVersions } from '../upgrade/old-data.ts'
+import { named, plants } from './plants.ts'
+import { auditOf, type Databases, loadLedger, loadMarket } from './stored-market.ts'
+
+const postgres = scratchPostgres()
+
+async function marketOf(version: number): Promise<Databases> {
+  const databases = {
+    customers: await emptiedDatabase(postgres(), 'customers'),
+    products: await emptiedDatabase(postgres(), 'products'),
+  }
+  await loadMarket(databases, version)
+  return databases
+}
+
+const close = ({ customers, products }: Databases) => Promise.all([customers.end(), products.end()])
+
+it.each(oldVersions)('the data of version %i has no differences', async (version) => {
+  const [databases, payments] = [
+    await marketOf(version),
+    await loadLedger(version, temporaryFolder()),
+  ]
+  const { differences, covered } = await auditOf(databases, payments)
+  await Promise.all([close(databases), payments.close()])
+  // Of the first versions, no ledger was stored.
+  const isAboutLedger = (id: string) =>
+    covered.payments === 0 && /^(payment|refund)-state /.test(id)
+  expect([...differences.keys()].filter((id) => !isAboutLedger(id))).toEqual([])
+  expect(Math.min(covered.purchases ?? 0, covered.sales ?? 0, covered.items ?? 0)).toBeGreaterThan(
+    0,
+  )
+})
+
+describe('in the data of version 10', () => {
+  const folder = folderForAll()
+  let databases: Databases
+  let payments: Payments
+  beforeAll(async () => {
+    databases = await marketOf(10)
+    payments = await loadLedger(10, folder)
+  })
+  afterAll(() => Promise.all([close(databases), payments.close()]))
+
+  async function auditWith(group: keyof Databases, sql: string) {
+    await databases[group].query(`BEGIN; SET LOCAL search_path = state; ${sql}`)
+    return await auditOf(databases, payments).finally(() => databases[group].query('ROLLBACK'))
+  }
+
+  it.each(plants)('%s: %s is found [E1, E2]', async (group, sql, expected) => {
+    const { differences } = await auditWith(group, sql)
+    expect([...differences.keys()].sort()).toEqual(expected.toSorted())
+  })
+
+  it('a difference is told with its ids and amounts [E1]', async () => {
+    const sql = `UPDATE purchases SET total = '{"amount": 3691, "currency": "USD"}' WHERE serial = 1`
+    expect([...(await auditWith('customers', sql)).differences.values()]).toEqual([
+      {
+        kind: 'payment-amount',
+        subject: named.mixed,
+        facts: { state: 'completed', total: 3691, status: 'APPROVED', amount: 3690 },
+        sentence: `Purchase ${named.mixed} has a total of 36.91 USD, but the payment service has charged 36.90 USD.`,
+      },
+      {
+        kind: 'purchase-total',
+        subject: named.mixed,
+        facts: { total: 3691, lines: 3690 },
+        sentence: `Purchase ${named.mixed} has a total of 36.91 USD, but its lines add up to 36.90 USD.`,
+      },
+    ])
+  })
+
+  it('every page is read, and each thing counts once', async () => {
+    const more = 2 * pageKeysMax + 7
+    const { differences, covered } = await auditWith(
+      'products',
+      `INSERT INTO items SELECT copy.* FROM items, generate_series(1001, ${1_000 + more}) n,
+         jsonb_populate_record(items, jsonb_build_object('serial', n, 'put_up', 0)) copy
+       WHERE items.serial = 14`,
+    )
+    expect(covered).toMatchObject({ items: 14 + more, purchases: 4, payments: 4, sales: 6 })
+    expect(differences.size).toBe(more)
+  })
+
+  // Last, because the ledger forgets nothing.
+  it('what was done directly at the payment service is found [E1]', async () => {
+    const card = { name: 'A', number: '4242424242424242', expiration: '12/35', securityCode: '123' }
+    const cent = { amount: 1, currency: 'USD' }
+    await payments.refund({ ...cent, reference: 'by-hand', paymentReference: named.mixed })
+    await payments.void(named.fromStore)
+    for (const reference of ['kept', 'voided'])
+      await payments.process({ ...card, ...cent, reference })
+    await payments.authorize({ ...card, ...cent, reference: 'held' })
+    await payments.void('voided')
+    expect([...(await auditOf(databases, payments)).differences.keys()]).toEqual([
+      `payment-state ${named.fromStore}`,
+      `repayment-without-refund ${named.mixed} by-hand`,
+      'payment-without-purchase kept',
+      'payment-without-purchase held',
+    ])
+  })
+})
+
+it('with the engine postgres, any process that runs shows the rows [E3]', async () => {
+  const settings = { PRODUCTS_ENGINE: 'postgres', DATABASE_URL: urlOf(postgres(), 'market') }
+  const three = await startThree('products', settings)
+  const config = {
+    engines: { customers: 'replicas', products: 'postgres' },
+    clusterSecret: secret,
+  } as const
+  const group = new AuditedGroup(
+    { config },
+    { kind: 'products', name: 'products', members: three.members },
+  )
+  const client = await connectTo(postgres(), 'market_products')
+  try {
+    await three.write(2)
+    await three.stop(0)
+    await client.query('UPDATE state.items SET quantity = 4 WHERE serial = 2')
+    const records = await group.read('items', await group.keys('items', ''))
+    const items = records.flatMap((copies) =>
+      [...copies.values()].map((json) => JSON.parse(json).item),
+    )
+    expect(items).toMatchObject([
+      { quantity: 3, put_up: 3 },
+      { quantity: 4, put_up: 3 },
+    ])
+    expect([group.copies, group.leftOut]).toEqual([1, []])
+  } finally {
+    group.close()
+    await Promise.all([client.end(), three.remove()])
+  }
+})

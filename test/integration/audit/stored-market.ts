@@ -1,0 +1,69 @@
+/** The stored data of an older version, migrated, as the audit sees it without any replica. */
+import { copyFileSync, existsSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Client } from 'pg'
+import { customersApplication } from '../../../db-customers/application.ts'
+import { productsApplication } from '../../../db-products/application.ts'
+import { Findings } from '../../../operator/audit/findings.ts'
+import type { GroupViews } from '../../../operator/audit/group.ts'
+import { type Sources, subjectsOf } from '../../../operator/audit/subjects.ts'
+import { auditedPayment } from '../../../payment-soap/ledger-pages.ts'
+import { Payments } from '../../../payment-soap/payments.ts'
+import { pageKeysMax } from '../../../replication/audit/service.ts'
+import { keysSql, recordsSql, type View } from '../../../replication/audit/views.ts'
+import type { Application } from '../../../replication/state-machine/application.ts'
+import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
+import { type Group, groups, loadOldData, oldFile } from '../upgrade/old-data.ts'
+
+const applications = {
+  customers: customersApplication() as unknown as Application<never>,
+  products: productsApplication('USD') as unknown as Application<never>,
+}
+
+export type Databases = Readonly<Record<Group, Client>>
+
+/** The databases must be empty. */
+export async function loadMarket(databases: Databases, version: number): Promise<void> {
+  for (const group of groups) {
+    await loadOldData(databases[group], group, version)
+    await SqlStateMachine.open(databases[group], applications[group])
+  }
+}
+
+/** Empty for the versions whose ledger was not stored. */
+export function loadLedger(version: number, folder: string): Promise<Payments> {
+  const [stored, path] = [oldFile(version, 'ledger.jsonl'), join(folder, 'ledger.jsonl')]
+  if (existsSync(stored)) copyFileSync(stored, path)
+  const rules = { currency: 'USD', approvalRate: 1, seed: 1, nowUnixMs: Date.now }
+  return Payments.open({ ...rules, path, failed: (error) => Promise.reject(error) })
+}
+
+async function viewsOf(client: Client, group: Group): Promise<GroupViews> {
+  const viewCalled = (name: string) => applications[group].audit?.[name] as View
+  const texts = async (sql: string, values: unknown[]): Promise<string[]> =>
+    (await client.query(sql, values)).rows.map(({ text }) => text)
+  const [nowMs] = await texts('SELECT unix_ms AS text FROM state.group_time', [])
+  return {
+    nowMs: Number(nowMs),
+    keys: (name, after) => texts(keysSql(viewCalled(name)), [after, pageKeysMax]),
+    read: async (name, keys) =>
+      (await texts(recordsSql(viewCalled(name)), [keys])).map((json) => new Map([[group, json]])),
+  }
+}
+
+export async function auditOf(databases: Databases, payments: Payments): Promise<Findings> {
+  const sources: Sources = {
+    customers: await viewsOf(databases.customers, 'customers'),
+    products: [await viewsOf(databases.products, 'products')],
+    ledger: {
+      references: async (from) => payments.references(from, pageKeysMax),
+      payments: async (ids) =>
+        (await payments.find(ids)).map((one) => (one ? auditedPayment(one) : null)),
+    },
+    currency: 'USD',
+    decimals: 2,
+  }
+  const findings = new Findings({ patienceMs: 0 })
+  for (const subject of subjectsOf(sources)) await findings.goThrough(subject)
+  return findings
+}
