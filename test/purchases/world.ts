@@ -13,6 +13,7 @@ import type { ProductsCommand } from '../../db-products/calls.ts'
 import { productsService } from '../../db-products/service.ts'
 import type { Customers, ProductGroup } from '../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from './answers.ts'
+import { auditAfter } from './audit.ts'
 import type { PlantedBug } from './bugs.ts'
 import { applyToCustomers, applyToProducts, Group } from './group.ts'
 import { call, type Faults, type ModelServer, type Network, type Service } from './network.ts'
@@ -56,6 +57,8 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
   )
   const stores: Stores = new Stores(() => world)
   const complain = (problem: string): void => watch.complain(problem)
+  const audit = (body: CustomersCommand | ProductsCommand): void =>
+    auditAfter(body, { customers, groups: [products], payments }).forEach(complain)
 
   const customers = new Group<CustomersCommand>({
     apply: bug?.customers?.(applyToCustomers) ?? applyToCustomers,
@@ -63,7 +66,10 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
     groupTimeMs,
     forgets,
     service: customersService,
-    applied: (body, outcome) => watch.customersApplied(body, outcome),
+    applied(body, outcome) {
+      watch.customersApplied(body, outcome)
+      audit(body)
+    },
     complain,
   })
   const products = new Group<ProductsCommand>({
@@ -75,6 +81,7 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
     applied(body, outcome) {
       watch.productsApplied(body, outcome)
       stores.check(body)
+      audit(body)
     },
     complain,
   })

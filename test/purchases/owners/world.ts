@@ -23,6 +23,7 @@ import { productsService } from '../../../db-products/service.ts'
 import { items } from '../../../db-products/items/tables.ts'
 import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from '../answers.ts'
+import { auditAfter } from '../audit.ts'
 import { applyInGroup, applyToCustomers, type Carry, Group } from '../group.ts'
 import { call, type Faults, ModelServer, type Service } from '../network.ts'
 import { createPaymentsModel } from '../payments.ts'
@@ -72,11 +73,14 @@ export class World {
     const { scenario, complain } = this
     const groupTimeMs = () => Math.floor(this.network.time.nowMs() / 5_000) * 5_000
     const shared = { groupTimeMs, complain, forgets: scenario.forgets }
-    const customers = new Group<CustomersCommand>({
+    const audit = (body: CustomersCommand | ProductsCommand): void =>
+      auditAfter(body, { customers, groups, payments }).forEach(complain)
+    const customers: Group<CustomersCommand> = new Group<CustomersCommand>({
       ...shared,
       apply: applyToCustomers,
       answers: customersAnswers,
       service: customersService,
+      applied: audit,
     })
     const groups = groupNumbers(groupCounts[name]).map(
       (number): Group<ProductsCommand> =>
@@ -85,8 +89,10 @@ export class World {
           apply: this.#bug?.products?.(applyInGroup(number)) ?? applyInGroup(number),
           answers: productsAnswers,
           service: (parts) => productsService(parts, 'USD', number),
-          applied: ({ type }): void =>
-            void (type === 'holdUnits' && this.#checks.checkLimit(this, name)),
+          applied: (body): void => {
+            if (body.type === 'holdUnits') this.#checks.checkLimit(this, name)
+            audit(body)
+          },
         }),
     )
     const payments = createPaymentsModel({

@@ -143,23 +143,16 @@ export class Stores {
   #checkUnits(): void {
     const { products, scenario } = this.#world()
     const { tables } = products
-    const open = tables.all(storeOrders).filter(({ state }) => isOrderOpen(state))
-    const at = (id: number | null) => open.filter(({ store_id }) => store_id === id)
-    for (const { store_id, serial, own, promised, corrected } of tables.all(shelves)) {
+    for (const { store_id, serial, own, corrected } of tables.all(shelves)) {
       const claimed = this.all[store_id - 1]?.books.floor.shelves.get(idOf(serial))?.own ?? 0
       const isHandedOut = claimed <= own || corrected < 0 || !this.#isOrderly(store_id)
       this.#expect(isHandedOut, `T2: a till would sell ${claimed} units, and owns ${own}`)
-      const ordered = unitsIn(at(store_id), serial)
-      this.#expect(promised === ordered, `T1: ${promised} units are set aside for ${ordered}`)
     }
     const isOrderlyRun = this.all.every(({ id }) => this.#isOrderly(id))
     for (const item of tables.all(items)) {
       const { serial, quantity, stores: spread } = item
       if (spread === null) continue
       const own = tables.all(shelves).filter((shelf) => shelf.serial === serial)
-      const counts = [own.reduce((sum, { online }) => sum + online, 0), unitsIn(at(null), serial)]
-      const known = [spread.online, spread.waiting]
-      this.#expect(known.join() === counts.join(), `T1: item ${serial} has ${known}, not ${counts}`)
       this.#expect(warehouseOf(item) >= 0, `T1: units of ${serial} are for sale that lie nowhere`)
       this.#expect(quantity === 0 || spread.short === 0, `T10: ${serial} is short, and for sale`)
       // Otherwise a till may hand over what was refunded.
@@ -169,6 +162,7 @@ export class Stores {
       const hasLost = tables.all(storeOrders).some(({ setback }) => setback === 'gone')
       this.#expect(isExact && !hasLost, `T2: a unit of item ${serial} was promised twice`)
     }
+    const open = tables.all(storeOrders).filter(({ state }) => isOrderOpen(state))
     for (const { purchase_id, serial, quantity, refunded, returned } of tables.all(sales)) {
       const toDeliver = unitsIn(
         open.filter((order) => order.purchase_id === purchase_id),

@@ -1,0 +1,121 @@
+/**
+ * Runs the checks of `./agora audit` on the tables of a world, after each command. So it meets every
+ * state that a purchase can be caught in, and must take none of them for a difference.
+ */
+import { reservationIdOf } from '../../common/trades.ts'
+import { purchases } from '../../db-customers/purchases/tables.ts'
+import { refunds } from '../../db-customers/refunds/tables.ts'
+import { type TradeRow, trades } from '../../db-products/consortium/tables.ts'
+import { items } from '../../db-products/items/tables.ts'
+import { reservations } from '../../db-products/reservations/tables.ts'
+import { sales } from '../../db-products/sales/tables.ts'
+import { shelves, storeOrders } from '../../db-products/stores/tables.ts'
+import type { GroupBooks, PurchaseBooks } from '../../operator/audit/checks/books.ts'
+import { checkHolds, checkItem } from '../../operator/audit/checks/items.ts'
+import { checkPurchase } from '../../operator/audit/checks/purchase.ts'
+import { type Differences, sum } from '../../operator/audit/difference.ts'
+import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
+import type { PaymentsModel } from './payments.ts'
+
+type Group = { readonly tables: MemoryTables }
+
+type Market = {
+  readonly customers: Group
+  readonly groups: readonly Group[]
+  readonly payments: PaymentsModel
+}
+
+/** By the rows that were checked last. Most commands change none of them. */
+const lastSeen = new WeakMap<MemoryTables, readonly object[]>()
+
+/** The sentences of the audit. */
+export function auditAfter({ type }: { readonly type: string }, market: Market): string[] {
+  const { customers, groups, payments } = market
+  const recorded = rowsOfCustomers(customers)
+  const stocks = groups.map(rowsOfProducts)
+  const rows = [
+    ...[recorded, ...stocks].flatMap((tables) => Object.values(tables).flat()),
+    ...payments.ledger.values(),
+    ...payments.repaid,
+  ]
+  const before = lastSeen.get(customers.tables) ?? []
+  if (rows.length === before.length && rows.every((row, place) => row === before[place])) return []
+  lastSeen.set(customers.tables, rows)
+
+  const ids = new Set([
+    ...recorded.purchases.map(({ id }) => id),
+    ...stocks.flatMap((stock) => stock.reservations.map(({ purchase_id }) => purchase_id)),
+  ])
+  const booksOf = (id: string): PurchaseBooks => ({
+    id,
+    purchase: recorded.purchases.find((row) => row.id === id) ?? null,
+    refunds: recorded.refunds.filter((row) => row.purchase_id === id),
+    payment: paymentOf(id, payments),
+    groups: stocks.map((stock) => groupBooksOf(id, stock)),
+    // The verdicts know how long a purchase may take.
+    nowMs: 0,
+    currency: 'USD',
+    decimals: 2,
+  })
+  return [
+    ...[...ids].flatMap((id) => checkPurchase(booksOf(id))),
+    ...stocks.flatMap((stock) => [...checkItems(stock)]),
+  ].map(({ sentence }) => `audit after ${type}: ${sentence}`)
+}
+
+const rowsOfCustomers = ({ tables }: Group) => ({
+  purchases: tables.all(purchases),
+  refunds: tables.all(refunds),
+})
+
+const rowsOfProducts = ({ tables }: Group) => ({
+  items: tables.all(items),
+  reservations: tables.all(reservations),
+  sales: tables.all(sales),
+  trades: tables.all(trades),
+  shelves: tables.all(shelves),
+  storeOrders: tables.all(storeOrders),
+})
+
+type Stock = ReturnType<typeof rowsOfProducts>
+
+function paymentOf(id: string, { ledger, repaid }: PaymentsModel): PurchaseBooks['payment'] {
+  const { amount = 0, payment } = ledger.get(id) ?? {}
+  if (payment === undefined || payment.status === 'UNKNOWN') return null
+  const own = repaid.filter(({ paymentReference }) => paymentReference === id)
+  const given = own.map(({ reference, amount }) => ({ reference, amount: amount.amount }))
+  return { status: payment.status, amount, currency: 'USD', refunds: given }
+}
+
+function groupBooksOf(id: string, stock: Stock): GroupBooks {
+  const isOwn = ({ purchase_id }: { readonly purchase_id: string }): boolean => purchase_id === id
+  const idOf = ({ side, partner, purchase_id }: TradeRow): string =>
+    side === 'selling' ? reservationIdOf(partner, purchase_id) : purchase_id
+  return {
+    reservation: stock.reservations.find(isOwn) ?? null,
+    sales: stock.sales.filter(isOwn),
+    trades: stock.trades.filter((trade) => idOf(trade) === id),
+    storeOrders: stock.storeOrders.filter(isOwn),
+    order: null,
+  }
+}
+
+function* checkItems(stock: Stock): Differences {
+  const held = stock.reservations.flatMap(({ state, lines }) => (state === 'held' ? lines : []))
+  const ordered = stock.storeOrders
+    .filter(({ state }) => ['waiting', 'offered', 'accepted'].includes(state))
+    .flatMap(({ store_id, lines }) => lines.map((line) => ({ ...line, store_id })))
+  for (const item of stock.items) {
+    const isOwn = ({ serial }: { readonly serial: number }): boolean => serial === item.serial
+    const sold = stock.sales.filter(isOwn)
+    yield* checkItem(item.serial, {
+      item,
+      sold: sum(sold, ({ quantity }) => quantity),
+      returned: sum(sold, ({ returned }) => returned),
+      shelves: stock.shelves.filter(isOwn),
+      ordered: ordered.filter(isOwn),
+    })
+    const reserved = sum(held.filter(isOwn), ({ quantity, origin }) => (origin ? 0 : quantity))
+    yield* checkHolds(item.serial, { item, reserved })
+  }
+}
