@@ -3,13 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { CartBody, PurchaseBody } from '../../buyer/api/bodies.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
 import { usd } from '../../demo/people.ts'
-import {
-  answersAgree,
-  fairPrices,
-  freshSearches,
-  paymentsAgree,
-  settledInTime,
-} from './agreement.ts'
+import { answersAgree, fairPrices, freshSearches, settledInTime } from './agreement.ts'
 import type { Outcome } from '../clients/history.ts'
 
 const line = { itemId: '4-1', quantity: 2, price: usd(100), sellerId: 1, name: 'Lamp', refunded: 0 }
@@ -27,7 +21,6 @@ const purchase: PurchaseBody = {
   boughtTogether: [],
 }
 const failed: PurchaseBody = { ...purchase, id: 'p2', state: 'failed' }
-const paid = { reference: 'p1', status: 'APPROVED', amount: 200 }
 const cart: CartBody = {
   version: 'PUsOCbxvl88ZwiDG',
   pricesVersion: 'PUsOCbxvl88ZwiDG',
@@ -43,27 +36,6 @@ const attempt = (outcome: Outcome<PurchaseBody>, seen = cart) => ({
   called: { invokedAtMs: 100, returnedAtMs: 200, outcome },
 })
 const bought = attempt({ ok: true, value: purchase })
-
-describe('payments', () => {
-  it('that match the purchases are accepted', () => {
-    const voided = { reference: 'p2', status: 'VOIDED', amount: 200 }
-    expect(paymentsAgree([purchase, failed], [paid])).toEqual([])
-    expect(paymentsAgree([purchase, failed], [paid, voided])).toEqual([])
-  })
-
-  it.each([
-    ['a completed purchase without a payment', [purchase], []],
-    ['a completed purchase whose payment was voided', [purchase], [{ ...paid, status: 'VOIDED' }]],
-    ['a failed purchase that was paid', [failed], [{ ...paid, reference: 'p2' }]],
-    ['money that is still held', [failed], [{ ...paid, reference: 'p2', status: 'AUTHORIZED' }]],
-    ['a payment of another amount', [purchase], [{ ...paid, amount: 199 }]],
-    ['a payment without a purchase', [], [paid]],
-    ['two payments under one reference', [purchase], [paid, paid]],
-    ['a total that is not the sum', [{ ...purchase, lines: [] }], [paid]],
-  ])('find %s', (_what, purchases, ledger) => {
-    expect(paymentsAgree(purchases, ledger)).toHaveLength(1)
-  })
-})
 
 it('finds a purchase that was settled more than 30 s after the last fault', () => {
   const step = (state: PurchaseBody['state'], atMs: number) => ({

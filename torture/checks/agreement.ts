@@ -1,9 +1,8 @@
 /**
- * The rules of purchases that the audit of a torture run checks. Each function returns a sentence
- * for each violation, and nothing when the rule held.
+ * The rules of purchases that only the clients of a torture run can check. Each function returns a
+ * sentence for each violation, and nothing when the rule held.
  */
 import type { PurchaseBody } from '../../buyer/api.ts'
-import type { LedgerEntry } from './ledger.ts'
 import type { Span } from '../clients/history.ts'
 import type { Offer } from '../clients/people.ts'
 import type { PurchaseAttempt, Search } from '../clients/market.ts'
@@ -19,36 +18,6 @@ export function settledInTime(
     const tookMs = (later.at(-1) ?? openedAtMs) - Math.max(openedAtMs, calmSinceUnixMs)
     return tookMs > settleWithinMs ? [`purchase ${id} was settled after ${tookMs} ms of calm`] : []
   })
-}
-
-/**
- * P3, P4, P18, R3: one approved payment of the total for each completed purchase, and no others.
- */
-export function paymentsAgree(
-  purchases: readonly PurchaseBody[],
-  ledger: readonly LedgerEntry[],
-): string[] {
-  const wrong: string[] = []
-  const byReference = new Map(ledger.map((entry) => [entry.reference, entry]))
-  expectEqual(wrong, 'references in the ledger', byReference.size, ledger.length)
-  for (const { id, state, total, lines } of purchases) {
-    const payment = byReference.get(id)
-    const isPaid = payment?.status === 'APPROVED'
-    if (isPaid !== (state === 'completed')) {
-      wrong.push(`purchase ${id} is ${state}, its payment ${payment?.status ?? 'unknown'}`)
-    }
-    if (payment?.status === 'AUTHORIZED') wrong.push(`money for ${id} is still held on the card`)
-    if (!isPaid) continue
-    expectEqual(wrong, `what was charged for ${id}`, payment.amount, total.amount)
-    expectEqual(wrong, `the total of ${id}`, total.amount, amountOf(lines))
-    const owed = lines.reduce((all, { price, refunded }) => all + price.amount * refunded, 0)
-    expectEqual(wrong, `what was refunded of ${id}`, payment.refunded ?? 0, owed)
-  }
-  const known = new Set(purchases.map(({ id }) => id))
-  for (const { reference, status } of ledger) {
-    if (!known.has(reference)) wrong.push(`payment ${reference} (${status}) has no purchase`)
-  }
-  return wrong
 }
 
 /** The answers to clients match the records. P1: a purchase has all lines of the cart, or none. */

@@ -1,12 +1,11 @@
 /**
- * The audit at the end of a torture run. Stock, payments, histories and replicas must agree with
- * each other, and with what clients were told.
+ * The audit at the end of a torture run. `./agora audit` checks that the marketplace agrees with
+ * itself. The other checks compare it with what its clients have done and were told.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BuyerClient, PurchaseBody } from '../../buyer/api.ts'
 import { unitsIn } from '../../common/money.ts'
 import { differences } from '../cluster/databases.ts'
-import { readLedger } from './ledger.ts'
 import { allPages } from '../../common/pages.ts'
 import type { Side } from '../clients/consortium.ts'
 import type { Everybody } from '../clients/everybody.ts'
@@ -17,16 +16,15 @@ import { readRows, type TortureCluster } from '../cluster/cluster.ts'
 import {
   amountOf,
   answersAgree,
-  expectEqual,
   fairPrices,
   freshSearches,
   isCompleted,
-  paymentsAgree,
   settledInTime,
 } from './agreement.ts'
+import { auditBooks } from './books.ts'
 import { type Check, counted, explained } from './check.ts'
 import { auditConsortium } from './consortium.ts'
-import { readOrders, salesAgree, unitsAddUp, writesAreThere } from './stock.ts'
+import { putUpIsCounted, putUpSql, readOrders, writesAreThere } from './stock.ts'
 import { auditStores } from './stores.ts'
 
 const pollMs = 200
@@ -49,33 +47,27 @@ export async function audit(
   await closeTheDay(market.stores, ordersWithinMs + settleWithinMs)
   late.push(...(await untilSettled(cluster, settleWithinMs)))
 
-  const counts: string[] = []
   const purchases: PurchaseBody[] = []
   for (const { login, client } of market.shoppers) {
-    purchases.push(...(await purchasesOf(client, login, counts)))
+    purchases.push(...(await purchasesOf(client, login)))
   }
   const orders = await readOrders(trade.businesses)
-  const books = { offers: market.offers, purchases, delivered: orders.lines }
-  const [units, sales] = [await unitsAddUp(books), await salesAgree(books)]
-  const writes = await writesAreThere(books, trade.refunds)
+  const writes = await writesAreThere(market.offers, purchases, trade.refunds)
   const stores = await auditStores(market.stores, purchases)
   // Tills that go on reporting would keep the replicas from holding still.
   market.stores.street.close()
 
   const [ours, theirs] = consortium.sides
-  const ofSide = ({ buyer, login }: Side) => purchasesOf(buyer, login, [])
-  const trades = await auditConsortium(consortium, cluster.neighbour, ofSide)
+  const ofSide = ({ buyer, login }: Side) => purchasesOf(buyer, login)
+  const trades = await auditConsortium(consortium, cluster)
   const [imports, exports] = [await ofSide(ours), await ofSide(theirs)]
   const all = [...purchases, ...imports]
-  const payments = [
-    ...paymentsAgree(all, await readLedger(cluster.report)),
-    ...paymentsAgree(exports, await readLedger(theirs.report)),
-  ]
   const attempts = [market, ours, theirs].flatMap((some) => some.attempts)
   const answers = answersAgree(attempts, [...all, ...exports])
   const replicas = await replicasDiffer(cluster)
   // By now every replica has applied everything.
-  const held = await nothingHeld(cluster)
+  const putUp = putUpIsCounted(market.offers, await readRows(cluster, 'products', putUpSql))
+  const books = await auditBooks(cluster)
 
   const completed = all.filter(isCompleted)
   const lines = completed.flatMap((purchase) => purchase.lines)
@@ -94,15 +86,18 @@ export async function audit(
   const rows: [claim: string, covered: string, wrong: readonly string[]][] = [
     [
       'Every acknowledged write is there',
-      `${told('purchases', 'refunds', 'orders of partners')}, prices and votes`,
-      [...answers, ...writes, ...orders.wrong],
+      `${told('purchases', 'refunds', 'orders of partners')}, prices, units and votes`,
+      [...answers, ...writes, ...putUp, ...orders.wrong],
     ],
     [
-      'Units add up',
-      counted(unitsIn([...lines, ...orders.lines]), 'units sold online'),
-      [...units, ...held, ...counts],
+      'Money and units add up',
+      [
+        counted(amountOf(lines), 'cents charged'),
+        counted(unitsIn([...lines, ...orders.lines]), 'units sold online'),
+        counted(books.covered.items ?? 0, 'items'),
+      ].join(', '),
+      books.wrong,
     ],
-    ['Money adds up', counted(amountOf(lines), 'cents charged'), [...payments, ...sales]],
     ['Stores agree with their tills', told('receipts', 'orders delivered'), stores.wrong],
     ['Both marketplaces agree', told('purchases across marketplaces'), trades],
     [
@@ -127,18 +122,12 @@ export async function audit(
   return { checks, figures }
 }
 
-/** Adds to `wrong` if the buyer's count of items is not that of these purchases (P15). */
-async function purchasesOf(client: BuyerClient, login: Login, wrong: string[]) {
+async function purchasesOf(client: BuyerClient, login: Login): Promise<PurchaseBody[]> {
   // The audit may take longer than a session lasts.
   await client.login(login)
-  const own = await allPages(await client.listPurchases({ limit: 100 }), (next) =>
+  return await allPages(await client.listPurchases({ limit: 100 }), (next) =>
     client.nextPage<PurchaseBody>(next),
   )
-  const lines = own.filter(isCompleted).flatMap((purchase) => purchase.lines)
-  const kept = lines.reduce((sum, { quantity, refunded }) => sum + quantity - refunded, 0)
-  const { itemsPurchased } = await client.me()
-  expectEqual(wrong, `${login.username}'s count of items purchased`, itemsPurchased, kept)
-  return own
 }
 
 /** P12. It reads the database, because a request of a client could help a purchase along. */
@@ -165,10 +154,4 @@ async function readOpen(cluster: TortureCluster): Promise<string[]> {
 async function replicasDiffer(cluster: TortureCluster): Promise<string[] | undefined> {
   if (cluster.shared !== undefined) return undefined
   return [...(await differences(cluster, 'customers')), ...(await differences(cluster, 'products'))]
-}
-
-async function nothingHeld(cluster: TortureCluster): Promise<string[]> {
-  const sql = 'SELECT serial, held FROM state.items WHERE held <> 0'
-  const rows = await readRows(cluster, 'products', sql)
-  return rows.map(({ serial, held }) => `${held} units of item ${serial} are still reserved`)
 }

@@ -1,13 +1,11 @@
-/** The books of each item and each seller, over purchases, stores, the portals and refunds. */
+/** What sellers and businesses have written, against what the marketplace has now. */
 import { isDeepStrictEqual } from 'node:util'
+import type { QueryResultRow } from 'pg'
 import type { PurchaseBody } from '../../buyer/api.ts'
-import { unitsIn } from '../../common/money.ts'
-import type { SaleBody } from '../../seller/api.ts'
 import type { RefundBody } from '../../roles/api/bodies.ts'
-import { allPages } from '../../common/pages.ts'
 import type { Offer } from '../clients/people.ts'
 import type { Business } from '../clients/trade.ts'
-import { amountOf, expectEqual, isCompleted } from './agreement.ts'
+import { expectEqual } from './agreement.ts'
 
 type Line = {
   readonly itemId: string
@@ -15,74 +13,28 @@ type Line = {
   readonly price: { readonly amount: number }
 }
 
-export type Books = {
-  readonly offers: readonly Offer[]
-  readonly purchases: readonly PurchaseBody[]
-  /** Of the orders of businesses. */
-  readonly delivered: readonly Line[]
-}
-
 const refundsOf = (purchases: readonly PurchaseBody[]): RefundBody[] =>
   purchases.flatMap(({ refunds }) => refunds.filter(({ state }) => state === 'completed'))
 
-/** P2, T1, O11. */
-export async function unitsAddUp({ offers, purchases, delivered }: Books): Promise<string[]> {
-  const wrong: string[] = []
-  const bought = purchases.filter(isCompleted).flatMap(({ lines }) => lines)
-  // Those with a reason are of orders that no store could deliver. Their units never left (T9).
-  const returned = refundsOf(purchases).flatMap(({ restock, reason, lines }) =>
-    restock || reason !== undefined ? lines : [],
-  )
-  for (const { id, seller, putUp } of offers) {
-    const own = (lines: readonly Omit<Line, 'price'>[]): number =>
-      unitsIn(lines.filter(({ itemId }) => itemId === id))
-    const [{ shelves = [] } = {}] = (await seller.listStock({ item: id })).items
-    const parts = {
-      'for sale': (await seller.getItem(id)).item.quantity,
-      bought: own(bought),
-      'delivered to businesses': own(delivered),
-      // A cashier who insists may sell a unit that was never put up.
-      'in stores or sold there': shelves.reduce(
-        (n, one) => n + one.own + one.sold - one.corrected,
-        0,
-      ),
-      returned: -own(returned),
-    }
-    const all = Object.values(parts).reduce((sum, units) => sum + units, 0)
-    if (all === putUp) continue
-    const terms = Object.entries(parts).map(([name, units]) => `${units} ${name}`)
-    wrong.push(
-      `${putUp} units of item ${id} were put up, but there are ${all}: ${terms.join(', ')}`,
-    )
-  }
-  return wrong
-}
+export const putUpSql = "SELECT category || '-' || serial AS id, put_up FROM state.items"
 
-/** I7, P15, R4: what sellers see of their sales is what buyers and businesses see. */
-export async function salesAgree({ offers, purchases, delivered }: Books): Promise<string[]> {
+/** P2, T1. `./agora audit` compares these counts with where the units are. */
+export function putUpIsCounted(
+  offers: readonly Pick<Offer, 'id' | 'putUp'>[],
+  rows: readonly QueryResultRow[],
+): string[] {
   const wrong: string[] = []
-  const bought = purchases.filter(isCompleted).flatMap(({ lines }) => lines)
-  for (const seller of new Set(offers.map((offer) => offer.seller))) {
-    const isOwn = ({ itemId }: Pick<Line, 'itemId'>): boolean =>
-      offers.some((offer) => offer.id === itemId && offer.seller === seller)
-    const sold = [...bought, ...delivered].filter(isOwn)
-    const refunded = unitsIn(refundsOf(purchases).flatMap(({ lines }) => lines.filter(isOwn)))
-    const sales = await allPages(await seller.listSales({ limit: 100 }), (next) =>
-      seller.nextPage<SaleBody>(next),
-    )
-    const inSales = sales.reduce((sum, sale) => sum + sale.refunded, 0)
-    expectEqual(wrong, 'units in a seller’s sales', unitsIn(sales), unitsIn(sold))
-    expectEqual(wrong, 'cents in a seller’s sales', amountOf(sales), amountOf(sold))
-    expectEqual(wrong, 'refunded units in a seller’s sales', inSales, refunded)
-    const { itemsSold } = await seller.rating()
-    expectEqual(wrong, 'a seller’s items sold', itemsSold, unitsIn(sold) - refunded)
+  for (const { id, putUp } of offers) {
+    const counted = Number(rows.find((row) => row.id === id)?.put_up)
+    expectEqual(wrong, `units of item ${id} that count as put up`, counted, putUp)
   }
   return wrong
 }
 
 /** The last price and all votes of each item, and the refunds that its seller has asked for. */
 export async function writesAreThere(
-  { offers, purchases }: Books,
+  offers: readonly Offer[],
+  purchases: readonly PurchaseBody[],
   acknowledged: readonly RefundBody[],
 ): Promise<string[]> {
   const wrong: string[] = []

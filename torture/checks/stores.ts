@@ -35,10 +35,9 @@ export async function auditStores(
     const recorded = sorted(delivered.map((order) => order.id))
     expectEqual(wrong, `the orders that store ${id} handed over`, recorded, sorted(handedOver))
     for (const { itemId, shelves } of stock) {
-      const { sold = 0, promised = 0 } = shelves.find(({ storeId }) => storeId === id) ?? {}
+      const { sold = 0 } = shelves.find(({ storeId }) => storeId === id) ?? {}
       const about = `units of ${itemId} in store ${id}`
       expectEqual(wrong, `${about} that were sold`, sold, unitsOfItem(itemId, receipts))
-      expectEqual(wrong, `${about} that are still promised`, promised, 0)
     }
   }
   for (const { mustCount, id } of await seller.listStores()) {
@@ -64,27 +63,21 @@ type WithLines = {
 const unitsOfItem = (id: string, all: readonly WithLines[]): number =>
   unitsIn(all.flatMap(({ lines }) => lines.filter(({ itemId }) => itemId === id)))
 
-/** Each unit that was bought is in one order. It is delivered, or else refunded with a reason. */
+/** Each unit that was bought is in one order, and all orders have ended. */
 function ordersAgree(
   orders: readonly StoreOrderBody[],
   purchases: readonly PurchaseBody[],
   inStores: ReadonlySet<string>,
 ): string[] {
   const wrong: string[] = []
-  const completed = new Set(purchases.filter(isCompleted).map(({ id }) => id))
-  for (const { id, state, purchaseId } of orders) {
+  for (const { id, state } of orders) {
     if (!['delivered', 'cancelled'].includes(state)) wrong.push(`order ${id} is ${state}`)
-    if (!completed.has(purchaseId)) wrong.push(`order ${id} has no completed purchase`)
   }
-  for (const { id, lines, refunds } of purchases.filter(isCompleted)) {
+  for (const { id, lines } of purchases.filter(isCompleted)) {
     const own = orders.filter(({ purchaseId }) => purchaseId === id)
-    const cancelled = own.filter(({ state }) => state === 'cancelled')
-    const explained = refunds.filter(({ state, reason }) => state === 'completed' && reason)
     for (const { itemId, quantity } of lines.filter((line) => inStores.has(line.itemId))) {
       const about = `units of ${itemId} in purchase ${id}`
       expectEqual(wrong, `${about} that have an order`, unitsOfItem(itemId, own), quantity)
-      const [refunded, owed] = [unitsOfItem(itemId, explained), unitsOfItem(itemId, cancelled)]
-      expectEqual(wrong, `${about} that are refunded`, refunded, owed)
     }
   }
   return wrong
