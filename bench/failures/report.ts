@@ -1,7 +1,7 @@
 /** The table and the pictures of `./agora bench failures`. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { readText } from '../../platform/text-file.ts'
+import { RefusedFile, readText } from '../../platform/text-file.ts'
 import type { RunSummary } from '../measure.ts'
 import { drawChart } from '../picture.ts'
 import { sum, table } from '../report.ts'
@@ -108,7 +108,8 @@ export function openPage(path: string): { write(runs: readonly FailureRun[]): Pr
   const around = (): readonly [string, string] => {
     const text = readText(path)
     const [from, to] = [text.indexOf(marks[0]), text.indexOf(marks[1])]
-    if (from < 0 || to < from) throw new Error(`${path} needs these lines:\n${marks.join('\n')}`)
+    if (from < 0 || to < from)
+      throw new RefusedFile(`${path} needs these lines:\n${marks.join('\n')}`)
     return [text.slice(0, from + marks[0].length), text.slice(to)]
   }
   around()
