@@ -29,9 +29,12 @@ const common = new Set([
   'NODE_COMPILE_CACHE',
   'NODE_DISABLE_COMPILE_CACHE',
   'PATH',
+  'SSL_CERT_DIR',
+  'SSL_CERT_FILE',
   'SUDO_UID',
   'TERM',
   'TMUX',
+  'USER',
   'XDG_STATE_HOME',
 ])
 
@@ -150,6 +153,11 @@ it('only these files use process.env without the name of a variable', () => {
   const unnamed = /(?<!\.\.\.|\} = )\bprocess\.env\b(?!\.[A-Z]|,)/
   const files = sources(packageRoot).filter((path) => unnamed.test(readFileSync(path, 'utf8')))
   expect(files.map((path) => relative(packageRoot, path)).sort(), 'use platform/config.ts').toEqual(
-    ['cluster/servers.ts', 'platform/config.ts', 'vitest.config.ts'],
+    [
+      'cluster/servers.ts',
+      'platform/config.ts',
+      'platform/postgres/external/parameters.ts',
+      'vitest.config.ts',
+    ],
   )
 })
