@@ -30,11 +30,11 @@ function timesOf(tookMs: readonly number[]): string[] {
 
 /** Fails if a sale or an order was lost or doubled. */
 async function measure(flags: Flags, scope: Scope): Promise<Report> {
-  const { sellers, buyers, ca } = await new NewCluster(scope).start(flags.basePort)
+  const { sellers, buyers, ca, currency } = await new NewCluster(scope).start(flags.basePort)
   const options = { ca, signal: () => scope.signal }
   const seller = createSellerClient({ ...options, servers: sellers })
   await signUp(seller, 'stores')
-  const street = new Street(seller, sellers)
+  const street = new Street(seller, sellers, currency)
   scope.stops.add(() => street.close())
   say('A till sells ...')
   const { onlineMs, offlineMs, returnMs, counted } = await measureTill(street, flags.sales)

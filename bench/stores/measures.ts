@@ -8,8 +8,8 @@ import { type RunningStore, type Street, serveOrders } from './street.ts'
 
 const ITEMS = 50
 
-async function putUp({ seller }: Street, quantity: number): Promise<string> {
-  const price = { amount: 1_999, currency: 'USD' }
+async function putUp({ seller, currency }: Street, quantity: number): Promise<string> {
+  const price = { amount: 1_999, currency }
   const item = { name: 'Kettle', category: 4, keywords: [], condition: 'new', price } as const
   return (await seller.createItem({ ...item, quantity })).item.id
 }

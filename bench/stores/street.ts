@@ -14,14 +14,16 @@ export type RunningStore = OpenTill & {
 
 export class Street {
   readonly seller: SellerClient
+  readonly currency: string
   readonly #servers: readonly string[]
   readonly #folder = mkdtempSync(join(tmpdir(), 'agora-tills-'))
   readonly #stores: RunningStore[] = []
   /** What the disks of the tills have thrown. */
   readonly errors: unknown[] = []
 
-  constructor(seller: SellerClient, servers: readonly string[]) {
+  constructor(seller: SellerClient, servers: readonly string[], currency = 'USD') {
     this.seller = seller
+    this.currency = currency
     this.#servers = servers
   }
 

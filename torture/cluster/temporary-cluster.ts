@@ -59,6 +59,9 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
   const environment = {
     ...process.env,
     XDG_STATE_HOME: join(dataDir, 'sessions'),
+    // The clients trade in dollars, whatever the .env of this clone says.
+    CURRENCY: 'USD',
+    CURRENCY_DECIMALS: '',
     ...options.environment,
     ...options.addresses,
   }
