@@ -41,7 +41,9 @@ export async function currencyProblem(
   const goesOn = hasRun && (recorded.CURRENCY ?? currency) === currency
   if (!goesOn && !isIsoCurrency(currency) && !config.areDecimalsChosen) return unknown(config)
   const isOlder = goesOn && rememberedCurrency(directory.path, currency) === undefined
-  const told = impliedDecimals(currency) === undefined ? await toldSettings(config) : []
+  const codes = [currency, recorded.CURRENCY ?? currency]
+  const isOpen = codes.some((code) => impliedDecimals(code) === undefined)
+  const told = isOpen ? await toldSettings(config) : []
   const stored = isOlder ? [...told, { currency }] : told
   const data = 'The data of this marketplace'
   const [contradiction] = stored.flatMap((made) =>
