@@ -5,7 +5,6 @@ import { memberId } from '../common/member.ts'
 import { secretDigest } from '../replication/replica/data-settings.ts'
 import { loadConfig } from '../platform/config.ts'
 import { currencyConfig, rememberCurrency } from '../platform/currency-config.ts'
-import { firstPort } from '../platform/testing/ports.ts'
 import { temporaryFolder } from '../platform/testing/temporary-folder.ts'
 import { existingCluster, newCluster } from './cluster.ts'
 import { ClusterDirectory } from './directory.ts'
@@ -121,12 +120,10 @@ describe('up with data', () => {
 })
 
 describe('the decimals of the currency', () => {
-  // The replicas are asked, so the ports must be this file's own.
-  const here = { ...small, basePort: firstPort }
-  const problem = () => currencyProblem(next(here), { mayOpenData: false })
+  const problem = () => currencyProblem(next(small), { mayOpenData: false })
   const start = (): void => {
-    run(here)
-    rememberCurrency(directory.path, next(here).config)
+    run(small)
+    rememberCurrency(directory.path, next(small).config)
   }
 
   it('are those of ISO 4217 for new data, and stay [M4]', async () => {
@@ -142,14 +139,14 @@ describe('the decimals of the currency', () => {
     'are not asked for older data in %s',
     async (code) => {
       vi.stubEnv('CURRENCY', code)
-      run(here)
+      run(small)
       expect(await problem()).toBeUndefined()
     },
   )
 
   it.each(['HUF', 'RSD', 'SLL'])('are asked once for older data in %s [M4]', async (code) => {
     vi.stubEnv('CURRENCY', code)
-    run(here)
+    run(small)
     expect(await problem()).toContain(
       `CURRENCY_DECIMALS=2  if an item stored as 270000 costs 2700.00 ${code}`,
     )

@@ -17,7 +17,7 @@ import { createLogger } from '../../platform/observability/log.ts'
 import { startPostgres } from '../../platform/postgres/postgres.ts'
 import { contradictions } from '../../replication/replica/data-settings.ts'
 import type { DataSettings } from '../../replication/replicated-log.ts'
-import type { Cluster } from '../cluster.ts'
+import { type Cluster, isOnOneMachine } from '../cluster.ts'
 import type { ClusterConfig } from '../config.ts'
 import { madeWith } from '../made-with.ts'
 import { planCluster } from '../plan.ts'
@@ -43,7 +43,9 @@ export async function currencyProblem(
   const isOlder = goesOn && rememberedCurrency(directory.path, currency) === undefined
   const codes = [currency, recorded.CURRENCY ?? currency]
   const isOpen = codes.some((code) => impliedDecimals(code) === undefined)
-  const told = isOpen ? await toldSettings(config) : []
+  // Asking replicas that are down takes seconds.
+  const mayRun = !isOnOneMachine(cluster) || runningParts(directory).length > 0
+  const told = isOpen && mayRun ? await toldSettings(config) : []
   const stored = isOlder ? [...told, { currency }] : told
   const data = 'The data of this marketplace'
   const [contradiction] = stored.flatMap((made) =>
