@@ -151,7 +151,7 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
 async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>> {
   const { home, partner, deadline } = asked
   const { month, lines, ...theirs } = parse(messages.holdRequest, asked.body)
-  const problem = messages.currencyProblem(theirs, home)
+  const problem = messages.currencyProblem(theirs, home, partner)
   if (problem !== undefined) {
     const message = `${home.self.name} does not sell to ${partner.name}: ${problem}`
     throw new AppError('CURRENCY_MISMATCH', { message })

@@ -123,7 +123,7 @@ export class Follower {
         attemptMs: ATTEMPT_MS,
         answerMaxBytes: PAGE_MAX_BYTES,
       })
-      const problem = currencyProblem(reply, this.#home)
+      const problem = currencyProblem(reply, this.#home, this.#link.partner)
       if (problem !== undefined) return problem
       // An item that breaks our rules is not for sale here.
       const changes = reply.changes.map(({ itemId, item, offer }) => ({

@@ -1,7 +1,9 @@
 /** Holding units between marketplaces whose forints may have other decimals. */
 import { expect, it } from 'vitest'
 import { monthOf } from '../common/trades.ts'
+import { ConfigReader } from '../platform/config-reader.ts'
 import { answerPartner } from './answer.ts'
+import { consortiumConfig } from './config.ts'
 import { holdAt } from './hold.ts'
 import { type Home, Link } from './link.ts'
 import { currencyProblem } from './messages.ts'
@@ -58,12 +60,23 @@ it.each([
 it('is not taken from an older owner, which has not compared the decimals', async () => {
   const { home, written } = market('sud', 'nord', 2)
   const link = { partner: { name: 'nord' }, call: async () => ({ reply: { held }, evidence: '' }) }
-  await expect(holdAt(home, link as unknown as Link, hold)).rejects.toThrow('must be upgraded')
+  await expect(holdAt(home, link as unknown as Link, hold)).rejects.toThrow('Nothing can be')
   expect(written).toMatchObject([{ command: 'noteHold', held: undefined }])
 })
 
 it('needs no word about decimals that are not in doubt', () => {
   const ours = { currency: 'KWD', currencyDecimals: 3 }
-  expect(currencyProblem({ currency: 'KWD' }, ours)).toBeUndefined()
-  expect(currencyProblem({ currency: 'BHD' }, ours)).toBe('its prices are in BHD, not KWD')
+  expect(currencyProblem({ currency: 'KWD' }, ours, {})).toBeUndefined()
+  expect(currencyProblem({ currency: 'BHD' }, ours, {})).toBe('its prices are in BHD, not KWD')
+})
+
+it('works with an older partner for which the operator has settled the decimals', async () => {
+  const { home, partner } = market('sud', 'nord', 0)
+  const CONSORTIUM = `nord http://nord ${partner.publicKey} 10`
+  const environment = { MARKETPLACE_NAME: 'sud', CONSORTIUM, CONSORTIUM_SAME_DECIMALS: 'nord' }
+  const [settled = partner] = consortiumConfig(new ConfigReader(environment)).partners
+  const link = { partner: settled, call: async () => ({ reply: { held }, evidence: '' }) }
+  expect([...(await holdAt(home, link as unknown as Link, hold)).values()]).toEqual([2_700])
+  const told = { currency: 'HUF', currencyDecimals: 2 }
+  expect(currencyProblem(told, home, settled)).toBe('its HUF has 2 decimals, not 0')
 })

@@ -52,7 +52,7 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<st
     })
   const granted = reply && 'held' in reply ? reply : undefined
   // An older partner has compared the currency, but not its decimals.
-  const problem = granted && currencyProblem({ ...granted, currency }, home)
+  const problem = granted && currencyProblem({ ...granted, currency }, home, link.partner)
   const held = granted && !problem && isAsAsked(granted.held, hold) ? granted.held : undefined
   const noted = { partner, purchaseId, evidence, held }
   const trade = await firstBooks(home).write('noteHold', noted, deadlineOf(home))
@@ -60,7 +60,10 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<st
   if (trade.state !== 'asked')
     return new Map(trade.lines.map((one) => [one.copyId ?? '', one.price]))
   if (reply && 'refused' in reply) throw refusalOf(reply.refused, { ...hold, partner, currency })
-  if (problem) throw unavailable(`Nothing can be bought from ${partner}: ${problem}.`)
+  if (problem) {
+    home.warn(partner, `nothing is bought from a partner: ${problem}`)
+    throw unavailable(`Nothing can be bought from ${partner} at the moment.`)
+  }
   home.warn(partner, `a partner has signed other terms than purchase ${purchaseId} has asked for`)
   throw unavailable(`${partner} does not keep to its offer.`)
 }

@@ -6,6 +6,7 @@ import { parsePurchaseId } from '../common/ids.ts'
 import { type Currency, impliedDecimals } from '../common/money.ts'
 import { holdRefusals } from '../common/trades.ts'
 import { tradeShapes as shape } from '../db-products/api.ts'
+import type { Partner } from './config.ts'
 
 export const basePath = '/consortium/v1'
 
@@ -25,12 +26,14 @@ const outcome = z.enum(['sold', 'released'])
 export function currencyProblem(
   theirs: { readonly currency: string; readonly currencyDecimals?: number | undefined },
   ours: Currency,
+  { hasOurDecimals }: Pick<Partner, 'hasOurDecimals'>,
 ): string | undefined {
-  const { currency, currencyDecimals = impliedDecimals(currency) } = theirs
+  const untold = hasOurDecimals ? ours.currencyDecimals : impliedDecimals(theirs.currency)
+  const { currency, currencyDecimals = untold } = theirs
   if (currency !== ours.currency) return `its prices are in ${currency}, not ${ours.currency}`
   if (currencyDecimals === ours.currencyDecimals) return undefined
   return currencyDecimals === undefined
-    ? `it does not say how many decimals its ${currency} has, and must be upgraded`
+    ? `it does not say how many decimals its ${currency} has, and must be upgraded or named in CONSORTIUM_SAME_DECIMALS`
     : `its ${currency} has ${currencyDecimals} decimals, not ${ours.currencyDecimals}`
 }
 
