@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { describeUrl, parseUrl, withDatabase } from './url.ts'
+import { parseUrl, withDatabase } from './url.ts'
 
 const several = 'postgres://agora:p%40ss@db1, db2:5433,[::1]:5434/shop?sslmode=verify-full'
 const parametersOf = (url: string) => Object.fromEntries(parseUrl(url).parameters)
@@ -23,7 +23,6 @@ describe('a URL', () => {
   ])('may have the password %s', (written, password) => {
     const url = `postgres://agora:${written}@db1/shop`
     expect(parametersOf(url)).toEqual({ user: 'agora', password, host: 'db1' })
-    expect(describeUrl(url)).toBe('postgres://agora:***@db1/shop')
   })
 
   it.each([
@@ -40,15 +39,12 @@ describe('a URL', () => {
   ])('is refused without a part of its password: %s', (url) => {
     expect(() => parseUrl(url)).toThrow('percent-encoded')
     expect(() => parseUrl(url)).not.toThrow(/Qx|Zy9|731/)
-    expect(describeUrl(url)).toBe('postgres://***')
   })
 
-  it('is described without its parameters, and so is anything else', () => {
-    expect(describeUrl('postgres://db1/shop?password=hunter2')).toBe('postgres://db1/shop?…')
-    expect(describeUrl('mysql://me:hunter2@db/x')).toBe('mysql://***')
-    const keywords = 'host=db1 password=hunter2'
-    expect(describeUrl(keywords)).toBe('***')
-    expect(() => parseUrl(keywords)).toThrow('as in postgres://USER:PASSWORD@HOST')
+  it('is not written with keywords', () => {
+    expect(() => parseUrl('host=db1 password=hunter2')).toThrow(
+      'as in postgres://USER:PASSWORD@HOST',
+    )
   })
 
   it('takes another database', () => {

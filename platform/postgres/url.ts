@@ -94,21 +94,6 @@ function decode(text: string): string {
   throw new UrlProblem(encoded)
 }
 
-/**
- * For messages: `postgres://agora:***@db1/agora`, without parameters. If the URL is malformed,
- * nobody knows where its password is, so only the scheme is left.
- */
-export function describeUrl(url: string): string {
-  try {
-    parseUrl(url)
-  } catch {
-    return `${/^[a-z]+:\/\//i.exec(url)?.[0] ?? ''}***`
-  }
-  const [, scheme, login, hosts, path, query] = parts.exec(url) ?? []
-  const user = login === undefined ? '' : `${login.replace(/:.*/s, ':***')}@`
-  return `${scheme}${user}${hosts}${path === undefined ? '' : `/${path}`}${query ? '?…' : ''}`
-}
-
 /** The same URL with another database. `name` gets the present one, or an empty text. */
 export function withDatabase(url: string, name: (present: string) => string): string {
   const [, scheme, login, hosts, path = '', query] = parts.exec(url) ?? []

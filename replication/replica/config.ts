@@ -13,7 +13,7 @@ import {
 import { type ProcessConfig, secretConfig } from '../../platform/config.ts'
 import type { ConfigReader } from '../../platform/config-reader.ts'
 import { describeHost, readUrl } from '../../platform/postgres/external/parameters.ts'
-import { describeUrl, parseUrl, UrlProblem } from '../../platform/postgres/url.ts'
+import { parseUrl, UrlProblem } from '../../platform/postgres/url.ts'
 
 export type ReplicaConfig = ProcessConfig & ReturnType<typeof replicaConfig>
 
@@ -75,7 +75,7 @@ function readDatabaseUrl(read: ConfigReader, isEngine: boolean): string | undefi
     return url
   } catch (error) {
     if (!(error instanceof UrlProblem)) throw error
-    read.refuse(variable, error.expected, describeUrl(url))
+    read.refuse(variable, error.expected)
     return undefined
   }
 }
