@@ -4,6 +4,8 @@
  */
 import { existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { messageOf } from '../../common/errors.ts'
+import { say } from '../../roles/cli/output.ts'
 import type { ClusterDirectory } from '../directory.ts'
 
 export const secretFiles = ['cluster-secret', 'keep-secret'] as const
@@ -14,7 +16,12 @@ const notePath = ({ path }: ClusterDirectory): string => join(path, 'keep-secret
 export function keepSecret(directory: ClusterDirectory): void {
   if (!existsSync(join(directory.path, 'cluster-secret')) || existsSync(notePath(directory))) return
   const text = 'While this file is here, "down --purge" keeps cluster-secret.\n'
-  writeFileSync(notePath(directory), text, { mode: 0o600, flush: true })
+  try {
+    writeFileSync(notePath(directory), text, { mode: 0o600, flush: true })
+  } catch (error) {
+    // A disk that is full or read-only must not prevent a backup.
+    say(`"down --purge" may delete the secret, so keep a copy of it. ${messageOf(error)}`)
+  }
 }
 
 /** Who needs the secret when the data is gone. Undefined: nobody, as far as is known here. */

@@ -14,7 +14,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { restartFeed } from '../feed/record.ts'
 import type { Application, Restored } from './application.ts'
-import { gapSchema } from './gap.ts'
+import { gapRule, gapSchema } from './gap.ts'
 import { migrationsAfter, upgradeSql } from './migrations.ts'
 import { stateVersion } from './versions.ts'
 
@@ -36,8 +36,8 @@ export const restoreCommandSchema = z.discriminatedUnion('type', [
     backupId,
     /** Of the rows. Undefined: 9, whose programs know no other. */
     version: z.number().int().min(oldestRestorable).max(stateVersion).optional(),
-    /** Programs before version 11 leave none. */
-    gap: gapSchema.optional(),
+    /** The command line of 0.2.0 sends none. Undefined: the log is of an older version. */
+    gap: gapSchema.default(gapRule.base).optional(),
     tables: z.array(
       z.strictObject({
         name,
