@@ -7,7 +7,7 @@ import type { Payments } from './ports.ts'
 
 export type WatchedPayments = {
   readonly payments: Payments
-  /** For /readyz, which strangers can read. Undefined once such a call has been answered again. */
+  /** For /readyz. Undefined once such a call has been answered again. */
   trouble(): string | undefined
 }
 
