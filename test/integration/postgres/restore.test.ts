@@ -190,7 +190,7 @@ async function groupOf<Own extends { readonly type: string }>(group: Application
 const noonMs = 1_700_000_000_000
 const dayMs = 86_400_000
 const thing = { sellerId: 1, name: 'Pen', category: 7, condition: 'new', price: 2 } as const
-const putUp = { type: 'createItem', ...thing, keywords: [], quantity: 5 } as const
+const putUp = { type: 'createItem', ...thing, keywords: [] as string[], quantity: 5 } as const
 
 it('a group that the backup lacks leaves the gap in its own slot [H8]', async () => {
   const { must, select } = await groupOf(productsApplication('USD', 3))

@@ -4,6 +4,8 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
+import type { StoreOrderBody } from '../../../common/stores.ts'
+import type { PageBody } from '../../../roles/api/bodies.ts'
 import { oldestRestorable } from '../../../replication/state-machine/restore.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { createApiClient } from '../../../roles/api/http-client.ts'
@@ -81,6 +83,12 @@ const ways = {
   backup: () => startCluster({ flags, prepare: useOldSecret }),
 }
 
+/** The stored orders are open, so a restore holds them up, and says so. */
+function asRestored(page: PageBody<StoreOrderBody>): object {
+  const reason = expect.stringContaining('restored from a backup')
+  return { ...page, items: page.items.map((order) => ({ ...order, reason, isRestored: true })) }
+}
+
 describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way) => {
   let cluster: TestCluster
   let seller: SellerClient
@@ -107,7 +115,9 @@ describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way)
       const api = createApiClient({ servers, token: tokens[role], giveUpAfterMs: 60_000 })
       const answer = await api.request(request).finally(api.close)
       const isReplayed = request.method !== 'get'
-      expect(answer, `${request.method} ${request.path}`).toMatchObject({ body, isReplayed })
+      const isHeldUp = way === 'backup' && request.path === '/v1/store-orders'
+      const expected = { body: isHeldUp ? asRestored(body as PageBody<StoreOrderBody>) : body }
+      expect(answer, `${request.method} ${request.path}`).toMatchObject({ ...expected, isReplayed })
     }
   })
 
