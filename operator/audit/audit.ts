@@ -38,7 +38,7 @@ export async function audit(
     findings.add(await ledgerFile(ledger))
     for (const subject of subjectsOf(sources)) await findings.goThrough(subject)
     await findings.goThrough(statements(cluster, findings.statements, (one) => skipped.add(one)))
-    findings.add(groups.flatMap(stoppedAsWrong))
+    findings.add(groups.flatMap((group) => group.stoppedAsWrong()))
   } finally {
     for (const one of [...groups, ledger]) one.close()
   }
@@ -57,16 +57,4 @@ async function ledgerFile(ledger: AuditedLedger): Promise<Difference[]> {
   const { path, isIntact } = await ledger.file()
   const sentence = `The file ${path} is not what the payment service has written. After a restart, it would have other payments.`
   return isIntact ? [] : [{ kind: 'ledger-file', subject: 'ledger', facts: { path }, sentence }]
-}
-
-/** Such a replica cannot be read any more, because it has stopped itself. */
-function stoppedAsWrong({ diverged, leftOut }: AuditedGroup): Difference[] {
-  return leftOut
-    .filter(([name]) => diverged.has(name))
-    .map(([name]) => ({
-      kind: 'replicas',
-      subject: name,
-      facts: {},
-      sentence: `${name} has stopped because its rows differ from the majority's. See ./agora status.`,
-    }))
 }

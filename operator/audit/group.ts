@@ -5,15 +5,17 @@ import type { ReplicaGroup } from '../../cluster/plan.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { RpcClient } from '../../platform/rpc/client.ts'
 import { auditDefinition, pageKeysMax, pageTimeoutMs } from '../../replication/audit/service.ts'
+import type { Difference } from './difference.ts'
 
 /** The record of one key as JSON, by the name of the replica that has it. */
 export type Copies = ReadonlyMap<string, string>
 
 /** Until a replica has answered once. One that hangs must not cost a whole page's time. */
-const firstTimeoutMs = 5_000
+const firstTimeoutMs = 15_000
 /** For a group that has no leader at the moment, or is busy. */
 const patienceMs = 10_000
 const retryMs = 250
+const attemptsMax = 3
 
 type Reachable = { readonly config: Pick<Cluster['config'], 'engines' | 'clusterSecret'> }
 type Replica = { readonly name: string; readonly client: RpcClient; hasAnswered: boolean }
@@ -22,13 +24,13 @@ export type GroupViews = Pick<AuditedGroup, 'keys' | 'read' | 'nowMs'>
 
 export class AuditedGroup {
   readonly name: ReplicaGroup['name']
-  /** Those that the group's own consistency check has found to be wrong. */
-  readonly diverged = new Set<string>()
   /** Group time at the latest read. */
   nowMs = 0
   readonly #replicas: readonly Replica[]
   /** Why replicas are no longer asked, by their names. */
   readonly #silent = new Map<string, string>()
+  /** Those that the group's own consistency check has found to be wrong. */
+  readonly #diverged = new Set<string>()
   /** All members have the same PostgreSQL, so any one will do. */
   readonly #isShared: boolean
 
@@ -70,12 +72,22 @@ export class AuditedGroup {
         const reply = await client.call(auditDefinition().ReadRecords, request, deadline())
         records.push(...reply.json)
         this.nowMs = reply.groupTimeMs
-        for (const id of reply.diverged) this.diverged.add(`${this.name}-${id}`)
+        for (const id of reply.diverged) this.#diverged.add(`${this.name}-${id}`)
       }
       return records
     })
     const all = [...answers]
     return keys.map((_, place) => new Map(all.map(([name, json]) => [name, json[place] as string])))
+  }
+
+  /** The rows of these replicas cannot be read any more. Call it after read(). */
+  stoppedAsWrong(): Difference[] {
+    return this.leftOut.flatMap(([name]) => {
+      const sentence = `${name} has stopped because its rows differ from the majority's. See ./agora status.`
+      return this.#diverged.has(name)
+        ? { kind: 'replicas', subject: name, facts: {}, sentence }
+        : []
+    })
   }
 
   close(): void {
@@ -102,7 +114,8 @@ export class AuditedGroup {
   async #askOnce<Answer>(call: Call<Answer>) {
     const answers = new Map<string, Answer>()
     const failures: [string, AppError][] = []
-    const askOne = async (replica: Replica): Promise<void> => {
+    const askOne = async (replica: Replica, attempt = 1): Promise<void> => {
+      const startedAtMs = performance.now()
       const timeoutMs = replica.hasAnswered ? pageTimeoutMs : firstTimeoutMs
       try {
         const answer = await call(replica, () => ({ atUnixMs: Date.now() + timeoutMs }))
@@ -110,11 +123,14 @@ export class AuditedGroup {
         replica.hasAnswered = true
       } catch (error) {
         if (!(error instanceof AppError && isRetryable(error))) throw error
-        failures.push([replica.name, error])
+        const isWorthRepeating =
+          attempt < attemptsMax && performance.now() - startedAtMs < patienceMs
+        if (isWorthRepeating) await sleep(retryMs).then(() => askOne(replica, attempt + 1))
+        else failures.push([replica.name, error])
       }
     }
     const asked = this.#replicas.filter(({ name }) => !this.#silent.has(name))
-    if (!this.#isShared) await Promise.all(asked.map(askOne))
+    if (!this.#isShared) await Promise.all(asked.map((replica) => askOne(replica)))
     else for (const replica of asked) if (answers.size === 0) await askOne(replica)
     return { answers: new Map([...answers].sort(([a], [b]) => (a < b ? -1 : 1))), failures }
   }

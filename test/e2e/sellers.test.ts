@@ -1,5 +1,6 @@
 /** The rules of docs/using/rules.md about stores, import and export, on one small cluster. */
-import { afterAll, beforeAll, describe } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { expectNoDifferences } from './audit.ts'
 import { importTests, itemsMax } from './import.ts'
 import { orderTests, unansweredOrderTests } from './stores/orders.ts'
 import { tillTests } from './stores/tills.ts'
@@ -17,4 +18,8 @@ describe.concurrent('meanwhile', () => {
   describe.concurrent('an online order', () => orderTests(() => town))
   describe.sequential('a till', () => tillTests(() => town))
   describe.sequential('import and export', () => importTests(() => town.cluster))
+})
+
+it('in the end, the audit finds no difference in items, stores and their orders [E4]', async () => {
+  expect((await expectNoDifferences(town.cluster)).storeOrders).toBeGreaterThan(0)
 })

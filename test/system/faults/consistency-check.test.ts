@@ -27,6 +27,8 @@ import {
   command,
   ordered,
 } from '../../integration/postgres/state-machine-fixture.ts'
+import { AuditedGroup } from '../../../operator/audit/group.ts'
+import { secret } from '../../integration/replicas/replica-fixture.ts'
 import { startThree, type ThreeReplicas } from '../../integration/replicas/three-replicas.ts'
 
 const tampering = {
@@ -81,6 +83,13 @@ describe.each(['products', 'customers'] as const)('replicas of %s', (name) => {
     })
 
     await three.stop(2)
+    const engines = { customers: 'replicas', products: 'replicas' } as const
+    const config = { engines, clusterSecret: secret }
+    const audited = new AuditedGroup({ config }, { kind: name, name, members: three.members })
+    await audited
+      .read(name === 'products' ? 'items' : 'buyers', ['1'])
+      .finally(() => audited.close())
+    expect(audited.stoppedAsWrong()).toMatchObject([{ kind: 'replicas', subject: `${name}-2` }])
     await expect(three.start(2)).rejects.toThrow('does not start with this data')
     if (name === 'products') await three.write(1)
   })
