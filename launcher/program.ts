@@ -20,6 +20,7 @@ import { addAuditCommand } from '../operator/audit/command-line.ts'
 import { addAfterRestoreCommand, addBackupCommands } from '../operator/backup/command-line.ts'
 import { addConsortiumCommands } from '../operator/consortium/command-line.ts'
 import { addFeedCommand } from '../operator/feed/command-line.ts'
+import { addSettleCommand } from '../operator/settle/command-line.ts'
 import { addPurchaseCommands } from '../operator/purchases/command-line.ts'
 import { isPackage, packageRoot } from '../platform/assets.ts'
 import { exitCodes } from '../platform/terminal/exit-codes.ts'
@@ -41,6 +42,7 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
     addAuditCommand,
     addBackupCommands,
     addAfterRestoreCommand,
+    addSettleCommand,
   ],
   'Maintain the cluster:': [
     addRestartCommand,

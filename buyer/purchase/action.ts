@@ -41,6 +41,13 @@ export const interrupted: PurchaseFailure = {
   message: 'The purchase was interrupted and given up; you pay nothing for it.',
 }
 
+/** After a restore: the card was charged, but what was sold is lost. The payment is not voided. */
+export const leftToOperator: PurchaseFailure = {
+  code: 'INTERNAL',
+  message:
+    "The records of this purchase were lost. Ask the marketplace's operator about your payment.",
+}
+
 /**
  * For an error that does not go away with a retry and that decides nothing, such as a SOAP fault.
  * An earlier attempt may still take effect, so the purchase is given up and compensated.

@@ -18,6 +18,7 @@ import {
   type Context,
   type DriveOptions,
   interrupted,
+  leftToOperator,
   watched,
 } from './action.ts'
 import { capture, endReview, joinQueue, screenAndPay } from './pay.ts'
@@ -176,7 +177,11 @@ async function compensate(purchase: Purchase, context: Context): Promise<Step> {
   // A reservation that is refused under the first claim comes before any use of the card.
   const isCardUnused = claim === 1 && reservationRefusals.has(failure.code)
   // Only a decline is final. After any other failure a charge may still be on its way.
-  if (!isCardUnused && failure.code !== 'PAYMENT_DECLINED') {
+  if (
+    !isCardUnused &&
+    failure.code !== 'PAYMENT_DECLINED' &&
+    failure.code !== leftToOperator.code
+  ) {
     const { status } = await retry((attempt) => ports.payments.voidPayment(id, attempt))
     assert(status === 'VOIDED' || status === 'DECLINED', `a voided payment is not ${status}`)
   }

@@ -106,7 +106,10 @@ export function reservations(
         restock,
       }
       await atEach(lines, (group, own) =>
-        group.countRefund({ ...request, lines: own }, { deadline }),
+        group.countRefund({ ...request, lines: own }, { deadline }).catch((error: unknown) => {
+          // A restore has lost the sale. The buyer has the money, so the refund must end.
+          if (!(error instanceof AppError && error.code === 'NOT_REFUNDABLE')) throw error
+        }),
       )
     },
     async listOrdersToRefund(limit, deadline) {

@@ -7,7 +7,7 @@
  */
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
-import { isRefundOpen } from '../../common/purchase-states.ts'
+import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { refundIdOf, type StoreOrderBody } from '../../common/stores.ts'
 import { describeMoney, describePayment, refundDisagreement } from './disagreements.ts'
 import type { Ports, Refund, RefundStep, Undeliverable } from './ports.ts'
@@ -35,13 +35,22 @@ export async function openRefundOf(
 async function open(units: Undeliverable, ports: Ports, deadline: Deadline) {
   const { records } = ports
   const retry = <T>(call: (attempt: Deadline) => Promise<T>) => withRetry(call, ports, deadline)
-  // Units are sold one step before their purchase is completed.
-  const { state } = await retry((attempt) => records.get(units.purchaseId, attempt))
-  if (state !== 'completed') return 'too early'
-  return await retry((attempt) => records.openRefund(units, attempt)).catch((error) => {
-    if (error instanceof AppError && error.code === 'NOT_REFUNDABLE') return undefined
-    throw error
-  })
+  try {
+    // Units are sold one step before their purchase is completed.
+    const { state } = await retry((attempt) => records.get(units.purchaseId, attempt))
+    if (isOpen(state)) return 'too early'
+    return await retry((attempt) => records.openRefund(units, attempt))
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    if (error.code === 'NOT_REFUNDABLE') return undefined
+    if (error.code !== 'PURCHASE_NOT_FOUND') throw error
+    const advice = `./agora refund ${units.purchaseId}`
+    ports.tellOperator(
+      units.purchaseId,
+      `A lost purchase cannot be delivered. To repay it: ${advice}`,
+    )
+    return undefined
+  }
 }
 
 /**

@@ -2,17 +2,20 @@
  * Watches the database groups while a cluster starts. Reports why a group takes no writes, and
  * finds replicas that run but do not belong to their group.
  */
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { MemberId } from '../../common/member.ts'
 import { groupNumbers, productGroupName } from '../../common/product-groups.ts'
 import { aboutProducts, type Cluster } from '../cluster.ts'
 import { connectToCustomers, connectToProducts, connectToSharing } from '../members/group.ts'
 import { formatList } from '../format.ts'
+import { teamOf } from '../plan.ts'
 import { groupsWithoutMajority, tooFewMembers } from '../status/lost-majority.ts'
 import { readStatus } from '../status/status.ts'
 
 /** Most starts are over by then, and looking slows them down. */
 const firstLookMs = 6_000
 const lookEveryMs = 1_000
+const waitEveryMs = 5_000
 /** In every group, the members need a moment to find each other. */
 const looksBeforeReport = 5
 
@@ -74,6 +77,27 @@ export function watchGroups(
       for (const one of [...products, customers]) one.close()
     },
   }
+}
+
+/**
+ * The survivors of a lost majority can be salvaged only while they run, so a start must not give
+ * up on them. Resolves when every group takes writes. False, at once, if no majority is missing.
+ */
+export async function outwaitLostMajority(
+  cluster: Cluster,
+  say: (line: string) => void,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const broken = groupsWithoutMajority(await readStatus(cluster))
+  if (broken.length === 0) return false
+  for (const group of broken) say(tooFewMembers(group))
+  say('Agora is not ready, but its processes go on running. Ctrl-C stops everything.')
+  while (!signal.aborted) {
+    await sleep(waitEveryMs, undefined, { ref: false })
+    const writing = (await readStatus(cluster)).filter((one) => one.replication?.writable)
+    if (broken.every((group) => writing.some((one) => teamOf(one) === group))) break
+  }
+  return true
 }
 
 type GroupState = {

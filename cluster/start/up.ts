@@ -24,14 +24,12 @@ import { stopLeftovers } from '../control/down.ts'
 import { currencyProblem } from './currency.ts'
 import { dataProblems } from './data-problems.ts'
 import { databaseProblems } from './database-problems.ts'
-import { watchGroups } from './group-problems.ts'
+import { outwaitLostMajority, watchGroups } from './group-problems.ts'
 import { portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
 import { recordIn, runUntilStopped } from './run.ts'
 import { runningParts, runningSupervisor } from '../processes/running.ts'
 import { nodeAdvice } from '../processes/runtime.ts'
-import { groupsWithoutMajority, tooFewMembers } from '../status/lost-majority.ts'
-import { readStatus } from '../status/status.ts'
 
 /** What `--json` and `--ready-file` print. */
 export type ReadyReport = {
@@ -93,8 +91,9 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
           return supervisor.update(planCluster(changed.config))
         },
       })
-      const start = await awaitStart(cluster, plans, { timeoutMs: options.readyTimeoutMs, signal })
-      if (start !== 'ready') return start === 'without majority'
+      if (!(await allReady(cluster, plans, { timeoutMs: options.readyTimeoutMs, signal }))) {
+        return false
+      }
       page = await openClusterPage(cluster)
       if (cluster.config.partners.length > 0) {
         consortiumPage = await (await import('../consortium/page.ts')).serveConsortiumPage(cluster)
@@ -168,15 +167,12 @@ function whyUnwritable(file: string): string | undefined {
   }
 }
 
-/**
- * Tells the user how far the start is. A cluster in which a group has lost its majority never gets
- * ready, but must go on running: only then can the data of the survivors be salvaged.
- */
-async function awaitStart(
+/** Tells the user how far the start is. False if a process is not ready in time. */
+async function allReady(
   cluster: Cluster,
   plans: readonly PlannedProcess[],
   waiting: { readonly timeoutMs: number; readonly signal: AbortSignal },
-): Promise<'ready' | 'failed' | 'without majority'> {
+): Promise<boolean> {
   const { directory } = cluster
   const heldDown = plans.filter(({ name }) => directory.isHeldDown(name))
   for (const { name } of heldDown) {
@@ -197,18 +193,16 @@ async function awaitStart(
   )
   groups.stop()
   if (isTTY) process.stderr.write('\r\u001b[K')
-  if (waiting.signal.aborted) return 'ready'
-  const broken = notReady.length === 0 ? [] : groupsWithoutMajority(await readStatus(cluster))
-  if (broken.length > 0) {
-    for (const group of broken) say(tooFewMembers(group))
-    say('Agora is not ready. Its processes go on running for that. Ctrl-C stops everything.')
-    return 'without majority'
+  if (waiting.signal.aborted) return true
+  const isFailed = !notReady.every(({ isBlocked }) => isBlocked)
+  if (isFailed && (await outwaitLostMajority(cluster, say, waiting.signal))) {
+    return waiting.signal.aborted || (await allReady(cluster, plans, waiting))
   }
   for (const { plan, reason, isBlocked } of notReady) {
     if (isBlocked) say(`${plan.name} runs, but does not belong to its group. ${reason}`)
     else say(`${plan.name} is not ready: ${reason}. Its log: ${directory.logPath(plan.name)}`)
   }
-  return notReady.every(({ isBlocked }) => isBlocked) ? 'ready' : 'failed'
+  return !isFailed
 }
 
 export function readyReport(

@@ -15,6 +15,7 @@ import { items } from '../items/tables.ts'
 import { sellers } from '../sellers/tables.ts'
 import { bought } from '../votes/tables.ts'
 import { confirm, hold, release, reservedLine, shortfallOf, viewOf, type Wanted } from './holds.ts'
+import { bookSale } from './lost-sales.ts'
 import { type ReservationRow, reservations, type ReservationView } from './tables.ts'
 
 const line = (currency: string) =>
@@ -94,6 +95,17 @@ export const reservationCalls = {
       }
     },
     apply: confirm,
+    reply: reservationReply,
+  }),
+
+  bookSale: command('bookSale', {
+    since: 11,
+    // Only the operator.
+    callers: [],
+    route: 'chosen',
+    refusals: ['ITEM_NOT_FOUND', 'OUT_OF_STOCK', 'PARTNER_UNAVAILABLE', 'ILLEGAL_TRANSITION'],
+    shape: purchase,
+    apply: bookSale,
     reply: reservationReply,
   }),
 

@@ -17,6 +17,7 @@ import { type SaleRow, sales } from '../sales/tables.ts'
 import { isOnline, type Part, partsOf, split } from './routing.ts'
 import {
   beforeRestore,
+  HELD_AT_LOST_TIME,
   IS_OPEN,
   isRestored,
   type Setback,
@@ -61,7 +62,8 @@ export async function placeOrders(
     const order = { ...what, ...unassigned, id, seller_id, placed_at_ms: groupTimeMs }
     // If a backup has the reservation, the lost marketplace may have sold and delivered it, too.
     const restoredUntilMs = await lastNumber(beforeRestore.holds, tables)
-    const setback = restoredUntilMs > 0 && heldAtMs <= restoredUntilMs ? 'restored' : null
+    const isInBackup = restoredUntilMs > 0 && heldAtMs <= restoredUntilMs
+    const setback = isInBackup || heldAtMs === HELD_AT_LOST_TIME ? 'restored' : null
     await route({ ...order, passed_by: [], setback }, tables, groupTimeMs)
   }
 }

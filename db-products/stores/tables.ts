@@ -137,6 +137,9 @@ export const beforeRestore = {
   holds: 'holds before the restore',
 } as const
 
+/** Instead of a time, for a reservation that only the lost marketplace has had. */
+export const HELD_AT_LOST_TIME = -1
+
 /** For SQL. Indexes in schema.sql have the same condition. */
 export const IS_OPEN = `state IN ('${openOrderStates.join("', '")}')`
 

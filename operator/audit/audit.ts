@@ -27,11 +27,9 @@ export async function audit(
   cluster: Pick<Cluster, 'config'>,
   options: AuditOptions = {},
 ): Promise<AuditReport> {
-  const groups = replicaGroups(cluster.config).map((group) => new AuditedGroup(cluster, group))
-  const [customers, ...products] = groups as [AuditedGroup, ...AuditedGroup[]]
-  const ledger = openLedger(cluster)
-  const { currency, currencyDecimals: decimals } = cluster.config
-  const sources = { customers, products, ledger, currency, decimals }
+  const sources = openSources(cluster)
+  const { ledger } = sources
+  const groups = [sources.customers, ...sources.products]
   const findings = new Findings(options)
   const skipped = new Set<string>()
   try {
@@ -40,7 +38,7 @@ export async function audit(
     await findings.goThrough(statements(cluster, findings.statements, (one) => skipped.add(one)))
     findings.add(groups.flatMap((group) => group.stoppedAsWrong()))
   } finally {
-    for (const one of [...groups, ledger]) one.close()
+    sources.close()
   }
   for (const [name, why] of groups.flatMap(({ leftOut }) => leftOut)) {
     skipped.add(`${name} was not compared: ${why}`)
@@ -51,6 +49,17 @@ export async function audit(
     replicas: Object.fromEntries(groups.map(({ name, copies }) => [name, copies])),
     skipped: [...skipped].sort(),
   }
+}
+
+export function openSources(cluster: Pick<Cluster, 'config'>) {
+  const groups = replicaGroups(cluster.config).map((group) => new AuditedGroup(cluster, group))
+  const [customers, ...products] = groups as [AuditedGroup, ...AuditedGroup[]]
+  const ledger = openLedger(cluster)
+  const { currency, currencyDecimals: decimals } = cluster.config
+  const close = (): void => {
+    for (const one of [...groups, ledger]) one.close()
+  }
+  return { customers, products, ledger, currency, decimals, close }
 }
 
 async function ledgerFile(ledger: AuditedLedger): Promise<Difference[]> {

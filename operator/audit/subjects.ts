@@ -27,6 +27,8 @@ export type Look = {
   readonly counts: Readonly<Record<string, number>>
   /** Each as the name of the partner and the month, with a space between them. */
   readonly statements?: readonly string[]
+  /** Of a purchase, as most replicas have them. */
+  readonly books?: PurchaseBooks
 }
 
 export type Subject = {
@@ -85,7 +87,7 @@ function numbered<View extends keyof Records>(
   }
 }
 
-function purchases(sources: Sources): Subject {
+export function purchases(sources: Sources): Subject {
   const { customers, products, ledger, currency, decimals } = sources
   const views = [
     [customers, 'purchases'] as const,
@@ -117,7 +119,8 @@ function purchases(sources: Sources): Subject {
         const versions = found.map((copies) => versionsIn(copies[place] as Copies))
         const check = (records: readonly unknown[]) => checkPurchase(booksOf(records))
         const differences = differencesIn(versions, check, { noun: 'purchase', subject: id })
-        return { key: id, differences, ...covered(booksOf(versions.map(([one]) => one.record))) }
+        const books = booksOf(versions.map(([one]) => one.record))
+        return { key: id, differences, books, ...covered(books) }
       })
     },
   }
@@ -140,7 +143,7 @@ function covered({ purchase, refunds, payment, groups }: PurchaseBooks) {
 type Listed = readonly (readonly [group: GroupViews, view: string])[]
 
 /** Every key that any replica has in any of these views. */
-async function* keysOf(views: Listed, order: (a: string, b: string) => number) {
+export async function* keysOf(views: Listed, order: (a: string, b: string) => number) {
   for (let after: string | undefined = ''; after !== undefined; ) {
     const last: string = after
     const lists = await Promise.all(views.map(([group, view]) => group.keys(view, last)))

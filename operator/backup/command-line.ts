@@ -37,15 +37,16 @@ export function addBackupCommands(program: Command): void {
   addClusterCommand(program, 'restore', 'fill a new, running marketplace from a backup')
     .argument('<file>', 'what ./agora backup has written')
     .option('--keep-payments', 'the payment service still has its ledger: leave it as it is')
+    .option('--json', 'print what was settled, and what is left to you, as JSON')
     .addOption(gapOption())
     .addHelpText(
       'after',
       `\nIt may have other numbers of replicas. If it is interrupted, repeat it.${exitCodesHelp}`,
     )
-    .action(async (file: string, { dataDir, keepPayments = false, gap }) => {
+    .action(async (file: string, { dataDir, keepPayments = false, gap, json = false }) => {
       const { restore } = await import('./restore.ts')
       const cluster = clusterWithReplicas(dataDir)
-      process.exitCode = await exitCodeOf(() => restore(cluster, file, { keepPayments, gap }))
+      process.exitCode = await exitCodeOf(() => restore(cluster, file, { keepPayments, gap, json }))
     })
 }
 

@@ -2,15 +2,18 @@
  * `./agora restore FILE`: fills an empty marketplace, of whatever size, from a backup.
  *
  * First the payments, then products, then customers: nobody can log in before everything is there.
- * Each group gets all its rows at once. If it is interrupted, the same command continues.
+ * Each group gets all its rows at once. Parts that are of different moments are then settled. If it
+ * is interrupted, the same command continues.
  */
 import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../common/assert.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
-import { say } from '../../roles/cli/output.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
+import { nothingSettled } from '../settle/report.ts'
+import { settle } from '../settle/settle.ts'
 import { summaryOf } from './backup.ts'
 import { fillCommand, rowsCommands } from './commands.ts'
 import { withDecimals } from './decimals.ts'
@@ -33,12 +36,36 @@ const rowsLimits = { timeoutMs: 20_000, patienceMs: 120_000 }
 /** All replicas write all rows, and index them. */
 const groupLimits = { timeoutMs: 3_600_000, patienceMs: 3_600_000 }
 
+type RestoreOptions = {
+  readonly keepPayments: boolean
+  readonly gap?: number | undefined
+  readonly json: boolean
+}
+
 /** Throws UsageError if the backup does not fit this marketplace, or AppError. */
 export async function restore(
   cluster: Cluster,
   path: string,
-  { keepPayments, ...given }: { readonly keepPayments: boolean; readonly gap?: number | undefined },
+  options: RestoreOptions,
 ): Promise<void> {
+  const { header, wasRestored } = await fillAll(cluster, path, options)
+  const mayDisagree = header.salvaged !== undefined || options.keepPayments
+  if (wasRestored && !mayDisagree) {
+    throw new UsageError(
+      'This backup was restored here already, and nothing was changed. To undo what has happened ' +
+        'since, restore into a new marketplace.',
+    )
+  }
+  if (wasRestored) say('This backup was restored here already. Only the purchases are settled.')
+  if (mayDisagree) await settle(cluster, options)
+  else if (options.json) printResult(options, nothingSettled, '')
+}
+
+async function fillAll(
+  cluster: Cluster,
+  path: string,
+  { keepPayments, ...given }: RestoreOptions,
+): Promise<{ readonly header: Header; readonly wasRestored: boolean }> {
   const startedAtMs = performance.now()
   let doing = `Reading ${path}`
   const done = progress.begin(() => doing)
@@ -50,6 +77,7 @@ export async function restore(
     const header = await withDecimals(contents.header, path, cluster.config)
     const gap = given.gap ?? gapSince(momentOf(header))
     const empty = await groupsToFill(groups, header)
+    if (empty.length === 0) return { header, wasRestored: true }
     doing = 'Restoring the payments'
     await (keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
     await sendRows(path, header, empty, (rows) => {
@@ -60,10 +88,12 @@ export async function restore(
       await fill(group, contents, gap)
     }
     compareSecrets(cluster, header)
-    if (!process.stderr.isTTY) return
-    const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
-    say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
-    say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
+    if (process.stderr.isTTY) {
+      const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
+      say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
+      say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
+    }
+    return { header, wasRestored: false }
   } finally {
     done()
     for (const one of [...groups, ledger]) one.close()
@@ -114,11 +144,7 @@ async function groupsToFill(groups: readonly GroupCalls[], header: Header): Prom
       )
     }
   }
-  if (empty.length > 0) return empty
-  throw new UsageError(
-    'This backup was restored here already, and nothing was changed. To undo what has happened ' +
-      'since, restore into a new marketplace.',
-  )
+  return empty
 }
 
 /** A ledger that is kept may have more than the backup, but not less. */

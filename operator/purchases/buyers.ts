@@ -7,18 +7,31 @@ import { followRefund, refundText } from '../../roles/api/refunds.ts'
 import { refundBody } from '../../roles/server/wire.ts'
 import { type Desk, newWrite, soon } from './desk.ts'
 
+type Asked = { readonly purchaseId: string; readonly restock: boolean }
+
 /** Repeating it is harmless: then nothing is left to refund. */
-export async function refund(
-  desk: Desk,
-  asked: { readonly purchaseId: string; readonly restock: boolean },
-): Promise<void> {
+export async function refund(desk: Desk, asked: Asked): Promise<void> {
   const { customers } = desk
   const refundId = `r${randomBytes(16).toString('base64url')}`
-  const opened = await customers.openRefund({ ...asked, context: newWrite(), refundId }, soon())
+  const opened = await customers
+    .openRefund({ ...asked, context: newWrite(), refundId }, soon())
+    .catch((refusal) => refundWithoutRecord(desk, asked, refusal))
+  if (opened === undefined) return
   const ended = await followRefund(refundBody(opened.refund), async () =>
     refundBody((await customers.getRefund({ context: {}, refundId }, soon())).refund),
   )
   printResult(desk, ended, refundText(ended, desk.currencyDecimals))
+}
+
+/** After a restore, a purchase may be lost whose card was charged. Otherwise it throws `refusal`. */
+async function refundWithoutRecord(desk: Desk, asked: Asked, refusal: unknown): Promise<undefined> {
+  const code = refusal instanceof AppError ? refusal.code : undefined
+  if (code !== 'PURCHASE_NOT_FOUND' && code !== 'NOT_REFUNDABLE') throw refusal
+  const { refundLost } = await import('../settle/settle.ts')
+  const steps = await refundLost(desk.cluster, asked)
+  if (steps.length === 0) throw refusal
+  const { purchaseId } = asked
+  printResult(desk, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
 }
 
 /** Without a tier, it shows the present one. */

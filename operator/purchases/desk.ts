@@ -11,9 +11,9 @@ import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Groups } from '../../roles/server/groups.ts'
-import { operatorCluster } from '../../cluster/cluster.ts'
+import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
 
-export type Desk = Groups & Currency & { readonly json: boolean }
+export type Desk = Groups & Currency & { readonly json: boolean; readonly cluster: Cluster }
 
 const timeoutMs = 10_000
 
@@ -27,14 +27,15 @@ export async function withDesk(
   { dataDir, json = false }: { readonly dataDir?: string; readonly json?: boolean },
   work: (desk: Desk) => Promise<void>,
 ): Promise<number> {
-  const { config } = operatorCluster(dataDir)
+  const cluster = operatorCluster(dataDir)
+  const { config } = cluster
   const logger = createLogger({ name: 'operator', level: 'silent' })
   const shared = { secret: config.clusterSecret, logger }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const products = connectToProductGroups({ groups: config.productGroups, ...shared })
   try {
     const { currency, currencyDecimals } = config
-    await work({ customers, products: products.all, json, currency, currencyDecimals })
+    await work({ customers, products: products.all, json, cluster, currency, currencyDecimals })
     return exitCodes.ok
   } catch (error) {
     if (!(error instanceof AppError || error instanceof ApiProblem)) throw error

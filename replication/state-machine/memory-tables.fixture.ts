@@ -67,6 +67,12 @@ export class MemoryTables implements TableSession {
     return Object.fromEntries(filled.map(([name, rows]) => [name, [...rows.values()]]))
   }
 
+  /** Replaces all rows. */
+  copyFrom(other: MemoryTables): void {
+    this.tables.clear()
+    for (const [name, rows] of other.tables) this.tables.set(name, new Map(rows))
+  }
+
   private rowsOf(table: AnyTable): Map<string, AnyRow> {
     const rows = this.tables.get(table.name) ?? new Map<string, AnyRow>()
     this.tables.set(table.name, rows)

@@ -132,6 +132,12 @@ export class Group<Body extends { readonly type: string }> {
     return outcome
   }
 
+  /** Goes back to other rows, without any kept outcome. */
+  restore(tables: MemoryTables): void {
+    this.tables.copyFrom(tables)
+    this.#outcomes.clear()
+  }
+
   #answer(name: string, values: readonly unknown[]): object[] {
     const answer = this.#options.answers?.[name]
     assert(answer !== undefined, `the test knows the answer to the query ${name}`)

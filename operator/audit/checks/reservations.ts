@@ -30,6 +30,10 @@ function whatGroupDid({ reservation }: GroupBooks): string {
   return `${reservation.state === 'held' ? 'holds' : 'has sold'} ${goods.join(' and ')}`
 }
 
+/** Like a payment that is all refunded, such a sale needs no purchase. */
+const isTakenBack = ({ sales }: GroupBooks): boolean =>
+  sales.length > 0 && sales.every(({ quantity, refunded }) => refunded === quantity)
+
 export function* reservationsFitPurchase(books: PurchaseBooks): Differences {
   const { id, purchase } = books
   // Other ids are those of portals and partners.
@@ -41,7 +45,7 @@ export function* reservationsFitPurchase(books: PurchaseBooks): Differences {
     const facts = { state: purchase?.state ?? null, reservation: state, units: unitsIn(reserved) }
     const found = `${part} ${whatGroupDid(group)}`
     if (purchase === null) {
-      if (reserved.length === 0) continue
+      if (reserved.length === 0 || isTakenBack(group)) continue
       const sentence = `There is no purchase ${id}, but ${found} for it.`
       yield { kind: 'reservation-without-purchase', subject: id, part, facts, sentence }
       continue

@@ -1,0 +1,44 @@
+/** What the operator can do about the differences that are left after settling. */
+import type { PurchaseBooks } from '../audit/checks/books.ts'
+import type { Difference } from '../audit/difference.ts'
+import { leftOf } from './refunds.ts'
+import { isAnywhere } from './steps.ts'
+
+export const usualAdvice = 'See docs/operating/audit.md.'
+
+export function adviceOn(books: PurchaseBooks, differences: readonly Difference[]): string[] {
+  return [...new Set(differences.map(({ kind }) => adviceFor(kind, books)))]
+}
+
+function adviceFor(kind: Difference['kind'], books: PurchaseBooks): string {
+  const { id, purchase, payment } = books
+  const refund = `./agora refund ${id}`
+  if (kind === 'trade' || kind === 'partner-statement') {
+    return 'Agree on it with the partner: ./agora consortium statement'
+  }
+  if (purchase === null || purchase.state === 'failed') {
+    const command = isAnywhere(books, 'confirmed') ? `${refund} --restock` : refund
+    const isCharged = payment?.status === 'APPROVED' && leftOf(payment) > 0
+    if (isCharged) return `If the goods were delivered, keep the money. If not: ${command}`
+    if (!isAnywhere(books, 'confirmed')) return 'The buyer pays nothing, so there is nothing to do.'
+    return `No charge is known. If the goods were not delivered, take the sale back: ${command}`
+  }
+  switch (kind) {
+    case 'reservation-state':
+      return (
+        'The units are not there, or are those of a partner. When the seller has added them: ' +
+        `./agora settle. If nobody delivers them: ${refund}`
+      )
+    case 'payment-state':
+    case 'refund-state':
+      return (
+        'The ledger has lost this. Look it up in the statements of your bank, and settle it ' +
+        'with the buyer if it is not there.'
+      )
+    case 'repayment-without-refund':
+    case 'sale-refunded':
+      return 'The record of a refund is lost. Tell the seller, so that it is not refunded twice.'
+    default:
+      return usualAdvice
+  }
+}

@@ -1,0 +1,147 @@
+/**
+ * Settles a purchase whose record, reservations and payment are of different moments.
+ *
+ * They are all of one history, in which the purchase had one outcome. The part that has come
+ * furthest shows it, and the others are brought there. As in buyer/purchase/drive.ts, the record
+ * comes before what cannot be undone, so this can be interrupted, and servers may run meanwhile.
+ *
+ * Money that was taken goes back only if the marketplace had decided so itself. Otherwise the goods
+ * may have been delivered, and only a person can know.
+ */
+import { randomUUID } from 'node:crypto'
+import { interrupted, leftToOperator } from '../../buyer/purchase/action.ts'
+import type { Purchase, Step } from '../../buyer/purchase/ports.ts'
+import { purchaseRecords } from '../../buyer/purchase/services.ts'
+import type { PurchaseBooks } from '../audit/checks/books.ts'
+import { newWrite, soon } from '../purchases/desk.ts'
+import { countAllAsRefunded, leftOf, settleRefunds } from './refunds.ts'
+import {
+  endHolds,
+  goodsText,
+  isAnywhere,
+  ownersIn,
+  type Settling,
+  type Steps,
+  unlessRefused,
+} from './steps.ts'
+import { termsOf } from './terms.ts'
+
+/** Only for books in which the audit has found a difference. Throws AppError. */
+export async function* settlePurchase(books: PurchaseBooks, steps: Steps): Settling {
+  if (books.purchase === null) return yield* settleUnknown(books, steps)
+  const record = await openRecord(books.id, steps)
+  // A server has moved it on since the books were read.
+  if (record.now().state !== books.purchase.state) return
+  yield* (wasSold(books) ? complete : giveUp)(record, books, steps)
+}
+
+/** One that has no outcome yet counts as given up: that costs its buyer nothing. */
+function wasSold(books: PurchaseBooks): boolean {
+  const state = books.purchase?.state
+  if (state === 'paid' || state === 'completed') return true
+  if (state === 'releasing' || state === 'failed') return false
+  if (isAnywhere(books, 'confirmed')) return true
+  return books.payment?.status === 'APPROVED' && !isAnywhere(books, 'released')
+}
+
+async function* settleUnknown(books: PurchaseBooks, steps: Steps): Settling {
+  const { id, payment } = books
+  if (wasSold(books)) {
+    yield* endHolds(books, 'confirm', steps)
+    if (payment?.status === 'APPROVED' && leftOf(payment) === 0) {
+      yield* countAllAsRefunded(books, { restock: false }, steps)
+    }
+    return
+  }
+  if (payment?.status === 'AUTHORIZED') {
+    await steps.payments.voidPayment(id, soon().deadline)
+    yield 'voided the authorization'
+  }
+  yield* endHolds(books, 'release', steps)
+}
+
+type PurchaseRecord = {
+  now(): Purchase
+  advance(step: Step): Promise<void>
+  admit(): Promise<void>
+}
+
+async function openRecord(id: string, { customers }: Steps): Promise<PurchaseRecord> {
+  const records = purchaseRecords(customers)
+  let purchase = await records.get(id, soon().deadline)
+  return {
+    now: () => purchase,
+    async advance(step) {
+      purchase = await records.advance(purchase, step, soon().deadline)
+    },
+    /** The queue has one way out. The servers go on with those that were before it. */
+    async admit() {
+      while (purchase.state === 'queued') {
+        await records.admit({ id: randomUUID(), count: 1, claimedBy: 'operator' }, soon().deadline)
+        purchase = await records.get(id, soon().deadline)
+      }
+    },
+  }
+}
+
+async function* giveUp(record: PurchaseRecord, books: PurchaseBooks, steps: Steps): Settling {
+  await record.admit()
+  const isFailed = record.now().state === 'failed'
+  const failure = record.now().failure ?? interrupted
+  if (!isFailed) await record.advance({ to: 'releasing', failure })
+  const status = books.payment?.status
+  const isInDoubt =
+    isFailed || failure.code === leftToOperator.code || isAnywhere(books, 'confirmed')
+  if (status === 'AUTHORIZED' || (status === 'APPROVED' && !isInDoubt)) {
+    await steps.payments.voidPayment(books.id, soon().deadline)
+    yield 'voided the payment'
+  }
+  yield* endHolds(books, 'release', steps)
+  if (isFailed) return
+  await record.advance({ to: 'failed', failure })
+  yield 'ended the purchase as failed'
+}
+
+async function* complete(record: PurchaseRecord, books: PurchaseBooks, steps: Steps): Settling {
+  const isIn = (...states: Purchase['state'][]): boolean => states.includes(record.now().state)
+  await record.admit()
+  if (isIn('pending', 'admitted')) {
+    const lines = await termsOf(record.now(), books, steps)
+    await record.advance(
+      lines ? { to: 'reserved', lines } : { to: 'releasing', failure: leftToOperator },
+    )
+    if (lines === undefined) return yield* giveUp(record, books, steps)
+  }
+  if (isIn('review')) await record.advance({ to: 'approved' })
+  const { id: reference, total: amount, authorizationId: recorded = 'lost' } = record.now()
+  if (books.payment?.status === 'AUTHORIZED') {
+    await steps.payments.capturePayment({ reference, amount }, soon().deadline)
+    yield 'captured the payment'
+  }
+  if (isIn('reserved', 'approved')) {
+    const payment = await steps.payments.getPayment(reference, soon().deadline)
+    const authorizationId = 'authorizationId' in payment ? payment.authorizationId : recorded
+    await record.advance({ to: 'paid', authorizationId })
+  }
+  yield* endHolds(books, 'confirm', steps)
+  yield* bookSales(record.now(), books, steps)
+  if (isIn('paid')) {
+    await record.advance({ to: 'completed', boughtTogether: [] })
+    yield 'completed the purchase'
+  }
+  yield* settleRefunds(books, steps)
+}
+
+/** In the groups that have never heard of the purchase. */
+async function* bookSales(purchase: Purchase, books: PurchaseBooks, steps: Steps): Settling {
+  const { id: purchaseId, buyerId } = purchase
+  for (const { group, reservation, own } of ownersIn(books, steps)) {
+    const lines = own(purchase.lines).map(({ itemId, quantity, reserved, ceiling }) => {
+      return { itemId, quantity, ceiling: reserved?.price ?? ceiling }
+    })
+    if (reservation !== null || lines.length === 0) continue
+    const request = { context: newWrite(), purchaseId, buyerId, lines }
+    const booked = await unlessRefused(group.bookSale(request, soon()))
+    if (booked !== undefined) yield `booked the sale of ${goodsText(lines)}`
+  }
+}

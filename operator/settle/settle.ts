@@ -1,0 +1,148 @@
+/**
+ * Settles a marketplace whose parts were restored from different moments. The audit finds the
+ * purchases to settle, and a second one what is left. It can be repeated at any time.
+ */
+import type { Cluster } from '../../cluster/cluster.ts'
+import { AppError } from '../../common/errors.ts'
+import { groupBy } from '../../common/group-by.ts'
+import { parsePurchaseId } from '../../common/ids.ts'
+import { progress } from '../../platform/terminal/progress.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { audit, type AuditReport, openSources } from '../audit/audit.ts'
+import type { PurchaseBooks } from '../audit/checks/books.ts'
+import type { GroupViews } from '../audit/group.ts'
+import { keysOf, purchases, type Sources } from '../audit/subjects.ts'
+import { soon } from '../purchases/desk.ts'
+import { adviceOn, usualAdvice } from './advice.ts'
+import { giveBack } from './give-back.ts'
+import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
+import { settlePurchase } from './purchase.ts'
+import { leftOf } from './refunds.ts'
+import { formatSettled, type Named, type SettleReport } from './report.ts'
+import { connectSteps, type Settling, type Steps, unlessRefused } from './steps.ts'
+
+type Parts = { readonly sources: Sources; readonly steps: Steps }
+
+/** Prints the report. Rejects with an AppError if a group or the payment service does not answer. */
+export async function settle(
+  cluster: Cluster,
+  output: { readonly json: boolean },
+): Promise<SettleReport> {
+  const done = progress.begin(() => 'Settling the purchases')
+  try {
+    const report = await withParts(cluster, (parts) => settleAll(cluster, parts))
+    printResult(output, report, formatSettled(report, cluster.config.currencyDecimals))
+    return report
+  } catch (cause) {
+    if (!(cause instanceof AppError)) throw cause
+    const message = `${cause.message}\nNot all purchases are settled. To go on: ./agora settle`
+    throw new AppError(cause.code, { message, cause })
+  } finally {
+    done()
+  }
+}
+
+/** Resolves with what it has done: nothing, unless the purchase is lost or has failed. */
+export function refundLost(
+  cluster: Cluster,
+  { purchaseId, restock }: { readonly purchaseId: string; readonly restock: boolean },
+): Promise<string[]> {
+  return withParts(cluster, async ({ sources, steps }) => {
+    const books = await booksOf(purchaseId, sources)
+    const done: string[] = []
+    if (books) await note(giveBack(books, { restock }, steps), done)
+    return done
+  })
+}
+
+async function withParts<Result>(
+  cluster: Cluster,
+  work: (parts: Parts) => Promise<Result>,
+): Promise<Result> {
+  const [sources, steps] = [openSources(cluster), connectSteps(cluster)]
+  try {
+    return await work({ sources, steps })
+  } finally {
+    for (const one of [sources, steps]) one.close()
+  }
+}
+
+async function settleAll(cluster: Cluster, parts: Parts): Promise<SettleReport> {
+  // The servers may be kept out, so it does not wait for them.
+  const look = () => audit(cluster, { patienceMs: 0 })
+  const before = await look()
+  const settled: SettleReport['settled'][number][] = []
+  for (const purchaseId of disputedIn(before).keys()) {
+    const books = await booksOf(purchaseId, parts.sources)
+    const steps: string[] = []
+    if (books) await unlessRefused(note(settlePurchase(books, parts.steps), steps))
+    if (steps.length > 0) settled.push({ purchaseId, steps })
+  }
+  const lostSellers = await findLostSellers(parts)
+  const after = disputedIn(before).size > 0 ? await look() : before
+  const disputed = disputedIn(after)
+  const named: Named[] = []
+  for (const [subject, differences] of disputed) named.push(await name(subject, differences, parts))
+  const open = new Set(after.differences.map(({ subject }) => subject))
+  return {
+    settled,
+    named,
+    open: [...open].filter((subject) => !disputed.has(subject)),
+    lostSellers,
+    skipped: after.skipped,
+  }
+}
+
+/** By subject. What is only stuck needs nothing but a buyer server. */
+function disputedIn({ differences }: AuditReport): Map<string, AuditReport['differences']> {
+  const all = [...groupBy(differences, ({ subject }) => subject)]
+  return new Map(all.filter(([, own]) => own.some(({ kind }) => !kind.endsWith('-stuck'))))
+}
+
+async function note(settling: Settling, done: string[]): Promise<void> {
+  for await (const step of settling) done.push(step)
+}
+
+/** Undefined if it is no purchase of ours, or its rows cannot be trusted. */
+async function booksOf(id: string, sources: Sources): Promise<PurchaseBooks | undefined> {
+  if (parsePurchaseId(id) === undefined) return undefined
+  const [{ books, differences = [] } = {}] = await purchases(sources).look([id])
+  const isDamaged = differences.some(({ kind }) => kind === 'replicas' || kind === 'malformed')
+  return isDamaged ? undefined : books
+}
+
+async function name(
+  subject: string,
+  differences: Named['differences'],
+  { sources, steps }: Parts,
+): Promise<Named> {
+  const books = await booksOf(subject, sources)
+  const about = { subject, differences, amount: null, cardLast4: null }
+  if (books === undefined) return { ...about, advice: [usualAdvice] }
+  const { purchase, payment, currency } = books
+  const taken = payment?.status === 'APPROVED' ? { amount: leftOf(payment), currency } : undefined
+  const known = await steps.payments.getPayment(subject, soon().deadline)
+  const asked = { context: {}, purchaseId: subject, buyerId: 0 }
+  const recorded = purchase && (await steps.customers.getPurchase(asked, soon())).purchase
+  return {
+    ...about,
+    amount: taken ?? purchase?.total ?? null,
+    cardLast4: ('charged' in known ? known.charged?.last4 : recorded?.cardLast4) ?? null,
+    advice: adviceOn(books, differences),
+  }
+}
+
+/** After the purchases, whose sales need the items. */
+async function findLostSellers({ sources, steps }: Parts): Promise<LostSeller[]> {
+  const lost: LostSeller[] = []
+  for (const [place, group] of steps.products.entries()) {
+    const view = [sources.products[place] as GroupViews, 'sellers'] as const
+    for await (const ids of keysOf([view], (a, b) => Number(a) - Number(b))) {
+      for (const id of ids) {
+        const seller = await removeItemsIfLost(Number(id), group, steps)
+        if (seller !== undefined) lost.push(seller)
+      }
+    }
+  }
+  return lost
+}

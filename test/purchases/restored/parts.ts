@@ -1,0 +1,146 @@
+/**
+ * The parts of a marketplace with one purchase: customers, two products groups and the payments.
+ * Each remembers all its moments, and can be put back to any of them by itself.
+ */
+import { drive } from '../../../buyer/purchase/drive.ts'
+import { reservations as owners } from '../../../buyer/purchase/owners.ts'
+import type { Ports, Verdict } from '../../../buyer/purchase/ports.ts'
+import { driveRefund } from '../../../buyer/purchase/refund.ts'
+import { purchaseRecords } from '../../../buyer/purchase/services.ts'
+import type { PurchaseId } from '../../../common/ids.ts'
+import { isOpen } from '../../../common/purchase-states.ts'
+import { seededRandom } from '../../../common/random.ts'
+import type { CustomersCommand } from '../../../db-customers/calls.ts'
+import { purchases } from '../../../db-customers/purchases/tables.ts'
+import { refunds } from '../../../db-customers/refunds/tables.ts'
+import { customersService } from '../../../db-customers/service.ts'
+import type { ProductsCommand } from '../../../db-products/calls.ts'
+import { reservations } from '../../../db-products/reservations/tables.ts'
+import { sales } from '../../../db-products/sales/tables.ts'
+import { productsService } from '../../../db-products/service.ts'
+import type { PurchaseBooks } from '../../../operator/audit/checks/books.ts'
+import type { Steps } from '../../../operator/settle/steps.ts'
+import { MemoryTables } from '../../../replication/state-machine/memory-tables.fixture.ts'
+import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
+import { customersAnswers, productsAnswers } from '../answers.ts'
+import { applyInGroup, applyToCustomers, Group } from '../group.ts'
+import { createPaymentsModel, type PaymentsModel } from '../payments.ts'
+
+export const id = 'p1' as PurchaseId
+export const deadline = { atUnixMs: Number.POSITIVE_INFINITY }
+
+/** Calling one puts its part back to that moment. */
+export type Moment = () => void
+
+export class Parts {
+  readonly #shared = {
+    groupTimeMs: () => 1_700_000_000_000,
+    complain: (problem: string) => {
+      throw new Error(problem)
+    },
+  }
+  readonly customers = new Group<CustomersCommand>({
+    ...this.#shared,
+    apply: applyToCustomers,
+    answers: customersAnswers,
+    service: customersService,
+    applied: () => this.remember(0),
+  })
+  readonly products = [1, 2].map(
+    (number) =>
+      new Group<ProductsCommand>({
+        ...this.#shared,
+        apply: applyInGroup(number),
+        answers: productsAnswers,
+        service: (context) => productsService(context, 'USD'),
+        applied: () => this.remember(number),
+      }),
+  )
+  readonly payments: PaymentsModel = createPaymentsModel({
+    isCardGood: () => this.isCardGood,
+    isRefundGood: (): boolean => this.books().payment?.status === 'APPROVED',
+  })
+  /** Of customers, each products group, and the payments. */
+  readonly moments: Moment[][] = [[], [], [], []]
+  isRemembering = false
+  isCardGood = true
+  verdict: Verdict | undefined
+  /** The call after these is not made, as if its process had died. */
+  callsLeft = Number.POSITIVE_INFINITY
+  readonly steps: Steps
+  readonly ports: Ports
+
+  constructor() {
+    const carry = async <T>(_deadline: unknown, effect: () => T | Promise<T>): Promise<T> => {
+      this.callsLeft -= 1
+      if (this.callsLeft < 0) throw new Error('interrupted')
+      return await effect()
+    }
+    this.steps = {
+      customers: this.customers.clientOver<Customers>(carry),
+      products: this.products.map((group) => group.clientOver<ProductGroup>(carry)),
+      payments: this.payments.clientOver((by, effect) =>
+        carry(by, effect).finally(() => this.remember(3)),
+      ),
+    }
+    this.ports = {
+      records: purchaseRecords(this.steps.customers),
+      reservations: owners(this.steps.products),
+      payments: this.steps.payments,
+      screen: async () => this.verdict,
+      boughtTogether: () => [],
+      tellOperator: () => undefined,
+      clock: { nowMs: () => 0, steadyMs: () => 0, sleep: () => new Promise(() => undefined) },
+      random: seededRandom(1),
+    }
+  }
+
+  remember(part: number): void {
+    if (!this.isRemembering) return
+    const group = [this.customers, ...this.products][part]
+    const [tables, { ledger, repaid }] = [new MemoryTables(), this.payments]
+    const [payment, given] = [ledger.get(id), [...repaid]]
+    if (group !== undefined) tables.copyFrom(group.tables)
+    this.moments[part]?.push(() => {
+      if (group !== undefined) return group.restore(tables)
+      ledger.clear()
+      if (payment !== undefined) ledger.set(id, payment)
+      repaid.splice(0, repaid.length, ...given)
+    })
+  }
+
+  /** As the views of the audit have them. */
+  books(): PurchaseBooks {
+    const { amount = 0, payment } = this.payments.ledger.get(id) ?? {}
+    const repaid = this.payments.repaid.map((one) => ({ ...one, amount: one.amount.amount }))
+    const status = payment?.status ?? 'UNKNOWN'
+    return {
+      id,
+      purchase: this.customers.tables.all(purchases)[0] ?? null,
+      refunds: this.customers.tables.all(refunds),
+      payment: status === 'UNKNOWN' ? null : { status, amount, currency: 'USD', refunds: repaid },
+      groups: this.products.map(({ tables }) => ({
+        reservation: tables.all(reservations)[0] ?? null,
+        sales: tables.all(sales),
+        trades: [],
+        storeOrders: [],
+        order: null,
+      })),
+      nowMs: this.#shared.groupTimeMs(),
+      currency: 'USD',
+      decimals: 2,
+    }
+  }
+
+  /** What the buyer servers do without a card. Rejects where they would try for ever. */
+  async recover(): Promise<void> {
+    const { ports } = this
+    for (let round = 0; isOpen(this.books().purchase?.state ?? 'failed'); round += 1) {
+      if (round === 3) throw new Error('The purchase never ends')
+      await ports.records.admit({ id: 'next', count: 1, claimedBy: 'recovery' }, deadline)
+      await drive(await ports.records.get(id, deadline), { ports, deadline })
+    }
+    const open = await ports.records.listStalled({ idleMs: 0, limit: 10 }, deadline)
+    for (const refund of open.refunds) await driveRefund(refund, ports, deadline)
+  }
+}

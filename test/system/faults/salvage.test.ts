@@ -1,0 +1,195 @@
+/** Three of five disks are lost in each group while people trade. What is left fills a new marketplace. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { createBuyerClient } from '../../../buyer/api.ts'
+import { type Cluster, existingCluster } from '../../../cluster/cluster.ts'
+import { checkCluster } from '../../../cluster/doctor/cluster.ts'
+import { deleteReplicaData } from '../../../cluster/members/member-process.ts'
+import { planCluster } from '../../../cluster/plan.ts'
+import { formatStatus } from '../../../cluster/status/format-status.ts'
+import { readStatus } from '../../../cluster/status/status.ts'
+import { messageOf } from '../../../common/errors.ts'
+import { goodCard, lamp, password, usd } from '../../../demo/people.ts'
+import { audit } from '../../../operator/audit/audit.ts'
+import { backup } from '../../../operator/backup/backup.ts'
+import { readContents } from '../../../operator/backup/restore.ts'
+import type { SalvageReport } from '../../../operator/backup/salvage/report.ts'
+import { salvage } from '../../../operator/backup/salvage/salvage.ts'
+import { newWrite, soon } from '../../../operator/purchases/desk.ts'
+import type { SettleReport } from '../../../operator/settle/report.ts'
+import { connectSteps } from '../../../operator/settle/steps.ts'
+import { assetPath } from '../../../platform/assets.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { kill, startAgain } from '../../e2e/outages.ts'
+import { newBuyer, newSeller } from '../../e2e/people.ts'
+import { contentsOf, halfPurchases } from './backups.ts'
+
+const folder = folderForAll()
+const [earlier, rescue] = [join(folder, 'earlier.gz'), join(folder, 'rescue.gz')]
+const lost = ['customers', 'products'].flatMap((group) => [0, 1, 2].map((id) => `${group}-${id}`))
+let cluster: TestCluster
+let itemId: string
+afterAll(() => cluster.remove())
+
+function start(replicas: string): Promise<TestCluster> {
+  return startCluster({
+    flags: ['--customers', replicas, '--products', replicas, '--sellers', '1', '--buyers', '1'],
+    environment: { ARGON2_MEMORY_KIB: '1024' },
+  })
+}
+
+async function jsonOf<Report>(...words: string[]): Promise<Report> {
+  const run = await cluster.agoraMeanwhile([...words, '--json'])
+  expect(run.status, run.stderr).toBe(0)
+  return JSON.parse(run.stdout)
+}
+
+/** Two buyers go on buying until a call fails. The function that it returns adds a refund. */
+async function startTrade({ report }: TestCluster, signal: AbortSignal) {
+  const seller = await newSeller(report)
+  itemId = (await seller.createItem({ ...lamp, quantity: 1_000 })).item.id
+  let [bought, price] = [0, lamp.price.amount]
+  const keepBuying = async (name: string): Promise<void> => {
+    const { token } = await newBuyer(report, name)
+    const buyer = createBuyerClient({ servers: report.buyers, token, signal: () => signal })
+    for (; ; bought += 1) await buyer.buy(await buyer.addToCart(itemId, 2), goodCard)
+  }
+  const ended = Promise.allSettled(['ada', 'bob'].map(keepBuying))
+  const more = async (): Promise<void> => {
+    const before = bought
+    price -= 1
+    await seller.changePrice(itemId, usd(price))
+    await until(() => bought >= before + 4, 'people buy')
+    const sale = (await seller.listSales({ limit: 4 })).items.at(-1)
+    const { id } = await seller.refund(sale?.id ?? '', { quantity: 1, restock: true })
+    await until(async () => (await seller.getRefund(id)).state === 'completed', 'repaid', seldom)
+  }
+  return { more, ended }
+}
+
+it('the survivors of three lost disks in each group can be salvaged', async () => {
+  cluster = await start('5')
+  const whole = existingCluster(cluster.directory.path)
+  const stop = new AbortController()
+  const trade = await startTrade(cluster, stop.signal)
+  await backup(whole, earlier)
+  kill(cluster, 'customers-3', 'products-4')
+  await trade.more()
+  kill(cluster, 'products-3')
+  await trade.more()
+  // What it has not applied yet is in its log only.
+  await eventually(async () => {
+    const [first, , , , last] = await readStatus(whole, 'customers')
+    expect(last?.replication?.groupTimeMs).toBe(first?.replication?.groupTimeMs)
+  })
+  kill(cluster, 'customers-4')
+  await trade.more()
+  kill(cluster, ...lost, 'buyer-0', 'seller-0')
+  stop.abort()
+  await trade.ended
+  await cluster.stop()
+  for (const name of lost) await deleteReplicaData(whole, name)
+
+  // One machine of each group is back with an empty disk.
+  const back = [0, 3, 4].flatMap((id) => [`customers-${id}`, `products-${id}`])
+  for (const name of back) cluster.directory.release(name)
+  const words = ['up', '--data-dir', cluster.directory.path, '--ready-timeout', '20']
+  const up = spawn(process.execPath, [assetPath('dist/launcher/main.js'), ...words])
+  let said = ''
+  up.stderr.setEncoding('utf8').on('data', (text: string) => {
+    said += text
+  })
+  try {
+    await until(() => said.includes('go on running') || up.exitCode !== null, 'up has waited')
+    expect([up.exitCode, said]).toEqual([null, expect.stringContaining('backup --salvage')])
+    const allAnswer = async () =>
+      (await readStatus(whole)).filter((one) => one.replication).length === back.length
+    await until(allAnswer, 'the replicas answer', seldom)
+    await expectPointers(whole)
+    await expectSalvage(whole)
+  } finally {
+    if (up.kill()) await once(up, 'exit')
+  }
+})
+
+async function expectPointers(whole: Cluster): Promise<void> {
+  const replacing = cluster.agoraMeanwhile(['members', 'products', 'replace', '0'])
+  const texts = [
+    formatStatus(await readStatus(whole)),
+    JSON.stringify(await checkCluster(whole, planCluster(whole.config))),
+    await backup(whole, rescue).catch(messageOf),
+    (await replacing).stderr,
+  ]
+  for (const text of texts) expect(text).toContain('./agora backup --salvage FILE')
+}
+
+async function expectSalvage(whole: Cluster): Promise<void> {
+  const { groups } = await jsonOf<SalvageReport>('backup', '--salvage', rescue)
+  expect(groups).toMatchObject([
+    { source: 'customers-4', empty: ['customers-0'], silent: ['customers-1', 'customers-2'] },
+    { source: 'products-3', empty: ['products-0'], takesWrites: false },
+  ])
+  const { salvaged } = (await readContents(rescue)).header
+  expect(salvaged).toEqual({ customers: groups[0]?.asOf, products: groups[1]?.asOf })
+
+  kill(cluster, 'products-3', 'products-4', 'payment')
+  const filled = join(folder, 'filled.gz')
+  const withoutEarlier = salvage(whole, filled, { fillFrom: undefined, json: false })
+  await expect(withoutEarlier).rejects.toThrow(/No member of the products group .* --fill-from/)
+  expect(await jsonOf('backup', '--salvage', filled, '--fill-from', earlier)).toMatchObject({
+    groups: [{ source: 'customers-4' }, { source: earlier, position: null }],
+    payments: { answers: false },
+  })
+  expect((await readContents(filled)).totals['products.items']).toBe(1)
+}
+
+/** What a products group has if it is further than the customers group. Resolves with the id. */
+async function offerWithoutAccount(): Promise<string> {
+  const steps = connectSteps(existingCluster(cluster.directory.path))
+  const lost = { sellerId: 77, name: 'Lost lamp', category: 1, price: usd(5), quantity: 3 }
+  const request = { ...lost, context: newWrite(), condition: 'NEW' } as const
+  const reply = await steps.products[0]?.createItem(request, soon()).finally(steps.close)
+  return reply?.item?.id ?? ''
+}
+
+it('the restore settles or names every difference, and the marketplace sells again', async () => {
+  const disagreements = halfPurchases(await contentsOf(rescue)).join('\n')
+  expect(disagreements).toContain('is completed, its units are none, its payment is APPROVED')
+  expect(disagreements).toContain('is missing, its units are none, its payment is APPROVED')
+  await cluster.remove()
+  cluster = await start('1')
+  kill(cluster, 'buyer-0')
+
+  const { settled, named } = await jsonOf<SettleReport>('restore', rescue)
+  const steps = settled.flatMap((one) => one.steps).join('\n')
+  expect(steps).toContain(`booked the sale of 2 × ${itemId}`)
+  expect(steps).toContain('booked refund')
+  const charge = named.find(
+    ({ differences }) => differences[0]?.kind === 'payment-without-purchase',
+  )
+  expect(charge).toMatchObject({
+    amount: { currency: 'USD' },
+    cardLast4: goodCard.number.slice(-4),
+    advice: [expect.stringContaining(`./agora refund ${charge?.subject}`)],
+  })
+  // As after an interruption, but without a terminal and without --json.
+  const orphan = await offerWithoutAccount()
+  const again = await cluster.agoraMeanwhile(['restore', rescue])
+  expect(again.stdout).toContain(`0 settled, ${named.length} left to you.`)
+  expect(again.stdout).toContain(`seller 77: 3 × ${orphan} (Lost lamp) removed`)
+
+  await startAgain(cluster, 'buyer-0')
+  const buyer = createBuyerClient({ servers: cluster.report.buyers })
+  await buyer.login({ username: 'ada', password })
+  await buyer.clearCart()
+  expect((await buyer.buy(await buyer.addToCart(itemId, 1), goodCard)).state).toBe('completed')
+  const refunded = await cluster.agoraMeanwhile(['refund', charge?.subject ?? ''])
+  expect([refunded.status, refunded.stdout]).toEqual([0, expect.stringContaining(' back')])
+  const { differences } = await audit(existingCluster(cluster.directory.path))
+  const left = named.filter((one) => one !== charge).flatMap((one) => one.differences)
+  expect(differences.map(({ id }) => id).sort()).toEqual(left.map(({ id }) => id).sort())
+})
