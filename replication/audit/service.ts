@@ -39,7 +39,7 @@ export function auditService(context: AuditContext, views: Views): RpcService {
         async ({ pool }, { view, keys }) => ({
           json: asManyAsFit(await selectTexts(pool, recordsSql(view), [keys])),
           groupTimeMs: context.groupTimeMs(),
-          diverged: context.lastCheck()?.differing.map(({ member }) => member) ?? [],
+          diverged: [...(context.lastCheck()?.diverged ?? [])],
         }),
       ),
     },

@@ -36,6 +36,8 @@ export type CheckStatus = Comparison & {
   readonly position: number
   /** Group time, Unix ms, when the hash was applied. Undefined: before this process started. */
   readonly orderedAtMs: number | undefined
+  /** Members that differed at this check or an earlier one, and have not agreed since. */
+  readonly diverged?: readonly MemberId[]
 }
 
 type Check = {

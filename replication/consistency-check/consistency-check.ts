@@ -57,6 +57,8 @@ export class ConsistencyCheck implements CheckObserver {
    * replica's id: from before its disk was replaced or its rows were repaired.
    */
   readonly #ownReports = new Map<LogIndex, StateReport>()
+  /** Such a member stops, so later checks only miss it. */
+  readonly #diverged = new Set<MemberId>()
   #lastHashMs: number | undefined
   #hasDiverged = false
 
@@ -81,7 +83,8 @@ export class ConsistencyCheck implements CheckObserver {
   }
 
   status(): CheckStatus | undefined {
-    return this.#checks.latest()
+    const latest = this.#checks.latest()
+    return latest && this.#diverged.size > 0 ? { ...latest, diverged: [...this.#diverged] } : latest
   }
 
   async hashOrdered({ noneSinceMs }: HashBody, at: AppliedAt): Promise<void> {
@@ -160,6 +163,8 @@ export class ConsistencyCheck implements CheckObserver {
       case 'settled':
         break
     }
+    for (const member of equal) this.#diverged.delete(member)
+    for (const { member } of differing) this.#diverged.add(member)
     if (differing.length > 0) {
       logger.error({ position, equal, differing }, 'rows differ from those of the majority')
     } else if (missing.length === 0) {
