@@ -18,6 +18,7 @@ export function* checkItem(serial: number, books: ItemBooks): Differences {
 
 /** Each unit that was put up is in exactly one place. */
 function* unitsAddUp(id: string, { item, sold, returned, shelves }: ItemBooks): Differences {
+  const corrected = sum(shelves, (shelf) => shelf.corrected)
   const places: [name: string, words: string, units: number][] = [
     ['forSale', 'for sale', item?.quantity ?? 0],
     ['held', 'held', item?.held ?? 0],
@@ -25,12 +26,14 @@ function* unitsAddUp(id: string, { item, sold, returned, shelves }: ItemBooks): 
     ['returned', 'returned', -returned],
     ['atTills', 'at tills', sum(shelves, ({ own }) => own)],
     ['soldAtTills', 'sold at tills', sum(shelves, (shelf) => shelf.sold)],
-    ['corrected', 'found or missed in stores', -sum(shelves, ({ corrected }) => corrected)],
+    ['corrected', corrected > 0 ? 'found in stores' : 'missing in stores', -corrected],
     ['short', 'claimed twice', -(item?.stores?.short ?? 0)],
   ]
   const [putUp, found] = [item?.put_up ?? 0, sum(places, ([, , count]) => count)]
   if (found === putUp) return
-  const terms = places.flatMap(([, words, count]) => (count === 0 ? [] : `${count} ${words}`))
+  const terms = places.flatMap(([, words, count]) =>
+    count === 0 ? [] : `${count < 0 ? 'less ' : ''}${Math.abs(count)} ${words}`,
+  )
   yield {
     kind: 'item-units',
     subject: id,

@@ -11,7 +11,6 @@ import type { SellerClient } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
-import { expectNoDifferences } from '../audit.ts'
 import { memberWithRole, untilReady } from '../outages.ts'
 import { decliningCard, goodCard, lamp, usd } from '../../../demo/people.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
@@ -256,8 +255,4 @@ it('the feed has a position for each group, and sellers follow their own [H7]', 
   expect((await sellers[1].listChanges({ cursor: own.cursor })).items).toMatchObject([
     { key: ids[1] },
   ])
-})
-
-it('in the end, the audit finds no difference in any group [E4]', async () => {
-  expect((await expectNoDifferences(cluster)).purchases).toBeGreaterThan(0)
 })

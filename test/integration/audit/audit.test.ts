@@ -55,7 +55,7 @@ describe('in the data of version 10', () => {
     return await auditOf(databases, payments).finally(() => databases[group].query('ROLLBACK'))
   }
 
-  it.each(plants)('%s: %s is found [E1, E2]', async (group, sql, expected) => {
+  it.each(plants)('%s: %s [E1, E2]', async (group, sql, expected) => {
     const { differences } = await auditWith(group, sql)
     expect([...differences.keys()].sort()).toEqual(expected.toSorted())
   })

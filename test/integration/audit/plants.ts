@@ -122,6 +122,10 @@ const inProducts: readonly Plant[] = [
   [plusOne('shelves', 'promised'), 'shelf-promised 4-7 1'],
   [plusOne('shelves', 'sold'), 'item-units 4-7', 'shelf-sold 4-7 1'],
   [plusOne('reports', 'sold.0.quantity', "kind = 'sale'"), 'shelf-sold 4-7 1'],
+  // After a restore, a till may report what the marketplace cannot book. That is no difference.
+  [
+    `UPDATE reports SET sold = '[{"serial": 7, "quantity": 1, "isUnbooked": true}]' WHERE sold = '[]'`,
+  ],
   [plusOne('sellers', 'items_sold', 'seller_id = 1'), 'seller-count 1 items_sold'],
   [plusOne('sales', 'price', 'serial = 2'), `sale ${refunded} 7-2`],
   [
