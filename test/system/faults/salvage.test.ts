@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { type Cluster, existingCluster } from '../../../cluster/cluster.ts'
@@ -22,7 +23,7 @@ import type { SettleReport } from '../../../operator/settle/report.ts'
 import { connectSteps } from '../../../operator/settle/steps.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
-import { eventually, seldom, until } from '../../../platform/until.ts'
+import { seldom, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
@@ -52,18 +53,22 @@ async function jsonOf<Report>(...words: string[]): Promise<Report> {
 async function startTrade({ report }: TestCluster, signal: AbortSignal) {
   const seller = await newSeller(report)
   itemId = (await seller.createItem({ ...lamp, quantity: 1_000 })).item.id
-  let [bought, price] = [0, lamp.price.amount]
+  let [bought, wanted, price] = [0, 0, lamp.price.amount]
   const keepBuying = async (name: string): Promise<void> => {
     const { token } = await newBuyer(report, name)
     const buyer = createBuyerClient({ servers: report.buyers, token, signal: () => signal })
-    for (; ; bought += 1) await buyer.buy(await buyer.addToCart(itemId, 2), goodCard)
+    for (; !signal.aborted; bought += 1) {
+      await buyer.buy(await buyer.addToCart(itemId, 2), goodCard)
+      // Without a rest, they would take all the processor time.
+      if (bought >= wanted) await sleep(1_500)
+    }
   }
   const ended = Promise.allSettled(['ada', 'bob'].map(keepBuying))
   const more = async (): Promise<void> => {
-    const before = bought
+    wanted = bought + 4
     price -= 1
     await seller.changePrice(itemId, usd(price))
-    await until(() => bought >= before + 4, 'people buy')
+    await until(() => bought >= wanted, 'people buy')
     const sale = (await seller.listSales({ limit: 4 })).items.at(-1)
     const { id } = await seller.refund(sale?.id ?? '', { quantity: 1, restock: true })
     await until(async () => (await seller.getRefund(id)).state === 'completed', 'repaid', seldom)
@@ -81,11 +86,11 @@ it('the survivors of three lost disks in each group can be salvaged', async () =
   await trade.more()
   kill(cluster, 'products-3')
   await trade.more()
-  // What it has not applied yet is in its log only.
-  await eventually(async () => {
-    const [first, , , , last] = await readStatus(whole, 'customers')
-    expect(last?.replication?.groupTimeMs).toBe(first?.replication?.groupTimeMs)
-  })
+  // Otherwise the latest purchases would be in its log only.
+  const positions = async () =>
+    (await readStatus(whole, 'customers')).map((one) => one.replication?.appliedIndex ?? 0)
+  const reached = Math.max(...(await positions()))
+  await until(async () => ((await positions())[4] ?? 0) >= reached, 'it has applied them', seldom)
   kill(cluster, 'customers-4')
   await trade.more()
   kill(cluster, ...lost, 'buyer-0', 'seller-0')
@@ -104,7 +109,11 @@ it('the survivors of three lost disks in each group can be salvaged', async () =
     said += text
   })
   try {
-    await until(() => said.includes('go on running') || up.exitCode !== null, 'up has waited')
+    await until(
+      () => said.includes('go on running') || up.exitCode !== null,
+      'up has waited',
+      seldom,
+    )
     expect([up.exitCode, said]).toEqual([null, expect.stringContaining('backup --salvage')])
     const allAnswer = async () =>
       (await readStatus(whole)).filter((one) => one.replication).length === back.length
