@@ -34,6 +34,12 @@ it('the sequencer counts its log from 0', () => {
   expect(surveyOf(answers(member)).loggedIndex).toBe(10)
 })
 
+it('a group takes writes only with a majority, whatever its last member believes', () => {
+  const writing = { ...raft(70), writable: true }
+  expect(surveyOf(answers(writing, undefined, undefined)).takesWrites).toBe(false)
+  expect(surveyOf(answers(writing, writing, undefined)).takesWrites).toBe(true)
+})
+
 it('empty disks are no survivors', () => {
   expect(surveyOf(answers(emptyDisk, emptyDisk, undefined)).best).toBeUndefined()
 })

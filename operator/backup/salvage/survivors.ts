@@ -7,6 +7,7 @@ import { planCluster, type ReplicaGroup, teamOf } from '../../../cluster/plan.ts
 import { askReplica } from '../../../cluster/status/status.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { Member } from '../../../common/host-port.ts'
+import { quorumOf } from '../../../common/member.ts'
 import type { ReplicaStatus } from '../../../replication/replica/status.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 
@@ -82,7 +83,9 @@ export function surveyOf(answers: readonly Answer[]): Survey {
   const split = checks.filter(({ outcome }) => outcome === 'split')
   return {
     best: sound[0],
-    takesWrites: sound.some(({ status }) => status.writable),
+    // Members accept writes for some seconds after they have lost their majority.
+    takesWrites:
+      sound.length >= quorumOf(answers.length) && sound.some(({ status }) => status.writable),
     loggedIndex: Math.max(0, ...sound.map(({ status }) => loggedIn(status))),
     silent: without(answers, heard),
     empty: without(heard, withData),
