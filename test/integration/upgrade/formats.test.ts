@@ -18,8 +18,10 @@ const shapes: Readonly<Record<string, string>> = {
   'sequencer 2': '137b97e80768edf9',
   'log 1': '3377696f8a180680',
   'backup 1': '894a8fc2fd6eabd2',
+  'backup 2': '0eb4c550d4a220a2',
   'ledger 2': '8e60ef44b5929f75',
   'till 2': '71471b1d74ff5c6f',
+  'till 3': '6657785fcb26f8d1',
   'logins 2': '96ec8b5a6c27af01',
   'directory 2': '3ec16b486e865036',
 }
