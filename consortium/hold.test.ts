@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { monthOf } from '../common/trades.ts'
 import { ConfigReader } from '../platform/config-reader.ts'
 import { answerPartner } from './answer.ts'
-import { consortiumConfig } from './config.ts'
+import { consortiumConfig, type Partner } from './config.ts'
 import { holdAt } from './hold.ts'
 import { type Home, Link } from './link.ts'
 import { currencyProblem } from './messages.ts'
@@ -78,5 +78,5 @@ it('works with an older partner for which the operator has settled the decimals'
   const link = { partner: settled, call: async () => ({ reply: { held }, evidence: '' }) }
   expect([...(await holdAt(home, link as unknown as Link, hold)).values()]).toEqual([2_700])
   const told = { currency: 'HUF', currencyDecimals: 2 }
-  expect(currencyProblem(told, home, settled)).toBe('its HUF has 2 decimals, not 0')
+  expect(currencyProblem(told, home, settled as Partner)).toBe('its HUF has 2 decimals, not 0')
 })

@@ -171,13 +171,15 @@ it('the customers group works without 2 of 5 members; without 3 it refuses, and 
   const { token } = buyer
   const servers = cluster.report.buyers
   const impatient = createBuyerClient({ servers, token, giveUpAfterMs: 9_000 })
-  let refusal: unknown
-  // Until the group has noticed, a call may also run out of time.
   const isExplained = async (): Promise<boolean> => {
-    refusal = await impatient.cart().catch((error: unknown) => error)
-    return /Only 2 of 5 members are available, 3 are needed/.test(String(refusal))
+    const { stdout } = await cluster.agoraMeanwhile(['status'])
+    return /Only 2 of 5 members are available, 3 are needed/.test(stdout)
   }
-  await until(isExplained, 'the refusal says why')
-  expect(refusal).toMatchObject({ status: 503, code: 'UNAVAILABLE' })
+  await until(isExplained, 'status says why')
+  await expect(impatient.cart()).rejects.toMatchObject({
+    status: 503,
+    code: 'UNAVAILABLE',
+    message: expect.not.stringMatching(/member|customers/),
+  })
   await expect(impatient.addToCart(item.id, 1)).rejects.toMatchObject({ status: 503 })
 })
