@@ -57,8 +57,12 @@ function weightOf({ count, inner }: Size): number {
   return inner === undefined ? 1 + (count - 1) / CHARACTERS_PER_STEP : count * weightOf(inner)
 }
 
+/** Of a part of JSON, only the length of its text is known. Its elements can be as large. */
+const mayBeJson = ({ count, texts }: Size): boolean => count > 1 && texts === undefined
+
 function largest(sizes: readonly Size[]): Size {
-  const inners = sizes.flatMap(({ inner }) => inner ?? [])
+  const hasInner = sizes.some(({ inner }) => inner !== undefined)
+  const inners = sizes.flatMap((one) => one.inner ?? (hasInner && mayBeJson(one) ? one : []))
   const areWritten = sizes.every(({ texts }) => texts !== undefined)
   return {
     count: sizes.reduce((most, { count }) => Math.max(most, count), 1),

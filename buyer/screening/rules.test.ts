@@ -145,6 +145,10 @@ describe('the cost of a condition', () => {
     ['loops over a variable', `cel.bind(all, ${list(100)}, ${nested('exists', 3, 'all')})`],
     ['loops over letters', nested('exists', 3, `"${'x'.repeat(100)}".split("")`)],
     ['loops over JSON', nested('exists', 3, `bytes("${list(100)}").json()`)],
+    [
+      'loops over JSON beside a short list',
+      nested('exists', 3, `(true ? bytes("[[[${list(100)}]]]").json()[0][0] : dyn([[1]]))[0]`),
+    ],
     ['lists of lists', `${list(200)}.map(a, ${list(200)}.map(b, ${list(200)})).size() > 0`],
     ['searches in a filter', `${list(1_000)}.filter(n, n in ${list(1_000)}).size() > 0`],
     ['a text that doubles', doubled('address.ip', 'a + a')],
