@@ -105,7 +105,7 @@ step_environment() {
     text=$(ask hosts "$home/manifest.xml")
     write "$hosts" "$text"
   fi
-  text=$(ask environment "$hosts")
+  text=$(ask environment "$hosts" "$home/environment")
   write "$home/environment" "$text"
   mkdir -p "$DATA_DIR"
   if [ ! -s "$secret" ]; then

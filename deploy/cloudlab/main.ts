@@ -1,20 +1,20 @@
 /** What bootstrap.sh needs to know about the cluster. Prints it to standard output. */
 import process from 'node:process'
 import { ClusterDirectory } from '../../cluster/directory.ts'
-import { type ClusterConfig, clusterConfig } from '../../cluster/config.ts'
+import type { ClusterConfig } from '../../cluster/config.ts'
 import { planCluster } from '../../cluster/plan.ts'
 import { isThisMachine, onThisMachine } from '../../cluster/start/ports.ts'
 import { waitUntilReady } from '../../cluster/processes/readiness.ts'
 import { rollingObstacle } from '../../cluster/control/rolling-obstacle.ts'
 import { messageOf } from '../../common/errors.ts'
-import { loadConfig } from '../../platform/config.ts'
 import { ConfigError } from '../../platform/config-reader.ts'
-import { tracesConfig } from '../../platform/observability/traces-config.ts'
+import { readOrEmpty } from '../../platform/missing-files.ts'
 import { write } from '../../platform/terminal/style.ts'
 import { RefusedFile, readText } from '../../platform/text-file.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import { clusterSettings } from './cluster-settings.ts'
+import { configOf, environmentFile } from './environment.ts'
 import { type HostsFile, parseHosts } from './hosts-file.ts'
 import { hostsFromManifest } from './manifest.ts'
 
@@ -26,38 +26,14 @@ type Command = (text: string, path: string) => string | Promise<string>
 const commands: Readonly<Record<string, Command>> = {
   /** From a manifest: a hosts file. */
   hosts: hostsFromManifest,
-  /** From a hosts file: the settings of all machines, for a shell. */
-  environment: (text, path) => formatSettings(checkedSettings(parseHosts(text, path))),
+  /** From a hosts file, and the file that this has made before: the settings of all machines. */
+  environment: (text, path) => environmentFile(text, path, readOrEmpty(process.argv[4] ?? '')),
   /** From a hosts file: the groups that have processes on this machine. */
   groups: async (text, path) => await groupsHere(parseHosts(text, path)),
   /** From a hosts file: fails if what runs cannot be upgraded machine by machine. */
   rolling: async (text, path) => await rolling(parseHosts(text, path)),
   /** From a hosts file: waits until the processes of this machine are ready. */
   ready: async (text, path) => await ready(parseHosts(text, path)),
-}
-
-/** Reports what is wrong with the settings before any process starts. */
-function checkedSettings(file: HostsFile): Record<string, string> {
-  const settings = clusterSettings(file)
-  for (const warning of file.warnings) say(warning)
-  try {
-    configOf(settings, 'not known here, and not needed')
-    for (const warning of loadConfig(tracesConfig, settings).traceWarnings) say(warning)
-  } catch (error) {
-    if (!(error instanceof ConfigError)) throw error
-    throw new ConfigError(error.problems, (variable) => file.origins.get(variable))
-  }
-  return settings
-}
-
-function configOf(settings: Record<string, string>, secret: string): ClusterConfig {
-  return loadConfig(clusterConfig, { CLUSTER_SECRET: secret, ...settings })
-}
-
-function formatSettings(settings: Record<string, string>): string {
-  return Object.entries(settings)
-    .map(([name, value]) => `${name}='${value.replaceAll("'", `'\\''`)}'\n`)
-    .join('')
 }
 
 async function groupsHere({ hosts }: HostsFile): Promise<string> {

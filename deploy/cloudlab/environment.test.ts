@@ -1,0 +1,32 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
+import { environmentFile } from './environment.ts'
+
+const example = readFileSync(new URL('hosts.example', import.meta.url), 'utf8')
+const made = (line: string, present = ''): string =>
+  environmentFile(`${line}\n${example}`, 'hosts', present)
+
+const secret = 'made-up-0123456789'
+
+it.each([
+  [`"${secret}"`, `'"${secret}"'`, `CLUSTER_SECRET='"${secret}"'\n`],
+  [`'${secret}'`, `"'${secret}'"`, `CLUSTER_SECRET=''\\''${secret}'\\'''\n`],
+])('does not change the secret %s that 0.2.0 has read with its quotes', (was, advised, present) => {
+  const unchanged = () => made(`CLUSTER_SECRET=${was}`, present)
+  expect(unchanged).toThrow('hosts, line 1: CLUSTER_SECRET would change')
+  expect(unchanged).not.toThrow(secret)
+  expect(made(`CLUSTER_SECRET=${advised}`, present)).toContain(present)
+  const first = made(`CLUSTER_SECRET=${was}`)
+  expect(first).toContain(`CLUSTER_SECRET='${secret}'\n`)
+  expect(made(`CLUSTER_SECRET=${was}`, first)).toBe(first)
+})
+
+it('refuses screening rules that are not valid, on a machine that has them', () => {
+  const rules = join(temporaryFolder(), 'rules.yaml')
+  expect(made(`SCREENING_RULES=${rules}`)).toContain(rules)
+  const rule = '{ name: mine, when: account.cards > 20, then: allow, ifUnknown: skip }'
+  writeFileSync(rules, `rules: [${rule}]`)
+  expect(() => made(`SCREENING_RULES=${rules}`)).toThrow('account.cards is never > 20')
+})

@@ -1,0 +1,59 @@
+/** Makes the file `environment` of a machine, and refuses settings before anything restarts. */
+import { existsSync } from 'node:fs'
+import { RulesError } from '../../buyer/screening/rules.ts'
+import { readRules } from '../../buyer/screening/screen.ts'
+import { type ClusterConfig, clusterConfig } from '../../cluster/config.ts'
+import { loadConfig } from '../../platform/config.ts'
+import { ConfigError } from '../../platform/config-reader.ts'
+import { tracesConfig } from '../../platform/observability/traces-config.ts'
+import { holdsSecret } from '../../platform/secrets/hide.ts'
+import { parseSettings } from '../../platform/settings/assignments.ts'
+import { placeOf } from '../../platform/settings/problems.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import { say } from '../../roles/cli/output.ts'
+import { clusterSettings } from './cluster-settings.ts'
+import { parseHosts } from './hosts-file.ts'
+
+/**
+ * From the text of a hosts file, for a shell. `present` is what the machine has so far, or empty.
+ * Throws UsageError or ConfigError.
+ */
+export function environmentFile(text: string, path: string, present: string): string {
+  const file = parseHosts(text, path)
+  const settings = clusterSettings(file)
+  for (const warning of file.warnings) say(warning)
+  refuseChangedSecrets(text, path, present)
+  try {
+    const config = configOf(settings, 'not known here, and not needed')
+    for (const warning of loadConfig(tracesConfig, settings).traceWarnings) say(warning)
+    // Only the machines of buyer servers need to have it.
+    if (existsSync(config.screeningRules)) readRules(config.screeningRules, config)
+  } catch (error) {
+    if (error instanceof RulesError) throw new UsageError(error.message)
+    if (!(error instanceof ConfigError)) throw error
+    throw new ConfigError(error.problems, (variable) => file.origins.get(variable))
+  }
+  return Object.entries(settings)
+    .map(([name, value]) => shellLine(name, value))
+    .join('')
+}
+
+export function configOf(settings: Record<string, string>, secret: string): ClusterConfig {
+  return loadConfig(clusterConfig, { CLUSTER_SECRET: secret, ...settings })
+}
+
+function shellLine(name: string, value: string): string {
+  return `${name}='${value.replaceAll("'", `'\\''`)}'\n`
+}
+
+/** In 0.2.0, quotes were a part of a value. With another secret, replicas refuse their data. */
+function refuseChangedSecrets(text: string, path: string, present: string): void {
+  for (const { line, name, value, quote } of parseSettings(text, 'hosts').assignments) {
+    if (quote === '' || !holdsSecret(name, value)) continue
+    if (!`\n${present}`.includes(`\n${shellLine(name, quote + value + quote)}`)) continue
+    throw new UsageError(
+      `${placeOf(path, line)}: ${name} would change, because this machine has it with its ` +
+        'quotes; to keep it, put all of it in quotes of the other kind.',
+    )
+  }
+}
