@@ -12,6 +12,7 @@ import { currencyProblem } from '../start/currency.ts'
 import { groupProblems, whatRemains } from '../status/problems.ts'
 import { type ProcessStatus, readStatus } from '../status/status.ts'
 import { stopForRestart, supervisedProcesses } from './control.ts'
+import { refusedSettings } from './refused-settings.ts'
 import { rollingObstacle } from './rolling-obstacle.ts'
 import { isRunning, type RecordedProcess } from '../processes/running.ts'
 
@@ -50,6 +51,12 @@ export async function restartRolling(
     const names = new Set(supervised.map(({ process }) => process.name))
     say(`There is no ${only} on this machine. The processes are: ${[...names].join(' ')}`)
     return exitCodes.notFound
+  }
+  const running = targets.flatMap(({ part, process }) => (isRunning(part, process) ? process : []))
+  const refusal = refusedSettings(cluster, running, stopAndStart(cluster))
+  if (refusal !== undefined) {
+    say(refusal)
+    return exitCodes.error
   }
   rememberCurrency(cluster.directory.path, cluster.config)
   let done = 0

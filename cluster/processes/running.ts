@@ -104,15 +104,28 @@ function folderId(path: string | undefined): string | undefined {
   }
 }
 
-/** The data directory of one of our processes: its flag, its environment, or the default. */
-function dataDirOf(pid: number): string | undefined {
-  const flag = /\0--data-dir[=\0]([^\0]+)/.exec(readProcFile(pid, 'cmdline') ?? '')
-  const variable = /(?:^|\0)DATA_DIR=([^\0]+)/.exec(readProcFile(pid, 'environ') ?? '')
+type Surroundings = {
+  readonly environment: Readonly<Record<string, string>>
+  /** Its working directory. */
+  readonly folder: string
+}
+
+/** With what a process was started. Undefined without /proc, or if it has ended. */
+export function surroundingsOf(pid: number): Surroundings | undefined {
+  const variables = readProcFile(pid, 'environ')?.matchAll(/([^\0=]+)=([^\0]*)/g) ?? []
+  const environment = Object.fromEntries([...variables].map(([, name, value]) => [name, value]))
   try {
-    return resolve(readlinkSync(`/proc/${pid}/cwd`), (flag ?? variable)?.[1] ?? '.agora')
+    return { environment, folder: readlinkSync(`/proc/${pid}/cwd`) }
   } catch {
     return undefined
   }
+}
+
+/** The data directory of one of our processes: its flag, its environment, or the default. */
+function dataDirOf(pid: number): string | undefined {
+  const flag = /\0--data-dir[=\0]([^\0]+)/.exec(readProcFile(pid, 'cmdline') ?? '')
+  const found = surroundingsOf(pid)
+  return found && resolve(found.folder, flag?.[1] ?? (found.environment.DATA_DIR || '.agora'))
 }
 
 function readProcFile(pid: number, name: 'cmdline' | 'environ'): string | undefined {

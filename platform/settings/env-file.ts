@@ -61,6 +61,16 @@ export function addSettings(environment: Record<string, string | undefined>, fil
   }
 }
 
+/** What a process would read that starts in `folder` with this environment. */
+export function settingsIn(folder: string, given: Environment): Environment {
+  const environment = { ...given }
+  addSettings(environment, isPackage ? resolve(folder, '.env') : settingsFile)
+  for (const [name, path] of Object.entries(environment)) {
+    if (pathVariables.test(name) && path?.trim()) environment[name] = resolve(folder, path.trim())
+  }
+  return environment
+}
+
 /** A relative path begins at the folder of the file. */
 function effectOf({ name, value }: Pick<Assignment, 'name' | 'value'>, file = ''): string {
   const isPath = pathVariables.test(name) && value !== ''
