@@ -72,7 +72,9 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
 
 const bug: Say = () => Promise.reject(new TypeError('a bug'))
 const unavailable: Say = () => Promise.reject(new AppError('UNAVAILABLE'))
-const told = (lines: readonly Line[]) => lines.map(({ name, msg }) => `${name}: ${msg}`)
+/** Without the warning about a 5xx, which depends on how the last attempt has ended. */
+const told = (lines: readonly Line[]) =>
+  lines.flatMap(({ name, msg }) => (msg === 'cannot answer requests' ? [] : `${name}: ${msg}`))
 
 it.each([{ 'X-Request-Id': 'r-1' }, {}])(
   'the request id is passed on from REST to gRPC and the logs: %o',

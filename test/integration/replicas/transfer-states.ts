@@ -16,10 +16,10 @@ export const productsState: State = {
   fillSql: (items) => `
     INSERT INTO state.items (serial, category, current_category, seller_id, name, keywords,
         condition, details, pictures, sku, price, quantity, held, up, down, version, created_at_ms,
-        is_removed)
+        is_removed, put_up)
       SELECT s, s % 100, s % 99, s % 7, repeat(t.value, 20) || s,
              jsonb_build_array(t.value, s::text), t.value, jsonb_build_object('description', t.value),
-             '[]', t.value, s * 1e9, s, 0, s % 3, 0, 1, 9007199254740991 - s, false
+             '[]', t.value, s * 1e9, s, 0, s % 3, 0, 1, 9007199254740991 - s, false, s
       FROM generate_series(1, ${items}) s JOIN texts t ON t.n = 1 + s % ${awkward.length};
     INSERT INTO state.counters SELECT value, n FROM texts;
     INSERT INTO state.sellers SELECT n, n, 0, n, n, 0 FROM texts;

@@ -212,7 +212,7 @@ describe('kill -9 while it charges', () => {
 
     await service.start()
     for (const [reference, result] of answered) {
-      expect(await client.getPayment(reference)).toEqual(result)
+      expect(await client.getPayment(reference)).toMatchObject(result)
       expect(await ask(reference)).toEqual(result)
     }
     const headers = { 'X-Api-Key': apiKey }
