@@ -64,6 +64,9 @@ export default defineConfig({
         test: {
           ...settingsFor(15),
           name: 'system',
+          // These wait even more, for time-outs and restarts.
+          maxWorkers: Math.min(10, cores + 2),
+          sequence: { groupOrder: 1 },
           include: ['test/system/**/*.test.ts'],
           exclude: ['test/system/last/**'],
           setupFiles: [fixedSeeds],
@@ -75,7 +78,7 @@ export default defineConfig({
           ...settingsFor(15),
           name: 'system-last',
           include: ['test/system/last/*.test.ts'],
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 2 },
         },
       },
     ],

@@ -1,5 +1,5 @@
 /** Three of five disks are lost in each group while people trade. What is left fills a new marketplace. */
-import { spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -102,19 +102,8 @@ it('the survivors of three lost disks in each group can be salvaged', async () =
   // One machine of each group is back with an empty disk.
   const back = [0, 3, 4].flatMap((id) => [`customers-${id}`, `products-${id}`])
   for (const name of back) cluster.directory.release(name)
-  const words = ['up', '--data-dir', cluster.directory.path, '--ready-timeout', '20']
-  const up = spawn(process.execPath, [assetPath('dist/launcher/main.js'), ...words])
-  let said = ''
-  up.stderr.setEncoding('utf8').on('data', (text: string) => {
-    said += text
-  })
+  const up = await upWithoutMajority()
   try {
-    await until(
-      () => said.includes('go on running') || up.exitCode !== null,
-      'up has waited',
-      seldom,
-    )
-    expect([up.exitCode, said]).toEqual([null, expect.stringContaining('backup --salvage')])
     const allAnswer = async () =>
       (await readStatus(whole)).filter((one) => one.replication).length === back.length
     await until(allAnswer, 'the replicas answer', seldom)
@@ -124,6 +113,22 @@ it('the survivors of three lost disks in each group can be salvaged', async () =
     if (up.kill()) await once(up, 'exit')
   }
 })
+
+/** Resolves when `up` has stopped waiting. If no survivor answers by then, it ends and gets longer. */
+async function upWithoutMajority(): Promise<ChildProcess> {
+  for (let seconds = 12; ; seconds *= 3) {
+    const words = ['up', '--data-dir', cluster.directory.path, '--ready-timeout', String(seconds)]
+    const up = spawn(process.execPath, [assetPath('dist/launcher/main.js'), ...words])
+    let said = ''
+    up.stderr.setEncoding('utf8').on('data', (text: string) => {
+      said += text
+    })
+    const goesOn = (): boolean => /backup --salvage.*go on running/s.test(said)
+    await until(() => goesOn() || up.exitCode !== null, 'up has waited', seldom)
+    if (goesOn()) return up
+    expect(seconds, said).toBeLessThan(100)
+  }
+}
 
 async function expectPointers(whole: Cluster): Promise<void> {
   const replacing = cluster.agoraMeanwhile(['members', 'products', 'replace', '0'])
