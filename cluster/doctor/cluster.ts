@@ -36,7 +36,7 @@ export async function checkCluster(
     ...rules,
     ...checkProcesses(status),
     ...groupsWithoutMajority(status).map((group) =>
-      error(group, 'too few members have their data', `start the others. ${salvageAdvice}`),
+      error(group, 'too few members answer with their data', `start the others. ${salvageAdvice}`),
     ),
     ...withInvalidRules(status).map((name) => warning(name, invalidRulesNote, howToCheckRules)),
     ...(await checkConnections(cluster, status)),

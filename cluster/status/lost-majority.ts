@@ -37,5 +37,5 @@ export function groupsWithoutMajority(processes: readonly ProcessStatus[]): stri
 }
 
 export function tooFewMembers(group: string): string {
-  return `${group}: too few members have their data. ${salvageAdvice}`
+  return `${group}: too few members answer with their data. Start those that are stopped. ${salvageAdvice}`
 }
