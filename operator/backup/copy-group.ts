@@ -83,7 +83,12 @@ export class GroupCopy implements GroupRows {
 
   /** Whether the group has numbered nothing: no account, no item. */
   get isEmpty(): boolean {
-    return !this.#tables.some(({ name, rows }) => name === 'counters' && rows > 0)
+    return this.countOf('counters') === 0
+  }
+
+  /** How many rows that table has. */
+  countOf(table: string): number {
+    return this.#tables.find(({ name }) => name === table)?.rows ?? 0
   }
 
   async *rows(): AsyncGenerator<RowsLine> {

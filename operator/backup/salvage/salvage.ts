@@ -15,7 +15,7 @@ import { UsageError } from '../../../roles/cli/failures.ts'
 import { printResult } from '../../../roles/cli/output.ts'
 import { intoFile, summaryOf, writeGroups } from '../backup.ts'
 import { allReady, GroupCopy, type GroupRows } from '../copy-group.ts'
-import { type BackupWriter, stateVersionOf } from '../file.ts'
+import { type BackupWriter, stateVersionOf, type Totals } from '../file.ts'
 import { secretMarkOf } from '../lost-time.ts'
 import { inBatches, PaymentLedger } from '../payments.ts'
 import { readBackup } from '../read.ts'
@@ -117,7 +117,8 @@ function partOf({ group, survey, copy }: Found, earlier: Earlier | undefined): P
   const { best, loggedIndex, ...members } = survey
   const about = { group: group.name, ...members }
   const filling = earlier && fillingOf(group.name, earlier)
-  const reachedMs = best && !copy?.isEmpty ? best.status.groupTimeMs + clockMarginMs : 0
+  const isBehind = copy === undefined || (earlier && lacksRowsOf(earlier.totals, copy))
+  const reachedMs = best && !isBehind ? best.status.groupTimeMs + clockMarginMs : 0
   if (filling !== undefined && reachedMs < Date.parse(filling.report.asOf)) {
     return { rows: filling.rows, report: { ...about, ...filling.report } }
   }
@@ -126,6 +127,16 @@ function partOf({ group, survey, copy }: Found, earlier: Earlier | undefined): P
   const asOf = new Date(best.status.groupTimeMs).toISOString()
   const unapplied = Math.max(0, loggedIndex - position)
   return { rows: copy, report: { ...about, source: best.name, position, asOf, unapplied, isEmpty } }
+}
+
+/** No command deletes a row of these tables. */
+const growingTables = ['counters', 'accounts', 'purchases', 'items', 'sales']
+
+/** Then the survivor is older than that backup, or its group has begun anew, whatever its time. */
+export function lacksRowsOf(totals: Totals, copy: Pick<GroupCopy, 'group' | 'countOf'>): boolean {
+  return growingTables.some(
+    (table) => copy.countOf(table) < (totals[`${copy.group}.${table}`] ?? 0),
+  )
 }
 
 function fillingOf(group: ReplicaGroup['name'], { path, header, totals }: Earlier) {

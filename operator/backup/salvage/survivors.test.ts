@@ -44,8 +44,10 @@ it('empty disks are no survivors', () => {
   expect(surveyOf(answers(emptyDisk, emptyDisk, undefined)).best).toBeUndefined()
 })
 
-it('leaves out a member that has diverged, however far it is', () => {
-  const lastCheck = { outcome: 'settled', differing: [{ member: 0, tables: ['items'] }] }
+it.each([
+  ['the latest', { outcome: 'settled', differing: [{ member: 0, tables: ['items'] }] }],
+  ['an earlier', { outcome: 'open', differing: [], diverged: [0] }],
+])('leaves out a member that has diverged at %s check, however far it is', (_, lastCheck) => {
   const survey = surveyOf(answers(raft(99), { ...raft(70), lastCheck }))
   expect(survey).toMatchObject({ best: { name: 'products-1' }, diverged: ['products-0'] })
 })

@@ -72,7 +72,12 @@ function askAll({ config }: Cluster, group: ReplicaGroup): Promise<Answer[]> {
 export function surveyOf(answers: readonly Answer[]): Survey {
   const heard = answers.filter((answer): answer is Survivor => answer.status !== undefined)
   const checks = heard.flatMap(({ status }) => status.lastCheck ?? [])
-  const outvoted = new Set(checks.flatMap(({ differing }) => differing.map(({ member }) => member)))
+  const outvoted = new Set(
+    checks.flatMap(({ differing, diverged = [] }) => [
+      ...differing.map(({ member }) => member),
+      ...diverged,
+    ]),
+  )
   const withData = heard.filter(({ status }) => status.appliedIndex > 0)
   const sound = withData
     .filter(({ status }) => !outvoted.has(status.self))
