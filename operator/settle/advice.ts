@@ -5,6 +5,17 @@ import { leftOf } from './refunds.ts'
 import { isAnywhere } from './steps.ts'
 
 export const usualAdvice = 'See docs/operating/audit.md.'
+const partnerAdvice = 'Agree on it with the partner: ./agora consortium statement'
+
+const isOfPartner = (kind: Difference['kind']): boolean =>
+  kind === 'trade' || kind === 'partner-statement'
+
+/** For what is no purchase that this marketplace knows of. */
+export function adviceWithoutBooks(differences: readonly Difference[]): string[] {
+  return [
+    ...new Set(differences.map(({ kind }) => (isOfPartner(kind) ? partnerAdvice : usualAdvice))),
+  ]
+}
 
 export function adviceOn(books: PurchaseBooks, differences: readonly Difference[]): string[] {
   return [...new Set(differences.map(({ kind }) => adviceFor(kind, books)))]
@@ -13,9 +24,7 @@ export function adviceOn(books: PurchaseBooks, differences: readonly Difference[
 function adviceFor(kind: Difference['kind'], books: PurchaseBooks): string {
   const { id, purchase, payment } = books
   const refund = `./agora refund ${id}`
-  if (kind === 'trade' || kind === 'partner-statement') {
-    return 'Agree on it with the partner: ./agora consortium statement'
-  }
+  if (isOfPartner(kind)) return partnerAdvice
   if (purchase === null || purchase.state === 'failed') {
     const command = isAnywhere(books, 'confirmed') ? `${refund} --restock` : refund
     const isCharged = payment?.status === 'APPROVED' && leftOf(payment) > 0

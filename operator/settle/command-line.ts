@@ -8,7 +8,8 @@ import { say } from '../../roles/cli/output.ts'
 
 const help = `
 It never gives back money for goods that may have been delivered. See docs/operating/salvage.md.
-Exit codes: 0 done, 5 something is left to you, 7 a group or the payment service does not answer.`
+Exit codes: 0 done, 2 refused, 5 something is left to you, 7 a group or the payment service does
+not answer.`
 
 export function addSettleCommand(program: Command): void {
   addClusterCommand(program, 'settle', 'after a restore: make purchases, stock and payments agree')

@@ -98,8 +98,22 @@ async function* giveUp(record: PurchaseRecord, books: PurchaseBooks, steps: Step
   }
   yield* endHolds(books, 'release', steps)
   if (isFailed) return
+  await refuseLateCalls(record.now(), books, steps)
   await record.advance({ to: 'failed', failure })
   yield 'ended the purchase as failed'
+}
+
+/** A server may have reserved or charged since the books were read, or be about to. */
+async function refuseLateCalls(
+  { id, lines }: Purchase,
+  books: PurchaseBooks,
+  steps: Steps,
+): Promise<void> {
+  if (books.payment === null) await steps.payments.voidPayment(id, soon().deadline)
+  for (const { group, reservation, own } of ownersIn(books, steps)) {
+    if (reservation !== null || own(lines).length === 0) continue
+    await group.release({ context: newWrite(), purchaseId: id }, soon())
+  }
 }
 
 async function* complete(record: PurchaseRecord, books: PurchaseBooks, steps: Steps): Settling {

@@ -57,7 +57,8 @@ function linesFor({ reference, amount }: Repayment, { lines }: Purchase) {
 async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Settling {
   const { customers, payments } = steps
   const { refund } = await customers.getRefund({ context: {}, refundId }, soon())
-  if (refund === null) return
+  // It may have failed since the books were read.
+  if (refund === null || refund.state === 'failed') return
   const { purchaseId, lines, restock, state } = refund
   if (!books.payment?.refunds.some(({ reference }) => reference === refundId)) {
     // Asking for a payment that is unknown would void it.

@@ -4,16 +4,16 @@
  */
 import type { Cluster } from '../../cluster/cluster.ts'
 import { AppError } from '../../common/errors.ts'
-import { groupBy } from '../../common/group-by.ts'
-import { parsePurchaseId } from '../../common/ids.ts'
 import { progress } from '../../platform/terminal/progress.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult } from '../../roles/cli/output.ts'
-import { audit, type AuditReport, openSources } from '../audit/audit.ts'
-import type { PurchaseBooks } from '../audit/checks/books.ts'
+import { audit, openSources } from '../audit/audit.ts'
 import type { GroupViews } from '../audit/group.ts'
 import { keysOf, purchases, type Sources } from '../audit/subjects.ts'
+import { callAllGroups } from '../backup/group-calls.ts'
 import { soon } from '../purchases/desk.ts'
-import { adviceOn, usualAdvice } from './advice.ts'
+import { adviceOn, adviceWithoutBooks } from './advice.ts'
+import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
 import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
 import { settlePurchase } from './purchase.ts'
@@ -23,13 +23,17 @@ import { connectSteps, type Settling, type Steps, unlessRefused } from './steps.
 
 type Parts = { readonly sources: Sources; readonly steps: Steps }
 
-/** Prints the report. Rejects with an AppError if a group or the payment service does not answer. */
+/**
+ * Prints the report. Rejects with a UsageError, or with an AppError if a group or the payment
+ * service does not answer.
+ */
 export async function settle(
   cluster: Cluster,
   output: { readonly json: boolean },
 ): Promise<SettleReport> {
   const done = progress.begin(() => 'Settling the purchases')
   try {
+    await requireCustomers(cluster)
     const report = await withParts(cluster, (parts) => settleAll(cluster, parts))
     printResult(output, report, formatSettled(report, cluster.config.currencyDecimals))
     return report
@@ -48,11 +52,26 @@ export function refundLost(
   { purchaseId, restock }: { readonly purchaseId: string; readonly restock: boolean },
 ): Promise<string[]> {
   return withParts(cluster, async ({ sources, steps }) => {
-    const books = await booksOf(purchaseId, sources)
+    const { books } = (await lookAt(purchaseId, purchases(sources))) ?? {}
     const done: string[] = []
     if (books) await note(giveBack(books, { restock }, steps), done)
     return done
   })
+}
+
+/** A restore fills that group last. Until then, every seller and every purchase seems lost. */
+async function requireCustomers(cluster: Cluster): Promise<void> {
+  if (cluster.config.engines.customers === 'postgres') return
+  const groups = callAllGroups(cluster)
+  try {
+    if (!(await groups[0]?.describeTarget(''))?.isEmpty) return
+  } finally {
+    for (const group of groups) group.close()
+  }
+  throw new UsageError(
+    'The customers group has no data, and nothing was changed. If a restore was interrupted, ' +
+      'repeat it.',
+  )
 }
 
 async function withParts<Result>(
@@ -72,8 +91,8 @@ async function settleAll(cluster: Cluster, parts: Parts): Promise<SettleReport> 
   const look = () => audit(cluster, { patienceMs: 0 })
   const before = await look()
   const settled: SettleReport['settled'][number][] = []
-  for (const purchaseId of disputedIn(before).keys()) {
-    const books = await booksOf(purchaseId, parts.sources)
+  for (const [purchaseId, differences] of disputedIn(before)) {
+    const books = await booksToSettle(purchaseId, differences, purchases(parts.sources))
     const steps: string[] = []
     if (books) await unlessRefused(note(settlePurchase(books, parts.steps), steps))
     if (steps.length > 0) settled.push({ purchaseId, steps })
@@ -93,22 +112,8 @@ async function settleAll(cluster: Cluster, parts: Parts): Promise<SettleReport> 
   }
 }
 
-/** By subject. What is only stuck needs nothing but a buyer server. */
-function disputedIn({ differences }: AuditReport): Map<string, AuditReport['differences']> {
-  const all = [...groupBy(differences, ({ subject }) => subject)]
-  return new Map(all.filter(([, own]) => own.some(({ kind }) => !kind.endsWith('-stuck'))))
-}
-
 async function note(settling: Settling, done: string[]): Promise<void> {
   for await (const step of settling) done.push(step)
-}
-
-/** Undefined if it is no purchase of ours, or its rows cannot be trusted. */
-async function booksOf(id: string, sources: Sources): Promise<PurchaseBooks | undefined> {
-  if (parsePurchaseId(id) === undefined) return undefined
-  const [{ books, differences = [] } = {}] = await purchases(sources).look([id])
-  const isDamaged = differences.some(({ kind }) => kind === 'replicas' || kind === 'malformed')
-  return isDamaged ? undefined : books
 }
 
 async function name(
@@ -116,9 +121,9 @@ async function name(
   differences: Named['differences'],
   { sources, steps }: Parts,
 ): Promise<Named> {
-  const books = await booksOf(subject, sources)
+  const { books } = (await lookAt(subject, purchases(sources))) ?? {}
   const about = { subject, differences, amount: null, cardLast4: null }
-  if (books === undefined) return { ...about, advice: [usualAdvice] }
+  if (books === undefined) return { ...about, advice: adviceWithoutBooks(differences) }
   const { purchase, payment, currency } = books
   const taken = payment?.status === 'APPROVED' ? { amount: leftOf(payment), currency } : undefined
   const known = await steps.payments.getPayment(subject, soon().deadline)
