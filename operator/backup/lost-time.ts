@@ -2,11 +2,13 @@
 import { createHash } from 'node:crypto'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { keepSecret } from '../../cluster/secrets/keep.ts'
+import { readStatus } from '../../cluster/status/status.ts'
+import type { PurchaseState } from '../../common/purchase-states.ts'
 import { secretDigest } from '../../replication/replica/data-settings.ts'
 import { gapAfter } from '../../replication/state-machine/gap.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
-import type { Header } from './file.ts'
+import type { Header, RowsLine } from './file.ts'
 
 /** For the rows of this moment, in Unix ms. Throws UsageError. */
 export function gapSince(takenAtMs: number, nowMs: number = Date.now()): number {
@@ -23,6 +25,34 @@ export function gapSince(takenAtMs: number, nowMs: number = Date.now()): number 
 export function momentOf({ takenAt, salvaged = {} }: Header): number {
   return Math.min(
     ...[takenAt, ...Object.values(salvaged)].map((time = takenAt) => Date.parse(time)),
+  )
+}
+
+/** A review is not among them, because a restore lets it wait. */
+const unpaidStates: readonly PurchaseState[] = [
+  'pending',
+  'queued',
+  'admitted',
+  'reserved',
+  'approved',
+]
+
+/** Whether these rows have a purchase that may have been paid and delivered since. */
+export function hasUnpaid({ tables }: Header, { group, table, rows }: RowsLine): boolean {
+  if (group !== 'customers' || table !== 'purchases') return false
+  const { columns = [] } = tables.customers?.find(({ name }) => name === table) ?? {}
+  const place = columns.findIndex(({ name }) => name === 'state')
+  return rows.some((row) => unpaidStates.some((state) => state === row[place]))
+}
+
+/** One may void the payment of such a purchase before it is settled. Throws UsageError. */
+export async function refuseBuyerServers(cluster: Cluster): Promise<void> {
+  const running = (await readStatus(cluster, 'buyers')).filter(({ probe }) => probe.answered)
+  if (running.length === 0) return
+  throw new UsageError(
+    'The backup has open purchases, and a buyer server may refund them even if they were ' +
+      'delivered since. Nothing was changed. Stop these servers until the restore has ended: ' +
+      running.map(({ name }) => `./agora kill ${name}`).join('; '),
   )
 }
 

@@ -20,7 +20,7 @@ import { withDecimals } from './decimals.ts'
 import type { Header, Totals } from './file.ts'
 import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from './group-calls.ts'
-import { compareSecrets, gapSince, momentOf } from './lost-time.ts'
+import { compareSecrets, gapSince, hasUnpaid, momentOf, refuseBuyerServers } from './lost-time.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { readBackup } from './read.ts'
 
@@ -28,6 +28,8 @@ export type Contents = {
   readonly header: Header
   readonly totals: Totals
   readonly payments: readonly ListedPayment[]
+  /** Whether a purchase was on its way to being paid. */
+  readonly isPaying: boolean
 }
 
 /** Requests under way at a time. */
@@ -49,16 +51,20 @@ export async function restore(
   options: RestoreOptions,
 ): Promise<void> {
   const { header, wasRestored } = await fillAll(cluster, path, options)
-  const mayDisagree = header.salvaged !== undefined || options.keepPayments
-  if (wasRestored && !mayDisagree) {
+  const mustSettle = mayDisagree(header, options.keepPayments)
+  if (wasRestored && !mustSettle) {
     throw new UsageError(
       'This backup was restored here already, and nothing was changed. To undo what has happened ' +
         'since, restore into a new marketplace.',
     )
   }
   if (wasRestored) say('This backup was restored here already. Only the purchases are settled.')
-  if (mayDisagree) await settle(cluster, options)
+  if (mustSettle) await settle(cluster, options)
   else if (options.json) printResult(options, nothingSettled, '')
+}
+
+function mayDisagree({ salvaged }: Header, keepPayments: boolean): boolean {
+  return salvaged !== undefined || keepPayments
 }
 
 async function fillAll(
@@ -78,6 +84,7 @@ async function fillAll(
     const gap = given.gap ?? gapSince(momentOf(header))
     const empty = await groupsToFill(groups, header)
     if (empty.length === 0) return { header, wasRestored: true }
+    if (contents.isPaying && mayDisagree(header, keepPayments)) await refuseBuyerServers(cluster)
     doing = 'Restoring the payments'
     await (keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
     await sendRows(path, header, empty, (rows) => {
@@ -104,14 +111,16 @@ async function fillAll(
 export async function readContents(path: string): Promise<Contents> {
   let header: Header | undefined
   let totals: Totals = {}
+  let isPaying = false
   const payments: ListedPayment[] = []
   for await (const line of readBackup(path)) {
     if ('format' in line) header = line
     else if ('payments' in line) for (const one of line.payments) payments.push(one)
     else if ('totals' in line) totals = line.totals
+    else if (header !== undefined) isPaying ||= hasUnpaid(header, line)
   }
   assert(header !== undefined, 'a backup begins with its header')
-  return { header, totals, payments }
+  return { header, totals, payments, isPaying }
 }
 
 function rowsIn(totals: Totals): number {

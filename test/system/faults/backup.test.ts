@@ -3,8 +3,11 @@ import { statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
+import { existingCluster } from '../../../cluster/cluster.ts'
 import { whoNeedsSecret } from '../../../cluster/secrets/keep.ts'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
+import { restore } from '../../../operator/backup/restore.ts'
+import { settle } from '../../../operator/settle/settle.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
@@ -157,6 +160,10 @@ describe('a backup of a busy marketplace', () => {
     'fills a marketplace with %i replicas of customers and %i of products, under %s secret',
     async (customers, products, which) => {
       const cluster = await start(customers, products, which === 'another' ? undefined : secret)
+      const empty = existingCluster(cluster.directory.path)
+      await expect(settle(empty, { json: false })).rejects.toThrow('customers group has no data')
+      const early = restore(empty, path, { keepPayments: true, json: false })
+      await expect(early).rejects.toThrow('./agora kill buyer-0')
       // It would finish the purchase that was under way.
       expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
       const kept = cluster.agora(['restore', '--keep-payments', path])
