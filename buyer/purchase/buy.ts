@@ -143,6 +143,12 @@ export async function findOpened(
   }
 }
 
+/** The group has one code for another purchase of these lines, whether it is open or completed. */
+function namedForClients(error: unknown): unknown {
+  if (!(error instanceof AppError) || error.details.completed !== true) return error
+  return new AppError('ALREADY_BOUGHT', { message: error.message, details: error.details })
+}
+
 /** Opens a purchase of the session's cart, or finds the one that an earlier request has opened. */
 async function openOnce(
   customers: Customers,
@@ -159,7 +165,9 @@ async function openOnce(
     claimSeconds: CLAIM_SECONDS,
   }
   const write = async (context: WriteContext): Promise<Opened> => {
-    const reply = await customers.openPurchase({ ...terms, context }, { deadline })
+    const reply = await customers
+      .openPurchase({ ...terms, context }, { deadline })
+      .catch((error: unknown) => Promise.reject(namedForClients(error)))
     const purchase = purchaseIn(reply)
     // If this request opened the purchase itself and only got the answer by a repeat, then its
     // session was checked already, and nothing may keep the purchase from being driven.

@@ -36,10 +36,10 @@ async function twoSessions({ isOld = false } = {}) {
   }
 }
 
-const refusal = (code: string, purchaseId: string) => ({
+const refusal = (purchaseId: string, { completed = false } = {}) => ({
   ok: false,
-  code,
-  details: { purchaseId, itemIds: ['3-1'] },
+  code: 'PURCHASE_IN_PROGRESS',
+  details: { purchaseId, itemIds: ['3-1'], completed },
 })
 
 describe.each([false, true])('a copy of a saved cart (sessions of version 10: %s)', (isOld) => {
@@ -50,10 +50,16 @@ describe.each([false, true])('a copy of a saved cart (sessions of version 10: %s
     ] as const) {
       const { world, open, tryToOpen } = await twoSessions({ isOld })
       const purchase = await open(first, 'p1')
-      expect(await tryToOpen(second, 'p2')).toMatchObject(refusal('PURCHASE_IN_PROGRESS', 'p1'))
+      expect(await tryToOpen(second, 'p2')).toMatchObject(refusal('p1'))
       await world.drive(purchase)
-      expect(await tryToOpen(second, 'p2')).toMatchObject(refusal('ALREADY_BOUGHT', 'p1'))
+      expect(await tryToOpen(second, 'p2')).toMatchObject(refusal('p1', { completed: true }))
     }
+  })
+
+  it('is empty after a merge once the other has been bought', async () => {
+    const { world, open, merged } = await twoSessions({ isOld })
+    await world.drive(await open('a', 'p1'))
+    expect(await merged('b')).toEqual([])
   })
 
   it('is refused in a new session, also if the one that is buying has ended', async () => {
@@ -61,7 +67,7 @@ describe.each([false, true])('a copy of a saved cart (sessions of version 10: %s
     await open('a', 'p1')
     await world.must({ type: 'endSession', role: 'buyer', tokenHash: 'a' })
     await logIn('c')
-    expect(await tryToOpen('c', 'p2')).toMatchObject(refusal('PURCHASE_IN_PROGRESS', 'p1'))
+    expect(await tryToOpen('c', 'p2')).toMatchObject(refusal('p1'))
   })
 
   it('can be bought once the other purchase has failed', async () => {
@@ -70,7 +76,7 @@ describe.each([false, true])('a copy of a saved cart (sessions of version 10: %s
     await world.step('p1', 'failed')
     expect((await world.put('b', '3-2')).otherPurchases).toBeUndefined()
     await open('b', 'p2')
-    expect(await tryToOpen('a', 'p3')).toMatchObject(refusal('PURCHASE_IN_PROGRESS', 'p2'))
+    expect(await tryToOpen('a', 'p3')).toMatchObject(refusal('p2'))
   })
 })
 
@@ -80,7 +86,7 @@ describe('a line that another session buys', () => {
     await open('a', 'p1')
     await open('b', 'p2', ['p1'])
     await logIn('c')
-    expect(await tryToOpen('c', 'p3', ['p1'])).toMatchObject(refusal('PURCHASE_IN_PROGRESS', 'p2'))
+    expect(await tryToOpen('c', 'p3', ['p1'])).toMatchObject(refusal('p2'))
     await open('c', 'p3', ['p1', 'p2'])
   })
 
@@ -92,7 +98,7 @@ describe('a line that another session buys', () => {
       await open('b', `q${n}`, ['p1'])
       await world.step(`q${n}`, 'failed')
     }
-    expect(await tryToOpen('c', 'p2')).toMatchObject(refusal('PURCHASE_IN_PROGRESS', 'p1'))
+    expect(await tryToOpen('c', 'p2')).toMatchObject(refusal('p1'))
   })
 
   it('keeps its mark when it is saved, and loses it when it is taken out', async () => {
@@ -101,7 +107,7 @@ describe('a line that another session buys', () => {
     const { otherPurchases } = await change('saveCart', 'b')
     expect(otherPurchases).toEqual([{ purchaseId: 'p1', completed: true, itemIds: ['3-1'] }])
     await logIn('c')
-    expect(await tryToOpen('c', 'p2')).toMatchObject(refusal('ALREADY_BOUGHT', 'p1'))
+    expect(await tryToOpen('c', 'p2')).toMatchObject(refusal('p1', { completed: true }))
     await remove('c', '3-1')
     await world.put('c', '3-1')
     await open('c', 'p2')
@@ -128,7 +134,7 @@ describe('a line that another session buys', () => {
     await world.open('a', 'p1')
     await logIn('c')
     await merged('c')
-    expect(await tryToOpen('c', 'p2')).toMatchObject(refusal('PURCHASE_IN_PROGRESS', 'p1'))
+    expect(await tryToOpen('c', 'p2')).toMatchObject(refusal('p1'))
   })
 })
 

@@ -53,16 +53,19 @@ export async function otherPurchases(lines: Lines, tables: TableSession): Promis
   return otherPurchasesAmong(marked, lines)
 }
 
-/** PURCHASE_IN_PROGRESS or ALREADY_BOUGHT. Clients of any release show the message. */
+/**
+ * PURCHASE_IN_PROGRESS, also for a `completed` purchase: buyer servers of 0.2.0 cannot read a code
+ * that they do not know. Their clients have no `inAdditionTo`, so the message names another way.
+ */
 export function refuseAgain({ purchaseId, completed, itemIds }: OtherPurchase): Outcome<never> {
   const what = itemIds.length === 1 ? `Item ${itemIds[0]}` : `${itemIds.length} items`
   const verb = completed ? ['was', 'were'] : ['is', 'are']
   const how = `${verb[itemIds.length === 1 ? 0 : 1]} already ${completed ? '' : 'being '}bought`
-  return refuse(completed ? 'ALREADY_BOUGHT' : 'PURCHASE_IN_PROGRESS', {
+  return refuse('PURCHASE_IN_PROGRESS', {
     message:
       `${what} of this cart ${how} in another session (purchase ${purchaseId}). ` +
-      'Nothing was bought a second time',
-    details: { purchaseId, itemIds },
+      'Nothing was bought a second time. What you take out and add again can be bought',
+    details: { purchaseId, itemIds, completed },
   })
 }
 
@@ -84,7 +87,9 @@ export async function markCopies(
     const shared = copiedIn(other).filter(({ itemId }) => lineOf(itemId, lines))
     if (shared.length === 0) continue
     const bought = { id: purchaseId, lines: shared }
-    putCart({ ...other, lines: await withMark(other.lines, bought, tables) }, tables)
+    const marked = await withMark(other.lines, bought, tables)
+    // Once these lines have left the saved cart, only a base shows that they were copied from it.
+    putCart({ ...other, lines: marked, base: baseOf(other, saved) }, tables)
   }
   putSavedLines(
     session.account_id,

@@ -50,7 +50,6 @@ export const openCalls = {
       'PURCHASE_IN_PROGRESS',
       'CART_EMPTY',
       'CART_CHANGED',
-      'ALREADY_BOUGHT',
     ],
     shape: newPurchase,
     prefetch(body, keys) {

@@ -250,7 +250,7 @@ async function applyEdit({ products }: World, { item, what, by }: Edit): Promise
 }
 
 /** A copy's first request may overtake its login. */
-const refusals = ['CART_EMPTY', 'PURCHASE_IN_PROGRESS', 'ALREADY_BOUGHT', 'UNAUTHENTICATED']
+const refusals = ['CART_EMPTY', 'PURCHASE_IN_PROGRESS', 'UNAUTHENTICATED']
 
 type Buying = { readonly index: number; readonly n: number; readonly request: Request }
 

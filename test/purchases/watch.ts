@@ -112,8 +112,9 @@ export class Watch {
     }
     if (body.type === 'openPurchase' && !outcome.ok && outcome.details?.purchaseId) {
       const other = customers.all(purchases).find(({ id }) => id === outcome.details?.purchaseId)
-      const code = other?.state === 'completed' ? 'ALREADY_BOUGHT' : 'PURCHASE_IN_PROGRESS'
-      const isTrue = other !== undefined && other.state !== 'failed' && outcome.code === code
+      const isTrue =
+        other !== undefined &&
+        (outcome.details.completed ? other.state === 'completed' : isOpen(other.state))
       this.#expect(isTrue, `P19: ${outcome.code} because of a purchase that is ${other?.state}`)
     }
     for (const purchase of customers.all(purchases)) {

@@ -51,6 +51,10 @@ async function possibleCodes(
     for (const code of refusalsOf(called)) {
       const failure = { rpc: called.rpc, refuses: new AppError(code) }
       outcomes.add(await stage.codeWhen(role, call, failure))
+      if (called.rpc === 'openPurchase' && code === 'PURCHASE_IN_PROGRESS') {
+        const refuses = new AppError(code, { details: { completed: true } })
+        outcomes.add(await stage.codeWhen(role, call, { ...failure, refuses }))
+      }
       if (code !== 'OUT_OF_STOCK') continue
       outcomes.add(await stage.codeWhen(role, call, { ...failure, isUnreachable: true }))
     }
