@@ -97,11 +97,11 @@ export function impliedDecimals(code: string): number | undefined {
 }
 
 /**
- * `19.99 USD`, `500 JPY`. `decimals` are the marketplace's, or undefined if it has not told them.
- * If they are in doubt then, the text does not guess: `2700 minor units of HUF`.
+ * `19.99 USD`, `500 JPY`. `decimals` are the marketplace's, and count only for a currency in doubt.
+ * If it has not told them, the text does not guess: `2700 minor units of HUF`.
  */
 export function formatMoney({ amount, currency }: Money, decimals: number | undefined): string {
-  const known = decimals ?? impliedDecimals(currency)
+  const known = impliedDecimals(currency) ?? decimals
   if (known === undefined) return `${amount} minor units of ${currency}`
   return `${formatAmount(amount, known)} ${currency}`
 }

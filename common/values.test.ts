@@ -111,6 +111,8 @@ describe('money', () => {
       '0.00 USD',
     ])
     expect(formatMoney({ amount: 500, currency: 'JPY' }, 0)).toBe('500 JPY')
+    // An operator's shell may be set to another currency than the marketplace has.
+    expect(formatMoney({ amount: 500, currency: 'JPY' }, 2)).toBe('500 JPY')
     expect(['19.99', '20', '0.5'].map((text) => parseAmount(text, 2))).toEqual([1999, 2000, 50])
     expect(parseAmount('19,99', 2)).toBe(1999)
     expect(parseAmount('1,000', 3)).toBeUndefined()
