@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { priceText } from './words.ts'
+import { failureText, priceText } from './words.ts'
 
 it('writes a price with the decimals of the marketplace, not those of the browser', () => {
   const digitsOf = (currency: string, decimals: number | undefined) =>
@@ -9,4 +9,12 @@ it('writes a price with the decimals of the marketplace, not those of the browse
   expect(digitsOf('IQD', 3)).toEqual(['0', '950'])
   expect(digitsOf('USD', undefined)).toEqual(['9', '50'])
   expect(priceText({ amount: 950, currency: 'RSD' }, undefined)).toBe('950 minor units of RSD')
+})
+
+it('says that a failed purchase has cost nothing only if that is certain', () => {
+  const textOf = (code: string): string => failureText({ code, message: 'The reason.' })
+  expect(textOf('OUT_OF_STOCK')).toBe('The reason. You were not charged.')
+  expect(textOf('PURCHASE_ABANDONED')).toBe('The reason.')
+  // A restore has found its payment, but not what was sold.
+  expect(textOf('INTERNAL')).toBe('The reason.')
 })

@@ -63,6 +63,13 @@ export function problemText(error: unknown): string {
   return sentence(error instanceof Error ? error.message : String(error))
 }
 
+/** Why a purchase has failed, and what has become of the money. */
+export function failureText({ code, message }: { code: string; message: string }): string {
+  // The card may have been charged for these, so their messages speak of the money themselves.
+  const speaksOfMoney = code === 'PURCHASE_ABANDONED' || code === 'INTERNAL'
+  return sentence(message || 'It has failed') + (speaksOfMoney ? '' : ' You were not charged.')
+}
+
 /** What the server has said about one field of a form, or about its parts. */
 export function fieldProblem(error: unknown, path: string): string | undefined {
   const problems = error instanceof ApiProblem ? error.errors : []

@@ -10,7 +10,7 @@ import { Badge, Button, Empty, Notice } from '../kit/components.tsx'
 import { Heading, NotFound, toastProblem } from '../kit/frame.tsx'
 import { Loaded, Paged, useAction, useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
-import { hasCode, isolated, listed, sentence, timeText } from '../kit/words.ts'
+import { failureText, hasCode, isolated, listed, timeText } from '../kit/words.ts'
 import { buyer, loadCart, session } from './buyer.ts'
 import { BoughtTogether, Line } from './items.tsx'
 
@@ -190,13 +190,7 @@ function Receipt({ purchase }: Props) {
           <strong class="figure">{moneyText(total)}</strong>
         </div>
       </div>
-      {failure && (
-        <p class="muted">
-          {sentence(failure.message || 'It has failed')}
-          {/* The message of such a purchase says what has become of the money. */}
-          {failure.code !== 'PURCHASE_ABANDONED' && ' You were not charged.'}
-        </p>
-      )}
+      {failure && <p class="muted">{failureText(failure)}</p>}
       <ul class="lines">
         {lines.map(({ itemId, price, ...line }) => (
           <Line key={itemId} itemId={itemId} {...line} amount={price.amount}>
