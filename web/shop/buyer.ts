@@ -6,7 +6,7 @@ import type { ItemBody } from '../../roles/api/bodies.ts'
 import { Cancelled, useLoad } from '../kit/loading.tsx'
 import { clientOptions } from '../kit/market.ts'
 import { Session } from '../kit/session.ts'
-import { isUndecided } from '../kit/words.ts'
+import { hasCode, isUndecided } from '../kit/words.ts'
 
 export const buyer = createBuyerClient(clientOptions)
 export const session = new Session('buyer', buyer)
@@ -60,9 +60,14 @@ export function changeCart(change: () => Promise<CartBody>): Promise<CartBody> {
         refreshCart()
         throw error
       })
-      const merged = await show(() => buyer.mergeCart()).catch(() => changed)
+      // A merge that has failed is made up for when the cart is next shown or changed.
+      const merged = await show(() => buyer.mergeCart()).catch((error: unknown) =>
+        hasCode(error, 'ROUTE_NOT_FOUND') ? changed : undefined,
+      )
       // During an upgrade nothing is merged. Replacing a saved cart that was this one loses nothing.
-      if (!merged.saved && before.saved) await show(() => buyer.saveCart()).catch(() => undefined)
+      if (merged?.saved === false && before.saved) {
+        await show(() => buyer.saveCart()).catch(() => undefined)
+      }
       return changed
     }),
   )

@@ -122,9 +122,19 @@ describe('in a browser', needs(browser), () => {
     await logIn(laptop, username)
     await see(laptop, 'Total for 1 unit')
     await phone.goto(`${cluster.report.buyers[0]}/items/${strap.id}`)
+    // The merge after the change fails. A save instead would wipe what other devices have added.
+    const writes: string[] = []
+    await phone.route(/\/v1\/cart\/\w+$/, (route) => {
+      const isRefused = writes.at(-1) === 'items'
+      writes.push(route.request().url().split('/').at(-1) ?? '')
+      const refusal = { status: 409, json: { code: 'QUANTITY_LIMIT' } }
+      return isRefused ? route.fulfill(refusal) : route.fallback()
+    })
     await press(phone, 'Add to cart')
     await follow(phone, 'Go to cart')
     await see(phone, 'Total for 2 units')
+    await expect.poll(() => writes.length).toBeGreaterThan(3)
+    expect(writes.slice(0, 4)).toEqual(['merge', 'items', 'merge', 'merge'])
     await press(laptop, /^Take out .Watch/)
     await laptop.getByRole('button', { name: /^Take out .Strap/ }).waitFor()
     await expect.poll(async () => (await phone.reload()) && totalOn(phone)).toBe('Total for 1 unit')

@@ -171,7 +171,8 @@ export function shopTests(visit: () => Visit): void {
   it('saves the cart at servers that cannot merge, unless that would wipe something', async () => {
     const username = newUsername()
     const page = await atCheckout(visit(), '2-1', username)
-    await page.route('**/v1/cart/merge', (route) => route.fulfill({ status: 404, json: {} }))
+    const unknown = { status: 404, json: { code: 'ROUTE_NOT_FOUND' } }
+    await page.route('**/v1/cart/merge', (route) => route.fulfill(unknown))
     const elsewhere = createBuyerClient({ servers: visit().cluster.report.buyers })
     const savedUnits = async () => {
       await elsewhere.login({ username, password })
