@@ -20,7 +20,7 @@ import { readJson, RefusedFile } from '../platform/text-file.ts'
 import { UsageError } from '../roles/cli/failures.ts'
 import { type ClusterConfig, clusterConfig } from './config.ts'
 import { type ClusterDirectory, ownDirectory, openDirectory } from './directory.ts'
-import { madeWith } from './made-with.ts'
+import { madeWith, shapeOfSharing } from './made-with.ts'
 import {
   applyMemberChanges,
   formatMembers,
@@ -73,7 +73,9 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
   // If it is not valid, the configuration says so.
   const given = Number(processEnvironment().PRODUCT_GROUPS)
   const groups = groupNumbers(SLOTS).includes(given) ? { productGroups: given } : {}
-  const complete = { ...defaultShape, ...made?.shape, ...groups, ...shape }
+  const isSharing = engineVariables.every((name) => processEnvironment()[name] === 'postgres')
+  const last = isSharing ? orExit(() => shapeOfSharing(directory)) : made?.shape
+  const complete = { ...defaultShape, ...last, ...groups, ...shape }
   const addresses = localAddresses(complete)
   const settings = { ...addresses, CURRENCY: made?.currency ?? '', ...trialSettings(directory) }
   const { portals, productGroups, ...others } = shape

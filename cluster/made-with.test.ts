@@ -51,6 +51,15 @@ describe('up without a shape', () => {
     expect(problems()).toBe('')
   })
 
+  it('continues with the last shape if both groups are in a PostgreSQL of the operator', () => {
+    for (const name of ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE']) vi.stubEnv(name, 'postgres')
+    vi.stubEnv('DATABASE_URL', 'postgres://agora@db1/agora')
+    const before = next(small)
+    const { environment } = before
+    directory.writeRecord({ supervisorPid: 0, startedAtUnixMs: 0, environment, processes: [] })
+    expect(addresses(next())).toEqual(addresses(before))
+  })
+
   it('finds the groups by their folders if there is no record', () => {
     run({ customers: 3, products: 3 }, { isRecorded: false })
     rmSync(join(directory.path, 'customers-2'), { recursive: true })

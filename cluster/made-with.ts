@@ -73,6 +73,15 @@ export function madeWith(directory: ClusterDirectory): MadeWith | undefined {
   }
 }
 
+/** If both groups are in a PostgreSQL of the operator's, only the record tells what has run. */
+export function shapeOfSharing(directory: ClusterDirectory): Partial<ClusterShape> {
+  const recorded = directory.readRecord()?.environment ?? {}
+  const count = (variable: string): number => recorded[variable]?.split(',').length ?? 0
+  const servers = serversIn(recorded)
+  if (servers.basePort === undefined) return {}
+  return { ...servers, customers: count('CUSTOMER_DBS'), products: count('PRODUCT_DBS') }
+}
+
 /** The folder of a lost disk may be missing, but the size of such a group is odd. */
 function fixedGroup(folders: readonly number[]): MemberId[] {
   const size = Math.max(...folders, 0) + 1
