@@ -81,14 +81,18 @@ export function watchGroups(
 
 /**
  * The survivors of a lost majority can be salvaged only while they run, so a start must not give
- * up on them. Resolves when every group takes writes. False, at once, if no majority is missing.
+ * up on them. Resolves when every group takes writes. False if no majority is missing.
  */
 export async function outwaitLostMajority(
   cluster: Cluster,
   say: (line: string) => void,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const broken = groupsWithoutMajority(await readStatus(cluster))
+  let broken: string[] = []
+  // On a busy machine, a survivor may miss one look.
+  for (let looks = 0; looks < 3 && broken.length === 0; looks += 1) {
+    broken = groupsWithoutMajority(await readStatus(cluster))
+  }
   if (broken.length === 0) return false
   for (const group of broken) say(tooFewMembers(group))
   say('Agora is not ready, but its processes go on running. Ctrl-C stops everything.')
