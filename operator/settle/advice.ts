@@ -2,7 +2,7 @@
 import type { PurchaseBooks } from '../audit/checks/books.ts'
 import type { Difference } from '../audit/difference.ts'
 import { leftOf } from './refunds.ts'
-import { isAnywhere } from './steps.ts'
+import { goodsText, isAnywhere } from './steps.ts'
 
 export const usualAdvice = 'See docs/operating/audit.md.'
 const partnerAdvice = 'Agree on it with the partner: ./agora consortium statement'
@@ -35,8 +35,8 @@ function adviceFor(kind: Difference['kind'], books: PurchaseBooks): string {
   switch (kind) {
     case 'reservation-state':
       return (
-        'The units are not there, or are those of a partner. When the seller has added them: ' +
-        `./agora settle. If nobody delivers them: ${refund}`
+        `Some of ${goodsText(purchase.lines)} are lost, sold out or a partner's. If their seller ` +
+        `cannot add the units, and nobody delivers them: ${refund}. Then: ./agora settle`
       )
     case 'payment-state':
     case 'refund-state':

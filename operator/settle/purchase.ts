@@ -138,24 +138,45 @@ async function* complete(record: PurchaseRecord, books: PurchaseBooks, steps: St
     await record.advance({ to: 'paid', authorizationId })
   }
   yield* endHolds(books, 'confirm', steps)
-  yield* bookSales(record.now(), books, steps)
+  const unbooked = yield* bookSales(record.now(), books, steps)
   if (isIn('paid')) {
     await record.advance({ to: 'completed', boughtTogether: [] })
     yield 'completed the purchase'
   }
   yield* settleRefunds(books, steps)
+  if (books.payment !== null) yield* closeRefunded(books.id, unbooked, steps)
 }
 
-/** In the groups that have never heard of the purchase. */
-async function* bookSales(purchase: Purchase, books: PurchaseBooks, steps: Steps): Settling {
+type Owner = ReturnType<typeof ownersIn>[number]
+
+/** In the groups that have never heard of the purchase. Returns those that lack its units. */
+async function* bookSales(
+  purchase: Purchase,
+  books: PurchaseBooks,
+  steps: Steps,
+): AsyncGenerator<string, Owner[]> {
   const { id: purchaseId, buyerId } = purchase
-  for (const { group, reservation, own } of ownersIn(books, steps)) {
+  const unbooked: Owner[] = []
+  for (const owner of ownersIn(books, steps)) {
+    const { group, reservation, own } = owner
     const lines = own(purchase.lines).map(({ itemId, quantity, reserved, ceiling }) => {
       return { itemId, quantity, ceiling: reserved?.price ?? ceiling }
     })
     if (reservation !== null || lines.length === 0) continue
     const request = { context: newWrite(), purchaseId, buyerId, lines }
     const booked = await unlessRefused(group.bookSale(request, soon()))
-    if (booked !== undefined) yield `booked the sale of ${goodsText(lines)}`
+    if (booked === undefined) unbooked.push(owner)
+    else yield `booked the sale of ${goodsText(lines)}`
+  }
+  return unbooked
+}
+
+/** A sale that cannot be booked is done with once its buyer has all the money back. */
+async function* closeRefunded(id: string, unbooked: readonly Owner[], steps: Steps): Settling {
+  for (const { group, own } of unbooked) {
+    const lines = own((await purchaseRecords(steps.customers).get(id, soon().deadline)).lines)
+    if (lines.some(({ quantity, refunded }) => refunded < quantity)) continue
+    await group.release({ context: newWrite(), purchaseId: id }, soon())
+    yield `gave up the sale of ${goodsText(lines)}, which is refunded`
   }
 }

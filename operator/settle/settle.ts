@@ -55,6 +55,9 @@ export function refundLost(
     const { books } = (await lookAt(purchaseId, purchases(sources))) ?? {}
     const done: string[] = []
     if (books) await note(giveBack(books, { restock }, steps), done)
+    if (done.length === 0 && books?.purchase === null && books.payment?.status === 'APPROVED') {
+      throw new AppError('NOT_REFUNDABLE', { message: `All of ${purchaseId} is refunded already` })
+    }
     return done
   })
 }

@@ -51,6 +51,9 @@ export function* reservationsFitPurchase(books: PurchaseBooks): Differences {
       continue
     }
     const own = purchase.lines.filter(({ itemId }) => groupOfItem(itemId) === place + 1)
+    // `./agora settle` leaves this where a restore has lost the units, and the buyer is repaid.
+    if (state === 'released' && own.every(({ quantity, refunded }) => refunded === quantity))
+      continue
     if (own.length > 0 && !statesOf[purchase.state].includes(state)) {
       const sentence = `Purchase ${id} has the state ${purchase.state}, but ${found}.`
       yield { kind: 'reservation-state', subject: id, part, facts, sentence }

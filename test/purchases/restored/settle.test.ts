@@ -77,6 +77,9 @@ async function expectRefund(parts: Parts, name: string): Promise<void> {
   }
   expect(outcomeOf(parts).kept, name).toBe(0)
   if (purchase === null) expect(differencesIn(parts), name).toEqual([])
+  if (purchase?.state !== 'completed' || parts.books().payment?.status !== 'APPROVED') return
+  await settle(parts)
+  expect(differencesIn(parts).join(), name).not.toContain('reservation-state')
 }
 
 describe.each(Object.entries(stories))('%s', (_, story) => {

@@ -203,6 +203,8 @@ it('the restore settles or names every difference, and the marketplace sells aga
   expect((await buyer.buy(await buyer.addToCart(itemId, 1), goodCard)).state).toBe('completed')
   const refunded = await cluster.agoraMeanwhile(['refund', charge?.subject ?? ''])
   expect([refunded.status, refunded.stdout]).toEqual([0, expect.stringContaining(' back')])
+  const twice = await cluster.agoraMeanwhile(['refund', charge?.subject ?? ''])
+  expect(twice.stderr).toContain('refunded already')
   const { differences } = await audit(existingCluster(cluster.directory.path))
   const left = named.filter((one) => one !== charge).flatMap((one) => one.differences)
   expect(differences.map(({ id }) => id).sort()).toEqual(left.map(({ id }) => id).sort())
