@@ -95,7 +95,8 @@ async function fillAll(
       await fill(group, contents, gap)
     }
     compareSecrets(cluster, header)
-    if (process.stderr.isTTY) {
+    // The report that follows would not say by itself that the restore has worked.
+    if (process.stderr.isTTY || mayDisagree(header, keepPayments)) {
       const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
       say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
       say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
@@ -180,7 +181,7 @@ async function fillLedger(
   const other = present.find((one) => !isDeepStrictEqual(one, expected.get(one.reference)))
   if (other !== undefined) {
     throw new UsageError(
-      `The payment service has payments that are not in the backup, such as ${other.reference}, ` +
+      `The payment service has payments that the backup lacks or has otherwise, such as ${other.reference}, ` +
         'and nothing was changed. Start it with an empty ledger, or keep its own: --keep-payments',
     )
   }

@@ -236,7 +236,7 @@ function sayUnbooked({ number, lines }: ReceiptBody): void {
   for (const { quantity, itemId } of lines.filter(({ isUnbooked }) => isUnbooked)) {
     say(
       `Receipt ${number}: ${quantity} × ${itemId} are in no stock. ` +
-        'A restore has lost this item, or that the store has it.',
+        'The restored backup lacks this item, or its units in this store.',
     )
   }
 }

@@ -58,7 +58,7 @@ export function sayTasks(context: Context): void {
   }
   for (const { quantity, name, itemId } of lostSales(context.open().till.books)) {
     const sold = `${quantity} × ${oneLine(name)} (${itemId})`
-    say(`Tell the seller that ${sold} were sold. The marketplace has lost this item in a restore.`)
+    say(`Tell the seller of this sale: ${sold}. The marketplace has lost the item in a restore.`)
   }
   if (itemsToCount > 0) {
     const todo = `Please count ${counted(itemsToCount, 'item')}: ${context.typed('count')}`

@@ -38,7 +38,8 @@ export function formatSalvage({ file, groups, payments }: SalvageReport, summary
     ...groups.flatMap((group) => [headlineOf(group), ...notesOn(group).map((note) => `  ${note}`)]),
     ...aboutLedger(payments),
     '',
-    `Keep the old disks until you have restored it into a new marketplace: ./agora restore ${file}`,
+    'Keep the old disks until you have restored this file into a new marketplace.',
+    'The steps are in docs/operating/backup.md#restoring',
   ].join('\n')
 }
 
