@@ -37,6 +37,7 @@ export function enterGather(node: Node, reason: string): void {
     proposeFromTick: now + waitTicks,
     choice: undefined,
     choiceSinceTick: now,
+    anyChoiceSinceTick: now,
     catchUp: undefined,
     caughtUpTo: log.receivedUpTo,
     caughtUpSinceTick: now,
@@ -55,6 +56,7 @@ export function stepGather(node: Node, gather: Gather): void {
   node.isCaughtUp = !isLagging(node)
   const choice = chooseView(node)
   if (maskOf(choice) !== maskOf(gather.choice)) gather.choiceSinceTick = node.now
+  if (gather.choice === undefined) gather.anyChoiceSinceTick = node.now
   gather.choice = choice
   sendJoin(node, gather)
   if (choice?.[0] !== node.self || !mayPropose(node, gather)) return
@@ -108,7 +110,9 @@ function isAgreed(node: Node, choice: readonly MemberId[]): boolean {
 function mayPropose(node: Node, gather: Gather): boolean {
   const { config, failureTimeoutTicks, joinTable, now } = node
   if (now < gather.proposeFromTick) return false
-  if (now - gather.sinceTick >= ticksOf(config.gatherGraceMs, config)) return true
+  // The wait begins when a view becomes possible. A member that was left out has gathered for long,
+  // and would otherwise propose as soon as enough others have left their view, without the rest.
+  if (now - gather.anyChoiceSinceTick >= ticksOf(config.gatherGraceMs, config)) return true
   // A member that was heard lately may be about to join.
   return joinTable.heard(now, failureTimeoutTicks).every(({ id }) => gather.choice?.includes(id))
 }

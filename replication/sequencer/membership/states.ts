@@ -29,6 +29,8 @@ export type Gather = {
   /** The members with whom this one would form a view, and since when. */
   choice: readonly MemberId[] | undefined
   choiceSinceTick: number
+  /** Since when there has been a choice, this one or another. */
+  anyChoiceSinceTick: number
   /** Set when this member, from outside, catches up with a view that exists. */
   catchUp: CatchUp | undefined
   /** How far it has caught up, and since when it has made no progress. */
