@@ -60,6 +60,7 @@ it.each([
   ['currency=EUR', 'if you mean CURRENCY'],
   ['AGORA_CURRENCY=EUR', 'if you mean CURRENCY'],
   ['\u0421URRENCY=EUR', 'if you mean CURRENCY'],
+  ['CURRENCY_DECIMAL=0', 'if you mean CURRENCY_DECIMALS'],
   ['CUSTOMER_ENGINE=postgres', 'if you mean CUSTOMERS_ENGINE'],
   ['CURRENCY: EUR', 'no assignment, and is ignored; write CURRENCY=value'],
   ['set CURRENCY=EUR', 'write CURRENCY=value'],

@@ -6,6 +6,7 @@ import { readText } from '../text-file.ts'
 /** These cannot change once there is data. */
 export const permanentVariables: readonly string[] = [
   'CURRENCY',
+  'CURRENCY_DECIMALS',
   'CUSTOMERS_ENGINE',
   'PRODUCTS_ENGINE',
 ]
