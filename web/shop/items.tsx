@@ -134,7 +134,8 @@ export function Line({ itemId, name, quantity, amount, soldBy, children }: LineP
           <bdi>{name ?? item?.name ?? `Item ${itemId}`}</bdi>
         </a>
         <small class="muted">
-          {quantity} × {moneyText({ amount })}
+          {quantity} ×{' '}
+          <span class="unit-price">{moneyText({ amount }).replace('\u00a0', ' ')}</span>
           {soldBy && ` · sold by ${soldBy}`}
         </small>
       </div>

@@ -87,8 +87,9 @@ export function requireCurrency(mark: string, currency: string): void {
 export function amountOf(cell: string, rules: PriceRules, tell: Tell): number {
   const { currency, currencyDecimals, mark, isInCents } = rules
   const written = split(cell)
+  const example = currencyDecimals === 0 ? '1299' : '1299.50'
   const notANumber = () =>
-    new RefusedRow(`price must be an amount such as 1299.50, not "${excerpt(cell)}"`)
+    new RefusedRow(`price must be an amount such as ${example}, not "${excerpt(cell)}"`)
   if (written === undefined || !written.marks.every(isCurrencyMark)) throw notANumber()
   for (const one of written.marks) requireCurrency(one, currency)
   if (isInCents && currencyDecimals !== standardDecimals(currency)) {
