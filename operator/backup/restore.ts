@@ -7,6 +7,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import { assert } from '../../common/assert.ts'
+import { AppError } from '../../common/errors.ts'
 import type { ListedPayment } from '../../payment-soap/ledger-copy.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -210,5 +211,12 @@ async function sendRows(
 
 async function fill(calls: GroupCalls, { header, totals }: Contents, gap: number): Promise<void> {
   const { requestId, body } = fillCommand(header, totals, calls.group, gap)
-  await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, groupLimits)
+  try {
+    await calls.askAny('Restore', { requestId, json: JSON.stringify(body) }, groupLimits)
+  } catch (cause) {
+    if (!(cause instanceof AppError && cause.code === 'INVALID_ARGUMENT')) throw cause
+    // The group keeps the rows under the id of the backup.
+    const message = `${cause.message}\nAnother copy of this backup needs a new data directory.`
+    throw new AppError(cause.code, { message, cause })
+  }
 }

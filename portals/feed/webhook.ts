@@ -22,7 +22,7 @@ class Gone extends Error {
   override readonly name = 'Gone'
   override readonly message =
     'it has answered 410 Gone, so it gets nothing more. Remove it from WEBHOOK_URLS, or give it a ' +
-    'new secret to go on'
+    'new secret and start ./agora up again'
 }
 
 export async function postTo(endpoint: WebhookEndpoint, outlet: OutletContext): Promise<void> {
