@@ -39,9 +39,14 @@ subscriber.connect(host, int(port))
 subscriber.loop_start()
 
 
+latest = {}
+
+
 def next_about(wanted):
-    while (message := heard.get(timeout=120))["key"] != wanted:
+    """What changes while the present state is read arrives twice (N2), so repeats are skipped."""
+    while (message := heard.get(timeout=120))["key"] != wanted or message == latest.get(wanted):
         pass
+    latest[wanted] = message
     return message
 
 
