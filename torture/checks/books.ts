@@ -1,25 +1,36 @@
 /** Runs `./agora audit` in both marketplaces, as their operators would. */
+import { setTimeout as sleep } from 'node:timers/promises'
 import type { AuditReport } from '../../operator/audit/audit.ts'
 import type { TortureCluster } from '../cluster/cluster.ts'
 
 export type AuditedBooks = {
   /** Of our marketplace. */
   readonly covered: AuditReport['covered']
-  /** A member that is between views may be skipped. Other checks compare replicas and statements. */
+  /** All processes run, so whatever keeps being skipped counts as wrong, too. */
   readonly wrong: readonly string[]
 }
 
+/** On a busy machine, a member may be between two views. It is back sooner than this. */
+const answersWithinMs = 120_000
+
 export async function auditBooks({ hosts, neighbour }: TortureCluster): Promise<AuditedBooks> {
-  const { stdout, stderr } = await neighbour.agoraMeanwhile(['audit', '--json'])
-  const theirs = reportIn(stdout + stderr)
-  const ours = reportIn((await hosts[0]?.agora('audit --json'))?.said ?? '')
+  const theirs = await wholeAudit(async () => {
+    const { stdout, stderr } = await neighbour.agoraMeanwhile(['audit', '--json'])
+    return stdout + stderr
+  })
+  const ours = await wholeAudit(async () => (await hosts[0]?.agora('audit --json'))?.said ?? '')
   const atNeighbour = theirs.wrong.map((sentence) => `At the neighbour: ${sentence}`)
   return { covered: ours.covered, wrong: [...ours.wrong, ...atNeighbour] }
 }
 
-function reportIn(said: string): AuditedBooks {
-  const json = said.split('\n').find((line) => line.startsWith('{'))
-  if (json === undefined) return { covered: {}, wrong: [`./agora audit has failed: ${said}`] }
-  const { differences, covered }: AuditReport = JSON.parse(json)
-  return { covered, wrong: differences.map(({ sentence }) => sentence) }
+/** `run` resolves with what the command has printed. */
+async function wholeAudit(run: () => Promise<string>): Promise<AuditedBooks> {
+  for (const giveUpAtMs = performance.now() + answersWithinMs; ; await sleep(2_000)) {
+    const said = await run()
+    const json = said.split('\n').find((line) => line.startsWith('{'))
+    if (json === undefined) return { covered: {}, wrong: [`./agora audit has failed: ${said}`] }
+    const { differences, skipped, covered }: AuditReport = JSON.parse(json)
+    if (differences.length === 0 && skipped.length > 0 && performance.now() < giveUpAtMs) continue
+    return { covered, wrong: [...differences.map(({ sentence }) => sentence), ...skipped] }
+  }
 }
