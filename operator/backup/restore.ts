@@ -182,7 +182,7 @@ async function fillLedger(
   const other = present.find((one) => !isDeepStrictEqual(one, expected.get(one.reference)))
   if (other !== undefined) {
     throw new UsageError(
-      `The payment service has payments that the backup lacks or has otherwise, such as ${other.reference}, ` +
+      `The payment service has payments that differ from the backup's, such as ${other.reference}, ` +
         'and nothing was changed. Start it with an empty ledger, or keep its own: --keep-payments',
     )
   }

@@ -35,8 +35,8 @@ function adviceFor(kind: Difference['kind'], books: PurchaseBooks): string {
   switch (kind) {
     case 'reservation-state':
       return (
-        `Some of ${goodsText(purchase.lines)} are lost, sold out or a partner's. If their seller ` +
-        `cannot add the units, and nobody delivers them: ${refund}. Then: ./agora settle`
+        `Some of ${goodsText(purchase.lines)} are lost, sold out or a partner's. Ask the seller ` +
+        `to add the units. If nobody can deliver them: ${refund}. Either way, then run ./agora settle`
       )
     case 'payment-state':
     case 'refund-state':
