@@ -1,4 +1,17 @@
-/** Stops waiting for work that cannot itself be aborted. */
+/** What AbortSignal lacks. */
+
+const sourcesOf = new WeakMap<AbortSignal, readonly AbortSignal[]>()
+
+/**
+ * Aborts with the first of `sources`, and keeps them alive. `AbortSignal.any` alone does not: the
+ * garbage collector takes a time-out that nobody else holds (nodejs/node#57736), or a source that
+ * is aborted already (nodejs/node#65995), and the abort is lost.
+ */
+export function anySignal(...sources: AbortSignal[]): AbortSignal {
+  const signal = AbortSignal.any(sources)
+  sourcesOf.set(signal, sources)
+  return signal
+}
 
 /** Rejects with the reason of `signal` as soon as that is aborted. The work goes on. */
 export function unlessAborted<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {

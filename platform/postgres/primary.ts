@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import pg, { type Client } from 'pg'
 import { messageOf } from '../../common/errors.ts'
-import { unlessAborted } from '../abort.ts'
+import { anySignal, unlessAborted } from '../abort.ts'
 import { briefly, briefTimeoutMs } from './connections.ts'
 import { isPassing, UnusableDatabase } from './errors.ts'
 import type { UrlTarget } from './external/client.ts'
@@ -47,7 +47,7 @@ export async function findPrimary(search: Search, signal: AbortSignal): Promise<
   const { hosts } = readUrl(search.url)
   const answers = new Map<string, string>()
   const found = new AbortController()
-  const end = AbortSignal.any([signal, found.signal])
+  const end = anySignal(signal, found.signal)
   const askUntilPrimary = async (host: Host): Promise<Primary> => {
     for (;;) {
       end.throwIfAborted()
@@ -156,7 +156,7 @@ async function readPrimary(client: Client): Promise<Pick<Primary, 'timeline' | '
 /** Ends all connections to it. Does nothing if there is none of this name. */
 export async function dropDatabase(url: string, signal: AbortSignal): Promise<void> {
   const found = new AbortController()
-  const end = AbortSignal.any([signal, found.signal])
+  const end = anySignal(signal, found.signal)
   const searches = maintenanceDatabases.map((name) =>
     findPrimary({ url: withDatabase(url, () => name), runtimeName: 'drop' }, end),
   )

@@ -2,6 +2,7 @@
  * Follows the feeds of both groups as one. Its cursor names a position in each. The changes of one
  * group keep their order, but the groups are not ordered against each other.
  */
+import { anySignal } from '../../platform/abort.ts'
 import {
   type Change,
   type FeedClient,
@@ -52,7 +53,7 @@ export async function* followEverything(
   yield batchOf([])
 
   const ended = new AbortController()
-  const options = { signal: AbortSignal.any([signal, ended.signal]), onProblem }
+  const options = { signal: anySignal(signal, ended.signal), onProblem }
   try {
     const sources = groups.map((group, place) =>
       follow(feeds[group], { ...options, cursor: latest[place]?.cursor ?? '' }),

@@ -11,7 +11,7 @@ import { connect, type IClientOptions, type MqttClient, type MqttProtocol } from
 import { z } from 'zod'
 import { hostOf } from '../../common/host-port.ts'
 import { jsonIn } from '../../common/json.ts'
-import { unlessAborted } from '../../platform/abort.ts'
+import { anySignal, unlessAborted } from '../../platform/abort.ts'
 import type { OutletContext } from './claim.ts'
 import { followTopics, isBadCursor, noticeTopic, topics } from './topics.ts'
 
@@ -34,7 +34,7 @@ export async function publishTo(url: string, outlet: OutletContext): Promise<voi
   client.on('error', (error) => broken.abort(error))
   client.on('close', () => broken.abort(new Error('the broker has closed the connection')))
   // Without a connection, the client's promises would wait for ever.
-  const signal = AbortSignal.any([outlet.signal, broken.signal])
+  const signal = anySignal(outlet.signal, broken.signal)
   try {
     const heard = await unlessAborted(listen(client), signal)
     // The claim may have ended while we connected. Then we must leave before we publish anything.

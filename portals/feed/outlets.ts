@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Counter, Gauge } from 'prom-client'
 import { AppError } from '../../common/errors.ts'
 import type { PortalsGroupClient } from '../../db-products/api.ts'
+import { anySignal } from '../../platform/abort.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import type { Metrics } from '../../platform/observability/metrics.ts'
 import { Warnings } from '../../platform/observability/warnings.ts'
@@ -124,7 +125,7 @@ async function keepRunning(
       await outlet.run({
         feeds,
         claim,
-        signal: AbortSignal.any([stopping, claim.signal]),
+        signal: anySignal(stopping, claim.signal),
         onProblem,
       })
     } catch (error) {

@@ -1,5 +1,6 @@
 /** Keeps a process connected to a database: opens a new connection when the present one is lost. */
 import { setTimeout as sleep } from 'node:timers/promises'
+import { anySignal } from '../../platform/abort.ts'
 import { isPassing } from '../../platform/postgres/errors.ts'
 
 /** What a connection must tell about itself. */
@@ -87,7 +88,7 @@ export class Reconnecting<Connection extends Losable> {
     onProblem(this.#latest.problem() ?? new Error('the connection is lost'))
     for (;;) {
       try {
-        const attempt = AbortSignal.any([signal, AbortSignal.timeout(attemptTimeoutMs)])
+        const attempt = anySignal(signal, AbortSignal.timeout(attemptTimeoutMs))
         this.#use(await connect(attempt))
         return this.#latest
       } catch (error) {

@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { assert } from '../../common/assert.ts'
+import { anySignal } from '../../platform/abort.ts'
 import { chunksOf, type Manifest } from './export-files.ts'
 import type { RateLimiter } from './rate-limiter.ts'
 import type { StateSource } from './rpc.ts'
@@ -35,7 +36,7 @@ const pauseMaxMs = 1_000
 export async function download(options: Download): Promise<void> {
   const { source, manifest, spool, limiter, patienceMs } = options
   const stop = new AbortController()
-  const signal = AbortSignal.any([options.signal, stop.signal])
+  const signal = anySignal(options.signal, stop.signal)
   const chunks = chunksOf(manifest)
   let receivedAtMs = performance.now()
 

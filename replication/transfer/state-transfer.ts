@@ -8,6 +8,7 @@ import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import type { HostPort } from '../../common/host-port.ts'
 import type { MemberId } from '../../common/member.ts'
+import { anySignal } from '../../platform/abort.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
 import type { RpcClientOptions } from '../../platform/rpc/channel.ts'
@@ -122,7 +123,7 @@ export class PostgresStateTransfer implements StateTransfer {
   }
 
   async fetch(wanted: FetchSnapshot, signal: AbortSignal): Promise<Position> {
-    const either = AbortSignal.any([signal, this.#closing.signal])
+    const either = anySignal(signal, this.#closing.signal)
     const { position } = await this.#runAlone(() => this.#fetcher.fetch(wanted, either))
     return position
   }

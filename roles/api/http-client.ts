@@ -211,6 +211,7 @@ async function attempt(
   signal?.throwIfAborted()
   const intervalMs = probeIntervalMs ?? (lineMs && attemptTimeoutMs)
   const watch = intervalMs ? watchServer(http, server, intervalMs) : undefined
+  // Both stay in use until the end, so AbortSignal.any loses neither (see platform/abort.ts).
   const signals = [watch?.gone, signal].filter((one) => one !== undefined)
   try {
     const response = await http.request({
