@@ -23,8 +23,10 @@ const unexcused = files.flatMap(({ file, skips }) =>
   [...new Set(skips)].filter((one) => !excused.includes(one)).map((one) => `${file}: ${one}`),
 )
 for (const skip of unexcused) console.log(`${values.strict ? 'MUST RUN' : 'Skipped'}: ${skip}`)
-for (const { file, failed } of files) if (failed > 0) console.log(`FAILED: ${file}`)
+for (const { file, failures } of files) {
+  for (const failure of failures) console.log(`FAILED: ${file} > ${failure}`)
+}
 
-const [passed, failed] = [sum((file) => file.passed), sum((file) => file.failed)]
+const [passed, failed] = [sum((file) => file.passed), sum((file) => file.failures.length)]
 console.log(`${passed} passed, ${failed} failed, ${sum((file) => file.skips.length)} skipped`)
 if (passed === 0 || failed > 0 || (values.strict && unexcused.length > 0)) process.exitCode = 1

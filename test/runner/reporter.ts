@@ -10,8 +10,8 @@ type FileResult = {
   /** With imports and hooks. */
   readonly durationMs: number
   readonly passed: number
-  /** A file that fails outside of its tests counts as one. */
-  readonly failed: number
+  /** Each failed test, with its error. A file that fails outside of its tests counts as one. */
+  readonly failures: readonly string[]
   /** The reason of each skipped test. */
   readonly skips: readonly string[]
 }
@@ -39,7 +39,6 @@ export class SkipReporter implements Reporter {
   }
 
   #resultOf(module: TestModule): FileResult {
-    const count = (state: 'passed' | 'failed') => [...module.children.allTests(state)].length
     const { collectDuration, duration } = module.diagnostic()
     const hasFailed = module.state() === 'failed'
     // Vitest also skips the tests that -t leaves out, and those whose beforeAll has failed.
@@ -47,11 +46,24 @@ export class SkipReporter implements Reporter {
     return {
       file: module.relativeModuleId,
       durationMs: Math.round(collectDuration + duration),
-      passed: count('passed'),
-      failed: Math.max(count('failed'), Number(hasFailed)),
+      passed: [...module.children.allTests('passed')].length,
+      failures: hasFailed ? failuresOf(module) : [],
       skips: [...module.children.allTests('skipped')].flatMap((one) => reasonOf(one) ?? otherwise),
     }
   }
+}
+
+function failuresOf(module: TestModule): string[] {
+  const ofTests = [...module.children.allTests('failed')].map(
+    (test) => `${test.fullName}: ${firstLineOf(test.result().errors)}`,
+  )
+  if (ofTests.length > 0) return ofTests
+  const errors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors())
+  return [`outside of its tests: ${firstLineOf(errors)}`]
+}
+
+function firstLineOf(errors: readonly { readonly message: string }[] = []): string {
+  return errors[0]?.message.split('\n')[0]?.slice(0, 300) ?? 'no error is given'
 }
 
 function reasonOf(test: TestCase): string | undefined {

@@ -54,6 +54,19 @@ it('a test that lacks something is skipped with its reason; CI excuses only a fe
   ])
 })
 
+it.each([
+  [`it('adds', () => expect(1 + 1).toBe(3))`, 'adds: expected 2 to be 3 // Object.is equality'],
+  [
+    `describe('a shop', () => { beforeAll(() => { throw new Error('closed') }); it('sells', () => {}) })`,
+    'outside of its tests: closed',
+  ],
+])('the summary names what has failed, and why: %#', (failing, said) => {
+  expect(vitest(`it('runs', () => {}); ${failing}`).status).toBe(1)
+  const { status, said: lines } = summary()
+  expect(lines).toContain(`FAILED: a.test.ts > ${said}\n1 passed, 1 failed, 0 skipped\n`)
+  expect(status).toBe(1)
+})
+
 it('a skip without a reason fails the run', () => {
   const run = vitest(`it('runs', () => {}); it.skipIf(true)('does not', () => {})`)
   expect(run.said).toContain('Skipped 1 in a.test.ts: no reason is given')
