@@ -6,8 +6,9 @@ import { processIdentity } from '../../platform/postgres/processes.ts'
 import { linux, needs } from '../../platform/testing/needs.ts'
 import { firstPort } from '../../platform/testing/ports.ts'
 import { temporaryFolder } from '../../platform/testing/temporary-folder.ts'
+import { until } from '../../platform/until.ts'
 import { environmentOf, newCluster } from '../cluster.ts'
-import { isRunning } from '../processes/running.ts'
+import { isRunning, surroundingsOf } from '../processes/running.ts'
 import { refusedSettings } from './refused-settings.ts'
 import { restartRolling } from './rolling-restart.ts'
 
@@ -17,7 +18,7 @@ afterEach(() => {
 })
 
 /** A buyer server and its supervisor that do nothing, in a folder with a file `rules.yaml`. */
-function runningWith(settings: Record<string, string>, when = 'account.tier == "premium"') {
+async function runningWith(settings: Record<string, string>, when = 'account.tier == "premium"') {
   const cwd = temporaryFolder()
   const rule = `{ name: mine, when: '${when}', then: allow, ifUnknown: skip }`
   writeFileSync(join(cwd, 'rules.yaml'), `rules: [${rule}]`)
@@ -27,6 +28,7 @@ function runningWith(settings: Record<string, string>, when = 'account.tier == "
   const child = spawn('/bin/cat', { cwd, env })
   onTestFinished(() => void child.kill())
   const { pid = 0 } = child
+  await until(() => surroundingsOf(pid) !== undefined)
   const identity = processIdentity(pid)
   const place = { name: 'buyer-0', group: 'buyers', host: '127.0.0.1', port: firstPort } as const
   const buyer = { ...place, pid, identity, state: 'running', restarts: 0 } as const
@@ -47,7 +49,7 @@ const overGrpc = {
 
 describe('a rolling restart', needs(linux), () => {
   it('stops nothing if a buyer server would refuse its screening rules', async () => {
-    const { cluster, buyer } = runningWith({}, 'account.tier == "premum"')
+    const { cluster, buyer } = await runningWith({}, 'account.tier == "premum"')
     const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
     expect(await restartRolling(cluster, { only: undefined, timeoutMs: 0 })).toBe(1)
     expect(written.mock.calls.map(([text]) => text).join('')).toMatch(
@@ -59,15 +61,22 @@ describe('a rolling restart', needs(linux), () => {
   it.each([
     ['OTEL_EXPORTER_OTLP_PROTOCOL is "grpc"', overGrpc],
     ['no PGSERVICE', { DATABASE_URL: 'postgres://127.0.0.1/agora', PGSERVICE: 'shop' }],
-  ])('is refused if a process would fail with: %s', (reason, settings) => {
-    const { cluster, buyer } = runningWith(settings)
+  ])('is refused if a process would fail with: %s', async (reason, settings) => {
+    const { cluster, buyer } = await runningWith(settings)
     expect(refusedSettings(cluster, [buyer], '')).toContain(reason)
   })
 
-  it('goes by the settings and the folder of the process, not of the terminal', () => {
-    const { cluster, buyer } = runningWith({})
+  it('goes by the settings and the folder of the process, not of the terminal', async () => {
+    const { cluster, buyer } = await runningWith({})
     for (const [name, value] of Object.entries(overGrpc)) vi.stubEnv(name, value)
     expect(refusedSettings(cluster, [buyer], '')).toBeUndefined()
     expect(refusedSettings(cluster, [{ ...buyer, pid: undefined }], '')).toContain('"grpc"')
+  })
+
+  it('does not take a process that shows no environment for one without settings', async () => {
+    const { cluster, buyer } = await runningWith({})
+    const child = spawn('/bin/cat', { env: {} })
+    onTestFinished(() => void child.kill())
+    expect(refusedSettings(cluster, [{ ...buyer, pid: child.pid }], '')).toBeUndefined()
   })
 })

@@ -110,10 +110,12 @@ type Surroundings = {
   readonly folder: string
 }
 
-/** With what a process was started. Undefined without /proc, or if it has ended. */
+/** With what a process was started. Undefined without /proc, and while it begins or ends. */
 export function surroundingsOf(pid: number): Surroundings | undefined {
   const variables = readProcFile(pid, 'environ')?.matchAll(/([^\0=]+)=([^\0]*)/g) ?? []
   const environment = Object.fromEntries([...variables].map(([, name, value]) => [name, value]))
+  // For a moment after spawn() has returned, Linux shows an empty environment.
+  if (Object.keys(environment).length === 0) return undefined
   try {
     return { environment, folder: readlinkSync(`/proc/${pid}/cwd`) }
   } catch {

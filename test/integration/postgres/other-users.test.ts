@@ -24,8 +24,9 @@ import { findCluster } from '../../../platform/postgres/embedded/cluster-locatio
 import { ensureBinaries, ensureTemplate } from '../../../platform/postgres/embedded/installation.ts'
 import type { Postgres } from '../../../platform/postgres/postgres.ts'
 import { startPostmaster } from '../../../platform/postgres/embedded/postmaster.ts'
-import { giveTo, isAlive } from '../../../platform/postgres/processes.ts'
+import { commandLine, giveTo, isAlive } from '../../../platform/postgres/processes.ts'
 import { chooseServerUser } from '../../../platform/postgres/embedded/server-user.ts'
+import { until } from '../../../platform/until.ts'
 import { kill, Places } from './postgres-fixture.ts'
 import { needs, root } from '../../../platform/testing/needs.ts'
 
@@ -219,6 +220,7 @@ async function imitate(cluster: string): Promise<{ child: ChildProcess; pid: num
   const argv0 = `postgres -D ${cluster} -k ${cluster}`
   const child = spawn('sleep', ['600'], { ...stranger, argv0, cwd: '/' })
   children.push(child)
-  await once(child, 'spawn')
-  return { child, pid: child.pid ?? 0 }
+  const { pid = 0 } = child
+  await until(async () => (await commandLine(pid))?.startsWith(argv0) === true)
+  return { child, pid }
 }
