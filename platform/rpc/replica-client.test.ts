@@ -5,7 +5,8 @@ import { AppError } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
 import { listenLocally } from '../testing/listen.ts'
 import { silent } from '../testing/log.ts'
-import { createReplicaClient } from './replica-client.ts'
+import { firstPort } from '../testing/ports.ts'
+import { type CallOptions, createReplicaClient } from './replica-client.ts'
 import type { RpcServer } from './server.ts'
 import { type EchoDefinition, echoDefinition, SECRET, type Say, startEcho } from './testing/echo.ts'
 
@@ -53,11 +54,30 @@ const heardBy =
   (name: string): Say =>
   async () => ({ heardBy: name })
 
-/** A port on which nothing listens. */
-async function freePort(): Promise<number> {
-  const server = await startEcho(heardBy('nobody'))
-  await server.close(0)
-  return server.port
+/** Nothing listens there, and the system gives them to no server that asks for any port. */
+const [closedPort, otherClosedPort] = [firstPort, firstPort + 1]
+
+/**
+ * For a client whose calls reach their deadline when each replica was tried `rounds` times, however
+ * long that takes. It comes in a pause: an attempt that ran into it would be indefinite.
+ */
+function endingAfter(rounds: number): { random: Random; nextCall(): CallOptions } {
+  const deadline = { atUnixMs: 0 }
+  let pauses = 0
+  const integer = (min: number): number => {
+    // The choice of a replica begins at 0, and that of a pause does not.
+    if (min > 0) pauses += 1
+    if (pauses === rounds) deadline.atUnixMs = Date.now()
+    return min
+  }
+  return {
+    random: { ...first, integer },
+    nextCall() {
+      pauses = 0
+      deadline.atUnixMs = Date.now() + 60_000
+      return { deadline, idempotent: true }
+    },
+  }
 }
 
 /** Accepts connections and never answers, like a paused process. */
@@ -143,7 +163,7 @@ describe('a call that fails at one replica', () => {
   it('goes to the next replica at once when there is no connection', async () => {
     const alive = await serve(heardBy('b'))
     // The call would end without an answer if it waited for this timeout.
-    const client = connect([await freePort(), alive.port], { attemptTimeoutMs: 600_000 })
+    const client = connect([closedPort, alive.port], { attemptTimeoutMs: 600_000 })
     expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
   })
 
@@ -235,8 +255,9 @@ describe('a call that fails', () => {
   )
 
   it('is definite when no attempt can have had an effect', async () => {
-    const client = connect([await freePort(), await freePort()])
-    await expect(client.call('Say', {}, within(400))).rejects.toMatchObject({
+    const { random, nextCall } = endingAfter(5)
+    const client = connect([closedPort, otherClosedPort], { random, attemptTimeoutMs: 600_000 })
+    await expect(client.call('Say', {}, nextCall())).rejects.toMatchObject({
       code: 'UNAVAILABLE',
       definite: true,
     })
@@ -248,8 +269,8 @@ describe('a call that fails', () => {
       calls += 1
       throw new AppError('UNAVAILABLE', { definite: false })
     })
-    const client = connect([server.port])
-    const once = { ...within(2_000), idempotent: false }
+    const client = connect([server.port], { attemptTimeoutMs: 600_000 })
+    const once = { ...within(60_000), idempotent: false }
     await expect(client.call('Say', {}, once)).rejects.toMatchObject({ definite: false })
     expect(calls).toBe(1)
   })
@@ -303,31 +324,32 @@ describe.concurrent('a call that takes long', () => {
     const refusing = await serve(async () => {
       throw new AppError('UNAVAILABLE', { definite: true, message })
     })
-    const client = connect([await freePort(), refusing.port, await freePort()])
-    const reason = () => client.call('Say', {}, within(500)).catch((error) => error.message)
-    // The first call connects.
-    await expect.poll(reason).toBe(message)
-    for (let count = 0; count < 3; count += 1) {
-      await expect(client.call('Say', {}, within(1_000))).rejects.toMatchObject({ message })
+    const { random, nextCall } = endingAfter(5)
+    const client = connect([closedPort, refusing.port, otherClosedPort], { random })
+    for (let count = 0; count < 4; count += 1) {
+      await expect(client.call('Say', {}, nextCall())).rejects.toMatchObject({ message })
     }
   })
 
   it('is UNAVAILABLE when every copy of the request was too old', async ({ expect }) => {
     const late = await serve(() => Promise.reject(new AppError('REQUEST_TOO_OLD')))
-    // The third pause lasts until the deadline. An attempt that ran into it would be indefinite.
-    const random: Random = { ...first, integer: (min) => (min < 40 ? min : 2_000) }
-    const call = connect([late.port], { random }).call('Say', {}, within(2_000))
+    const { random, nextCall } = endingAfter(3)
+    const client = connect([late.port], { random, attemptTimeoutMs: 600_000 })
+    const call = client.call('Say', {}, nextCall())
     await expect(call).rejects.toMatchObject({ code: 'UNAVAILABLE', definite: true })
   })
 
   it('is indefinite when one attempt may have had an effect', async ({ expect }) => {
     let calls = 0
+    const [startedAtMs, options] = [Date.now(), within(60_000)]
     const server = await serve(async () => {
       calls += 1
+      // The call has 2 s, or as long as three attempts take.
+      if (calls === 3) options.deadline.atUnixMs = startedAtMs + 2_000
       throw new AppError('UNAVAILABLE', { definite: calls !== 1 })
     })
     const client = connect([server.port])
-    await expect(client.call('Say', {}, within(2_000))).rejects.toMatchObject({
+    await expect(client.call('Say', {}, options)).rejects.toMatchObject({
       code: 'UNAVAILABLE',
       definite: false,
     })
@@ -336,8 +358,9 @@ describe.concurrent('a call that takes long', () => {
   })
 
   it('says why one replica failed rather than that another one hangs', async ({ expect }) => {
-    const client = connect([await freePort(), await hangingPort()], { attemptTimeoutMs: 50 })
-    const call = client.call('Say', {}, within(1_000))
+    const { random, nextCall } = endingAfter(6)
+    const client = connect([closedPort, await hangingPort()], { random, attemptTimeoutMs: 50 })
+    const call = client.call('Say', {}, nextCall())
     await expect(call).rejects.toThrow(/ECONNREFUSED/)
   })
 })
