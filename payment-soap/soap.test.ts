@@ -122,13 +122,16 @@ describe('over SOAP', () => {
   })
 
   it('the card that is never answered is charged, and a repeat is answered', async () => {
-    const client = connect((await start()).url, { timeoutMs: 300 })
+    const client = connect((await start()).url, { timeoutMs: 60_000 })
+    // This opens the connection, so the charge is on its way before its time can run out.
+    expect(await client.getPayment('p1')).toEqual({ status: 'UNKNOWN' })
     const silent = request('p1', '4000000000002008')
-    expect(await failure(client.processPayment(silent))).toMatchObject({
+    const soon = { atUnixMs: Date.now() + 300 }
+    expect(await failure(client.processPayment(silent, soon))).toMatchObject({
       code: 'PAYMENT_UNAVAILABLE',
       definite: false,
     })
-    expect(await client.getPayment('p1')).toMatchObject({ status: 'APPROVED' })
+    await expect.poll(() => client.getPayment('p1')).toMatchObject({ status: 'APPROVED' })
     expect(await client.processPayment(silent)).toMatchObject({ status: 'APPROVED' })
   })
 
