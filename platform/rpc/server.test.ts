@@ -209,8 +209,9 @@ describe('unary', () => {
       left = deadline.atUnixMs - Date.now()
       return {}
     })
+    const startedAtMs = Date.now()
     await call(client, say, {})
-    expect(left).toBeGreaterThan(3_000)
+    expect(left).toBeGreaterThan(4_950 - (Date.now() - startedAtMs))
     expect(left).toBeLessThanOrEqual(5_050)
   })
 })
