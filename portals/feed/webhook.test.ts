@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest'
 import { ConfigReader } from '../../platform/config-reader.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { listenLocally } from '../../platform/testing/listen.ts'
-import { until } from '../../platform/until.ts'
+import { eventually, until } from '../../platform/until.ts'
 import { portalsConfig } from '../config.ts'
 import { startOutlets } from './outlets.ts'
 import { pauseMsAfter } from './webhook-request.ts'
@@ -85,10 +85,12 @@ describe('an answer', () => {
       response.writeHead(503, n === 1 ? {} : { 'Retry-After': '3600' }).end(),
     )
     const { describe: lines, paused } = portal(url, one)
-    await until(async () => keys().length === 2 && (await paused()) === 1)
-    expect(lines()).toEqual([
-      expect.stringMatching(/^FAILED .* it answered 503; waits for 3600 s$/),
-    ])
+    await eventually(() =>
+      expect(lines()).toEqual([
+        expect.stringMatching(/^FAILED .* it answered 503; waits for 3600 s$/),
+      ]),
+    )
+    expect([keys().length, await paused()]).toEqual([2, 1])
   })
 
   it('of 410 ends the webhooks at every portal, until the URL has a new secret', async () => {
