@@ -3,6 +3,7 @@
  * and the most memory that the process has had so far.
  */
 import { dirname } from 'node:path'
+import { readResidentMiB } from '../../../bench/processor-time.ts'
 import { readRules } from '../../../buyer/screening/screen.ts'
 import { newCluster } from '../../../cluster/cluster.ts'
 import { ClusterDirectory } from '../../../cluster/directory.ts'
@@ -55,6 +56,10 @@ export type Reader = keyof typeof readers
 /** `said` is `nothing` or `something` if the reader has not thrown an error. */
 export type Reading = { readonly said: string; readonly peakMiB: number }
 
+/** On Linux, maxRSS begins with the memory that the parent had when it started this process. */
+const peakMiB = (): number =>
+  readResidentMiB(process.pid).peak || process.resourceUsage().maxRSS / 1_024
+
 for (const [reader, path] of JSON.parse(process.argv[2] ?? '') as [Reader, string][]) {
   let said: string
   try {
@@ -62,6 +67,6 @@ for (const [reader, path] of JSON.parse(process.argv[2] ?? '') as [Reader, strin
   } catch (error) {
     said = String(error)
   }
-  const reading: Reading = { said, peakMiB: process.resourceUsage().maxRSS / 1_024 }
+  const reading: Reading = { said, peakMiB: peakMiB() }
   console.log(JSON.stringify(reading))
 }
