@@ -153,6 +153,9 @@ async function readPrimary(client: Client): Promise<Pick<Primary, 'timeline' | '
   }
 }
 
+/** DROP DATABASE waits for a checkpoint, and up to 5 s for the connections to end. */
+const dropTimeoutMs = 30_000
+
 /** Ends all connections to it. Does nothing if there is none of this name. */
 export async function dropDatabase(url: string, signal: AbortSignal): Promise<void> {
   const found = new AbortController()
@@ -164,7 +167,7 @@ export async function dropDatabase(url: string, signal: AbortSignal): Promise<vo
     .catch(({ errors }: AggregateError) => Promise.reject(errors[0]))
     .finally(() => found.abort())
   const drop = `DROP DATABASE IF EXISTS ${pg.escapeIdentifier(parseUrl(url).path)} WITH (FORCE)`
-  await briefly(target, 'drop', (client) => client.query(drop))
+  await briefly(target, 'drop', (client) => client.query(drop), dropTimeoutMs)
 }
 
 function reasonOf(error: unknown): string {
