@@ -8,10 +8,16 @@ import { checkSharedDatabase } from '../../../cluster/doctor/shared-database.ts'
 import { databaseProblems } from '../../../cluster/start/database-problems.ts'
 import { briefly, clientConfig, newPool } from '../../../platform/postgres/connections.ts'
 import { startPostgres } from '../../../platform/postgres/postgres.ts'
-import { dropDatabase, findPrimary, findSuccessor } from '../../../platform/postgres/primary.ts'
+import {
+  dropDatabase,
+  findPrimary,
+  findSuccessor,
+  type Primary,
+} from '../../../platform/postgres/primary.ts'
 import { withDatabase } from '../../../platform/postgres/url.ts'
 import { issueCertificate } from '../../../platform/secrets/certificates.ts'
 import { listenLocally } from '../../../platform/testing/listen.ts'
+import { eventually } from '../../../platform/until.ts'
 import { startThree } from '../replicas/three-replicas.ts'
 import {
   authoritySecret,
@@ -42,7 +48,7 @@ const databasesLike = (name: string) =>
 describe('an ordinary role', () => {
   it('runs both groups in the one database that it owns, and finds them there again', async () => {
     const url = `${shop}?sslrootcert=${server.folder}/ca.pem&channel_binding=require`
-    expect(await checkSharedDatabase(configOf(url))).toMatchObject([{ level: 'warning' }])
+    expect(await checkSharedDatabase(configOf(url), 60_000)).toMatchObject([{ level: 'warning' }])
     const settings = {
       CUSTOMERS_ENGINE: 'postgres',
       PRODUCTS_ENGINE: 'postgres',
@@ -84,9 +90,12 @@ describe('an ordinary role', () => {
           ),
         )
       ).join()
-    expect(await problemsWith('missing', 'postgres')).toContain('no database missing_customers')
-    expect(await problemsWith('missing', 'replicas')).toContain('must own the database')
-    expect(await problemsWith('template1', 'replicas')).toContain('have CREATE on it')
+    // A server that answers too late has no problems.
+    await expect
+      .poll(() => problemsWith('missing', 'postgres'))
+      .toContain('no database missing_customers')
+    await expect.poll(() => problemsWith('missing', 'replicas')).toContain('must own the database')
+    await expect.poll(() => problemsWith('template1', 'replicas')).toContain('have CREATE on it')
   })
 
   it('runs one replica', async () => {
@@ -109,8 +118,12 @@ describe('an ordinary role', () => {
     const both = at(server.port, other.port)
     const first = await findPrimary(at(server.port), soon())
     expect(first.timeline).toBeUndefined()
-    const successor = await findSuccessor(first, both, 60_000)
-    expect(successor?.host).toBe(`localhost:${other.port}`)
+    let successor: Primary | undefined
+    // A host that answers too late is no successor.
+    await eventually(async () => {
+      successor = await findSuccessor(first, both, 60_000)
+      expect(successor?.host).toBe(`localhost:${other.port}`)
+    })
     const failureOf = (search: Parameters<typeof findPrimary>[0]) => () =>
       findPrimary(search, AbortSignal.timeout(500)).then(() => 'found', String)
     await expect.poll(failureOf(both)).toContain('is a primary, too')

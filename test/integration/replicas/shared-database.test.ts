@@ -26,12 +26,15 @@ afterEach(async () => {
 
 it('are told by doctor if PostgreSQL can lose their writes, or does not answer', async () => {
   const engines = { customers: 'replicas', products: 'postgres' } as const
-  const look = (databaseUrl: string) =>
-    checkSharedDatabase({ engines, databaseUrl, productGroups: [[]] }, 1_000)
-  const [alone] = await look(urlOf(server, 'market'))
+  const look = (databaseUrl: string, timeoutMs: number) =>
+    checkSharedDatabase({ engines, databaseUrl, productGroups: [[]] }, timeoutMs)
+  const [alone] = await look(urlOf(server, 'market'), 60_000)
   expect(alone).toMatchObject({ level: 'warning', found: expect.stringContaining('no standby') })
-  const [missing] = await look(`postgresql://agora@127.0.0.1:${await freePort()}/market`)
-  expect(missing).toMatchObject({ level: 'error', found: expect.stringContaining('ECONNREFUSED') })
+  const nowhere = `postgresql://agora@127.0.0.1:${await freePort()}/market`
+  // The time may be up before the refusal has arrived.
+  await expect
+    .poll(async () => (await look(nowhere, 1_000))[0])
+    .toMatchObject({ level: 'error', found: expect.stringContaining('ECONNREFUSED') })
 })
 
 const engines = { CUSTOMERS_ENGINE: 'postgres', PRODUCTS_ENGINE: 'postgres' }
