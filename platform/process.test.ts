@@ -56,7 +56,8 @@ describe('the log', () => {
         request: { headers: { authorization: 'Bearer abc' } },
       }),
     )
-    expect(JSON.stringify(line)).not.toMatch(/hunter2|4242|abc/)
+    // The id of the process may contain 4242.
+    expect(JSON.stringify({ ...line, pid: 0 })).not.toMatch(/hunter2|4242|abc/)
     expect(line).toMatchObject({ body: { username: 'ada' } })
   })
 })

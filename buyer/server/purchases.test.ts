@@ -33,7 +33,9 @@ describe('buying', () => {
   ])('refuses a card with %s, without repeating the number', async (_, change, path) => {
     const groups = fakeGroups(session)
     const { http } = await buyerServer(groups)
-    const answer = await http.post('/v1/purchases', { card: { ...card, ...change } })
+    // A random id may contain 4242.
+    const headers = { 'X-Request-Id': 'r-1' }
+    const answer = await http.post('/v1/purchases', { card: { ...card, ...change } }, { headers })
     expect([answer.status, badFields(answer.data)]).toEqual([400, [path]])
     expect(JSON.stringify(answer.data)).not.toContain('4242')
     expect(groups.requestsOf('openPurchase')).toEqual([])

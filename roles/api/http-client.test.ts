@@ -112,7 +112,8 @@ describe('a client of several servers', () => {
     const body = { card: { number: '4242424242424242' } }
     const problem = (await api.request({ ...write, body }).catch((error) => error)) as ApiProblem
     const everything = JSON.stringify({ ...problem, cause: problem.cause, stack: problem.stack })
-    expect(everything).not.toContain('4242')
+    // The port may contain 4242.
+    expect(everything.replaceAll(url, '')).not.toContain('4242')
     expect(everything).not.toContain('the-token')
     api.close()
   })
