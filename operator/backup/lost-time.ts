@@ -47,7 +47,10 @@ export function hasUnpaid({ tables }: Header, { group, table, rows }: RowsLine):
 
 /** One may void the payment of such a purchase before it is settled. Throws UsageError. */
 export async function refuseBuyerServers(cluster: Cluster): Promise<void> {
-  const running = (await readStatus(cluster, 'buyers')).filter(({ probe }) => probe.answered)
+  // One that is busy, paused or starting does not answer, but will go on.
+  const running = (await readStatus(cluster, 'buyers')).filter(
+    ({ probe, pid, heldDownBy }) => probe.answered || (pid !== undefined && heldDownBy !== 'kill'),
+  )
   if (running.length === 0) return
   throw new UsageError(
     'The backup has open purchases, and a buyer server may refund them even if they were ' +

@@ -162,8 +162,10 @@ describe('a backup of a busy marketplace', () => {
       const cluster = await start(customers, products, which === 'another' ? undefined : secret)
       const empty = existingCluster(cluster.directory.path)
       await expect(settle(empty, { json: false })).rejects.toThrow('customers group has no data')
-      const early = restore(empty, path, { keepPayments: true, json: false })
-      await expect(early).rejects.toThrow('./agora kill buyer-0')
+      const early = (): Promise<void> => restore(empty, path, { keepPayments: true, json: false })
+      await expect(early()).rejects.toThrow('./agora kill buyer-0')
+      cluster.signal('buyer-0', 'SIGSTOP')
+      await expect(early()).rejects.toThrow('./agora kill buyer-0')
       // It would finish the purchase that was under way.
       expect(cluster.agora(['kill', 'buyer-0']).status).toBe(0)
       const kept = cluster.agora(['restore', '--keep-payments', path])
