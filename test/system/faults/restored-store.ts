@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { lamp, password } from '../../../demo/people.ts'
+import { until } from '../../../platform/until.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { begin } from '../../e2e/checkout/market.ts'
@@ -33,21 +34,29 @@ export async function openStore(cluster: TestCluster, folder: string): Promise<O
     expect(run).toMatchObject({ status: 0 })
     return run
   }
+  /** A till tries once, soon gives up on a slow server, and counts being offline as no failure. */
+  const getInTouch = (at: TestCluster): Promise<void> =>
+    until(async () => JSON.parse((await till(at, 'online --json')).stdout).isOnline, 'it is online')
   const { item } = await seller.createItem({ ...lamp, quantity: 5 })
   await seller.setStock(id, { itemId: item.id, online: 5 })
   writeFileSync(join(folder, 'key'), key)
   await till(cluster, `connect --key-file ${join(folder, 'key')}`)
+  await getInTouch(cluster)
   await begin(await newBuyer(cluster.report), item.id)
   const orderId = (await seller.listStoreOrders()).items[0]?.id
   const given: string[] = []
 
   return {
     async goOn() {
-      for (const action of ['accept', 'hand-over']) await till(cluster, `${action} ${orderId}`)
+      for (const action of ['accept', 'hand-over']) {
+        await getInTouch(cluster)
+        await till(cluster, `${action} ${orderId}`)
+      }
       const { item: pen } = await seller.createItem({ ...lamp, name: 'Pen', quantity: 5 })
       given.push(pen.id)
       await seller.setStock(id, { itemId: pen.id, own: 5 })
-      for (const words of ['status', 'offline', `sell ${pen.id} 3`]) await till(cluster, words)
+      await getInTouch(cluster)
+      for (const words of ['offline', `sell ${pen.id} 3`]) await till(cluster, words)
     },
 
     async meet(restored) {
@@ -60,7 +69,7 @@ export async function openStore(cluster: TestCluster, folder: string): Promise<O
       const orders = async () => (await again.listStoreOrders()).items
       expect(await orders()).toMatchObject([{ state: 'offered', isRestored: true }])
 
-      await till(restored, 'online')
+      await getInTouch(restored)
       expect(await orders()).toMatchObject([{ state: 'delivered', storeId: id }])
       const [receipt, ...others] = (await again.listReceipts(id)).items
       expect(others).toEqual([])
