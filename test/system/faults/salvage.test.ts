@@ -23,7 +23,7 @@ import type { SettleReport } from '../../../operator/settle/report.ts'
 import { connectSteps } from '../../../operator/settle/steps.ts'
 import { assetPath } from '../../../platform/assets.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
-import { seldom, until } from '../../../platform/until.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { kill, startAgain } from '../../e2e/outages.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
@@ -131,14 +131,20 @@ async function upWithoutMajority(): Promise<ChildProcess> {
 }
 
 async function expectPointers(whole: Cluster): Promise<void> {
-  const replacing = cluster.agoraMeanwhile(['members', 'products', 'replace', '0'])
-  const texts = [
-    formatStatus(await readStatus(whole)),
-    JSON.stringify(await checkCluster(whole, planCluster(whole.config))),
-    await backup(whole, rescue).catch(messageOf),
-    (await replacing).stderr,
-  ]
-  for (const text of texts) expect(text).toContain('./agora backup --salvage FILE')
+  const advice = './agora backup --salvage FILE'
+  // A look in which no survivor answers in time gives no advice.
+  const advises = (look: () => Promise<string>): Promise<void> =>
+    eventually(async () => expect(await look()).toContain(advice))
+  const replace = ['members', 'products', 'replace', '0']
+  const lookInTurn = async (): Promise<void> => {
+    await advises(async () => formatStatus(await readStatus(whole)))
+    await advises(async () => JSON.stringify(await checkCluster(whole, planCluster(whole.config))))
+    expect(await backup(whole, rescue).catch(messageOf)).toContain(advice)
+  }
+  await Promise.all([
+    advises(async () => (await cluster.agoraMeanwhile(replace)).stderr),
+    lookInTurn(),
+  ])
 }
 
 async function expectSalvage(whole: Cluster): Promise<void> {
