@@ -139,6 +139,7 @@ describe('in a browser', needs(browser), () => {
     await laptop.getByRole('button', { name: /^Take out .Strap/ }).waitFor()
     await expect.poll(async () => (await phone.reload()) && totalOn(phone)).toBe('Total for 1 unit')
     await follow(laptop, 'Check out')
+    await see(laptop, 'Test card')
     await follow(phone, 'Check out')
     await press(phone, /^Pay/)
     await see(phone, 'We are checking your purchase')
