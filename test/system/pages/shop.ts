@@ -175,6 +175,8 @@ export function shopTests(visit: () => Visit): void {
     await page.route('**/v1/cart/merge', (route) => route.fulfill(unknown))
     const elsewhere = createBuyerClient({ servers: visit().cluster.report.buyers })
     const savedUnits = async () => {
+      // An account with too many sessions loses its idlest one, which is that of the page.
+      if (elsewhere.token !== undefined) await elsewhere.logout()
       await elsewhere.login({ username, password })
       return (await elsewhere.cart()).lines.map(({ quantity }) => quantity)
     }
