@@ -110,6 +110,7 @@ describe('behind nginx', needs(program(nginx), program('openssl')), () => {
         .post('/v1/purchases', { card: goodCard }, { headers })
         .finally(() => cluster.signal('payment', 'SIGCONT'))
       await until(async () => (await buyer.getPurchase(started.data.id)).state === 'completed')
+      await until(() => attemptsOf('POST /v1/purchases').length > 0, 'nginx has logged it')
       expect(attemptsOf('POST /v1/purchases')).toEqual(['202'])
     })
 
