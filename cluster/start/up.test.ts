@@ -1,4 +1,5 @@
 import { chmodSync, chownSync, existsSync, mkdirSync, writeFileSync } from 'node:fs'
+import { Server } from 'node:http'
 import { join } from 'node:path'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { firstPort } from '../../platform/testing/ports.ts'
@@ -46,9 +47,13 @@ describe('up', () => {
       if (String(text).startsWith('Starting')) setImmediate(() => process.emit('SIGINT'))
       return true
     })
+    const listen = vi.spyOn(Server.prototype, 'listen')
     const options = { json: false, readyFile, readyTimeoutMs: 600_000 }
     expect(await up(newCluster(folder, shape), options)).toBe(0)
     expect(existsSync(readyFile)).toBe(false)
+    // Nobody would close a cluster page that opens now.
+    await vi.dynamicImportSettled()
+    expect(listen.mock.contexts.filter((server) => server instanceof Server)).toEqual([])
   })
 
   it('stops the processes if something fails after the start', async () => {

@@ -94,6 +94,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       if (!(await allReady(cluster, plans, { timeoutMs: options.readyTimeoutMs, signal }))) {
         return false
       }
+      if (signal.aborted) return true
       page = await openClusterPage(cluster)
       if (cluster.config.partners.length > 0) {
         consortiumPage = await (await import('../consortium/page.ts')).serveConsortiumPage(cluster)
