@@ -56,7 +56,8 @@ async function startTrade({ report }: TestCluster, signal: AbortSignal) {
   let [bought, wanted, price] = [0, 0, lamp.price.amount]
   const keepBuying = async (name: string): Promise<void> => {
     const { token } = await newBuyer(report, name)
-    const buyer = createBuyerClient({ servers: report.buyers, token, signal: () => signal })
+    const patience = { giveUpAfterMs: 60_000, signal: () => signal }
+    const buyer = createBuyerClient({ servers: report.buyers, token, ...patience })
     for (; !signal.aborted; bought += 1) {
       await buyer.buy(await buyer.addToCart(itemId, 2), goodCard)
       // Without a rest, they would take all the processor time.
