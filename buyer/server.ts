@@ -2,8 +2,8 @@
 import process from 'node:process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { seededRandom } from '../common/random.ts'
-import { joinConsortium } from '../consortium/consortium.ts'
 import { openHome, routesForPartners } from '../consortium/http.ts'
+import { startMembership } from '../consortium/membership.ts'
 import { createPaymentClient } from '../payment-soap/client.ts'
 import { paymentTls } from '../payment-soap/config.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
@@ -49,8 +49,13 @@ const clock = {
   sleep: (durationMs: number) => sleep(durationMs),
 }
 const screening = rulesOrExit()
-const home = config.partners.length > 0 ? openHome(config, logger) : undefined
-const consortium = home && joinConsortium(home)
+const stopping = new AbortController()
+const home = openHome(config, logger)
+const consortium = startMembership(home, {
+  server: name,
+  openRefund: (refund, deadline) => openRefundOf(refund, ports, deadline),
+  signal: stopping.signal,
+})
 const ports: Ports = {
   records: purchaseRecords(groups.customers),
   reservations: reservations(shop.productGroups, consortium, config.currencyDecimals),
@@ -79,12 +84,6 @@ const recovery = startRecovery({
     requestLog.of(requestId).info({ purchaseId: id, state }, 'a stalled purchase was settled'),
   onError: (error) => logger.error({ err: error }, 'stalled purchases cannot be listed'),
 })
-const stopping = new AbortController()
-consortium?.run({
-  server: name,
-  openRefund: (refund, deadline) => openRefundOf(refund, ports, deadline),
-  signal: stopping.signal,
-})
 
 const readiness: typeof shop.readiness = async () => {
   const { ready, checks } = await shop.readiness()
@@ -94,9 +93,9 @@ const readiness: typeof shop.readiness = async () => {
   const payment = reason === undefined ? {} : { payment: { ready: true, reason } }
   return { ready, checks: { ...checks, ...note, ...payment } }
 }
-const others = home && { others: routesForPartners(home, config) }
+const others = routesForPartners(consortium.watch, config)
 const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
-const app = createShopApp({ ...shop, readiness, ...others }, (api) =>
+const app = createShopApp({ ...shop, readiness, others }, (api) =>
   addBuyerOperations(api, { ...shop, config, buy, awaitOutcome: createOutcomes(ports) }),
 )
 
@@ -104,7 +103,7 @@ await serveShop(shop, app, async () => {
   stopping.abort()
   await Promise.all([recovery.stop(), checkout.drain(DRAIN_MS)])
   payments.close()
-  home?.close()
+  home.close()
 })
 
 function rulesOrExit() {

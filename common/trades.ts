@@ -2,6 +2,16 @@
 
 /** The name of a marketplace. It is part of paths, and of the ids of reservations. */
 export const marketplaceNamePattern = /^[a-z][a-z0-9-]{0,31}$/
+/** Ed25519, in base64url. */
+export const publicKeyPattern = /^[\w-]{43}$/
+
+/** Of the partners that are added by command. */
+export const partnerLimits = {
+  partnersMax: 100,
+  urlsMax: 32,
+  urlLengthMax: 300,
+  unitsMax: 999_999_999,
+} as const
 
 export const monthPattern = /^\d{4}-(0[1-9]|1[0-2])$/
 

@@ -1,5 +1,5 @@
 /** The variables of a consortium: our own name, and the other marketplaces. */
-import { marketplaceNamePattern } from '../common/trades.ts'
+import { marketplaceNamePattern, publicKeyPattern } from '../common/trades.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
 import { nameInUse } from '../platform/former-names.ts'
 
@@ -17,7 +17,7 @@ export type Partner = {
 
 export type ConsortiumConfig = ReturnType<typeof consortiumConfig>
 
-const nameRule = 'up to 32 small letters, digits and hyphens, beginning with a letter'
+export const nameRule = 'up to 32 small letters, digits and hyphens, beginning with a letter'
 
 export function consortiumConfig(read: ConfigReader) {
   const variable = nameInUse(read, 'CONSORTIUM')
@@ -54,7 +54,7 @@ function withSettledDecimals(read: ConfigReader, partners: readonly Partner[]): 
 }
 
 /** Returns what is wrong with it as a string. */
-function parsePartner(entry: string): Partner | string {
+export function parsePartner(entry: string): Partner | string {
   const [name = '', ...rest] = entry.split(/\s+/)
   const [publicKey = '', units = ''] = rest.slice(-2)
   const urls = rest.slice(0, -2)
@@ -62,7 +62,7 @@ function parsePartner(entry: string): Partner | string {
   if (urls.length === 0) return 'a part is missing; commas go only between partners'
   if (!marketplaceNamePattern.test(name)) return `a name has ${nameRule}`
   if (!urls.every(isOrigin)) return 'a URL is like https://shop.example:5020'
-  if (!/^[\w-]{43}$/.test(publicKey)) return 'a key has 43 characters'
+  if (!publicKeyPattern.test(publicKey)) return 'a key has 43 characters'
   if (!/^\d{1,9}$/.test(units)) return 'the units that it may hold are a whole number'
   return { name, urls: urls.map((url) => new URL(url).origin), publicKey, unitsMax: Number(units) }
 }

@@ -7,6 +7,7 @@ import { keepSettling, type OpenRefund, type Told, tell } from './settle.ts'
 
 /** The partners, as owners of units. */
 export type PartnerOwners = {
+  hasPartners(): boolean
   /** See holdAt(). */
   hold(partner: string, hold: Hold): Promise<ReadonlyMap<string, number>>
   /** Returns at once. If the partner misses it, it is told again later. */
@@ -21,6 +22,7 @@ export type Consortium = PartnerOwners & {
 export function joinConsortium(home: Home): Consortium {
   const links = new Map(home.partners.map((partner) => [partner.name, new Link(home, partner)]))
   return {
+    hasPartners: () => links.size > 0,
     async hold(partner, hold) {
       const link = links.get(partner)
       if (link !== undefined) return await holdAt(home, link, hold)

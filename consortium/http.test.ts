@@ -4,7 +4,8 @@ import { routesForPartners } from './http.ts'
 import { basePath } from './messages.ts'
 
 it('the paths for partners list their methods, without a signature', async () => {
-  const routes = routesForPartners({ partners: [] } as never, { tls: undefined } as never)
+  const home = { partners: [{ name: 'nord' }] } as never
+  const routes = routesForPartners({ home, known: async () => home }, { tls: undefined } as never)
   const server = await serveApp(routes.serve, { bodiesAt: routes.bodiesAt })
   onTestFinished(() => server.close(0))
   const ask = async (method: string, path: string) => {

@@ -20,6 +20,7 @@ import { answerPartner, methodsAt } from './answer.ts'
 import type { ConsortiumConfig } from './config.ts'
 import type { Home, Send } from './link.ts'
 import { basePath, MESSAGE_MAX_BYTES } from './messages.ts'
+import type { RosterWatch } from './roster.ts'
 import { identityOf, signedHeaders } from './signatures.ts'
 
 export type HomeConfig = ConsortiumConfig &
@@ -32,6 +33,7 @@ export type HomeConfig = ConsortiumConfig &
 
 const ANSWER_WITHIN_MS = 6_000
 
+/** With the partners of CONSORTIUM. roster.ts adds the others. */
 export function openHome(config: HomeConfig, logger: Logger): Home & { close(): void } {
   const groups = { groups: config.productGroups, secret: config.clusterSecret, logger }
   const self = identityOf(config.marketplaceName, config.clusterSecret)
@@ -94,22 +96,27 @@ function signedHeadersOf(headers: object): Record<string, string> {
   )
 }
 
+type Watch = Pick<RosterWatch, 'home' | 'known'>
+
 /** What a buyer server adds to its HTTP application. */
-export function routesForPartners(home: Home, config: HomeConfig) {
+export function routesForPartners(watch: Watch, config: HomeConfig) {
   const isOurs = (path: string): boolean => path.startsWith(basePath)
   return {
     bodiesAt: (path: string) => (isOurs(path) ? ('signed' as const) : ('json' as const)),
     bodyLimitBytesAt: (path: string) => (isOurs(path) ? MESSAGE_MAX_BYTES : undefined),
     serve(app: Express): void {
-      serveMessages(app, home)
-      servePicturesOfPartners(app, home, config)
+      serveMessages(app, watch)
+      servePicturesOfPartners(app, watch, config)
     },
   }
 }
 
-function serveMessages(app: Express, home: Home): void {
-  declareMethods(app, ({ path }) => methodsAt(path))
+/** A marketplace without partners has nothing at these paths. */
+function serveMessages(app: Express, watch: Watch): void {
+  declareMethods(app, ({ path }) => (watch.home.partners.length > 0 ? methodsAt(path) : []))
   app.use(basePath, async (request, response, next) => {
+    const home = await watch.known()
+    if (home.partners.length === 0) return next()
     const { method, originalUrl: target, body = '' } = request
     const methods = methodsAt(basePath + request.path)
     if (methods.length > 0 && !methods.includes(method === 'HEAD' ? 'GET' : method)) return next()
@@ -130,7 +137,7 @@ const PICTURES_PER_SECOND = 50
 const PICTURES_BURST = 300
 
 /** Browsers get them from us, so a partner does not see who looks. The hash vouches for them. */
-function servePicturesOfPartners(app: Express, { partners }: Home, config: HomeConfig): void {
+function servePicturesOfPartners(app: Express, watch: Watch, config: HomeConfig): void {
   // Anybody can ask for pictures. That must not use up what a partner allows our purchases.
   const { http } = createHttpClient({ socketsMax: 4, ca: authorities(config) })
   const fetches = new AddressLimiter(PICTURES_PER_SECOND, PICTURES_BURST)
@@ -147,6 +154,7 @@ function servePicturesOfPartners(app: Express, { partners }: Home, config: HomeC
   }
   app.get(picturePath(':partner/:hash'), async (request, response) => {
     const { partner, hash } = request.params as { partner: string; hash: string }
+    const { partners } = await watch.known()
     const urls = isPictureHash(hash) ? partners.find(({ name }) => name === partner)?.urls : []
     let picture = kept.get(`${partner}/${hash}`)
     for (const url of urls ?? []) picture ??= await fetchFrom(url, hash)

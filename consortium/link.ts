@@ -23,6 +23,12 @@ export type Send = (
 export type Home = Currency & {
   readonly self: Identity
   readonly partners: readonly Partner[]
+  /** Since a restore. They are not among `partners`. */
+  readonly paused?: readonly Partner[]
+  /** The names of those that a command has removed. */
+  readonly former?: readonly string[]
+  /** The names in CONSORTIUM about which a command has decided otherwise. */
+  readonly overruled?: readonly string[]
   readonly partnerItemsMax: number
   /** Of each products group. The first one has the copies of catalogues, and all that we buy. */
   readonly books: readonly Books[]

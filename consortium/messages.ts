@@ -33,7 +33,7 @@ export function currencyProblem(
   if (currency !== ours.currency) return `its prices are in ${currency}, not ${ours.currency}`
   if (currencyDecimals === ours.currencyDecimals) return undefined
   return currencyDecimals === undefined
-    ? `it does not say how many decimals its ${currency} has, and must be upgraded or named in CONSORTIUM_SAME_DECIMALS`
+    ? `it does not say how many decimals its ${currency} has, and must be upgraded or named in CONSORTIUM_SAME_DECIMALS (if added by command: --same-decimals)`
     : `its ${currency} has ${currencyDecimals} decimals, not ${ours.currencyDecimals}`
 }
 

@@ -9,13 +9,20 @@ import { type Evidence, isSignedBy } from './signatures.ts'
 import { compareStatements } from './statement.ts'
 import type { Freed, Overview, PartnerView, Statement } from './views.ts'
 
-/** Undefined: it was a partner, but is no longer in CONSORTIUM. Throws INVALID_ARGUMENT. */
-async function partnerCalled(home: Home, name: string): Promise<Partner | undefined> {
+const isPaused = ({ paused = [] }: Home, name: string): boolean =>
+  paused.some((one) => one.name === name)
+
+const pausedProblem =
+  'it is paused since a restore. If this marketplace replaces the old one: ./agora consortium resume'
+
+/** Undefined: it was a partner, or is paused. Throws INVALID_ARGUMENT. */
+export async function partnerCalled(home: Home, name: string): Promise<Partner | undefined> {
   const found = home.partners.find((one) => one.name === name)
   const wasPartner = async () =>
     marketplaceNamePattern.test(name) &&
     (await firstBooks(home).read('getCatalogue', { partner: name }, deadlineOf(home))).step > 0
-  if (found !== undefined || (await wasPartner())) return found
+  const isKnown = found !== undefined || isPaused(home, name) || home.former?.includes(name)
+  if (isKnown || (await wasPartner())) return found
   const names = home.partners.map((one) => one.name).join(', ') || 'none'
   const message = `${name} is not a partner. The partners are: ${names}.`
   throw new AppError('INVALID_ARGUMENT', { message })
@@ -24,14 +31,15 @@ async function partnerCalled(home: Home, name: string): Promise<Partner | undefi
 export async function readOverview(home: Home): Promise<Overview> {
   const month = monthOf(home.clock.nowMs())
   const known = await firstBooks(home).read('listPartners', {}, deadlineOf(home))
-  const names = new Set([...home.partners.map(({ name }) => name), ...known])
+  const listed = [...home.partners, ...(home.paused ?? [])]
+  const names = new Set([...listed.map(({ name }) => name), ...known])
   const all = await Promise.all([...names].map((name) => viewOf(home, name, month)))
   // A former partner is shown as long as something of it is left.
   const partners = all.filter(
     (one) => one.isListed || one.items + one.unitsHeld + one.weOwe + one.theyOwe > 0,
   )
-  const { currency, currencyDecimals } = home
-  return { name: home.self.name, month, currency, currencyDecimals, partners }
+  const { currency, currencyDecimals, overruled = [] } = home
+  return { name: home.self.name, month, currency, currencyDecimals, partners, overruled }
 }
 
 async function viewOf(home: Home, name: string, month: string): Promise<PartnerView> {
@@ -44,18 +52,25 @@ async function viewOf(home: Home, name: string, month: string): Promise<PartnerV
     ),
   ])
   const { problem, for_sale, current_at_ms, groupTimeMs } = catalogue
-  const listed = home.partners.find((one) => one.name === name)
-  const isReachable = listed !== undefined && catalogue.isReachable
+  const listed = [...home.partners, ...(home.paused ?? [])].find((one) => one.name === name)
+  const paused = isPaused(home, name)
+  const isReachable = listed !== undefined && !paused && catalogue.isReachable
   const unasked =
-    'none of our buyer servers has asked it lately. Restart them if you have just added it'
-  const former = `it is no longer a partner. To clear up: ./agora consortium revoke ${name}`
+    'none of our buyer servers has asked it lately. After an edit of CONSORTIUM, restart them'
+  const ofListed = paused ? pausedProblem : (problem ?? unasked)
   const sum = (what: 'held' | 'buying' | 'selling') =>
     balances.reduce((all, one) => all + one[what], 0)
+  const advice =
+    for_sale + sum('held') > 0 ? `. To clear up: ./agora consortium revoke ${name}` : ''
+  const former = `it is no longer a partner${advice}`
   return {
     name,
     isListed: listed !== undefined,
+    isPaused: paused,
+    urls: listed?.urls ?? [],
+    publicKey: listed?.publicKey ?? null,
     isReachable,
-    problem: isReachable ? null : listed ? (problem ?? unasked) : former,
+    problem: isReachable ? null : listed ? ofListed : former,
     items: for_sale,
     isFull: catalogue.copies >= home.partnerItemsMax,
     behindSeconds: current_at_ms === 0 ? null : Math.round((groupTimeMs - current_at_ms) / 1_000),
@@ -68,7 +83,9 @@ async function viewOf(home: Home, name: string, month: string): Promise<PartnerV
 
 export async function readStatement(home: Home, name: string, month: string): Promise<Statement> {
   const partner = await partnerCalled(home, name)
-  return await compareStatements(home, partner && new Link(home, partner), { partner: name, month })
+  const link = partner && new Link(home, partner)
+  const statement = await compareStatements(home, link, { partner: name, month })
+  return isPaused(home, name) ? { ...statement, problem: pausedProblem } : statement
 }
 
 /** Without `force`: only if the partner cannot be reached. */
@@ -104,9 +121,9 @@ export async function revoke(
   return freed
 }
 
-/** All that the partner has signed about a purchase. `isSigned`: with the key in CONSORTIUM. */
+/** All that the partner has signed about a purchase. `isSigned`: with its present key. */
 export async function readEvidence(home: Home, name: string, purchase_id: string) {
-  const partner = await partnerCalled(home, name)
+  const partner = (await partnerCalled(home, name)) ?? home.paused?.find((one) => one.name === name)
   const trades = await Promise.all(
     (parsePurchaseId(purchase_id) ? home.books : []).flatMap((books) =>
       (['buying', 'selling'] as const).map((side) =>

@@ -3,8 +3,12 @@ import type { Side } from '../common/trades.ts'
 
 export type PartnerView = {
   readonly name: string
-  /** It is in CONSORTIUM. */
+  /** False: it was a partner. */
   readonly isListed: boolean
+  /** Since a restore. */
+  readonly isPaused: boolean
+  readonly urls: readonly string[]
+  readonly publicKey: string | null
   readonly isReachable: boolean
   /** Why not. */
   readonly problem: string | null
@@ -28,6 +32,12 @@ export type Overview = {
   readonly currency: string
   readonly currencyDecimals: number
   readonly partners: readonly PartnerView[]
+  /** The entries of CONSORTIUM that do not count. */
+  readonly overruled: readonly string[]
+}
+
+export function overruledText(name: string): string {
+  return `The entry for ${name} in CONSORTIUM does not count, because it was changed or removed by command. You can delete it.`
 }
 
 export function catalogueText({ behindSeconds, isReachable, isFull }: PartnerView): string {
@@ -78,6 +88,10 @@ export type Freed = {
   readonly units: number
   /** Our buyers have paid for these purchases, and the partner has not answered that. */
   readonly unconfirmed: readonly string[]
+}
+
+export function removedText(partner: string, freed: Freed): string {
+  return `${partner} is no longer a partner, and its items are withdrawn. ${revokedText(partner, freed)}`
 }
 
 export function revokedText(partner: string, { units, unconfirmed }: Freed): string {

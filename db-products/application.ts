@@ -5,6 +5,7 @@ import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
 import { productsViews } from './audit/views.ts'
 import { type ProductsCommand, services } from './calls.ts'
+import { pausePartners } from './consortium/roster.ts'
 import { productsFeed } from './feed.ts'
 import { enterSlot, skipNumbers } from './numbers.ts'
 import { keepCounterInMemory } from './search/follower.ts'
@@ -45,6 +46,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await enterSlot(group, tables)
       await skipNumbers(gap, tables)
       await restoreStores(gap, tables)
+      await pausePartners(tables)
     },
     feed: productsFeed(currency),
   }

@@ -6,6 +6,7 @@ import type { CommandOf } from '../replication/replica/declarations.ts'
 import { buyingCalls } from './consortium/buying.ts'
 import { offerCalls } from './consortium/offers.ts'
 import { consortiumQueries } from './consortium/queries.ts'
+import { rosterCalls } from './consortium/roster.ts'
 import { sellingCalls } from './consortium/selling.ts'
 import type { Routes, Unrouted } from './groups/route.ts'
 import { creationCalls } from './items/create.ts'
@@ -60,6 +61,7 @@ export const consortiumCalls = {
   ...offerCalls,
   ...buyingCalls,
   ...sellingCalls,
+  ...rosterCalls,
   ...consortiumQueries,
 } satisfies Unrouted
 

@@ -233,6 +233,12 @@ CREATE TABLE IF NOT EXISTS state.reports (
   PRIMARY KEY (store_id, number, id)
 );
 
+-- At most one row: the partners that the operator has set by command (consortium/roster.ts).
+CREATE TABLE IF NOT EXISTS state.roster (
+  id     bigint PRIMARY KEY,
+  roster jsonb NOT NULL
+);
+
 -- The other marketplaces of a consortium. consortium/tables.ts explains these three tables.
 CREATE TABLE IF NOT EXISTS state.catalogues (
   partner       text COLLATE "C" PRIMARY KEY,

@@ -20,8 +20,9 @@ import { Silence } from './silence.ts'
 
 const HINT_WITHIN_MS = 1_000
 
-/** For a server without CONSORTIUM. The items of former partners may still be in carts. */
+/** The items of former partners may still be in carts. */
 const noPartners: PartnerOwners = {
+  hasPartners: () => false,
   hold: () => Promise.reject(new AppError('PARTNER_UNAVAILABLE')),
   tell: () => undefined,
 }
@@ -66,7 +67,9 @@ export function reservations(
     }
 
   return {
-    hasSeveralOwners: groups.length > 1 || partners !== noPartners,
+    get hasSeveralOwners() {
+      return groups.length > 1 || partners.hasPartners()
+    },
     needsSilentGroup: ({ lines }) =>
       lines.some(({ itemId }) => silence.has(groups[groupOfItem(itemId) - 1])),
     async seemInStock({ lines }, ofPurchase) {

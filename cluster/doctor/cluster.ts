@@ -2,9 +2,8 @@
 import { invalidRulesNote } from '../../buyer/config.ts'
 import { parseHostPort } from '../../common/host-port.ts'
 import { howToCheckRules, rulesProblems, withInvalidRules } from '../start/rules-file.ts'
-import { openHome } from '../../consortium/http.ts'
 import { readOverview } from '../../consortium/operator.ts'
-import { createLogger } from '../../platform/observability/log.ts'
+import { withHome } from '../consortium/home.ts'
 import type { Cluster } from '../cluster.ts'
 import { isDatabaseGroup, teamOf, type PlannedProcess } from '../plan.ts'
 import { portProblems } from '../start/ports.ts'
@@ -45,14 +44,11 @@ export async function checkCluster(
   ]
 }
 
-async function checkPartners({ config }: Cluster): Promise<Finding[]> {
-  if (config.partners.length === 0) return []
-  const home = openHome(config, createLogger({ name: 'doctor', level: 'silent' }))
+async function checkPartners(cluster: Cluster): Promise<Finding[]> {
   // If the groups do not answer, the findings about their processes say why.
-  const { partners = [] } = await readOverview(home)
-    .catch(() => ({ partners: [] }))
-    .finally(home.close)
-  return partners.map(({ name, problem }) =>
+  const { partners } = await withHome(cluster, readOverview).catch(() => ({ partners: [] }))
+  const relevant = partners.filter((one) => one.isListed || one.items + one.unitsHeld > 0)
+  return relevant.map(({ name, problem }) =>
     problem === null
       ? ok(name, 'can be reached')
       : warning(name, problem, 'see ./agora consortium, and docs/operating/consortium.md'),

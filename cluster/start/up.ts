@@ -38,7 +38,7 @@ export type ReadyReport = {
   readonly payment: string
   /** With the key for its buttons. */
   readonly clusterPage: string
-  /** The consortium page, with its key. Only with CONSORTIUM. */
+  /** The consortium page, with its key. Only with partners. */
   readonly partnersPage?: string
   /** As `host:port`. Empty without --portals. */
   readonly adminPortals: readonly string[]
@@ -96,7 +96,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
       }
       if (signal.aborted) return true
       page = await openClusterPage(cluster)
-      if (cluster.config.partners.length > 0) {
+      if (await (await import('../consortium/home.ts')).hasPartners(cluster)) {
         consortiumPage = await (await import('../consortium/page.ts')).serveConsortiumPage(cluster)
       }
       if (!signal.aborted) await options.beforeReady?.()

@@ -7,6 +7,7 @@ import type { GroupClient } from '../../replication/replica/group-client.ts'
 import type { consortiumCalls } from '../calls.ts'
 import type { ConsortiumDefinition } from './gen/index.ts'
 import type { Json } from './messages.ts'
+import { emptyRoster, type Roster, type rosterCalls } from './roster.ts'
 
 export const consortiumProto = 'db-products/consortium/consortium.proto'
 
@@ -24,7 +25,9 @@ type FoundBy<Query> = Query extends { answer(...given: never[]): Promise<Json<in
   ? Found
   : never
 
-/** These two make the calls that are JSON. A call with typed messages gets a method of its own. */
+type Client = Omit<GroupClient<ConsortiumDefinition>, 'close'>
+
+/** `write` and `read` make the calls that are JSON. */
 export type Books = {
   write<Name extends NameOf<JsonCommand>>(
     name: Name,
@@ -38,9 +41,15 @@ export type Books = {
     deadline: Deadline,
     context?: { readonly local: boolean },
   ): Promise<FoundBy<Calls[Name]>>
+  readRoster(deadline: Deadline, context?: { readonly local: boolean }): Promise<Roster>
+  changeRoster<Name extends keyof typeof rosterCalls>(
+    name: Name,
+    fields: Omit<Parameters<Client[Name]>[0], 'context'>,
+    deadline: Deadline,
+  ): Promise<void>
 }
 
-export function booksOver(client: Omit<GroupClient<ConsortiumDefinition>, 'close'>): Books {
+export function booksOver(client: Client): Books {
   return {
     async write(name, fields, deadline) {
       const request = { context: { requestId: randomUUID() }, json: JSON.stringify(fields) }
@@ -49,6 +58,13 @@ export function booksOver(client: Omit<GroupClient<ConsortiumDefinition>, 'close
     async read(name, asked, deadline, context = { local: false }) {
       const request = { context, json: JSON.stringify(asked) }
       return JSON.parse((await client[name](request, { deadline })).json)
+    },
+    async readRoster(deadline, context = { local: false }) {
+      const request = { context, json: JSON.stringify({ onlyRoster: true }) }
+      return (await client.listPartners(request, { deadline })).roster ?? emptyRoster
+    },
+    async changeRoster(name, fields, deadline) {
+      await client[name]({ ...fields, context: { requestId: randomUUID() } }, { deadline })
     },
   }
 }

@@ -9,6 +9,7 @@ import { beginAnew, newCatalogue, sweep } from './catalogue.ts'
 import { copyKeyOf, takeChange } from './copies.ts'
 import { ascii, count, offerChange, partner, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
+import { rosterIn } from './roster.ts'
 import { type CatalogueRow, catalogues, offers } from './tables.ts'
 
 const catalogueStep = z.object({
@@ -59,6 +60,8 @@ async function takeOffers(
   const { startsOver, copiesMax } = 'copiesMax' in command ? command : ofFirstShape(command)
   const before = (await tables.get(catalogues, { partner })) ?? newCatalogue(partner)
   if (before.step !== step) return refuse('STALE_CLAIM')
+  // A server that has not heard of the removal must not bring the items back.
+  if ((await rosterIn(tables)).removed.includes(partner)) return refuse('STALE_CLAIM')
   const catalogue = { ...before, follower, step: step + 1, problem: problem ?? before.problem }
   if (startsOver) beginAnew(catalogue)
   if (editsCopies) catalogue.details = startsOver ? 'taken' : (before.details ?? 'due')

@@ -7,6 +7,7 @@ import * as field from '../fields.ts'
 import { isReachable, newCatalogue } from './catalogue.ts'
 import { month, partner } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
+import { findRoster } from './roster.ts'
 import { catalogues, trades } from './tables.ts'
 import { heldBy, type Trade } from './trades.ts'
 
@@ -41,14 +42,15 @@ export const consortiumQueries = {
     },
   }),
 
-  /** All that were ever followed. */
+  /** The names of all that were ever followed, and the roster. */
   listPartners: query({
     callers: ['buyers'],
-    shape: fromJson(z.object({})),
-    async answer(_asked, { pool }) {
+    shape: fromJson(z.object({ onlyRoster: z.boolean().optional() })),
+    async answer({ onlyRoster }, source) {
       const sql = 'SELECT partner FROM state.catalogues ORDER BY partner'
-      const rows = await selectRows<{ partner: string }>(pool, 'partners', sql, [])
-      return asJson(rows.map((row) => row.partner))
+      type Row = { partner: string }
+      const rows = onlyRoster ? [] : await selectRows<Row>(source.pool, 'partners', sql, [])
+      return { ...asJson(rows.map((row) => row.partner)), roster: await findRoster(source) }
     },
   }),
 

@@ -1,37 +1,36 @@
 /** Compares our trades with the lists of the partners, as `./agora consortium statement` does. */
 import type { Cluster } from '../../cluster/cluster.ts'
+import { withHome } from '../../cluster/consortium/home.ts'
 import { AppError } from '../../common/errors.ts'
 import { monthOf, reservationIdOf } from '../../common/trades.ts'
-import { openHome } from '../../consortium/http.ts'
 import type { Home } from '../../consortium/link.ts'
 import { readStatement } from '../../consortium/operator.ts'
-import { createLogger } from '../../platform/observability/log.ts'
 import type { Difference } from './difference.ts'
 import type { Look, Subject } from './subjects.ts'
 
 /** Its keys are the `statements` of looks. `skip` is told of those that cannot be compared. */
 export function statements(
-  { config }: Pick<Cluster, 'config'>,
+  cluster: Pick<Cluster, 'config'>,
   traded: ReadonlySet<string>,
   skip: (sentence: string) => void,
 ): Subject {
   return {
     async *pages() {
       // After a restore, only the partner may know of this month's trades.
-      const latest = config.partners.map(({ name }) => `${name} ${monthOf(Date.now())}`)
+      const listed = await withHome(cluster, async (home) => [
+        ...home.partners,
+        ...(home.paused ?? []),
+      ])
+      const latest = listed.map(({ name }) => `${name} ${monthOf(Date.now())}`)
       const keys = new Set([...traded, ...latest])
       if (keys.size > 0) yield [...keys].sort()
     },
-    async look(some) {
-      const home = openHome(config, createLogger({ name: 'operator', level: 'silent' }))
-      try {
+    look: (some) =>
+      withHome(cluster, async (home) => {
         const looks: Look[] = []
         for (const key of some) looks.push(await compare(home, key, skip))
         return looks
-      } finally {
-        home.close()
-      }
-    },
+      }),
   }
 }
 

@@ -4,6 +4,7 @@ import { addClusterCommand, dataDirOption } from '../../cluster/flags.ts'
 import { monthOf, monthPattern } from '../../common/trades.ts'
 
 const commands = () => import('./commands.ts')
+const joining = () => import('./joining.ts')
 
 function parseMonth(text: string): string {
   if (!monthPattern.test(text)) throw new InvalidArgumentError('Expected a month such as 2026-12.')
@@ -21,6 +22,39 @@ export function addConsortiumCommands(program: Command): void {
 const withFlags = (command: Command): Command =>
   command.addOption(dataDirOption()).option('--json', 'print the result as JSON')
 
+const sameDecimals = 'it runs 0.2.0, and its prices have the same decimals as ours'
+
+function defineJoining(add: (name: string, description: string) => Command, variable: string) {
+  add('key', 'print the line with which a partner adds this marketplace')
+    .option('--name <name>', 'first choose the name by which partners know it, such as sud')
+    .action(async (flags) => (await joining()).key(flags, variable))
+  // One key in 64 begins with a hyphen, and must not be taken for a flag.
+  add('add <line...>', 'add a partner, with the line that its ./agora consortium key prints')
+    .allowUnknownOption()
+    .option('--units <n>', 'how many of our units it may hold at a time; default: as in the line')
+    .option('--same-decimals', sameDecimals)
+    .addHelpText('after', '\nBoth sides do this. See docs/operating/consortium.md.')
+    .action(async (words: string[], flags) => (await joining()).add(words, flags))
+  add('change <partner...>', 'change a partner: give its name and flags, or its new line')
+    .allowUnknownOption()
+    .option(
+      '--url <url>',
+      'an address of its buyer servers; repeat it for each',
+      (url: string, others: string[] = []) => [...others, url],
+    )
+    .option('--key <key>', 'its public key')
+    .option('--units <n>', 'how many of our units it may hold at a time')
+    .option('--same-decimals', sameDecimals)
+    .option('--no-same-decimals', 'take that back')
+    .action(async (words: string[], flags) => (await joining()).change(words, flags))
+  add('remove <partner>', 'end the trade with a partner, free its holds, and withdraw its items')
+    .option('--force', 'even if purchases with it are under way')
+    .action(async (name: string, flags) => (await joining()).remove(name, flags))
+  add('resume', 'trade again with the partners that a restore has paused').action(async (flags) =>
+    (await joining()).resume(flags),
+  )
+}
+
 /** `variable`: what `key` calls the setting of the partner, which may run an older release. */
 function define(consortium: Command, variable: string): Command {
   withFlags(consortium)
@@ -37,9 +71,7 @@ function define(consortium: Command, variable: string): Command {
         (command) => void Object.assign(command.opts(), consortium.opts(), { ...command.opts() }),
       )
 
-  add('key', `print the entry that a partner adds to its ${variable}`).action(async (flags) =>
-    (await commands()).key(flags, variable),
-  )
+  defineJoining(add, variable)
   add('statement <partner>', 'show what each owes the other, and compare the lists of both sides')
     .addOption(
       new Option('--month <month>', 'in UTC, such as 2026-12')

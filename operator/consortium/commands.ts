@@ -1,61 +1,58 @@
 /** `./agora consortium` and its commands. Each sets the exit code. */
 import { once } from 'node:events'
 import { AppError, errorTable, isRetryable } from '../../common/errors.ts'
-import { isLoopback } from '../../common/host-port.ts'
 import { formatMoney } from '../../common/money.ts'
-import { formatPartner } from '../../consortium/config.ts'
-import { openHome } from '../../consortium/http.ts'
 import type { Home } from '../../consortium/link.ts'
 import * as operator from '../../consortium/operator.ts'
-import { claimedSigner, identityOf } from '../../consortium/signatures.ts'
+import { claimedSigner } from '../../consortium/signatures.ts'
 import {
   balanceText,
   catalogueText,
   type Overview,
+  overruledText,
   type PartnerView,
   revokedText,
   type Statement,
 } from '../../consortium/views.ts'
-import { createLogger } from '../../platform/observability/log.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
-import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import { operatorCluster } from '../../cluster/cluster.ts'
-import { serverUrls } from '../../cluster/plan.ts'
+import { withHome } from '../../cluster/consortium/home.ts'
 
-type Flags = { readonly dataDir?: string; readonly json?: boolean }
+export type Flags = { readonly dataDir?: string; readonly json?: boolean }
 
-const usualUnitsMax = 1_000
 const unchecked = 'cannot be checked: no partner has this key any more'
 
-const print = ({ json = false }: Flags, result: unknown, text: string): void =>
+export const print = ({ json = false }: Flags, result: unknown, text: string): void =>
   printResult({ json }, result, text)
 
 const table = <Row>(rows: readonly Row[], columns: readonly Column<Row>[]): string =>
   formatTable(rows, columns, { width: terminalWidth() })
 
-async function atHome({ dataDir }: Flags, work: (home: Home) => Promise<number>): Promise<void> {
-  const logger = createLogger({ name: 'operator', level: 'silent' })
-  const home = openHome(operatorCluster(dataDir).config, logger)
+export async function atHome(
+  { dataDir }: Flags,
+  work: (home: Home) => Promise<number>,
+): Promise<void> {
   try {
-    process.exitCode = await work(home)
+    process.exitCode = await withHome(operatorCluster(dataDir), work)
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     say(error.message)
     if (isRetryable(error)) say('Check the cluster: ./agora status')
     process.exitCode = exitCodeOfStatus(errorTable[error.code].http)
-  } finally {
-    home.close()
   }
 }
 
 export function show(flags: Flags): Promise<void> {
   return atHome(flags, async (home) => {
     const overview = await operator.readOverview(home)
-    print(flags, overview, overviewText(overview))
-    return overview.partners.every(({ isReachable }) => isReachable)
+    const notes = overview.overruled.map(overruledText)
+    print(flags, overview, [overviewText(overview), ...notes].join('\n'))
+    return overview.partners.every(
+      ({ name, isReachable }) => isReachable || home.former?.includes(name),
+    )
       ? exitCodes.ok
       : exitCodes.error
   })
@@ -65,7 +62,7 @@ function overviewText({ name, month, currency, currencyDecimals, partners }: Ove
   if (partners.length === 0) {
     return `This marketplace has no partners.
   To try three that trade with each other:  ./agora up --consortium 3
-  To add one:                               see docs/operating/consortium.md
+  To add one:                               ./agora consortium add --help
   For the portals, where businesses order:  ./agora portal`
   }
   const money = (amount: number) => formatMoney({ amount, currency }, currencyDecimals)
@@ -85,28 +82,6 @@ function overviewText({ name, month, currency, currencyDecimals, partners }: Ove
     `This is ${name}. The amounts are those of ${month}.`,
     ...problems,
   ].join('\n')
-}
-
-/** `variable`: where the partner puts the line. */
-export function key(flags: Flags, variable: string): void {
-  const { config } = operatorCluster(flags.dataDir)
-  if (config.marketplaceName === '') {
-    throw new UsageError(
-      'First choose the name by which partners will know you: set MARKETPLACE_NAME in .env.',
-    )
-  }
-  const { name, publicKey } = identityOf(config.marketplaceName, config.clusterSecret)
-  const urls = config.siteUrls.buyer.length > 0 ? config.siteUrls.buyer : serverUrls(config).buyers
-  const entry = { name, urls, publicKey, unitsMax: usualUnitsMax }
-  if (urls.every((url) => isLoopback(new URL(url).hostname))) {
-    say(
-      'These addresses work only on this machine. For others, see docs/operating/several-machines.md.',
-    )
-  }
-  say(`Give this line to your partner, for its ${variable}. It has no secret.
-The partner must be able to reach these addresses.
-The number is how many of its units you may hold at a time. It can choose another one.`)
-  print(flags, entry, formatPartner(entry))
 }
 
 export function statement(

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks'
 import {
   catalogueText,
   type Overview,
+  overruledText,
   type PartnerView,
   revokedText,
 } from '../../consortium/views.ts'
@@ -11,6 +12,7 @@ import { Badge, Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading, startSite, toast, toastProblem } from '../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
 import { counted } from '../kit/words.ts'
+import { AddPartner, ChangePartner, PausedNotice, RemovePartner } from './joining.tsx'
 import { moneyIn, readOverview, revoke } from './server.ts'
 import { StatementPage } from './statement.tsx'
 import './consortium.css'
@@ -19,6 +21,7 @@ const refreshEveryMs = 2_000
 
 function PartnersPage() {
   const overview = useLoad('', readOverview)
+  const [isAdding, setAdding] = useState(false)
   useEffect(() => {
     if (overview.isBusy) return
     const timer = setTimeout(overview.reload, refreshEveryMs)
@@ -27,11 +30,21 @@ function PartnersPage() {
   return (
     <>
       <Heading title={overview.value?.name ? `Partners of ${overview.value.name}` : 'Partners'} />
+      <div class="row">
+        <Button onClick={() => setAdding(true)}>Add a partner</Button>
+      </div>
+      {isAdding && <AddPartner onClose={() => setAdding(false)} />}
+      <PausedNotice partners={overview.value?.partners ?? []} />
+      {overview.value?.overruled.map((name) => (
+        <Notice key={name} tone="plain">
+          {overruledText(name)}
+        </Notice>
+      ))}
       <Loaded from={overview}>
         {(value) =>
           value.partners.length === 0 ? (
             <Empty icon={Handshake} title="This marketplace has no partners">
-              <p>docs/operating/consortium.md says how to add one.</p>
+              <p>Partners sell each other's goods.</p>
             </Empty>
           ) : (
             <div class="partners">
@@ -48,9 +61,12 @@ function PartnersPage() {
 
 type Props = { readonly partner: PartnerView }
 
+const dialogs = { change: ChangePartner, remove: RemovePartner, revoke: Revoke }
+
 function Partner({ partner, overview }: Props & { readonly overview: Overview }) {
   const { name, isReachable, problem, items, unitsHeld, unitsMax, weOwe, theyOwe } = partner
-  const [isRevoking, setRevoking] = useState(false)
+  const [dialog, setDialog] = useState<keyof typeof dialogs>()
+  const Open = dialog && dialogs[dialog]
   const money = moneyIn(overview)
   const facts = [
     ['Its items in our shop', items.toLocaleString()],
@@ -82,9 +98,11 @@ function Partner({ partner, overview }: Props & { readonly overview: Overview })
         <a class="button" href={`/statements/${name}`}>
           Statement
         </a>
-        {!isReachable && <Button onClick={() => setRevoking(true)}>Revoke</Button>}
+        {partner.isListed && <Button onClick={() => setDialog('change')}>Change</Button>}
+        {partner.isListed && <Button onClick={() => setDialog('remove')}>Remove</Button>}
+        {!isReachable && <Button onClick={() => setDialog('revoke')}>Revoke</Button>}
       </div>
-      {isRevoking && <Revoke partner={partner} onClose={() => setRevoking(false)} />}
+      {Open && <Open partner={partner} onClose={() => setDialog(undefined)} />}
     </section>
   )
 }

@@ -14,6 +14,25 @@ export const readStatement = (name: string, month: string): Promise<Statement> =
 
 export const revoke = (name: string): Promise<Freed> => call('post', `${pathOf(name)}/revoke`)
 
+/** Null until the marketplace has a name. */
+export const readOwnLine = (): Promise<{ line: string | null }> => call('get', '/v1/line')
+
+export const nameMarketplace = (name: string): Promise<unknown> =>
+  call('post', '/v1/name', { name })
+
+export const addPartner = (line: string): Promise<{ name: string }> =>
+  call('post', '/v1/partners', { line })
+
+export const changePartner = (
+  name: string,
+  change: { readonly urls: readonly string[]; readonly key: string; readonly units: string },
+): Promise<unknown> => call('post', `${pathOf(name)}/change`, change)
+
+export const removePartner = (name: string): Promise<Freed> =>
+  call('post', `${pathOf(name)}/remove`)
+
+export const resumePartners = (): Promise<unknown> => call('post', '/v1/resume')
+
 /** As in the terminal, so that amounts can be compared with those of a statement there. */
 export const moneyIn =
   ({ currency, currencyDecimals }: Currency) =>

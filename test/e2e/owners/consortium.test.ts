@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { auditOf } from '../audit.ts'
 import { honestyTests } from './honesty.ts'
+import { joiningTests } from './joining.ts'
 import { startThree, type Three } from './three.ts'
 import { tradeTests } from './trade.ts'
 
@@ -12,6 +13,8 @@ beforeAll(async () => {
 afterAll(() => three?.remove())
 
 describe('trade', () => tradeTests(() => three))
+
+describe('joining', () => joiningTests(() => three))
 
 it('the audit finds no difference on either side of these trades [E4]', async () => {
   for (const side of [three.sud, three.nord]) {

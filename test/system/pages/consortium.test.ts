@@ -1,6 +1,6 @@
 /** The shop with the goods of partners, and the operator's page about them, in a real browser. */
 import { afterAll, beforeAll, describe, it } from 'vitest'
-import { createAccount, follow, look, press, see, useWindows } from './browser.ts'
+import { createAccount, follow, look, press, see, seeLater, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { uniqueName } from '../../e2e/people.ts'
@@ -58,5 +58,25 @@ describe('in a browser', needs(browser), () => {
       .getByRole('region', { name: 'est' })
       .getByText('Reachable', { exact: true })
       .waitFor()
+  })
+
+  it('the operator removes a partner, adds it again, and changes its limit [U12]', async () => {
+    const { sud, est } = three
+    const page = await windows.open(sud.report.partnersPage ?? '')
+    const card = page.getByRole('region', { name: 'est' })
+    await card.getByRole('button', { name: 'Remove' }).click()
+    await press(page, 'End the trade')
+    await seeLater(page, 'est is no longer a partner')
+    await press(page, 'Add a partner')
+    await page.getByLabel('Their line').fill('est')
+    await press(page, /^Add$/)
+    await see(page, 'a part is missing')
+    await look(page, 'add-partner')
+    await page.getByLabel('Their line').fill((await est.partners('key')).stdout)
+    await press(page, /^Add$/)
+    await card.getByRole('button', { name: 'Change' }).click()
+    await page.getByLabel('Units that it may hold').fill('7')
+    await press(page, 'Save')
+    await see(page, '0 of 7')
   })
 })

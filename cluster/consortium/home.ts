@@ -1,0 +1,43 @@
+/** This marketplace as a member of a consortium, for the operator's commands and pages. */
+import { existsSync } from 'node:fs'
+import type { Partner } from '../../consortium/config.ts'
+import { openHome } from '../../consortium/http.ts'
+import { usualUnitsMax } from '../../consortium/joining.ts'
+import type { Home } from '../../consortium/link.ts'
+import { currentHome } from '../../consortium/roster.ts'
+import { identityOf } from '../../consortium/signatures.ts'
+import { createLogger } from '../../platform/observability/log.ts'
+import type { Cluster } from '../cluster.ts'
+import { serverUrls } from '../plan.ts'
+import { keepSecret } from '../secrets/keep.ts'
+
+type Configured = Pick<Cluster, 'config'>
+
+/** `work` gets the partners of this moment. Rejects if the first products group does not answer. */
+export async function withHome<T>({ config }: Configured, work: (home: Home) => Promise<T>) {
+  const configured = openHome(config, createLogger({ name: 'operator', level: 'silent' }))
+  try {
+    return await work(await currentHome(configured))
+  } finally {
+    configured.close()
+  }
+}
+
+/** False if this machine cannot find out. */
+export async function hasPartners(cluster: Configured): Promise<boolean> {
+  if (cluster.config.partners.length > 0) return true
+  const areAny = async ({ partners, paused = [] }: Home) => partners.length + paused.length > 0
+  return await withHome(cluster, areAny).catch(() => false)
+}
+
+/** What a partner needs to know of us. */
+export function ownEntry({ config }: Configured, name: string): Partner {
+  const { publicKey } = identityOf(name, config.clusterSecret)
+  const urls = config.siteUrls.buyer.length > 0 ? config.siteUrls.buyer : serverUrls(config).buyers
+  return { name, urls, publicKey, unitsMax: usualUnitsMax }
+}
+
+/** Partners trust a key that is derived from the secret. Those of a trial are deleted with it. */
+export function keepOwnKey({ directory }: Cluster): void {
+  if (!existsSync(directory.trialSettings)) keepSecret(directory)
+}

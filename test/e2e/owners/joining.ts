@@ -1,0 +1,40 @@
+/** Partners are removed, added and changed while the marketplaces run. */
+import { expect, it } from 'vitest'
+import { seldom, until } from '../../../platform/until.ts'
+import { buyCart, newBuyer } from '../people.ts'
+import { type Three, whileDown } from './three.ts'
+
+export function joiningTests(three: () => Three): void {
+  it('one command removes a partner, adds it or changes its limit, without a restart [U12]', async () => {
+    const { sud, est } = three()
+    const [theirs, ours] = [await est.offer(), await sud.offer()]
+    await sud.find(theirs)
+    const removed = await sud.partners('remove', 'est', '--force')
+    expect(removed).toMatchObject({ status: 0, stdout: expect.stringContaining('no longer') })
+    const found = async () => (await sud.visitor.search({ keywords: [theirs.name] })).items
+    expect(await found()).toEqual([])
+    await until(async () => (await est.partner('sud'))?.isReachable === false, 'refused', seldom)
+    expect((await sud.partners()).stdout).toContain('for est in CONSORTIUM does not count')
+
+    const line = (await est.partners('key')).stdout.trim().split(' ')
+    // A server that is down learns of it when it starts.
+    await whileDown(sud, async () => {
+      expect((await sud.partners('add', ...line, '--units', '0')).status).toBe(0)
+    })
+    await sud.find(theirs)
+    const buyer = await newBuyer(est.report)
+    await buyer.addToCart((await est.find(ours)).id, 1)
+    await expect(buyCart(buyer)).rejects.toThrow('limits how many units')
+
+    expect((await sud.partners('change', 'est', '--units', '10')).status).toBe(0)
+    const isBought = async () =>
+      (await buyCart(buyer).catch(() => undefined))?.state === 'completed'
+    await until(isBought, 'the new limit counts', seldom)
+  })
+
+  it('a key may begin with a hyphen', async () => {
+    const line = ['west', 'http://127.0.0.1:1', `-${'k'.repeat(42)}`]
+    const refused = await three().sud.partners('add', ...line, 'many')
+    expect(refused).toMatchObject({ status: 2, stderr: expect.stringContaining('whole number') })
+  })
+}
