@@ -1,4 +1,4 @@
-/** The feed as MQTT messages. Their `data` is what the portals answer when it is retrieved. */
+/** The feed as MQTT messages. Their `data` is what the portals answer, and always has its id. */
 import { AppError } from '../../common/errors.ts'
 import { type Change, type FollowOptions, follow } from '../../db-products/api.ts'
 import { clientDocument, orderDocument, productDocument } from '../documents.ts'
@@ -63,7 +63,7 @@ export function messageOf(
   const message = (topic: Topic, key: string, data: object): Message => {
     return { topic, payload: JSON.stringify({ op, key, data }) }
   }
-  if (kind === 'client') return message('clients', key, clientDocument(shown))
+  if (kind === 'client') return message('clients', key, { ...clientDocument(shown), CID: key })
   if (kind === 'order') return message('orders', key, orderDocument(shown, decimals))
   const product = productDocument(shown, decimals)
   return message('products', product.PID, product)

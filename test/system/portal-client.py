@@ -51,7 +51,7 @@ def next_about(wanted):
 
 
 # It has subscribed late, and gets the present state.
-expect(next_about(cid), {"op": "ADD", "key": cid, "data": {"name": "João"}})
+expect(next_about(cid), {"op": "ADD", "key": cid, "data": {"CID": cid, "name": "João"}})
 
 lines = json.dumps([{"id": pid, "quantity": "3"}])
 ok(orders.CreateOrder(pb.Order(OID=oid, CID=cid, data=lines), **auth))
@@ -71,6 +71,7 @@ ok(admin.UpdateProduct(pb.Product(PID=pid, data=json.dumps({**pen, "price": 3}))
 ok(admin.DeleteProduct(pb.ID(ID=pid), **auth))
 ok(admin.UpdateClient(pb.Client(CID=cid, data='{"name": "Maria"}'), **auth))
 ok(admin.DeleteClient(pb.ID(ID=cid), **auth))
-expect([next_about(cid)["op"], next_about(cid)["op"]], ["UPDATE", "DELETE"])
+for op in ["UPDATE", "DELETE"]:
+    expect(next_about(cid), {"op": op, "key": cid, "data": {"CID": cid, "name": "Maria"}})
 expect(admin.RetrieveClient(pb.ID(ID=cid), **auth), pb.Client(CID="0"))
 print("done")
