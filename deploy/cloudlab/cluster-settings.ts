@@ -1,36 +1,50 @@
 /** Makes the settings that all machines of a hosts file share. */
 import { type Group, localAddresses } from '../../cluster/plan.ts'
+import { groupNumbers, productDbsVariable, productGroupName } from '../../common/product-groups.ts'
 import { type PortalKind, portalVariables } from '../../portals/config.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import type { Host, HostsFile } from './hosts-file.ts'
 
 /** The variables for .env, with the ports that `./agora up` uses. Throws UsageError. */
 export function clusterSettings({ hosts, settings }: HostsFile): Record<string, string> {
-  const members = (group: Group): Host[] => {
-    const found = hosts.filter((host) => host.group === group)
+  const members = (group: Group, number = 1): Host[] => {
+    const found = hosts.filter(
+      (host) => host.group === group && (host.productGroup ?? 1) === number,
+    )
     if (found.length > 0) return found.sort((a, b) => a.number - b.number)
-    throw new UsageError(`The hosts file has no line for ${group}.`)
+    const name = group === 'products' ? productGroupName(number) : group
+    throw new UsageError(`The hosts file has no line for ${name}.`)
   }
-  const numbers = (group: Group): number[] => members(group).map(({ number }) => number)
+  const numbers = (group: Group, number = 1) => members(group, number).map((host) => host.number)
   const count = (group: Group): number => requireNumbered(members(group), group)
+  const productGroups = Math.max(1, ...hosts.map(({ productGroup = 1 }) => productGroup))
+  const further = groupNumbers(productGroups).slice(1)
   const onLoopback = localAddresses({
     customers: numbers('customers'),
     products: numbers('products'),
+    productGroups,
+    otherProducts: Object.fromEntries(further.map((one) => [one, numbers('products', one)])),
     sellers: count('sellers'),
     buyers: count('buyers'),
     basePort: 5000,
   })
-  const placed = (variable: string, group: Group): string => {
+  const placed = (variable: string, group: Group, number = 1): string => {
     const addresses = (onLoopback[variable] ?? '').split(',')
-    return members(group)
+    return members(group, number)
       .map(({ address }, index) => addresses[index]?.replace('127.0.0.1', address))
       .join(',')
   }
+  const ofFurther = further.map((number) => {
+    const variable = productDbsVariable(number)
+    return [variable, placed(variable, 'products', number)]
+  })
   return {
     ...settings,
     ...portalSettings(hosts),
     CUSTOMER_DBS: placed('CUSTOMER_DBS', 'customers'),
     PRODUCT_DBS: placed('PRODUCT_DBS', 'products'),
+    ...(productGroups > 1 && { PRODUCT_GROUPS: String(productGroups) }),
+    ...Object.fromEntries(ofFurther),
     SELLER_SERVERS: placed('SELLER_SERVERS', 'sellers'),
     BUYER_SERVERS: placed('BUYER_SERVERS', 'buyers'),
     PAYMENT_URL: placed('PAYMENT_URL', 'payment'),

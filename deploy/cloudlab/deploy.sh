@@ -21,10 +21,24 @@ bootstrap="$with_settings $home/project/deploy/cloudlab/bootstrap.sh"
 # The members of the customers group, from a hosts file.
 customers() { read_machines | cut -d ' ' -f 2- | grep -ow 'customers-[0-9]*' | sort -V | xargs -r; }
 
+# How many products groups the hosts file has: by its lines, or else by its setting.
+product_groups() {
+  {
+    echo 1
+    grep -Eo ' products[2-8]-' <<<"$machines" ||
+      tr -d '\000' <"$hosts" | LC_ALL=C grep -aEo '^[^#]*PRODUCT_GROUPS *=[^#0-9]*[0-9]' || true
+  } | grep -o '[0-9]' | sort -n | tail -n 1
+}
+
 # The following get the login of a machine.
 as_owner() { on "$1" "sudo -n -u \$(stat -c %U $home) sh -c 'cd $home && $2'"; }
 log_in() { on "$1" "sudo -n true"; }
 known_customers() { as_owner "$1" "ls -d data/customers-* >/dev/null && cat hosts" 2>/dev/null | customers; }
+# How many products groups it knows, if one of these files is there: known_groups FILES LOGIN
+known_groups() {
+  as_owner "$2" "ls -d $1 >/dev/null && cat environment" 2>/dev/null |
+    awk -F "'" '$1 == "PRODUCT_GROUPS=" { count = $2 } END { if (NR) print count ? count : 1 }'
+}
 known_secret() { on "$1" "sudo -n cat $home/data/cluster-secret 2>/dev/null || true" | awk NF; }
 stop() { on "$1" "[ ! -e $home/project ] || $bootstrap stop"; }
 restart() { on "$1" "$bootstrap services"; }
@@ -55,8 +69,8 @@ step() { echo "== $*"; }
 # Puts the names of the processes before each line: label FUNCTION LOGIN PROCESSES
 label() { "$1" "$2" 2>&1 | sed -u "s/^/$3: /"; }
 
-# Whether both database groups take writes, so that people may be buying. It asks three times,
-# because a group that elects a leader takes none for a moment.
+# Whether the customers group and a products group take writes, so that people may be buying. It asks
+# three times, because a group that elects a leader takes none for a moment.
 is_in_use() {
   local pause code report
   for pause in 0 2 2; do
@@ -67,7 +81,12 @@ is_in_use() {
     # The exit code is odd if a group takes no writes.
     if [ $((code % 2)) = 0 ]; then return 0; fi
   done
-  return 1
+  takes_writes customers "$report" && takes_writes 'products[2-8]?' "$report"
+}
+
+# Whether a member of such a group does, by the JSON of ./agora status: takes_writes GROUP JSON
+takes_writes() {
+  awk '{ gsub(/[{]"name":/, "\n"); print }' <<<"$2" | grep -E "^\"$1-.*\"writable\":true" >/dev/null
 }
 
 # Restarts one machine after the other. Those where nothing works come first: they disturb nobody.
@@ -79,7 +98,7 @@ restart_in_turn() {
   turns=$(awk -v working="$working client " '{
     turn = 0
     for (i = 2; i <= NF; i++) if (index(working, " " $i " ")) turn = 2
-    if (turn && / (customers|products)-/) turn = 1
+    if (turn && / (customers|products[2-8]?)-/) turn = 1
     print turn, $0
   }' <<<"$machines" | sort -s -n -k 1,1)
   while read -r turn login processes; do
@@ -107,6 +126,14 @@ on_all label log_in
 known=$(on_all known_customers 2>/dev/null | sort -u) || true
 [ -z "$known" ] || [ "$known" = "$(customers <"$hosts")" ] ||
   fail "This marketplace has $known. They can move to other machines, but you cannot add or remove any."
+wanted=$(product_groups)
+known=$(on_all known_groups 'data/customers-*' 2>/dev/null | sort -n | tail -n 1) || true
+[ "${known:-1}" -le "$wanted" ] ||
+  fail "This marketplace has $known products groups, and $hosts has $wanted. You cannot remove a group."
+# A server that does not know a new group could split a seller over two groups.
+known=$(on_all known_groups 'started/*' 2>/dev/null | sort -n | head -n 1) || true
+[ "${known:-$wanted}" -ge "$wanted" ] ||
+  fail "To add a products group, stop the marketplace first; all data is kept: $0 $hosts stop"
 # New machines get the secret of the others, whoever has set those up.
 secret=$(on_all known_secret | sort -u)
 [[ $secret != *$'\n'* ]] ||

@@ -19,6 +19,7 @@ const programs = {
     MACHINE=$1 exec sh -c "$(echo "$2" | sed "s|/HOME|$FOLDER/$1|g")"`,
   'bin/agora': `
     awk '{ print $2, $1, "-", "ready" }' "$FOLDER/hosts"
+    [ "$*" != 'status -o json' ] || cat "$FOLDER/status.json" 2>/dev/null
     code=$(head -n 1 "$FOLDER/status-codes") && sed -i 1d "$FOLDER/status-codes"
     exit $((code))`,
   'project/deploy/cloudlab/bootstrap.sh': `
@@ -125,6 +126,29 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
     for (const name of ['d/data/cluster-secret', 'd/hosts']) {
       expect(fs.statSync(at(name)).mode & 0o077).toBe(0)
     }
+  })
+
+  it('upgrades all products groups before the servers, in turn even while one is down', () => {
+    write('hosts', `${hosts}d products2-0\n`)
+    const writable = { 'customers-0': true, 'products-0': false, 'products2-0': true }
+    const status = Object.entries(writable).map(([name, writable]) => ({
+      name,
+      replication: { writable },
+    }))
+    write('status.json', JSON.stringify(status))
+    write('status-codes', '1\n1\n1\n')
+    expect(deploy()).toMatchObject({ status: 0, inTurn: ['b', 'c', 'd', 'a'] })
+  })
+
+  it('adds a products group only to a marketplace that is stopped, and removes none', () => {
+    write('hosts', `${hosts}d products2-0\n`)
+    write('a/environment', "PRODUCT_DBS='0-c:6180'\n")
+    write('a/started/buyers', '')
+    expect(deploy()).toMatchObject(refused('stop the marketplace first'))
+    write('hosts', hosts)
+    write('b/environment', "PRODUCT_GROUPS='2'\n")
+    write('b/data/customers-0/file', '')
+    expect(deploy()).toMatchObject(refused('You cannot remove a group'))
   })
 
   it('changes nothing after a mistake', () => {

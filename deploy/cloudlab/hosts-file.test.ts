@@ -29,6 +29,18 @@ it('keeps the address of a member when others come and go', () => {
   expect(PRODUCT_DBS).toBe('0-10.10.1.11:6180,2-10.10.1.13:6190,3-10.10.1.14:6195')
 })
 
+it('takes further products groups, but no gap between them', () => {
+  const more = `${example}a products2-0\nb products2-1\nc products2-2\na products3-0\n`
+  const { shell, parse } = readBoth(more)
+  expect(shell.stdout).toContain('a products2-0 products3-0\n')
+  const settings = clusterSettings(parse())
+  expect(settings.PRODUCT_DBS_2).toBe('0-a:5300,1-b:5305,2-c:5310')
+  const config = loadConfig(clusterConfig, { ...settings, CLUSTER_SECRET: 'x'.repeat(16) })
+  expect(config.productGroups.map(({ length }) => length)).toEqual([3, 3, 1])
+  const withGap = parseHosts(`${example}a products3-0`)
+  expect(() => clusterSettings(withGap)).toThrow('no line for products2')
+})
+
 it('takes IPv6, names, comments and settings', () => {
   const { hosts, settings } = parseHosts(`
     [fd00::7] customers-0   # the first
@@ -124,6 +136,7 @@ it.each([
   ['c customers-00', 'line 2 has the same process'],
   ['c', 'the second word is no process; write one of customers-N'],
   ['c Customer_1', 'the second word is no process; if you mean customers-1'],
+  ['c products9-0', 'the second word is no process; the groups are products, and products2 to'],
   ['c payment-0', 'the second word is no process; if you mean payment,'],
   ['10.10.1.1:5000 buyer-1', 'the first word is not the address'],
   ['c buyer-1 seller-0', 'only a login may follow'],

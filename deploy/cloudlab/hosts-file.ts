@@ -1,5 +1,6 @@
 /** Reads a hosts file, which says what runs on each machine of a cluster (see hosts.example). */
 import { parseHostPort } from '../../common/host-port.ts'
+import { productDbsVariable, SLOTS } from '../../common/product-groups.ts'
 import type { Group } from '../../cluster/plan.ts'
 import {
   type Assignment,
@@ -26,6 +27,8 @@ export type Host = {
   readonly number: number
   /** Of a portal. */
   readonly kind?: PortalKind
+  /** Of a replica of a further products group: 2 for `products2-0`. */
+  readonly productGroup?: number
 }
 
 export type HostsFile = {
@@ -62,7 +65,7 @@ export function parseHosts(text: string, file = 'hosts'): HostsFile {
       problems.push(host)
       continue
     }
-    const process = `${host.kind ?? host.group} ${host.number}`
+    const process = `${host.kind ?? host.productGroup ?? host.group} ${host.number}`
     const first = lineOfProcess.get(process)
     if (first === undefined) lineOfProcess.set(process, other.line)
     else if (host.group !== 'client') {
@@ -113,6 +116,10 @@ function parseProcess(name: string): Omit<Host, 'address'> | undefined {
   const [, kind, place] = /^(admin|order)-portal-(\d)$/.exec(name) ?? []
   if (kind === 'admin' || kind === 'order')
     return { group: 'partners', number: Number(place), kind }
+  const [, further, id] = /^products([2-8])-(\d{1,2})$/.exec(name) ?? []
+  if (further !== undefined) {
+    return { group: 'products', number: Number(id), productGroup: Number(further) }
+  }
   const [, word = '', number] = /^([a-z]+)(?:-(\d{1,2}))?$/.exec(name) ?? []
   const group = groups.get(word)
   if (group === undefined || isNumbered(word) !== (number !== undefined)) return undefined
@@ -124,6 +131,9 @@ function isNumbered(word: string): boolean {
 }
 
 function processAdvice(name: string): string {
+  if (/^products\d+-/.test(name)) {
+    return `the groups are products, and products2 to products${SLOTS}, as in products2-0`
+  }
   const words = [...groups.keys(), 'admin-portal', 'order-portal']
   const [, word = '', number = '0'] = /^(.*?)[-_]?(\d{1,2})?$/.exec(name.toLowerCase()) ?? []
   const named = (one: string, suffix: string): string =>
@@ -147,6 +157,9 @@ function unusable({ line, name }: Assignment, hosts: readonly Host[]): SettingsP
       'PAYMENT_URL',
       'DATA_DIR',
     ],
+    ...hosts.flatMap(({ productGroup }) =>
+      productGroup === undefined ? [] : ['PRODUCT_GROUPS', productDbsVariable(productGroup)],
+    ),
     ...hosts.flatMap(({ kind }) => (kind === undefined ? [] : portalVariables[kind])),
   ]
   const found = `${name} is ignored, because bootstrap.sh sets it`

@@ -25,7 +25,7 @@ read_machines() {
   LC_ALL=C tr -d '\000' | LC_ALL=C sed $'s/\r$//' | LC_ALL=C tr '\r' '\n' | file=$hosts LC_ALL=C awk '
     function refuse(why) { print ENVIRON["file"] ", line " NR ": " why >"/dev/stderr"; failed = 1 }
     function is_process(word) {
-      return word ~ /^((customers|products|seller|buyer)-[0-9][0-9]?|(admin|order)-portal-[0-9]|payment|client)$/
+      return word ~ /^((customers|products[2-8]?|seller|buyer)-[0-9][0-9]?|(admin|order)-portal-[0-9]|payment|client)$/
     }
     # Byte order marks, spaces that do not break, and comments.
     { sub(/^(\357\273\277|\377\376|\376\377)/, ""); gsub(/\302?\240/, " "); sub(/(^|[ \t])#.*/, "") }

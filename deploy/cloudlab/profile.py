@@ -40,6 +40,9 @@ for parameter, _, small, full, possible, _ in GROUPS:
         longDescription="0: %d in the small size, %d in the full one. Possible: %s."
         % (small, full, ", ".join(map(str, possible))))
 context.defineParameter(
+    "groups", "Products groups", portal.ParameterType.INTEGER, 1,
+    longDescription="From 1 to 8. Each has as many machines as the first.")
+context.defineParameter(
     "kind", "Kind of machines", portal.ParameterType.STRING, "virtual",
     [("virtual", "virtual machines"), ("physical", "physical machines")],
     longDescription="For measurements, take physical ones.")
@@ -70,7 +73,12 @@ for parameter, name, small, full, possible, address in GROUPS:
         refuse("%d machines for %s are not possible. Choose one of: %s."
                % (count, parameter, ", ".join(map(str, possible))), parameter)
     machines += [("%s-%d" % (name, number), address + number) for number in range(count)]
+    if name == "products":
+        machines += [("products%d-%d" % (group, number), 101 + 10 * group + number)
+                     for group in range(2, min(params.groups, 8) + 1) for number in range(count)]
 machines += SINGLE
+if not 1 <= params.groups <= 8:
+    refuse("Choose from 1 to 8 products groups.", "groups")
 if params.hardware and params.kind == "virtual":
     refuse("Only physical machines have a hardware type.", "hardware", "kind")
 if "," in params.hardware:

@@ -57,7 +57,13 @@ describe.each([
   })
 })
 
+it('makes further products groups', needs(need('geni-lib', hasGeniLib)), () => {
+  const settings = clusterSettings(parseHosts(hostsFromManifest(run('--groups', '2').stdout)))
+  expect(settings.PRODUCT_DBS_2).toBe('0-10.10.1.121:5300,1-10.10.1.122:5305,2-10.10.1.123:5310')
+})
+
 it.each([
+  ['--groups 9', 'from 1 to 8 products groups'],
   ['--customers 4', '4 machines for customers are not possible'],
   ['--sellers 10', '10 machines for sellers are not possible'],
   ['--hardware c220g5', 'Only physical machines have a hardware type'],

@@ -14,7 +14,7 @@ for group in ${1:-$groups}; do
   # The machines may run a release that knows the portals only by their former name.
   group=${group/portals/partners}
   while read -r login processes; do
-    if grep -qw "${group/partners/portal}" <<<"$processes"; then
+    if grep -Eqw "${group/partners/portal}[2-8]?" <<<"$processes"; then
       on "$login" "$home/agora restart --rolling $group" </dev/null
     fi
   done <<<"$machines"

@@ -1,4 +1,4 @@
-<!-- Made by profile.py b9f2148b6d21183d75006b77a5ffead47cd7b8a459733c9c1a84de20271d3be2 -->
+<!-- Made by profile.py a464d6c7a475f1c937bc04775670911aa263689a5ab46a908cfb7d2004899d44 -->
 <rspec xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xmlns="http://www.geni.net/resources/rspec/3" xmlns:client="http://www.protogeni.net/resources/rspec/ext/client/1" xmlns:emulab="http://www.protogeni.net/resources/rspec/ext/emulab/1" xmlns:jacks="http://www.protogeni.net/resources/rspec/ext/jacks/1" xsi:schemaLocation="http://www.geni.net/resources/rspec/3 http://www.geni.net/resources/rspec/3/request.xsd" type="request">
   <rspec_tour xmlns="http://www.protogeni.net/resources/rspec/ext/apt-tour/1">
     <description type="markdown">A marketplace that keeps selling when machines die, each of its processes on a machine of its
@@ -191,6 +191,7 @@ If something is missing, `/var/lib/agora/state` says why on each machine.
     <data_item name="emulab.net.parameter.products">0</data_item>
     <data_item name="emulab.net.parameter.sellers">0</data_item>
     <data_item name="emulab.net.parameter.buyers">0</data_item>
+    <data_item name="emulab.net.parameter.groups">1</data_item>
     <data_item name="emulab.net.parameter.kind">virtual</data_item>
     <data_item name="emulab.net.parameter.hardware"></data_item>
     <data_item name="emulab.net.parameter.speed">0</data_item>
