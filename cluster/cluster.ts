@@ -70,13 +70,7 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
   refuseSharedDatabase()
   const directory = openDirectory(dataDir)
   const made = orExit(() => madeWith(directory))
-  // If it is not valid, the configuration says so.
-  const given = Number(processEnvironment().PRODUCT_GROUPS)
-  const groups = groupNumbers(SLOTS).includes(given) ? { productGroups: given } : {}
-  const isSharing = engineVariables.every((name) => processEnvironment()[name] === 'postgres')
-  const last = isSharing ? orExit(() => shapeOfSharing(directory)) : made?.shape
-  const complete = { ...defaultShape, ...last, ...groups, ...shape }
-  const addresses = localAddresses(complete)
+  const addresses = localAddresses(completeShape(directory, shape))
   const settings = { ...addresses, CURRENCY: made?.currency ?? '', ...trialSettings(directory) }
   const { portals, productGroups, ...others } = shape
   const isPortals = (name: string): boolean => name.endsWith('_PORTALS')
@@ -87,6 +81,23 @@ export function newCluster(dataDir: string | undefined, shape: Partial<ClusterSh
       : Object.keys(others).length === 0 && !(isPortals(name) && portals !== undefined)
   const fromEnvironment = addressVariables.filter(isOpen)
   return loadCluster(directory, settings, { fromEnvironment, secret: () => directory.secret() })
+}
+
+/** What `up` starts in this directory, if its command line says `shape`. */
+export function completeShape(
+  directory: ClusterDirectory,
+  shape: Partial<ClusterShape>,
+): ClusterShape {
+  // If it is not valid, the configuration says so.
+  const given = Number(processEnvironment().PRODUCT_GROUPS)
+  const groups = groupNumbers(SLOTS).includes(given) ? { productGroups: given } : {}
+  return { ...defaultShape, ...lastShape(directory), ...groups, ...shape }
+}
+
+/** Undefined: the directory has no data. */
+export function lastShape(directory: ClusterDirectory): Partial<ClusterShape> | undefined {
+  const isSharing = engineVariables.every((name) => processEnvironment()[name] === 'postgres')
+  return orExit(() => (isSharing ? shapeOfSharing(directory) : madeWith(directory)?.shape))
 }
 
 /**

@@ -92,11 +92,19 @@ function fixedGroup(folders: readonly number[]): MemberId[] {
 function serversIn(recorded: Readonly<Record<string, string>>): Partial<ClusterShape> {
   const { SELLER_SERVERS = '', BUYER_SERVERS = '', ADMIN_PORTALS = '' } = recorded
   const [sellers, buyers] = [SELLER_SERVERS, BUYER_SERVERS].map((list) => list.split(',').length)
-  const basePort = Number(/^127\.0\.0\.1:(\d+)/.exec(SELLER_SERVERS)?.[1])
-  if (sellers === undefined || buyers === undefined || Number.isNaN(basePort)) return {}
+  const firstPort = Number(/^127\.0\.0\.1:(\d+)/.exec(SELLER_SERVERS)?.[1])
+  if (sellers === undefined || buyers === undefined || Number.isNaN(firstPort)) return {}
   const portals = ADMIN_PORTALS === '' ? {} : { portals: ADMIN_PORTALS.split(',').length }
-  const shape = { sellers, buyers, basePort, ...portals }
-  const chosen = localAddresses({ ...shape, customers: 1, products: 1 })
-  const isSame = chosen.SELLER_SERVERS === SELLER_SERVERS && chosen.BUYER_SERVERS === BUYER_SERVERS
-  return isSame ? shape : {}
+  // If browsers refuse the base port, the first server has the next one.
+  const shapes = [firstPort, firstPort - 5].map((basePort) => ({
+    sellers,
+    buyers,
+    basePort,
+    ...portals,
+  }))
+  const found = shapes.find((shape) => {
+    const chosen = localAddresses({ ...shape, customers: 1, products: 1 })
+    return chosen.SELLER_SERVERS === SELLER_SERVERS && chosen.BUYER_SERVERS === BUYER_SERVERS
+  })
+  return found ?? {}
 }

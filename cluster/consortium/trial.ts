@@ -13,17 +13,16 @@ import { assetPath } from '../../platform/assets.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { say } from '../../roles/cli/output.ts'
-import { type Cluster, newCluster } from '../cluster.ts'
-import { openDirectory } from '../directory.ts'
+import { type Cluster, completeShape, lastShape, newCluster } from '../cluster.ts'
+import { type ClusterDirectory, openDirectory } from '../directory.ts'
 import { madeWith } from '../made-with.ts'
-import { type ClusterShape, defaultShape, serversOf, serverUrls } from '../plan.ts'
+import { type ClusterShape, serversOf, serverUrls } from '../plan.ts'
 import { seed } from '../../demo/seed.ts'
 import type { ReadyReport, UpOptions } from '../start/up.ts'
 import { trialDirectory, trialNames } from './trial-folders.ts'
+import { basePortsOf } from './trial-ports.ts'
 
 const small = { customers: 1, products: 1, sellers: 1, buyers: 1 }
-/** The ports of one marketplace have gaps, into which those of the next ones fit. */
-const portStep = 250
 const unitsMax = 1_000
 
 export type TrialOptions = Omit<UpOptions, 'beforeReady'> & {
@@ -41,7 +40,7 @@ type Marketplace = { readonly name: string; readonly cluster: Cluster; readonly 
 
 /** Resolves with the exit code once all have stopped again. */
 export async function upTrial(options: TrialOptions): Promise<number> {
-  const marketplaces = trialNames.slice(0, options.count).map((name, n) => plan(name, n, options))
+  const marketplaces = planAll(options)
   say(`Starting the marketplaces ${marketplaces.map(({ name }) => name).join(', ')} ...`)
   const children = marketplaces.map((one) => start(one, marketplaces))
   const ended = Promise.all(children.map(({ child }) => once(child, 'close')))
@@ -68,15 +67,26 @@ export async function upTrial(options: TrialOptions): Promise<number> {
   }
 }
 
+function planAll({ dataDir, count, shape: given, readyTimeoutMs }: TrialOptions): Marketplace[] {
+  const wishes = trialNames.slice(0, count).map((name) => {
+    const directory = trialDirectory(openDirectory(dataDir).path, name)
+    // A marketplace that has data goes on with the processes that it was made with.
+    const asked = { ...(madeWith(directory) ? {} : small), ...given }
+    const lastPort = lastShape(directory)?.basePort
+    return { name, directory, asked, shape: completeShape(directory, asked), lastPort }
+  })
+  const ports = basePortsOf(wishes, given.basePort)
+  return wishes.map(({ name, directory, asked }, place) => {
+    const shape = { ...asked, basePort: ports[place] as number }
+    return plan(name, directory, { shape, readyTimeoutMs })
+  })
+}
+
 function plan(
   name: string,
-  place: number,
-  { dataDir, shape: given, readyTimeoutMs }: TrialOptions,
+  directory: ClusterDirectory,
+  { shape, readyTimeoutMs }: Pick<TrialOptions, 'shape' | 'readyTimeoutMs'>,
 ): Marketplace {
-  const directory = trialDirectory(openDirectory(dataDir).path, name)
-  const basePort = (given.basePort ?? defaultShape.basePort) + place * portStep
-  // A marketplace that has data goes on with the processes that it was made with.
-  const shape = { ...(madeWith(directory) ? {} : small), ...given, basePort }
   const flagOf = (field: string) =>
     `--${field.replace(/[A-Z]/, (letter) => `-${letter.toLowerCase()}`)}`
   const flags = Object.entries({

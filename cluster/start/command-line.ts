@@ -42,7 +42,7 @@ export function addUpCommand(program: Command): void {
       "instead: n small marketplaces that sell each other's goods",
       from(2, trialNames.length),
     )
-    .option('--base-port <port>', 'first port; up to 1,210 ports above it are used', parseCount)
+    .option('--base-port <port>', 'first port; one marketplace uses up to 1,210 more', parseCount)
     .option('--seed', 'add demo sellers and items')
     .option('--no-seed', 'with --consortium: leave them out')
     .option('--json', 'when everything is ready, print the addresses as JSON')
