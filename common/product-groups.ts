@@ -7,7 +7,7 @@
  *
  * The slots repeat every ten billion. Only the gaps that restores leave reach so far.
  */
-import { parseItemId } from './ids.ts'
+import { ITEM_PREFIX, parseItemId } from './ids.ts'
 
 export const SLOTS = 8
 const SLOT_SIZE = 1_000_000_000
@@ -36,6 +36,16 @@ export function skipInSlot(number: number, gap: number): number {
 
 export function groupOfItem(itemId: string): number {
   return groupOfNumber(parseItemId(itemId)?.serial ?? 0)
+}
+
+/** For an id at the portals. Their own products are in the first group. */
+export function groupOfProduct(productId: string): number {
+  return productId.startsWith(ITEM_PREFIX) ? groupOfItem(productId.slice(ITEM_PREFIX.length)) : 1
+}
+
+/** Where a seller belongs whom no group knows yet. */
+export function groupOfNewSeller(sellerId: number, groupCount: number): number {
+  return ((sellerId - 1) % groupCount) + 1
 }
 
 /** `products`, `products2`, … Its replicas are `products2-0`, `products2-1`, … */

@@ -16,7 +16,9 @@ import { pictureCalls } from './pictures/calls.ts'
 import { bookmarkCalls } from './portals/bookmarks.ts'
 import { clientCalls } from './portals/clients.ts'
 import { orderCalls } from './portals/orders.ts'
+import { partCalls } from './portals/parts.ts'
 import { productCalls } from './portals/products.ts'
+import { revisionCalls } from './portals/revisions.ts'
 import { reservationCalls } from './reservations/calls.ts'
 import { saleQueries } from './sales/queries.ts'
 import { rankingQueries } from './sales/rankings.ts'
@@ -48,11 +50,13 @@ export const productsCalls = {
   ...storeQueries,
 } satisfies Routes
 
-/** portals/partners.proto. The portals call the first group. */
+/** portals/partners.proto. Its callers have a client for each group. */
 export const portalCalls = {
   ...clientCalls,
   ...productCalls,
   ...orderCalls,
+  ...revisionCalls,
+  ...partCalls,
   ...bookmarkCalls,
 } satisfies Unrouted
 

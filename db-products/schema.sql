@@ -153,6 +153,22 @@ CREATE TABLE IF NOT EXISTS state.orders (
 CREATE INDEX IF NOT EXISTS orders_by_client ON state.orders (client_id, id);
 CREATE INDEX IF NOT EXISTS orders_by_purchase ON state.orders (purchase_id);
 
+-- In the first group: orders of which other groups have yet to hear (portals/revisions.ts).
+CREATE TABLE IF NOT EXISTS state.order_revisions (
+  purchase_id text COLLATE "C" PRIMARY KEY,
+  order_id    text COLLATE "C" NOT NULL,
+  number      bigint NOT NULL,
+  is_attempt  boolean NOT NULL,
+  groups      jsonb NOT NULL,
+  due_at_ms   bigint NOT NULL
+);
+
+-- In the other groups: the latest revision of an order that the group has heard of.
+CREATE TABLE IF NOT EXISTS state.order_parts (
+  purchase_id text COLLATE "C" PRIMARY KEY,
+  revision    bigint NOT NULL
+);
+
 -- How far the portals have passed the feed on, and which of them does it.
 CREATE TABLE IF NOT EXISTS state.bookmarks (
   name             text COLLATE "C" PRIMARY KEY,

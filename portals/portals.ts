@@ -1,11 +1,12 @@
 /**
- * The AdminPortal and the OrderPortal. They keep nothing, not even a cache: each call is one
- * command or one read of the products group, which decides.
+ * The AdminPortal and the OrderPortal. They keep nothing, not even a cache: the first products
+ * group decides each call.
  */
 import { AppError } from '../common/errors.ts'
 import { portalIdProblem } from '../common/ids.ts'
 import type { Currency } from '../common/money.ts'
-import type { PortalsGroupClient, ShownOrder } from '../db-products/api.ts'
+import { groupOfProduct } from '../common/product-groups.ts'
+import type { PortalOrders, PortalsGroupClient, ShownOrder } from '../db-products/api.ts'
 import type { Admit } from './access.ts'
 import type { Calls } from './calls.ts'
 import * as documents from './documents.ts'
@@ -19,14 +20,18 @@ import type {
 } from './gen/index.ts'
 
 export type PortalOptions = Currency & {
+  /** The first one. It has the clients, products and orders of the portals. */
   readonly group: PortalsGroupClient
+  /** All of them, for the items of sellers. */
+  readonly groups: readonly PortalsGroupClient[]
+  readonly orders: PortalOrders
   readonly calls: Calls
   readonly admit: Admit
   readonly categoryNames: Readonly<Record<number, string>>
 }
 
 export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
-  const { group, calls, admit, currency, currencyDecimals, categoryNames } = portal
+  const { group, groups, calls, admit, currency, currencyDecimals, categoryNames } = portal
   const putClient = (isNew: boolean) =>
     calls.write(admit, ({ CID, data }: Client__Output, context, options) => {
       const client = { id: checked('CID', CID), ...documents.readClient(data) }
@@ -58,7 +63,8 @@ export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
       group.deleteProduct({ id, context }, options),
     ),
     RetrieveProduct: calls.read(admit, async ({ ID: id }, options) => {
-      const [json] = (await group.getProduct({ id }, options)).json
+      const owner = groups[groupOfProduct(id) - 1] ?? group
+      const [json] = (await owner.getProduct({ id }, options)).json
       if (json === undefined) return { PID: '0', data: '' }
       return {
         PID: id,
@@ -69,19 +75,19 @@ export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
 }
 
 export function orderHandlers(portal: PortalOptions): OrderPortalHandlers {
-  const { group, calls, admit, currencyDecimals } = portal
+  const { group, orders, calls, admit, currencyDecimals } = portal
   const messageOf = (order: ShownOrder): Order => orderMessage(order, currencyDecimals)
   const putOrder = (isNew: boolean) =>
     calls.write(admit, ({ OID, CID, data }: Order__Output, context, options) => {
       const clientId = isNew || CID !== '' ? checked('CID', CID) : ''
       const order = { id: checked('OID', OID), clientId, ...documents.readOrder(data) }
-      return group.putOrder({ ...order, isNew, context }, options)
+      return orders.put({ ...order, isNew, context }, options)
     })
   return {
     CreateOrder: putOrder(true),
     UpdateOrder: putOrder(false),
     DeleteOrder: calls.write(admit, ({ ID: id }, context, options) =>
-      group.deleteOrder({ id, context }, options),
+      orders.delete({ id, context }, options),
     ),
     RetrieveOrder: calls.read(admit, async ({ ID: id }, options) => {
       const [json] = (await group.getOrder({ id }, options)).json
@@ -91,9 +97,9 @@ export function orderHandlers(portal: PortalOptions): OrderPortalHandlers {
       let afterId = portalIdProblem(clientId) === undefined ? '' : undefined
       while (afterId !== undefined) {
         const { json } = await group.listOrders({ clientId, afterId }, options())
-        const orders = json.map((text): ShownOrder => JSON.parse(text))
-        yield* orders.map(messageOf)
-        afterId = orders.at(-1)?.id
+        const page = json.map((text): ShownOrder => JSON.parse(text))
+        yield* page.map(messageOf)
+        afterId = page.at(-1)?.id
       }
     }),
   }

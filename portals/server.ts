@@ -9,7 +9,7 @@ import { logVerbosity, Server, ServerCredentials, setLogVerbosity } from '@grpc/
 import { AppError } from '../common/errors.ts'
 import { formatHostPort } from '../common/host-port.ts'
 import { createCustomersFeed } from '../db-customers/api.ts'
-import { createPortalsGroupClient, createProductsFeed } from '../db-products/api.ts'
+import { createPortalsGroupClient, createProductsFeed, PortalOrders } from '../db-products/api.ts'
 import { loadConfigOrExit, readCredentials } from '../platform/config.ts'
 import { createHttpApp } from '../platform/http/app.ts'
 import { listenHttp } from '../platform/http/listen.ts'
@@ -29,6 +29,7 @@ import { type Outlets, startOutlets } from './feed/outlets.ts'
 import { watchHandlers } from './feed/watch.ts'
 import { adminHandlers, orderHandlers } from './portals.ts'
 import * as protos from './protos.ts'
+import { recoverOrders } from './recovery.ts'
 
 /** How long a portal that stops waits for its calls. */
 const GRACE_MS = 8_000
@@ -48,6 +49,11 @@ setMaxListeners(0, stopping.signal)
 const shared = { secret: config.clusterSecret, logger }
 await requireStoredDecimals(config, { groups: config.productGroups, ...shared })
 const group = createPortalsGroupClient({ members: config.productDbs, ...shared })
+const others = config.productGroups
+  .slice(1)
+  .map((members) => createPortalsGroupClient({ members, ...shared }))
+const groups = [group, ...others]
+const orders = new PortalOrders(groups)
 const feeds = {
   currencyDecimals: config.currencyDecimals,
   customers: createCustomersFeed({ members: config.customerDbs, ...shared }),
@@ -59,6 +65,7 @@ let outlets: Outlets | undefined
 
 try {
   const stops = [await serveCalls()]
+  if (others.length > 0) void recoverOrders(orders, { logger, signal: stopping.signal })
   if (kind === 'admin') {
     const parts = { group, feeds, logger }
     stops.push(await startBroker({ host, port: ports.mqtt }, { ...parts, admit, tls }))
@@ -102,7 +109,7 @@ async function serveCalls(): Promise<() => Promise<void>> {
   })
   const calls = new Calls(requestLog, metrics, stopping.signal, config.currencyDecimals)
   const { currency, currencyDecimals, categoryNames } = config
-  const portal = { group, calls, admit, currency, currencyDecimals, categoryNames }
+  const portal = { group, groups, orders, calls, admit, currency, currencyDecimals, categoryNames }
   for (const one of protos.underAllPaths(protos.adminPortal())) {
     server.addService(one, adminHandlers(portal))
   }
@@ -125,7 +132,7 @@ async function serveCalls(): Promise<() => Promise<void>> {
     })
 }
 
-/** A portal is ready when the products group answers a linearizable read. */
+/** A portal is ready when the first products group answers a linearizable read. */
 async function readiness() {
   try {
     await group.getBookmarks({}, { deadline: { atUnixMs: Date.now() + 1_500 } })

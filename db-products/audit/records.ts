@@ -1,7 +1,7 @@
 /** The records of the views that a products group shows to `./agora audit`. */
 import type { TradeRow } from '../consortium/tables.ts'
 import type { ItemRow } from '../items/tables.ts'
-import type { OrderRow } from '../portals/tables.ts'
+import type { OrderRow, RevisionRow } from '../portals/tables.ts'
 import type { ReservationRow } from '../reservations/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import type { ShelfRow, StoreOrderRow } from '../stores/tables.ts'
@@ -32,6 +32,8 @@ export type ProductsRecords = {
     readonly trades: readonly Audited<TradeRow, 'trades'>[]
     readonly storeOrders: readonly Audited<StoreOrderRow, 'storeOrders'>[]
     readonly order: Audited<OrderRow, 'orders'> | null
+    /** While other groups have yet to hear of that order. Versions before 12 lack it. */
+    readonly revision?: Pick<RevisionRow, 'due_at_ms'> | null
   }
   /** By serial. `sold` and `returned`: the units of its sales. */
   readonly items: {

@@ -34,6 +34,7 @@ const reservations: View = {
     order: oneRow(
       `SELECT ${audited.orders} FROM state.orders WHERE purchase_id = asked.key ORDER BY id LIMIT 1`,
     ),
+    revision: oneRow('SELECT due_at_ms FROM state.order_revisions WHERE purchase_id = asked.key'),
   },
 }
 

@@ -2,6 +2,7 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { LruMap } from '../../common/lru-map.ts'
+import { groupOfNewSeller } from '../../common/product-groups.ts'
 import { firstFound } from './ask.ts'
 import type { ProductGroup } from './route.ts'
 
@@ -24,6 +25,6 @@ export function findingHomes(groups: readonly ProductGroup[]): HomeOf {
         (await group.knowsSeller({ sellerId }, { deadline })).isKnown ? number : undefined,
       ))
     if (known !== undefined) homes.set(sellerId, known)
-    return known ?? ((sellerId - 1) % groups.length) + 1
+    return known ?? groupOfNewSeller(sellerId, groups.length)
   }
 }

@@ -2,7 +2,11 @@
 import { z } from 'zod'
 import { portalIdProblem } from '../../common/ids.ts'
 import { jsonIn } from '../../common/json.ts'
+import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
+import { SLOTS } from '../../common/product-groups.ts'
 import { isPlainText } from '../../common/unicode.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { category, lineQuantity } from '../fields.ts'
 
 /** Of a client, a product or an order. The business chooses it. */
 export const chosenId = z.string().refine((id) => portalIdProblem(id) === undefined, {
@@ -31,3 +35,34 @@ function isShallow(value: unknown, levels: number): boolean {
 export const putFields = z.object({ id: chosenId, isNew: z.boolean(), fields: freeFields })
 
 export const label = z.string().max(2_048).refine(isPlainText)
+
+export const ORDER_LINES_MAX = 100
+
+export const orderedUnits = z
+  .array(z.object({ productId: chosenId, quantity: integer(0, QUANTITY_MAX) }))
+  .max(2 * ORDER_LINES_MAX, { error: `must be at most ${2 * ORDER_LINES_MAX}` })
+
+export type OrderedUnits = z.output<typeof orderedUnits>[number]
+
+/** The portals must not be able to name the reservation of a purchase. */
+export const reservationOfOrder = z.string().regex(/^order:\d{1,16}$/)
+
+export const positive = integer(1, Number.MAX_SAFE_INTEGER)
+
+export const otherGroups = z.array(integer(2, SLOTS)).max(SLOTS)
+
+export const partLines = z
+  .array(
+    z.object({
+      serial: positive,
+      category,
+      sellerId: positive,
+      name: z
+        .string()
+        .max(2_048)
+        .regex(/^[^\p{Cs}\0]*$/u),
+      quantity: lineQuantity,
+      price: integer(0, AMOUNT_MAX),
+    }),
+  )
+  .max(2 * ORDER_LINES_MAX)

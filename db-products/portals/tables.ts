@@ -45,6 +45,38 @@ export const orders = defineTable<OrderRow>()({
   },
 })
 
+/** Only while other groups may hold something else than the order says. */
+export type RevisionRow = {
+  purchase_id: string
+  order_id: string
+  number: number
+  is_attempt: boolean
+  /** The numbers of these groups. */
+  groups: readonly number[]
+  /** Group time. From then on, any portal finishes it. */
+  due_at_ms: number
+}
+
+export const orderRevisions = defineTable<RevisionRow>()({
+  name: 'state.order_revisions',
+  key: ['purchase_id'],
+  columns: {
+    purchase_id: 'text',
+    order_id: 'text',
+    number: 'bigint',
+    is_attempt: 'boolean',
+    groups: 'jsonb',
+    due_at_ms: 'bigint',
+  },
+})
+
+/** It stays for ever, like a released reservation: it refuses requests that come late. */
+export const orderParts = defineTable<{ purchase_id: string; revision: number }>()({
+  name: 'state.order_parts',
+  key: ['purchase_id'],
+  columns: { purchase_id: 'text', revision: 'bigint' },
+})
+
 export type BookmarkRow = {
   name: string
   /** For a session of MQTT: JSON with its subscriptions and their cursors. */

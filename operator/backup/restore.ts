@@ -51,8 +51,8 @@ export async function restore(
   path: string,
   options: RestoreOptions,
 ): Promise<void> {
-  const { header, wasRestored } = await fillAll(cluster, path, options)
-  const mustSettle = mayDisagree(header, options.keepPayments)
+  const { contents, wasRestored } = await fillAll(cluster, path, options)
+  const mustSettle = mayDisagree(contents.header, options.keepPayments) || maySplitOrders(contents)
   if (wasRestored && !mustSettle) {
     throw new UsageError(
       'This backup was restored here already, and nothing was changed. To undo what has happened ' +
@@ -68,11 +68,19 @@ function mayDisagree({ salvaged }: Header, keepPayments: boolean): boolean {
   return salvaged !== undefined || keepPayments
 }
 
+/** The portals go on during a backup, and each products group is read at its own moment. */
+function maySplitOrders({ header, totals }: Contents): boolean {
+  const isOfOrders = (table: string) =>
+    table === 'products.orders' || table.endsWith('.order_parts')
+  const hasOrders = Object.entries(totals).some(([table, rows]) => isOfOrders(table) && rows > 0)
+  return hasOrders && header.tables.products2 !== undefined
+}
+
 async function fillAll(
   cluster: Cluster,
   path: string,
   { keepPayments, ...given }: RestoreOptions,
-): Promise<{ readonly header: Header; readonly wasRestored: boolean }> {
+): Promise<{ readonly contents: Contents; readonly wasRestored: boolean }> {
   const startedAtMs = performance.now()
   let doing = `Reading ${path}`
   const done = progress.begin(() => doing)
@@ -84,7 +92,7 @@ async function fillAll(
     const header = await withDecimals(contents.header, path, cluster.config)
     const gap = given.gap ?? gapSince(momentOf(header))
     const empty = await groupsToFill(groups, header)
-    if (empty.length === 0) return { header, wasRestored: true }
+    if (empty.length === 0) return { contents, wasRestored: true }
     if (contents.isPaying && mayDisagree(header, keepPayments)) await refuseBuyerServers(cluster)
     doing = 'Restoring the payments'
     await (keepPayments ? requirePayments : fillLedger)(ledger, contents.payments)
@@ -102,7 +110,7 @@ async function fillAll(
       say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
       say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
     }
-    return { header, wasRestored: false }
+    return { contents, wasRestored: false }
   } finally {
     done()
     for (const one of [...groups, ledger]) one.close()

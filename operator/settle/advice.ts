@@ -5,6 +5,9 @@ import { leftOf } from './refunds.ts'
 import { goodsText, isAnywhere } from './steps.ts'
 
 export const usualAdvice = 'See docs/operating/audit.md.'
+export const portalOrderAdvice =
+  'If units are missing, ask the seller to add them, or the business to change its order. Then ' +
+  'run ./agora settle. If more was sold than the order says, bill the business for it.'
 const partnerAdvice = 'Agree on it with the partner: ./agora consortium statement'
 
 const isOfPartner = (kind: Difference['kind']): boolean =>

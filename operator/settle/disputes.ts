@@ -5,6 +5,7 @@ import type { AuditReport } from '../audit/audit.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
 import { type Difference, identityOf } from '../audit/difference.ts'
 import type { Look, Subject } from '../audit/subjects.ts'
+import { isPortalOrder } from './portal-order.ts'
 
 type Purchases = Pick<Subject, 'look'>
 
@@ -17,9 +18,9 @@ export function disputedIn({ differences }: AuditReport): Map<string, AuditRepor
   return new Map(all.filter(([, own]) => own.some(isDispute)))
 }
 
-/** Undefined if it is no purchase of ours, or its rows cannot be trusted. */
+/** Undefined if it is no purchase of ours and no order at a portal, or its rows cannot be trusted. */
 export async function lookAt(id: string, purchases: Purchases): Promise<Look | undefined> {
-  if (parsePurchaseId(id) === undefined) return undefined
+  if (parsePurchaseId(id) === undefined && !isPortalOrder(id)) return undefined
   const [look] = await purchases.look([id])
   // The ids of items and accounts have the same form.
   const isBlank = look?.books === undefined || !hasRecords(look.books)

@@ -12,16 +12,17 @@ import type { GroupViews } from '../audit/group.ts'
 import { keysOf, purchases, type Sources } from '../audit/subjects.ts'
 import { callAllGroups } from '../backup/group-calls.ts'
 import { soon } from '../purchases/desk.ts'
-import { adviceOn, adviceWithoutBooks } from './advice.ts'
+import { adviceOn, adviceWithoutBooks, portalOrderAdvice } from './advice.ts'
 import { booksToSettle, disputedIn, lookAt } from './disputes.ts'
 import { giveBack } from './give-back.ts'
 import { type LostSeller, removeItemsIfLost } from './lost-sellers.ts'
+import { isPortalOrder, settlePortalOrder } from './portal-order.ts'
 import { settlePurchase } from './purchase.ts'
 import { leftOf } from './refunds.ts'
 import { formatSettled, type Named, type SettleReport } from './report.ts'
-import { connectSteps, type Settling, type Steps, unlessRefused } from './steps.ts'
+import { type AllSteps, connectSteps, type Settling, unlessRefused } from './steps.ts'
 
-type Parts = { readonly sources: Sources; readonly steps: Steps }
+type Parts = { readonly sources: Sources; readonly steps: AllSteps }
 
 /**
  * Prints the report. Rejects with a UsageError, or with an AppError if a group or the payment
@@ -54,7 +55,7 @@ export function refundLost(
   return withParts(cluster, async ({ sources, steps }) => {
     const { books } = (await lookAt(purchaseId, purchases(sources))) ?? {}
     const done: string[] = []
-    if (books) await note(giveBack(books, { restock }, steps), done)
+    if (books && !isPortalOrder(purchaseId)) await note(giveBack(books, { restock }, steps), done)
     if (done.length === 0 && books?.purchase === null && books.payment?.status === 'APPROVED') {
       throw new AppError('NOT_REFUNDABLE', { message: `All of ${purchaseId} is refunded already` })
     }
@@ -97,7 +98,11 @@ async function settleAll(cluster: Cluster, parts: Parts): Promise<SettleReport> 
   for (const [purchaseId, differences] of disputedIn(before)) {
     const books = await booksToSettle(purchaseId, differences, purchases(parts.sources))
     const steps: string[] = []
-    if (books) await unlessRefused(note(settlePurchase(books, parts.steps), steps))
+    if (books === undefined) continue
+    const settling = isPortalOrder(purchaseId)
+      ? settlePortalOrder(books, parts.steps.portalOrders)
+      : settlePurchase(books, parts.steps)
+    await unlessRefused(note(settling, steps))
     if (steps.length > 0) settled.push({ purchaseId, steps })
   }
   const lostSellers = await findLostSellers(parts)
@@ -127,6 +132,7 @@ async function name(
   const { books } = (await lookAt(subject, purchases(sources))) ?? {}
   const about = { subject, differences, amount: null, cardLast4: null }
   if (books === undefined) return { ...about, advice: adviceWithoutBooks(differences) }
+  if (isPortalOrder(subject)) return { ...about, advice: [portalOrderAdvice] }
   const { purchase, payment, currency } = books
   const taken = payment?.status === 'APPROVED' ? { amount: leftOf(payment), currency } : undefined
   const known = await steps.payments.getPayment(subject, soon().deadline)

@@ -4,7 +4,11 @@ import type { Cluster } from '../../cluster/cluster.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { groupOfItem } from '../../common/product-groups.ts'
 import { createCustomersClient } from '../../db-customers/api.ts'
-import { connectToProductGroups } from '../../db-products/api.ts'
+import {
+  connectToProductGroups,
+  createPortalsGroupClient,
+  PortalOrders,
+} from '../../db-products/api.ts'
 import { createPaymentClient } from '../../payment-soap/client.ts'
 import { paymentTls } from '../../payment-soap/config.ts'
 import { createLogger } from '../../platform/observability/log.ts'
@@ -29,11 +33,16 @@ export type Settling = AsyncGenerator<string, void>
 
 const paymentTimeoutMs = 10_000
 
-export function connectSteps({ config }: Cluster): Steps & { close(): void } {
+export type AllSteps = Steps & { readonly portalOrders: PortalOrders }
+
+export function connectSteps({ config }: Cluster): AllSteps & { close(): void } {
   const { clusterSecret: secret, paymentUrl: url, payment, tls } = config
   const shared = { secret, logger: createLogger({ name: 'operator', level: 'silent' }) }
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const products = connectToProductGroups({ groups: config.productGroups, ...shared })
+  const forPortals = config.productGroups.map((members) =>
+    createPortalsGroupClient({ members, ...shared }),
+  )
   const trusted = paymentTls(url, tls, payment.clusterSecret)?.trusted
   const { apiKey } = payment
   const payments = createPaymentClient({ url, apiKey, timeoutMs: paymentTimeoutMs, trusted })
@@ -41,8 +50,9 @@ export function connectSteps({ config }: Cluster): Steps & { close(): void } {
     customers,
     products: products.each,
     payments,
+    portalOrders: new PortalOrders(forPortals),
     close() {
-      for (const one of [customers, products, payments]) one.close()
+      for (const one of [customers, products, payments, ...forPortals]) one.close()
     },
   }
 }

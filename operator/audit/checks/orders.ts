@@ -1,4 +1,4 @@
-/** A reservation against the orders of stores and portals, and against trades: T9, O11 and U5. */
+/** A reservation against the orders of stores, and against trades: T9 and U5. */
 import { unitsIn } from '../../../common/money.ts'
 import { refundIdOf } from '../../../common/stores.ts'
 import { type Difference, type Differences, sum, units } from '../difference.ts'
@@ -70,33 +70,6 @@ export function* refundsFitStoreOrders({ id, refunds, groups }: PurchaseBooks): 
       part,
       facts: { order, state, units: unitsIn(lines), refunded },
       sentence: `Order ${order} of purchase ${id} has ${units(unitsIn(lines))} and the state ${state}, but ${refunded} were refunded because nobody could deliver them.`,
-    }
-  }
-}
-
-const reservationOfOrder = { open: 'held', delivered: 'confirmed' } as const
-
-/** Only the first group has such orders. A cancelled one has no row. */
-export function* portalOrderFitsReservation(books: PurchaseBooks): Differences {
-  const { id, groups } = books
-  const { order = null, reservation = null } = groups[0] ?? {}
-  if (order === null && !id.startsWith('order:')) return
-  const state = reservation?.state ?? 'missing'
-  const about = { kind: 'portal-order', subject: id } as const
-  if (state !== (order === null ? 'released' : reservationOfOrder[order.state])) {
-    const has = order === null ? 'no portal has its order' : `order ${order.id} is ${order.state}`
-    const facts = { order: order?.id ?? null, state: order?.state ?? null, reservation: state }
-    yield { ...about, facts, sentence: `The reservation ${id} is ${state}, but ${has}.` }
-  }
-  if (order === null || reservation === null) return
-  const lists = [order.lines.map(withItemId), reservation.lines.map(withItemId)] as const
-  for (const { item, texts } of unequalLines(lists, books)) {
-    const [inOrder = '', inReservation = ''] = texts
-    yield {
-      ...about,
-      part: item,
-      facts: { order: order.id, inOrder, inReservation },
-      sentence: `Of item ${item}, the portals' order ${order.id} has ${inOrder}, but its reservation has ${inReservation}.`,
     }
   }
 }

@@ -2,7 +2,6 @@
 import type { Difference, Differences } from '../difference.ts'
 import type { PurchaseBooks } from './books.ts'
 import {
-  portalOrderFitsReservation,
   refundsFitStoreOrders,
   storeOrdersFitSales,
   tradesFitReservations,
@@ -16,6 +15,7 @@ import {
   refundsFitPurchase,
   repaymentsFitRefunds,
 } from './payments.ts'
+import { portalOrderFitsReservation } from './portal-orders.ts'
 import { reservationsFitPurchase, salesFitRefunds, salesFitReservations } from './reservations.ts'
 
 const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
