@@ -21,7 +21,7 @@ export function addMonitoringCommands(program: Command): void {
   addClusterCommand(
     program,
     'cluster-page',
-    'serve a page that shows both database groups at work, until Ctrl-C',
+    'serve a page that shows all database groups at work, until Ctrl-C',
   )
     .addOption(listenOption('host:port for browsers', '127.0.0.1:9465'))
     .addHelpText(

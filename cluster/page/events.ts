@@ -1,4 +1,5 @@
 /** What the server of the cluster page tells the browser. Both use this file. */
+import type { ProductGroupName } from '../../common/product-groups.ts'
 import type { EventBody, Load } from '../../replication/recording/events.ts'
 
 /** `silent`: it does not answer, and nobody on this machine has stopped it. */
@@ -22,7 +23,7 @@ export type ClusterEvent = (
   readonly atMs: number
 }
 
-export type DatabaseGroup = 'customers' | 'products'
+export type DatabaseGroup = 'customers' | ProductGroupName
 
 /** The answer to `GET /v1/events`. */
 export type News = {
@@ -38,6 +39,8 @@ export type News = {
 export type ClusterPageSettings = {
   /** Only `./agora up` has buttons. */
   readonly hasControls: boolean
+  /** The products groups, and then the customers group. */
+  readonly groups: readonly DatabaseGroup[]
   /** They keep their data in the operator's own PostgreSQL, and run no protocol. */
   readonly groupsWithoutProtocol: readonly DatabaseGroup[]
   readonly shopUrl: string

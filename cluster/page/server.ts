@@ -15,7 +15,7 @@ import { route } from '../../platform/http/route.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { Cluster } from '../cluster.ts'
-import { serverUrls } from '../plan.ts'
+import { type ReplicaGroup, replicaGroups, serverUrls } from '../plan.ts'
 import { demoWrites } from './demo-writes.ts'
 import { actions, type ClusterPageSettings } from './events.ts'
 import { ClusterWatch } from './watch.ts'
@@ -28,7 +28,14 @@ export type ClusterPage = {
 
 /** A browser asks several times a second, and once a minute if the page has long been hidden. */
 const idleTimeoutMs = 90_000
-const groups = ['customers', 'products'] as const
+
+/** In the order in which the page shows them. */
+function groupsOf({ config }: Cluster): ReplicaGroup[] {
+  const all = replicaGroups(config)
+  return [...all.slice(1), ...all.slice(0, 1)]
+}
+
+const namesOf = (groups: readonly ReplicaGroup[]) => groups.map(({ name }) => name)
 
 export async function serveClusterPage(
   cluster: Cluster,
@@ -41,9 +48,13 @@ export async function serveClusterPage(
     warnings.warn('watch', { err }, 'cannot watch the cluster'),
   )
   const controls = hasControls ? createControls(cluster, watch.current) : undefined
+  const groups = groupsOf(cluster)
   const settings: ClusterPageSettings = {
     hasControls,
-    groupsWithoutProtocol: groups.filter((group) => config.engines[group] === 'postgres'),
+    groups: namesOf(groups),
+    groupsWithoutProtocol: namesOf(
+      groups.filter(({ kind }) => config.engines[kind] === 'postgres'),
+    ),
     shopUrl: config.siteUrls.buyer[0] ?? serverUrls(config).buyers[0] ?? '',
   }
   const app = createPageApp('cluster-page', logger, (routes) => {
@@ -104,9 +115,10 @@ function createControls(cluster: Cluster, watch: () => ClusterWatch) {
         return {}
       }),
     )
+    const write = z.object({ group: z.enum(namesOf(groupsOf(cluster))) })
     routes.post(
       '/v1/writes',
-      route({ body: z.object({ group: z.enum(groups) }) }, async ({ request, body }) => {
+      route({ body: write }, async ({ request, body }) => {
         requireKey(request, key, lacksKey)
         const startedAtMs = performance.now()
         const failure = await writes.write(body.group).then(

@@ -5,7 +5,7 @@ import { AppError } from '../../common/errors.ts'
 import { connectionProblem } from '../../platform/connection.ts'
 import { monotonicMs } from '../../replication/recording/recorder.ts'
 import { type Cluster, withMemberChanges } from '../cluster.ts'
-import { isDatabaseGroup, type PlannedProcess, planCluster, teamOf } from '../plan.ts'
+import { isDatabaseGroup, type PlannedProcess, planCluster } from '../plan.ts'
 import { killProcess } from '../control/control.ts'
 import {
   isPaused,
@@ -127,8 +127,6 @@ export class ClusterWatch {
     const plans = planCluster(config)
       // Nothing that the page says about members is true of a group without a protocol.
       .filter(({ group }) => !isDatabaseGroup(group) || config.engines[group] !== 'postgres')
-      // It explains Raft with the first products group.
-      .filter((plan) => teamOf(plan) === plan.group)
     for (const [name, { plan, member, link }] of this.#watched) {
       if (link !== undefined) member?.disturb(link).catch(this.#onError)
       if (

@@ -82,8 +82,8 @@ async function askForPrice(config: ClusterConfig): Promise<ExamplePrice | undefi
   const options = { groups: config.productGroups, secret: config.clusterSecret, logger }
   const products = connectToProductGroups(options)
   const deadline = { atUnixMs: Date.now() + timeoutMs }
-  const found = await products.each[0]
-    ?.search({ context: { local: true }, limit: 1 }, { deadline })
+  const found = await products.all
+    .search({ context: { local: true }, limit: 1 }, { deadline })
     .catch(() => undefined)
   products.close()
   const [item] = found?.items ?? []

@@ -45,7 +45,9 @@ export type ReadyReport = {
   readonly orderPortals: readonly string[]
   readonly brokers: readonly string[]
   readonly customers: readonly string[]
+  /** Of the first group. */
   readonly products: readonly string[]
+  readonly productGroups: readonly (readonly string[])[]
   readonly processes: readonly { name: string; pid: number; port: number }[]
   readonly dataDir: string
 }
@@ -218,6 +220,7 @@ export function readyReport(
     ...portalAddresses(config),
     customers: config.customerDbs.map(formatHostPort),
     products: config.productDbs.map(formatHostPort),
+    productGroups: config.productGroups.map((members) => members.map(formatHostPort)),
     processes: processes.flatMap(({ name, pid, port }) =>
       pid === undefined ? [] : [{ name, pid, port }],
     ),

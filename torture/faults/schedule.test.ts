@@ -57,6 +57,7 @@ function quietCluster() {
       brokers: [],
       customers: [],
       products: [],
+      productGroups: [],
       processes: [],
       dataDir: '/nowhere',
     },

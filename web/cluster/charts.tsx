@@ -1,8 +1,9 @@
-/** Throughput and latency of both groups in the minute before the shown moment. */
+/** Throughput and latency of all groups in the minute before the shown moment. */
 import { computed } from '@preact/signals'
 import { useEffect, useRef } from 'preact/hooks'
 import UPlot, { type AlignedData } from 'uplot'
 import 'uplot/dist/uPlot.min.css'
+import { colourOf } from './member.ts'
 import { groupOf } from './story/steps.ts'
 import { events, firstMs, groups, momentMs, story } from './timeline.ts'
 
@@ -91,9 +92,12 @@ function Chart({ title, lines }: { readonly title: string; readonly lines: (numb
         axis,
       ],
       hooks: { draw: [markFailures] },
-      series: [{}, line('--accent', []), line('--second', [6, 3])],
+      series: [
+        {},
+        ...groups.map((group) => line(`--${group}`, group === 'customers' ? [6, 3] : [])),
+      ],
     }
-    const made = new UPlot(options, [[], [], []], element)
+    const made = new UPlot(options, [[], ...groups.map(() => [])], element)
     plot.current = made
     const sizes = new ResizeObserver(() => made.setSize({ width: element.clientWidth, height }))
     sizes.observe(element)
@@ -110,9 +114,9 @@ function Chart({ title, lines }: { readonly title: string; readonly lines: (numb
     <section class="card stack tight" aria-label={title}>
       <div class="row spread">
         <h2>{title}</h2>
-        <small class="row">
+        <small class="row keys">
           {groups.map((group, at) => (
-            <span key={group} class={`key ${group}`}>
+            <span key={group} class={`key ${group}`} style={colourOf(group)}>
               {group}{' '}
               <strong class="figure">
                 {lines[at]

@@ -38,10 +38,12 @@ export function ClusterPage() {
           <Tour />
           <Player />
           <div class="board">
-            {groups.map((group) => (
-              <GroupPanel key={group} group={group} />
-            ))}
-            <div class="stack side">
+            <div class="groups">
+              {groups.map((group) => (
+                <GroupPanel key={group} group={group} />
+              ))}
+            </div>
+            <div class="stack">
               <Story />
               <Charts />
               <Servers />
@@ -55,9 +57,9 @@ export function ClusterPage() {
 
 const writeEveryMs = 300
 /** While a group takes no writes, they must not use up the few connections of a browser. */
-const waitingWritesMax = 2
+const waitingWritesMax = groups.length > 2 ? 1 : 2
 
-/** Writes to both groups until it is switched off, and counts what a shopper would notice. */
+/** Writes to all groups until it is switched off, and counts what a shopper would notice. */
 function Shoppers() {
   const [isOn, setOn] = useState(false)
   useEffect(() => {

@@ -2,15 +2,16 @@
 import { Rewind } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { DatabaseGroup } from '../../cluster/page/events.ts'
+import { productGroupOf } from '../../common/product-groups.ts'
 import { Badge, Button, Notice } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { sentence } from '../kit/words.ts'
 import { Buttons, toastRefusal } from './buttons.tsx'
-import { groupView, type MemberView } from './member.ts'
+import { colourOf, groupView, type MemberView } from './member.ts'
 import { Ring } from './ring.tsx'
 import { canAct, sendWrite, settings } from './server.ts'
-import { durationText, groupOf, type Step } from './story/steps.ts'
+import { durationText, groupOf, runsRaft, type Step } from './story/steps.ts'
 import { goLive, journeys, latestOf, momentMs, showStep, speed, steps, story } from './timeline.ts'
 import { Sentence, StepLine } from './told.tsx'
 
@@ -27,13 +28,23 @@ const about = {
   },
 }
 
+function aboutGroup(group: DatabaseGroup): typeof about.products {
+  if (group === 'customers') return about.customers
+  if (group === 'products') return about.products
+  return {
+    ...about.products,
+    title: `Products ${productGroupOf(group)}: Raft`,
+    idea: 'The items and stock of other sellers. This group has its own leader, terms and log.',
+  }
+}
+
 type Props = { readonly group: DatabaseGroup }
 
 export function GroupPanel({ group }: Props) {
-  const { title, idea } = about[group]
+  const { title, idea } = aboutGroup(group)
   const hasProtocol = !settings.groupsWithoutProtocol.includes(group)
   return (
-    <section class={`card stack group ${group}`} aria-label={title}>
+    <section class={`card stack group ${group}`} style={colourOf(group)} aria-label={title}>
       <div class="stack tight">
         <h2>{title}</h2>
         <small class="muted">{idea}</small>
@@ -68,7 +79,7 @@ function AtWork({ group }: Props) {
   const { members, chief, headline, tone } = groupView(group)
   const [chosen, choose] = useState<string>()
   // The turn moves on all the time, and a button must not change its meaning under the finger.
-  const selected = chosen ?? (group === 'products' ? chief : undefined) ?? members[0]?.name
+  const selected = chosen ?? (runsRaft(group) ? chief : undefined) ?? members[0]?.name
   const step = stepShown(group)
   const isFresh =
     step !== undefined && momentMs.value - step.atMs < (speed.value === undefined ? 600 : 100)
@@ -86,7 +97,13 @@ function AtWork({ group }: Props) {
         onSelect={choose}
       />
       <p class={`caption ${step?.tone ?? ''}`}>
-        {step ? <Sentence step={step} /> : tone === 'good' ? about[group].idle : `${headline}.`}
+        {step ? (
+          <Sentence step={step} />
+        ) : tone === 'good' ? (
+          aboutGroup(group).idle
+        ) : (
+          `${headline}.`
+        )}
       </p>
       {canAct() && selected && <Buttons process={selected} onAct={() => choose(selected)} />}
       <LastWrite group={group} />
@@ -170,7 +187,7 @@ function Positions({ members }: { readonly members: readonly MemberView[] }) {
             const load = latestOf(name, 'load')
             return (
               <tr key={name} class={look === 'down' ? 'muted' : ''}>
-                <th scope="row">{name.replace(/^\D+/, '')}</th>
+                <th scope="row">{name.replace(/^.*-/, '')}</th>
                 {(['logged', 'committed', 'applied'] as const).map((stage) => (
                   <td key={stage} class="figure">
                     {latestOf(name, stage)?.index ?? '–'}

@@ -1,4 +1,4 @@
-/** The cluster page: both database groups at work, drawn from what their members record. */
+/** The cluster page: all database groups at work, drawn from what their members record. */
 import { Activity, Crown, RefreshCw, Store } from 'lucide-preact'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { ClusterPage } from './cluster.tsx'

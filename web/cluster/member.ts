@@ -1,7 +1,7 @@
 /** How a member and its group stand at the shown moment, in words. */
 import type { Condition, DatabaseGroup } from '../../cluster/page/events.ts'
 import type { Tone } from '../kit/components.tsx'
-import { isReachable, majorityOf } from './story/steps.ts'
+import { isReachable, majorityOf, runsRaft } from './story/steps.ts'
 import { latestOf, membersOf } from './timeline.ts'
 
 export const conditionTexts: Readonly<Record<Condition, string>> = {
@@ -21,6 +21,9 @@ const stateTexts: Readonly<Record<string, string>> = {
   recovery: 'recovers',
   rebuild: 'rebuilds',
 }
+
+/** cluster.css has a colour under the name of each group. */
+export const colourOf = (group: DatabaseGroup) => ({ '--own': `var(--${group})` })
 
 export const conditionOf = (process: string): Condition =>
   latestOf(process, 'condition')?.condition ?? 'up'
@@ -52,17 +55,16 @@ export function groupView(group: DatabaseGroup): GroupView {
   const reachable = names.filter((name) => isReachable(conditionOf(name)))
   const round = Math.max(0, ...reachable.map((name) => standingOf(name)?.termOrView ?? 0))
   const current = reachable.filter((name) => standingOf(name)?.termOrView === round)
-  const chief =
-    group === 'products'
-      ? current.find((name) => standingOf(name)?.state === 'leader')
-      : turnAmong(current)
+  const chief = runsRaft(group)
+    ? current.find((name) => standingOf(name)?.state === 'leader')
+    : turnAmong(current)
   const members = names.map((name): MemberView => {
     const condition = conditionOf(name)
     const state = standingOf(name)?.state ?? 'starting'
     if (!isRunning(condition))
       return { name, condition, role: conditionTexts[condition], look: 'down' }
     if (name === chief)
-      return { name, condition, role: group === 'products' ? 'leader' : 'its turn', look: 'chief' }
+      return { name, condition, role: runsRaft(group) ? 'leader' : 'its turn', look: 'chief' }
     const isSettled = state === 'follower' || state === 'operational'
     return {
       name,
@@ -79,7 +81,7 @@ export function groupView(group: DatabaseGroup): GroupView {
       tone: 'bad',
     }
   }
-  if (group === 'products') {
+  if (runsRaft(group)) {
     if (chief !== undefined)
       return { ...view, headline: `${chief} leads in term ${round}`, tone: 'good' }
     return { ...view, headline: 'An election is due', tone: 'warning' }

@@ -2,7 +2,7 @@
 import { Crown, Database, Pause, Server, Snail, Unplug, X } from 'lucide-preact'
 import { type DatabaseGroup, slowDelayMs } from '../../cluster/page/events.ts'
 import { conditionOf, conditionTexts, type MemberView } from './member.ts'
-import { type Arrow, groupOf, isReachable, receiversOf } from './story/steps.ts'
+import { type Arrow, groupOf, isReachable, receiversOf, runsRaft } from './story/steps.ts'
 import { events, membersOf, shownMs, speed } from './timeline.ts'
 
 type Point = { readonly x: number; readonly y: number }
@@ -66,7 +66,7 @@ export function Ring({ group, members, arrows, selected, onSelect }: Props) {
       </span>
       {members.map(({ name, condition, role, look }) => {
         const Icon =
-          look === 'chief' && group === 'products' && condition === 'up' ? Crown : icons[condition]
+          look === 'chief' && runsRaft(group) && condition === 'up' ? Crown : icons[condition]
         const isDisturbed = condition === 'cutOff' || condition === 'slow'
         return (
           <button

@@ -9,7 +9,7 @@ import {
 } from '../../cluster/page/events.ts'
 import { sleep } from '../kit/client-runtime.ts'
 import { followWrites } from './story/journey.ts'
-import { readNews } from './server.ts'
+import { readNews, settings } from './server.ts'
 import { type EventOf, groupOf, type Step } from './story/steps.ts'
 import { isHistory, tellStory } from './story/story.ts'
 
@@ -20,7 +20,7 @@ const liveDelayMs = 500
 const storyKeptMs = 10 * 60_000
 const eventsMax = 60_000
 
-export const groups: readonly DatabaseGroup[] = ['products', 'customers']
+export const { groups } = settings
 
 export const processes = signal<readonly string[]>([])
 export const events = signal<readonly ClusterEvent[]>([])

@@ -13,15 +13,19 @@ import { eventually, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { memberWithRole, untilReady } from '../outages.ts'
 import { decliningCard, goodCard, lamp, usd } from '../../../demo/people.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { allPages } from '../../../common/pages.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
+import { closePortals, keys, lines, partnerAt } from '../portals/portal.ts'
+import { send } from '../../rest/http.ts'
 
 const environment = {
   ARGON2_MEMORY_KIB: '1024',
   SESSION_IDLE_SECONDS: '86400',
   PAYMENT_APPROVAL_RATE: '1',
   PURCHASES_AT_ONCE: '1',
+  PORTAL_KEYS: keys.partner,
 }
 const flags = ['--customers', '1', '--products', '3', '--sellers', '1', '--buyers', '1']
 let cluster: TestCluster
@@ -36,11 +40,12 @@ beforeAll(async () => {
   const old = await newSeller(cluster.report)
   oldItem = (await old.createItem(lamp)).item.id
   await cluster.stop()
-  flags.push('--product-groups', '2')
+  flags.push('--product-groups', '2', '--portals', '1')
   await cluster.start()
   await newSeller(cluster.report)
   sellers = [old, await newSeller(cluster.report)]
 })
+afterAll(closePortals)
 afterAll(() => cluster?.remove())
 
 /** One new item in each group. */
@@ -245,14 +250,66 @@ it('the feed has a position for each group, and sellers follow their own [H7]', 
   const own = await sellers[1].listChanges({ cursor: 'now' })
   expect(cursor.split('~')).toHaveLength(2)
   const ids = await offer()
-  const keys: string[] = []
+  const changed: string[] = []
   const options = { cursor, signal: new AbortController().signal, onProblem() {} }
   for await (const { changes } of follow(feed, options)) {
-    if (keys.push(...changes.map(({ key }) => key)) >= 2) break
+    if (changed.push(...changes.map(({ key }) => key)) >= 2) break
   }
   feed.close()
-  expect(keys.sort()).toEqual([...ids].sort())
+  expect(changed.sort()).toEqual([...ids].sort())
   expect((await sellers[1].listChanges({ cursor: own.cursor })).items).toMatchObject([
     { key: ids[1] },
   ])
+})
+
+it('the portals retrieve, order, change, deliver and cancel the items of all groups [H9]', async () => {
+  const partner = partnerAt(cluster)
+  const [near = '', far = ''] = (await offer()).map((id) => `item:${id}`)
+  const stock = async () => [...(await partner.stock(near)), ...(await partner.stock(far))]
+  // A portal does not wait long for the second group to hear of a decision.
+  const expectStock = (...units: number[]) =>
+    eventually(async () => expect(await stock()).toEqual(units))
+  const client = await partner.newClient()
+  expect(await partner.create('Order', 'large', lines({ [near]: 1, [far]: 6 }), client)).toBe(422)
+  const order = await partner.newOrder(client, { [near]: 1, [far]: 2 })
+  const other = await partner.newOrder(client, { [far]: 1 })
+  await expectStock(4, 1, 2, 3)
+  expect(await partner.remove('Order', other)).toBe(0)
+  await expectStock(4, 1, 3, 2)
+  expect(await partner.update('Order', order, lines({ [far]: 4 }))).toBe(0)
+
+  const silent = ['products2-0', 'products2-1', 'products2-2']
+  for (const name of silent) cluster.signal(name, 'SIGSTOP')
+  try {
+    expect(
+      await partner.update('Order', order, { state: 'delivered', products: lines({ [far]: 3 }) }),
+    ).toBe(0)
+    for (const name of ['admin-portal-0', 'order-portal-0']) cluster.signal(name, 'SIGKILL')
+  } finally {
+    for (const name of silent) cluster.signal(name, 'SIGCONT')
+  }
+  await expectStock(4, 0, 2, 0)
+  const sql = 'SELECT FROM state.order_revisions'
+  const unsettled = () => withDatabase(cluster.report.dataDir, 'products-0', (db) => db.query(sql))
+  await until(async () => (await unsettled()).rowCount === 0, 'a portal has finished the delivery')
+  expect((await sellers[1].listSales()).items[0]).toMatchObject({
+    itemId: far.slice(5),
+    quantity: 3,
+  })
+  expect(await cluster.agoraMeanwhile(['audit'])).toMatchObject({ status: 0 })
+})
+
+it('the cluster page watches the second group, and sends it a write', async () => {
+  const [url, key] = cluster.report.clusterPage.split('/#key=')
+  const headers = { Authorization: `Bearer ${key}`, 'Content-Type': 'application/json' }
+  const body = JSON.stringify({ group: 'products2' })
+  await eventually(async () => {
+    const written = await send({ url: `${url}/v1/writes`, method: 'POST', headers, body })
+    expect(JSON.parse(written.text)).toMatchObject({ failure: null })
+    const { events } = JSON.parse((await send({ url: `${url}/v1/events`, method: 'GET' })).text)
+    const process = expect.stringMatching(/^products2-/)
+    expect(events).toContainEqual(
+      expect.objectContaining({ kind: 'write', process, command: 'changePrice' }),
+    )
+  })
 })

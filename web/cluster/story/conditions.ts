@@ -1,7 +1,7 @@
 /** Tells that a process has failed or is back, and what that means for its group. */
 import { slowDelayMs } from '../../../cluster/page/events.ts'
 import type { Known } from './known.ts'
-import { type EventOf, groupOf, isReachable, majorityOf, type Told } from './steps.ts'
+import { type EventOf, groupOf, isReachable, majorityOf, runsRaft, type Told } from './steps.ts'
 
 const failures = {
   killed: 'is killed',
@@ -19,7 +19,7 @@ function situationOf(process: string, known: Known) {
     others,
     /** How many members the others lack for a majority. */
     lacking: majorityOf(members) - others,
-    isRaft: groupOf(process) === 'products',
+    isRaft: runsRaft(process),
     isLeader: known.standings.get(process)?.state === 'leader',
   }
 }

@@ -7,6 +7,7 @@ import {
   type EventOf,
   groupOf,
   receiversOf,
+  runsRaft,
   type Step,
   type Told,
 } from './steps.ts'
@@ -80,7 +81,7 @@ function sent({ write, around }: Trail, name: string): EventOf<'sent'>[] {
 function stepsOf(trail: Trail, nowMs: number): Step[] {
   const { write, members } = trail
   const { process, command, tookMs } = write
-  const isRaft = groupOf(process) === 'products'
+  const isRaft = runsRaft(process)
   const rule = isRaft ? 'raftWrite' : 'sequencerWrite'
   const what = command.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
   const applied = reached(trail, 'applied')
@@ -128,7 +129,7 @@ function throughRaft(trail: Trail): Step[] {
   return [
     ...ifRecorded(forward, ({ to }) => ({
       text: `${process} does not lead, so it forwards the write to the leader.`,
-      arrows: [[process, `products-${to}`]],
+      arrows: [[process, `${groupOf(process)}-${to}`]],
     })),
     ...ifRecorded(appends[0], ({ process: leader }) => ({
       text: `The leader makes it entry ${index} of the log, and sends it to ${listed(followers)}${others}.`,
@@ -136,7 +137,7 @@ function throughRaft(trail: Trail): Step[] {
     })),
     ...ifRecorded(acks.at(-1), ({ to }) => ({
       text: `${listed(confirmed)} ${confirmed.length === 1 ? 'has it on disk, and tells' : 'have it on disk, and tell'} the leader.`,
-      arrows: confirmed.map((from): Arrow => [from, `products-${to}`]),
+      arrows: confirmed.map((from): Arrow => [from, `${groupOf(process)}-${to}`]),
     })),
     ...ifRecorded(committed, () => ({
       text: 'The leader’s own disk counts, too, so a majority has it: it is committed, and no crash can undo it.',

@@ -9,8 +9,8 @@ export class Known {
   readonly standings = new Map<string, Standing | null>()
   /** The number of the latest view. */
   view = 0
-  /** The latest term that had a leader. */
-  termWithLeader = 0
+  /** By group. */
+  readonly #termsWithLeader = new Map<string | undefined, number>()
   readonly #processes: readonly string[]
   /** By group: when the failure began that has stopped its writes. */
   readonly #stoppedAtMs = new Map<string | undefined, number>()
@@ -30,7 +30,14 @@ export class Known {
     const { state, termOrView = 0 } = event.standing
     this.standings.set(process, event.standing)
     if (state === 'operational') this.view = Math.max(this.view, termOrView)
-    if (state === 'leader') this.termWithLeader = Math.max(this.termWithLeader, termOrView)
+    if (state === 'leader' && termOrView > this.termWithLeader(process)) {
+      this.#termsWithLeader.set(groupOf(process), termOrView)
+    }
+  }
+
+  /** The latest term in which its group had a leader. */
+  termWithLeader(process: string): number {
+    return this.#termsWithLeader.get(groupOf(process)) ?? 0
   }
 
   /** The other members of its group. */

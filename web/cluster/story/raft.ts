@@ -1,6 +1,6 @@
-/** Tells the elections of the products group. */
+/** Tells the elections of a products group. */
 import type { Known } from './known.ts'
-import type { EventOf, Told } from './steps.ts'
+import { type EventOf, groupOf, type Told } from './steps.ts'
 
 export function tellRaft(event: EventOf<'standing'>, known: Known): Told | undefined {
   const { process } = event
@@ -19,7 +19,7 @@ export function tellRaft(event: EventOf<'standing'>, known: Known): Told | undef
     }
     case 'leader': {
       const text = `The election is over: ${process} has a majority of the votes and leads in term ${term}${known.writesGoOn(event)}.`
-      return known.once(`lead ${term}`, { ...step, text, tone: 'good' })
+      return known.once(`lead ${groupOf(process)} ${term}`, { ...step, text, tone: 'good' })
     }
     default:
       return tellSteppingDown(event, known)
@@ -45,7 +45,7 @@ export function tellRaftMessage(
   { process, to, name }: EventOf<'sent'>,
   known: Known,
 ): Told | undefined {
-  const receiver = `products-${to}`
+  const receiver = `${groupOf(process)}-${to}`
   const arrows = [[process, receiver]] as const
   const term = known.standings.get(process)?.termOrView ?? 0
   if (name === 'installSnapshot') {
@@ -53,7 +53,7 @@ export function tellRaftMessage(
     return known.once(`snapshot ${receiver} ${term}`, { text, rule: 'snapshot', arrows })
   }
   // A vote that comes after the election is won changes nothing.
-  if (term <= known.termWithLeader) return undefined
+  if (term <= known.termWithLeader(process)) return undefined
   const text = `${process} gives its only vote in term ${term} to ${receiver}, whose log is at least as up to date as its own.`
   return known.once(`vote ${process} ${term}`, { text, rule: 'election', arrows })
 }

@@ -38,8 +38,11 @@ export type Step = Told & {
 export type EventOf<Kind> = ClusterEvent & { readonly kind: Kind }
 
 export function groupOf(process: string): DatabaseGroup | undefined {
-  return (['customers', 'products'] as const).find((group) => process.startsWith(`${group}-`))
+  return /^(customers|products\d*)-/.exec(process)?.[1] as DatabaseGroup | undefined
 }
+
+/** For the name of a group or of a member. */
+export const runsRaft = (name: string): boolean => name.startsWith('products')
 
 export function receiversOf(
   { process, to }: EventOf<'sent'>,

@@ -107,3 +107,28 @@ it('old events are dropped, but not how things stood', () => {
   const events = [is(1, 'payment', 'up'), is(2, 'payment', 'killed'), is(9, 'payment', 'up')]
   expect(eventsSince(events, 5)).toEqual(events.slice(1))
 })
+
+it('tells the elections of two products groups apart, although their terms are the same', () => {
+  const groups = ['products', 'products2']
+  const start = groups
+    .flatMap(names)
+    .flatMap((name) => [
+      is(0, name, 'up'),
+      stands(0, name, { state: name.endsWith('0') ? 'leader' : 'follower', termOrView: 1 }),
+    ])
+  const elections = groups.flatMap((group): ClusterEvent[] => [
+    is(100, `${group}-0`, 'killed'),
+    stands(200, `${group}-2`, { state: 'follower', termOrView: 2 }),
+    { kind: 'sent', atMs: 200, process: `${group}-2`, to: 1, name: 'voteReply', granted: true },
+    stands(300, `${group}-1`, { state: 'leader', termOrView: 2 }),
+  ])
+  expect(
+    tellStory([...start, ...elections], groups.flatMap(names)).map(({ text }) => text),
+  ).toEqual(
+    groups.flatMap((group) => [
+      expect.stringContaining(`The leader ${group}-0 is killed`),
+      expect.stringContaining(`${group}-2 gives its only vote in term 2 to ${group}-1,`),
+      expect.stringMatching(`${group}-1 has a majority .* term 2, 200 ms after`),
+    ]),
+  )
+})

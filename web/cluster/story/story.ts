@@ -1,6 +1,6 @@
 /** Turns events into sentences: what happens to processes, and how both protocols deal with it. */
 import type { ClusterEvent } from '../../../cluster/page/events.ts'
-import { groupOf, type Step, type Told } from './steps.ts'
+import { runsRaft, type Step, type Told } from './steps.ts'
 import { tellCondition } from './conditions.ts'
 import { Known } from './known.ts'
 import { tellRaft, tellRaftMessage } from './raft.ts'
@@ -28,5 +28,5 @@ function tell(event: ClusterEvent, known: Known): Told | undefined {
   if (event.kind === 'condition')
     return known.conditions.has(process) ? tellCondition(event, known) : undefined
   if (event.kind !== 'standing' || !known.standings.has(process)) return undefined
-  return groupOf(process) === 'products' ? tellRaft(event, known) : tellSequencer(event, known)
+  return runsRaft(process) ? tellRaft(event, known) : tellSequencer(event, known)
 }
