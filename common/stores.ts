@@ -27,6 +27,8 @@ export const reportKinds = [
   'refuse',
   'give-up',
   'hand-over',
+  'void',
+  'return',
 ] as const
 
 /** Something that has happened at a till. docs/using/till.md explains each kind. */
@@ -38,12 +40,38 @@ export type Report = {
   /** By the clock of the till. */
   readonly atMs: number
   readonly kind: (typeof reportKinds)[number]
-  /** `price`: only in a sale; minor units for one unit. */
-  readonly lines: readonly (Units & { readonly price?: number | undefined })[]
+  readonly lines: readonly (Units & {
+    /** Only on a receipt; minor units for one unit. */
+    readonly price?: number | undefined
+    /** In a void: the item was counted after the sale, so its units are in the books already. */
+    readonly isCounted?: boolean | undefined
+  })[]
+  /** The sale that a void or a return takes back. */
+  readonly receipt?: { readonly number: number; readonly id: string } | undefined
   /** In a count: the position of the last news that the till had. */
   readonly position?: number | undefined
   /** What it answers, gives up or hands over. */
   readonly order?: { readonly id: number; readonly offer: number } | undefined
+}
+
+export const takesBack = ({ kind }: Pick<Report, 'kind'>): boolean =>
+  kind === 'void' || kind === 'return'
+
+/** Where a sale has taken units from, or where they go back to. Others were not in the books. */
+export type Places = { readonly own: number; readonly online: number }
+
+/**
+ * Where units of a receipt's line go: first those that were `online`, then those that were not in
+ * the books, then the till's own. Of the second kind, a return has real ones, and a void has none.
+ */
+export function backTo(
+  line: { readonly quantity: number; readonly returned?: number; readonly from?: Places },
+  { units, isVoid }: { readonly units: number; readonly isVoid: boolean },
+): Places {
+  const { quantity, returned = 0, from = { own: quantity, online: 0 } } = line
+  const among = (first: number): number => Math.min(units, Math.max(0, first - returned))
+  const online = among(from.online)
+  return { own: units - (isVoid ? among(quantity - from.own) : online), online }
 }
 
 export const reportIdPattern = /^[0-9a-z]{8,32}$/
@@ -67,6 +95,9 @@ export type TillShelf = ShelfUnits & {
   readonly name: string
   readonly price: Money
   readonly isRemoved: boolean
+  /** Null: the item has none. Servers up to 0.2.0 tell neither. */
+  readonly sku?: string | null | undefined
+  readonly barcode?: string | null | undefined
   /** The round in which it was last counted. */
   readonly countRound: number
 }
@@ -183,7 +214,25 @@ export type ReceiptBody = {
   readonly lines: readonly (OrderLine & {
     readonly price: Money
     readonly isUnbooked?: true | undefined
+    /** The part of `quantity` that was returned or voided. */
+    readonly returned?: number | undefined
   })[]
+  readonly isVoid?: true | undefined
+}
+
+type Sold = Pick<ReceiptBody, 'lines' | 'isVoid'>
+
+/** In minor units: what the store keeps of a sale, after its returns. */
+export const keptOf = ({ lines }: Sold): number =>
+  lines.reduce((sum, { price, quantity, returned = 0 }) => {
+    return sum + price.amount * (quantity - returned)
+  }, 0)
+
+/** `void`, `2 returned`, or nothing. */
+export function returnsText({ lines, isVoid }: Sold): string {
+  const units = lines.reduce((sum, { returned = 0 }) => sum + returned, 0)
+  if (isVoid) return 'void'
+  return units === 0 ? '' : `${units} returned`
 }
 
 /** The refund of an order that nobody can deliver. No other refund has such an id. */

@@ -1,4 +1,5 @@
 import { type DetailName, detailNames, detailRules, type Details } from '../common/item-details.ts'
+import { takesBack } from '../common/stores.ts'
 import type { Migration, Translation } from '../replication/state-machine/application.ts'
 import type { ProductsCommand } from './calls.ts'
 import { fitsVersion9 } from './items/new-item.ts'
@@ -157,12 +158,26 @@ export const translations: readonly Translation<ProductsCommand>[] = [
     from: 11,
     back: (one) => (one.type === 'endOrder' && one.state === 'waiting' ? undefined : one),
   },
+  { from: 12, back: withoutReturnsAndCodes },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
     back: (command: ProductsCommand) => withoutDetail(command, name),
   })),
 ]
+
+/** Version 11 takes nothing back at a counter, and tells tills no codes. */
+function withoutReturnsAndCodes(command: ProductsCommand): ProductsCommand | undefined {
+  switch (command.type) {
+    case 'takeReports':
+      return command.reports.some(takesBack) ? undefined : { ...command, notesPlaces: undefined }
+    case 'editItem':
+    case 'editItems':
+      return { ...command, tellsCodes: undefined }
+    default:
+      return command
+  }
+}
 
 function inVersion9(command: ProductsCommand): ProductsCommand | undefined {
   switch (command.type) {

@@ -54,7 +54,11 @@ export type ProductsRecords = {
     readonly shelves: readonly {
       readonly item_id: string
       readonly sold: number
+      /** Less voids and returns. */
       readonly on_receipts: number
+      /** What receipts count as returned, and what voids and returns have. Since version 12. */
+      readonly returned?: number
+      readonly taken_back?: number
     }[]
   }
   /** By id. What the seller's row says, and what the rows of sales and items add up to. */

@@ -80,9 +80,13 @@ const stores: View = {
   keys: ['SELECT id FROM state.stores'],
   fields: {
     shelves: allRows(
-      `SELECT category || '-' || serial AS item_id, sold, coalesce(units, 0) AS on_receipts
+      `SELECT category || '-' || serial AS item_id, sold, coalesce(units, 0) AS on_receipts,
+         coalesce(returned, 0) AS returned, coalesce(taken_back, 0) AS taken_back
        FROM state.shelves JOIN state.items USING (serial) LEFT JOIN (
-         SELECT ${serialOfLine} AS serial, sum(${unitsOfLine}) AS units
+         SELECT ${serialOfLine} AS serial,
+           sum(CASE kind WHEN 'sale' THEN 1 ELSE -1 END * ${unitsOfLine}) AS units,
+           sum((line ->> 'returned')::bigint) AS returned,
+           sum(${unitsOfLine}) FILTER (WHERE kind <> 'sale') AS taken_back
          FROM state.reports, jsonb_array_elements(sold) line
          WHERE store_id = asked.key AND line -> 'isUnbooked' IS NULL GROUP BY 1
        ) receipts USING (serial)

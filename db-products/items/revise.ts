@@ -59,6 +59,8 @@ export const editingSeller = z.object({
   sellerId: field.accountId,
   nameMax: field.nameMax,
   picturesMaxBytes: field.picturesMaxBytes,
+  /** Since version 12, tills hear of a new SKU or barcode. */
+  tellsCodes: z.boolean().default(true).optional(),
 })
 
 /** Where an item will be after the edit, and with whom. */
@@ -104,7 +106,9 @@ export async function revise(
     details: withDetails(item.details, edit.details),
   }
   const revised = withShared(own, shared, edit.condition)
-  if (revised.name !== item.name || revised.price !== item.price) await tellTills(item, tables)
+  const hasNewCode = revised.sku !== item.sku || revised.details?.barcode !== item.details?.barcode
+  const isNews = revised.name !== item.name || revised.price !== item.price
+  if (isNews || (hasNewCode && editor.tellsCodes)) await tellTills(item, tables)
   return succeed({ item: revised, othersChanged: await share(shared, destination.others, tables) })
 }
 

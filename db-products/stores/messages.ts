@@ -72,7 +72,8 @@ export function showStock(item: ItemRow, shelves: readonly ShelfRow[]): StockBod
   }
 }
 
-export type ShelfWithItem = ShelfRow & Pick<ItemRow, 'category' | 'name' | 'price' | 'is_removed'>
+export type ShelfWithItem = ShelfRow &
+  Pick<ItemRow, 'category' | 'name' | 'price' | 'is_removed' | 'sku'> & { barcode?: string | null }
 
 export function showShelf(shelf: ShelfWithItem, currency: string): TillShelf {
   const { name, own, online, promised, recall } = shelf
@@ -81,6 +82,8 @@ export function showShelf(shelf: ShelfWithItem, currency: string): TillShelf {
     name,
     price: { amount: shelf.price, currency },
     isRemoved: shelf.is_removed,
+    sku: shelf.sku,
+    barcode: shelf.barcode ?? null,
     ...{ own, online, promised, recall },
     countRound: shelf.count_round,
   }
@@ -139,6 +142,8 @@ export function showReceipt({ number, id, at_ms, sold }: ReportRow, currency: st
     ...showLine(line),
     price: { amount: line.price, currency },
     ...(line.isUnbooked && { isUnbooked: line.isUnbooked }),
+    ...(line.returned !== undefined && { returned: line.returned }),
   }))
-  return { number, id, soldAt: timeOf(at_ms), lines }
+  const isVoid = sold.some((line) => line.isVoid)
+  return { number, id, soldAt: timeOf(at_ms), lines, ...(isVoid && { isVoid }) }
 }

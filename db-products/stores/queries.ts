@@ -122,7 +122,7 @@ const newsSql = `
     (SELECT coalesce(jsonb_agg(to_jsonb(shelf) || to_jsonb(item) ORDER BY shelf.serial), '[]')
      FROM state.shelves AS shelf
      CROSS JOIN LATERAL (
-       SELECT category, name, price, is_removed
+       SELECT category, name, price, is_removed, sku, details ->> 'barcode' AS barcode
        FROM state.items WHERE serial = shelf.serial OFFSET 0
      ) AS item
      WHERE shelf.store_id = store.id AND shelf.position > $2

@@ -6,7 +6,13 @@ import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
-import { reportIdPattern, reportKinds, storeLimits, unitsOn } from '../../common/stores.ts'
+import {
+  reportIdPattern,
+  reportKinds,
+  storeLimits,
+  takesBack,
+  unitsOn,
+} from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
@@ -18,6 +24,7 @@ import { serialNumber, tillsStore, wrongKey } from './access.ts'
 import { jsonReply } from './messages.ts'
 import { deliver, ordersSql, routeSome, selectOrders, withdraw } from './orders.ts'
 import { acceptAgain, deliverAgain, orderFromBefore } from './restored.ts'
+import { takeReturn } from './returns.ts'
 import { isOnline, split, unitsOf } from './routing.ts'
 import {
   beforeRestore,
@@ -43,10 +50,16 @@ const tillReport = z.object({
         itemId: field.itemReference,
         quantity: integer(0, QUANTITY_MAX),
         price: integer(0, AMOUNT_MAX),
+        isCounted: z.boolean().optional(),
       }),
     )
     .max(storeLimits.linesEach),
   position: integer(0, Number.MAX_SAFE_INTEGER),
+  receipt: z
+    .object({ number: serialNumber, id: z.string().regex(reportIdPattern) })
+    .nullish()
+    .transform((named) => named ?? undefined)
+    .optional(),
   order: z.object({ id: serialNumber, offer: serialNumber }).nullable(),
 })
 
@@ -57,6 +70,8 @@ const reportsOfTill = tillsStore.extend({
     .refine((all) => all.flatMap(({ lines }) => lines).length <= storeLimits.lines, {
       error: `must have at most ${storeLimits.lines} lines together`,
     }),
+  /** Since version 12, a receipt says where its units came from. */
+  notesPlaces: z.boolean().default(true).optional(),
 })
 
 export const reportCalls = {
@@ -86,12 +101,13 @@ type Context = {
   readonly store_id: number
   readonly tables: TableSession
   readonly groupTimeMs: number
+  readonly notesPlaces: boolean
   /** The orders that these reports have taken away from the store. */
   readonly withdrawn: Set<number>
 }
 
 async function takeReports(
-  { storeId: id, keyHash, reports: told }: z.output<typeof reportsOfTill>,
+  { storeId: id, keyHash, reports: told, notesPlaces = false }: z.output<typeof reportsOfTill>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<object>> {
@@ -102,7 +118,7 @@ async function takeReports(
     reports,
     told.map((one) => ({ store_id: id, number: one.number, id: one.id })),
   )
-  const context: Context = { store_id: id, tables, groupTimeMs, withdrawn: new Set() }
+  const context: Context = { store_id: id, tables, groupTimeMs, notesPlaces, withdrawn: new Set() }
   for (const report of told) await takeOnce(report, context)
   // Only now, so that no order comes back to this store and is withdrawn again and again.
   const waiting = isOnline(store, groupTimeMs)
@@ -126,7 +142,12 @@ async function takeOnce(report: Report, context: Context): Promise<void> {
   const { store_id, tables, groupTimeMs } = context
   const { number, id, kind, atMs } = report
   const { last_report, count_round } = await storeAt(store_id, tables)
-  if (await tables.get(reports, { store_id, number, id })) return
+  const known = await tables.get(reports, { store_id, number, id })
+  // Before the upgrade, the till has sent a count in its place.
+  if (known?.kind === 'count' && takesBack(report)) {
+    return tables.put(reports, { ...known, kind, sold: await takeBack(report, true, context) })
+  }
+  if (known) return
 
   const named = await namedLines(report, context)
   const lines = named.filter(({ isUnbooked }) => !isUnbooked)
@@ -138,11 +159,35 @@ async function takeOnce(report: Report, context: Context): Promise<void> {
     count_round: count_round + Number(isInDoubt),
   }
   await updateStore(store_id, () => now, tables)
-  await carryOut(report, lines, context)
   const at_ms = Math.min(atMs, groupTimeMs + CLOCK_LEAD_MS)
   // Replicas of version 10 keep no other lines, and a group with one of them was never restored.
-  const sold = named.length > lines.length && (await wasRestored(tables)) ? named : lines
-  tables.put(reports, { store_id, number, id, kind, at_ms, sold: kind === 'sale' ? sold : [] })
+  const kept = named.length > lines.length && (await wasRestored(tables)) ? named : lines
+  let sold: Lines = []
+  if (kind === 'sale') sold = await sell(kept, context)
+  else if (takesBack(report)) sold = await takeBack(report, false, context)
+  else await carryOut(report, lines, context)
+  tables.put(reports, { store_id, number, id, kind, at_ms, sold })
+}
+
+/** Returns the lines of the receipt. */
+async function sell(lines: Lines, context: Context): Promise<Lines> {
+  const sold: Lines[number][] = []
+  for (const line of lines) {
+    const key = { store_id: context.store_id, serial: line.serial }
+    const taking = { units: line.quantity, by: 'sale' } as const
+    const from = line.isUnbooked ? undefined : await takeOff(key, taking, context)
+    sold.push(from && context.notesPlaces ? { ...line, from } : line)
+  }
+  return sold
+}
+
+/** A till that takes back more than was sold has lost what it knew, so its store must count. */
+async function takeBack(report: Report, isAllCounted: boolean, context: Context): Promise<Lines> {
+  const { lines, isTooMuch } = await takeReturn(report, { ...context, isAllCounted })
+  if (!isTooMuch) return lines
+  const { store_id, tables } = context
+  await updateStore(store_id, ({ count_round }) => ({ count_round: count_round + 1 }), tables)
+  return lines
 }
 
 /** Tills go on after the last number. Somebody with a stolen key must not use them all up. */
@@ -172,10 +217,6 @@ async function carryOut(report: Report, lines: Lines, context: Context): Promise
     for (const { serial, quantity } of lines) await act({ store_id, serial }, quantity)
   }
   switch (report.kind) {
-    case 'start':
-      return
-    case 'sale':
-      return await each((key, units) => takeOff(key, { units, by: 'sale' }, context))
     case 'count':
       return await each((key, units) => count(key, { units, ...report }, context))
     case 'give-back':
@@ -198,7 +239,7 @@ async function takeOff(
   key: ShelfKey,
   { units, by }: { readonly units: number; readonly by: 'sale' | 'count' | 'hand-over' },
   context: Context,
-): Promise<void> {
+): Promise<NonNullable<Lines[number]['from']>> {
   const { tables } = context
   const ownFirst = by === 'hand-over' ? 0 : Math.min(units, (await shelfAt(key, tables)).own)
   await withdrawOffers(key, units - ownFirst, context)
@@ -215,6 +256,7 @@ async function takeOff(
   }
   await updateShelf(key, () => after, tables)
   if (fromOnline > 0) await addToItem(key.serial, { forSale: -fromOnline }, tables)
+  return { own: fromOwn, online: fromOnline, corrected: after.corrected }
 }
 
 /** Withdraws offers, the newest first, until the shelf has so many online units. */

@@ -1,5 +1,10 @@
 /** The tables of schema.sql that stores use. */
-import { openOrderStates, type Report, type StoreOrderState } from '../../common/stores.ts'
+import {
+  openOrderStates,
+  type Places,
+  type Report,
+  type StoreOrderState,
+} from '../../common/stores.ts'
 import { defineTable } from '../../platform/postgres/tables/tables.ts'
 
 export type StoreRow = {
@@ -161,14 +166,25 @@ export const storeOrders = defineTable<StoreOrderRow>()({
   },
 })
 
+export type ReceiptLine = ItemLine & {
+  /** For one unit. */
+  readonly price: number
+  /** See ReceiptBody. */
+  readonly isUnbooked?: true
+  readonly returned?: number
+  readonly isVoid?: true
+  /** Since version 12. `corrected`: that of the shelf after the sale. */
+  readonly from?: Places & { readonly corrected: number }
+}
+
 export type ReportRow = {
   store_id: number
   number: number
   id: string
   kind: Report['kind']
   at_ms: number
-  /** Empty unless it is a sale. `price`: for one unit. `isUnbooked`: see ReceiptBody. */
-  sold: readonly (ItemLine & { readonly price: number; readonly isUnbooked?: true })[]
+  /** What a sale has sold, or a void or a return has taken back. Otherwise empty. */
+  sold: readonly ReceiptLine[]
 }
 
 export const reports = defineTable<ReportRow>()({

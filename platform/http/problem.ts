@@ -42,6 +42,8 @@ function problemFromError(error: AppError, detail: string, requestId: string): P
   }
 }
 
+export const AWAITS_UPGRADE = 'This needs an upgrade that is under way'
+
 /**
  * For strangers. The message of a 5xx error is for operators: it may name members, addresses,
  * commands, and the errors of other programs. So none is passed on.
@@ -52,7 +54,7 @@ export function publicMessage({ code, message, definite, details }: AppError): s
   if (code === 'INTERNAL') {
     return `${title}. The server logs have the details under this request id.`
   }
-  if (details.awaitsUpgrade === true) return 'This needs an upgrade that is under way'
+  if (details.awaitsUpgrade === true) return AWAITS_UPGRADE
   return definite ? title : `${title}. A change may still take effect.`
 }
 

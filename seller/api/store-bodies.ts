@@ -10,6 +10,7 @@ import {
   type StoreOrderBody,
   storeLimits,
   storeOrderStates,
+  takesBack,
   type TillAnswer,
   type TillRequest,
 } from '../../common/stores.ts'
@@ -85,7 +86,7 @@ export const stock = z
       z.object({
         storeId,
         ...shelfUnits,
-        sold: count('At the counter, so far.'),
+        sold: count('At the counter, less voids and returns.'),
         corrected: z.int().meta({ description: 'Found, less missing, so far.', examples: [0] }),
       }),
     ),
@@ -125,33 +126,45 @@ export const receipt = z
       orderLine.extend({
         price: money,
         isUnbooked: ifTrue('A restore has lost the item, or that the store has it.'),
+        returned: count('The part of `quantity` that was returned or voided.').optional(),
       }),
     ),
+    isVoid: ifTrue('The till has taken it back as a mistake.'),
   })
   .meta({ id: 'Receipt' }) satisfies z.ZodType<ReceiptBody>
 
 const number = (min: number) => field.integer(min, Number.MAX_SAFE_INTEGER).meta({ examples: [1] })
 
-const report = z.strictObject({
-  number: number(1),
-  id: reportId,
-  atMs: field.integer(0, Number.MAX_SAFE_INTEGER).meta({ examples: [1_772_366_400_000] }),
-  kind: z.enum(reportKinds).meta({ examples: ['sale'] }),
-  lines: z
-    .array(
-      z.strictObject({
-        itemId: field.itemId,
-        quantity: field.unitsForSale,
-        price: field
-          .integer(1, AMOUNT_MAX)
-          .meta({ description: 'In a sale: for one unit.', examples: [1999] })
-          .optional(),
-      }),
-    )
-    .max(storeLimits.linesEach),
-  position: number(0).meta({ description: 'In a count: that of the last news.' }).optional(),
-  order: z.strictObject({ id: number(1), offer: number(1) }).optional(),
-})
+const report = z
+  .strictObject({
+    number: number(1),
+    id: reportId,
+    atMs: field.integer(0, Number.MAX_SAFE_INTEGER).meta({ examples: [1_772_366_400_000] }),
+    kind: z.enum(reportKinds).meta({ examples: ['sale'] }),
+    lines: z
+      .array(
+        z.strictObject({
+          itemId: field.itemId,
+          quantity: field.unitsForSale,
+          price: field
+            .integer(1, AMOUNT_MAX)
+            .meta({ description: 'In a sale: for one unit.', examples: [1999] })
+            .optional(),
+          isCounted: flag('In a void: a count after the sale has these units already.').optional(),
+        }),
+      )
+      .max(storeLimits.linesEach),
+    position: number(0).meta({ description: 'In a count: that of the last news.' }).optional(),
+    order: z.strictObject({ id: number(1), offer: number(1) }).optional(),
+    receipt: z
+      .strictObject({ number: number(1), id: reportId })
+      .meta({ description: 'In a void or a return: the report of the sale.' })
+      .optional(),
+  })
+  .refine((one) => !takesBack(one) || one.receipt !== undefined, {
+    error: 'must name the sale that is taken back',
+    path: ['receipt'],
+  })
 
 export const tillRequest = z.strictObject({
   epoch: number(0).meta({ description: 'That of the last news, or 0.' }),
@@ -160,6 +173,13 @@ export const tillRequest = z.strictObject({
     .array(report, { error: 'must be a list' })
     .max(storeLimits.reports, { error: `must be at most ${storeLimits.reports}` }),
 }) satisfies z.ZodType<TillRequest>
+
+const code = (example: string) =>
+  z
+    .string()
+    .meta({ examples: [example] })
+    .nullable()
+    .optional()
 
 const countRound = z
   .int()
@@ -177,7 +197,15 @@ export const tillAnswer = z.object({
       countRound,
       isWhole: flag('False: it has only the shelves that have changed.'),
       shelves: z.array(
-        z.object({ ...named, ...shelfUnits, price: money, isRemoved: z.boolean(), countRound }),
+        z.object({
+          ...named,
+          ...shelfUnits,
+          price: money,
+          isRemoved: z.boolean(),
+          sku: code('LAMP-1'),
+          barcode: code('4006381333931'),
+          countRound,
+        }),
       ),
       orders: z.array(
         z.object({

@@ -1,7 +1,14 @@
 /** `./agora seller stores`, and the commands below it. */
 import type { Command } from 'commander'
 import { formatMoney } from '../../common/money.ts'
-import type { ReceiptBody, StockBody, StoreBody, StoreOrderBody } from '../../common/stores.ts'
+import {
+  keptOf,
+  type ReceiptBody,
+  returnsText,
+  type StockBody,
+  type StoreBody,
+  type StoreOrderBody,
+} from '../../common/stores.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { withNextPages } from '../../roles/api/account-client.ts'
 import type { PageBody } from '../../roles/api/bodies.ts'
@@ -166,9 +173,9 @@ const orderColumns: readonly ShownColumn<StoreOrderBody>[] = [
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
 ]
 
-function totalText({ lines }: ReceiptBody, decimals: number | undefined): string {
-  const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
-  return lines[0] ? formatMoney({ ...lines[0].price, amount }, decimals) : ''
+function totalText(receipt: ReceiptBody, decimals: number | undefined): string {
+  const [first] = receipt.lines
+  return first ? formatMoney({ ...first.price, amount: keptOf(receipt) }, decimals) : ''
 }
 
 const receiptColumns: readonly ShownColumn<ReceiptBody>[] = [
@@ -176,6 +183,7 @@ const receiptColumns: readonly ShownColumn<ReceiptBody>[] = [
   { title: 'sold at', value: ({ soldAt }) => shownTime(soldAt) },
   { title: 'units', value: linesText, mayCut: true, fit: wrap },
   { title: 'total', value: totalText, align: 'right' },
+  { title: '', value: returnsText },
 ]
 
 function addLists(stores: Command, context: () => Context): void {

@@ -84,10 +84,10 @@ export const productsAnswers: Answers = {
     const changed = tables
       .all(shelves)
       .filter(({ store_id, position }) => store_id === id && position > Number(since))
-      .map((shelf) => ({
-        ...tables.all(items).find((one) => one.serial === shelf.serial),
-        ...shelf,
-      }))
+      .map((shelf) => {
+        const item = tables.all(items).find((one) => one.serial === shelf.serial)
+        return { ...item, barcode: item?.details?.barcode, ...shelf }
+      })
     return [
       {
         ...store,

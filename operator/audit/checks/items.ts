@@ -77,6 +77,16 @@ export function* checkHolds(serial: number, books: ProductsRecords['holds']): Di
 }
 
 export function* checkStore(store: number, { shelves }: ProductsRecords['stores']): Differences {
+  for (const { item_id: id, returned = 0, taken_back: takenBack = 0 } of shelves) {
+    if (returned === takenBack) continue
+    yield {
+      kind: 'shelf-sold',
+      subject: id,
+      part: `${store} returned`,
+      facts: { returned, takenBack },
+      sentence: `The receipts of store ${store} count ${units(returned)} of item ${id} as returned, but its voids and returns have ${takenBack}.`,
+    }
+  }
   for (const { item_id: id, sold, on_receipts: onReceipts } of shelves) {
     if (sold === onReceipts) continue
     yield {

@@ -19,6 +19,7 @@ const description = `Send the key of the store as \`Authorization: Bearer …\`.
 
 - Send the oldest reports that are not taken yet, and repeat them until they are. Each counts once.
 - Keep them afterwards. If \`lastReport\` falls, the marketplace was restored: send those after it again.
+- A \`void\` or a \`return\` names its \`receipt\`, and takes back no more than is left on it. During an upgrade it may get 400 or 503: send it again later.
 - A request has at most ${storeLimits.lines} lines and 256 KiB.
 - Call every few seconds, also without reports. Otherwise the store goes offline.`
 
@@ -57,9 +58,14 @@ export async function answerTill(
   const before: TillNews | null = JSON.parse(news.json)
   if (before !== null && skipsForgotten(asked, before)) return { taken: [], news: before }
   if (asked.reports.length > 0 || news.needsTouch) {
-    const reports = asked.reports.map(({ lines, order, position = 0, ...report }) => ({
+    const reports = asked.reports.map(({ lines, order, receipt, position = 0, ...report }) => ({
       ...report,
-      lines: lines.map(({ price = 0, ...line }) => ({ ...line, price })),
+      lines: lines.map(({ price = 0, isCounted, ...line }) => ({
+        ...line,
+        price,
+        ...(isCounted && { isCounted }),
+      })),
+      receipt: receipt ?? null,
       order: order ?? null,
       position,
     }))

@@ -37,7 +37,12 @@ export function storeContract(market: () => Market): void {
       '204',
       '404 ORDER_NOT_FOUND',
     ])
-    expect((await sell('listReceipts', { params })).body.items).toHaveLength(1)
+    const voided = { number: 2, id: 'bcdefghi', atMs: 0, kind: 'void', lines: [] }
+    const send = (one: object) =>
+      sell('sendReports', { params, token: key, body: { epoch: 0, position: 0, reports: [one] } })
+    expect(outcomeOf(await send(voided))).toBe('400 INVALID_ARGUMENT')
+    await send({ ...voided, receipt: { number: 1, id: 'abcdefgh' } })
+    expect((await sell('listReceipts', { params })).body.items).toMatchObject([{ isVoid: true }])
     expect(outcomeOf(await sell('removeItems', { body: { ids: [itemId] } }))).toBe(
       '409 STILL_IN_STORES',
     )
