@@ -2,7 +2,7 @@
  * The reports that the marketplace has taken. A till keeps them for a while, because a marketplace
  * that is restored from a backup forgets the latest ones.
  */
-import type { Report } from '../common/stores.ts'
+import type { Booked } from './booked.ts'
 
 const DAY_MS = 86_400_000
 
@@ -10,7 +10,7 @@ const DAY_MS = 86_400_000
 export const answeredLimits = { forMs: 30 * DAY_MS, lines: 200_000 } as const
 
 /** `runMs`: see Answered. */
-type Kept = { readonly report: Report; readonly runMs: number }
+type Kept = { readonly report: Booked; readonly runMs: number }
 
 export type AnsweredSummary = {
   readonly kept: readonly Kept[]
@@ -37,7 +37,7 @@ export class Answered {
   }
 
   /** Also drops the oldest reports beyond the limits. Without `clockMs`, no time has passed. */
-  add(reports: readonly Report[], clockMs = this.#clockMs): void {
+  add(reports: readonly Booked[], clockMs = this.#clockMs): void {
     this.#runMs += Math.min(DAY_MS, Math.max(0, clockMs - this.#clockMs))
     this.#clockMs = clockMs
     for (const report of reports) {
@@ -55,8 +55,13 @@ export class Answered {
     if (dropped > 0) this.#kept.splice(0, dropped)
   }
 
+  /** This number and all later ones, in their order. */
+  from(number: number): Booked[] {
+    return this.#kept.flatMap(({ report }) => (report.number >= number ? report : []))
+  }
+
   /** Removes the reports after this number, and returns them in their order. */
-  takeAfter(number: number): Report[] {
+  takeAfter(number: number): Booked[] {
     const later = this.#kept.filter(({ report }) => report.number > number)
     this.#kept = this.#kept.filter(({ report }) => report.number <= number)
     for (const one of later) this.#lines -= linesOf(one)

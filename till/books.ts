@@ -4,8 +4,15 @@
  * The stock that it shows is the last news of the marketplace, with the reports on top that are
  * not taken yet. When they are, the answer brings news that includes them.
  */
-import type { Report, TillAnswer, TillNews, TillOrder, TillShelf } from '../common/stores.ts'
+import {
+  type TillAnswer,
+  type TillNews,
+  type TillOrder,
+  type TillShelf,
+  takesBack,
+} from '../common/stores.ts'
 import { Answered, type AnsweredSummary } from './answered.ts'
+import { type Booked, type FileRun, isOnReceipt } from './booked.ts'
 import { Floor } from './floor.ts'
 
 export type Connection = {
@@ -33,16 +40,35 @@ type Facts = Pick<TillNews, 'name' | 'epoch' | 'position' | 'lastReport' | 'coun
   /** How many answers it has stored. */
   readonly answers: number
   readonly orders: readonly TillOrder[]
-  /** The latest sales that are taken, oldest first. */
-  readonly receipts: readonly Report[]
+  /** The latest sales, voids and returns that are taken, oldest first. */
+  readonly receipts: readonly Booked[]
+  /** Voids and returns of which the marketplace has only a count so far (booked.ts). */
+  readonly owed: readonly Booked[]
+  /** The journal has lost reports after this one, which may have taken receipts back. */
+  readonly unsureUpTo: number
+  /** The latest files of orders, oldest first. */
+  readonly files: readonly FileRun[]
+  /** How far the till's clock was ahead of the marketplace's. 0: close enough. */
+  readonly clockAheadMs: number
+  /** The latest time that its clock has shown, since the marketplace last agreed with it. */
+  readonly latestMs: number
   /** By item id: the names of what the store had before the latest restore, and not after it. */
   readonly lostNames: Readonly<Record<string, string>>
 }
 
-/** Journals of version 2 have no `atMs`, no `answered` and no `forgotten`. */
+/**
+ * Journals of version 2 have no `atMs`, no `answered` and no `forgotten`. Those of version 3 have
+ * no codes, voids, returns and notes.
+ */
 export type Entry =
-  | { readonly type: 'report'; readonly report: Report }
-  | { readonly type: 'answer'; readonly answer: TillAnswer; readonly atMs?: number }
+  | { readonly type: 'report'; readonly report: Booked }
+  | {
+      readonly type: 'answer'
+      readonly answer: TillAnswer
+      readonly atMs?: number
+      /** The voids and returns among the taken reports were sent as counts. */
+      readonly isBeforeUpgrade?: true
+    }
   // The marketplace has no reports after this number any more, so they are pending again.
   | { readonly type: 'forgotten'; readonly after: number }
   | { readonly type: 'facts'; readonly facts: Partial<Facts> }
@@ -55,6 +81,7 @@ export type Entry =
   | { readonly type: 'damaged' }
 
 const RECEIPTS_KEPT = 100
+const FILES_KEPT = 1_000
 
 export class Books {
   facts: Facts = {
@@ -70,10 +97,15 @@ export class Books {
     answers: 0,
     orders: [],
     receipts: [],
+    owed: [],
+    unsureUpTo: 0,
+    files: [],
+    clockAheadMs: 0,
+    latestMs: 0,
     lostNames: {},
   }
   /** The reports that are not taken yet, oldest first. */
-  pending: Report[] = []
+  pending: Booked[] = []
   /** As the marketplace has last told them. */
   #shelves = new Map<string, TillShelf>()
   #answered = new Answered()
@@ -85,20 +117,26 @@ export class Books {
     return this.#floor
   }
 
+  /** Those with this number or a later one, as far as the till still has them. */
+  reportsFrom(number: number): Booked[] {
+    const all = [...this.facts.receipts, ...this.#answered.from(number), ...this.pending]
+    const byId = new Map(all.map((report) => [`${report.number} ${report.id}`, report]))
+    return [...byId.values()].filter((report) => report.number >= number)
+  }
+
   apply(entry: Entry): void {
     switch (entry.type) {
       case 'report':
-        this.pending.push(entry.report)
-        this.#floor?.apply(entry.report)
-        this.#note({ lastNumber: Math.max(this.facts.lastNumber, entry.report.number) })
+        this.#applyReport(entry.report)
         break
       case 'answer':
-        this.#applyAnswer(entry.answer, entry.atMs)
+        this.#applyAnswer(entry)
         break
       case 'forgotten':
         this.pending = [...this.#answered.takeAfter(entry.after), ...this.pending]
         this.#floor = undefined
         this.#note({ receipts: this.facts.receipts.filter(({ number }) => number <= entry.after) })
+        this.#note({ owed: this.facts.owed.filter(({ number }) => number <= entry.after) })
         break
       case 'facts':
         this.#note(entry.facts)
@@ -127,22 +165,44 @@ export class Books {
     this.facts = { ...this.facts, ...facts }
   }
 
-  #applyAnswer({ taken, news }: TillAnswer, atMs: number | undefined): void {
+  #applyReport(report: Booked): void {
+    this.pending.push(report)
+    this.#floor?.apply(report)
+    const { lastNumber, latestMs, files } = this.facts
+    this.#note({
+      lastNumber: Math.max(lastNumber, report.number),
+      latestMs: Math.max(latestMs, report.atMs),
+    })
+    const file = report.notes?.file
+    if (file === undefined) return
+    const others = files.filter(({ path }) => path !== file.path)
+    this.#note({ files: [...others, { ...file, receipt: report.number }].slice(-FILES_KEPT) })
+  }
+
+  #applyAnswer({ answer, atMs, isBeforeUpgrade }: Extract<Entry, { type: 'answer' }>): void {
+    const { taken, news } = answer
     const numbers = new Set(taken)
     const answered = this.pending.filter(({ number }) => numbers.has(number))
     this.#answered.add(answered, atMs)
-    const sold = answered.filter(({ kind }) => kind === 'sale')
+    const sold = answered.filter(isOnReceipt)
     this.pending = this.pending.filter(({ number }) => !numbers.has(number))
     this.#floor = undefined
     const { receipts, answers, lastNumber } = this.facts
     const latest = [...receipts, ...sold].slice(-RECEIPTS_KEPT)
     this.#note({ receipts: latest, answers: answers + 1, outage: null })
+    const owed = this.facts.owed.filter(({ number }) => !numbers.has(number))
+    this.#note({
+      owed: isBeforeUpgrade ? [...owed, ...answered.filter(takesBack)] : owed,
+      latestMs: Math.max(this.facts.latestMs, atMs ?? 0),
+    })
     if (news === null) return
 
     const { name, epoch, position, lastReport, countRound, orders, isWhole } = news
     if (epoch !== this.facts.epoch) this.#noteLost(news.shelves)
+    // During an upgrade, some replicas tell no codes. The known ones stay.
+    const told = news.shelves.map((shelf) => ({ ...this.#shelves.get(shelf.itemId), ...shelf }))
     if (isWhole) this.#shelves.clear()
-    for (const shelf of news.shelves) this.#shelves.set(shelf.itemId, shelf)
+    for (const shelf of told) this.#shelves.set(shelf.itemId, shelf)
     this.#note({ name, epoch, position, lastReport, countRound, orders })
     this.#note({ lastNumber: Math.max(lastNumber, lastReport) })
   }

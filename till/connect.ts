@@ -5,8 +5,15 @@ import type { Connection } from './books.ts'
 import { Journal } from './journal.ts'
 import { clientFor, Link, send } from './link.ts'
 import { Till } from './till.ts'
+import type { Warning } from './view.ts'
+import { clockWarnings, diskWarnings } from './warnings.ts'
 
-export type OpenTill = { readonly till: Till; readonly link: Link; close(): void }
+export type OpenTill = {
+  readonly till: Till
+  readonly link: Link
+  warnings(): Warning[]
+  close(): void
+}
 
 export function openTill(folder: string): OpenTill {
   const journal = new Journal(folder)
@@ -16,7 +23,11 @@ export function openTill(folder: string): OpenTill {
     link.close()
     journal.close()
   }
-  return { till, link, close }
+  const warnings = (): Warning[] => [
+    ...diskWarnings(folder),
+    ...clockWarnings(till.books, Date.now()),
+  ]
+  return { till, link, warnings, close }
 }
 
 /**

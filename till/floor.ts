@@ -4,12 +4,14 @@
  * because the group knows more, its news corrects this.
  */
 import {
-  type Report,
+  type Places,
   type TillOrder,
   type TillShelf,
   type Units,
+  takesBack,
   unitsOn,
 } from '../common/stores.ts'
+import type { Booked } from './booked.ts'
 
 /** `isAccepting`: the cashier has accepted it, but the marketplace may have passed it on before. */
 export type FloorOrder = TillOrder & { readonly isAccepting?: true }
@@ -21,17 +23,18 @@ export class Floor {
   constructor(
     shelves: ReadonlyMap<string, TillShelf>,
     orders: readonly TillOrder[],
-    pending: readonly Report[],
+    pending: readonly Booked[],
   ) {
     this.shelves = new Map(shelves)
     this.orders = new Map(orders.map((order) => [order.id, order]))
     for (const report of pending) this.apply(report)
   }
 
-  apply({ kind, lines, order: named }: Report): void {
+  apply({ kind, lines, order: named, notes }: Booked): void {
     const known = named && this.orders.get(named.id)
     const order = known?.offer === named?.offer ? known : undefined
-    for (const line of lines) {
+    for (const [at, line] of lines.entries()) {
+      if (takesBack({ kind })) this.#putBack(line.itemId, notes?.places?.[at])
       if (kind === 'sale') this.#takeOff(line)
       if (kind === 'count') this.#count(line)
       if (kind === 'give-back') this.#giveBack(line)
@@ -67,6 +70,17 @@ export class Floor {
       missing -= line.quantity
     }
     return losers
+  }
+
+  /** Where a sale takes these units from, once the orders that lose them are given up. */
+  placesOf({ itemId, quantity }: Units): Places {
+    const { own = 0, online = 0, promised = 0 } = this.shelves.get(itemId) ?? {}
+    const fromOwn = Math.min(own, quantity)
+    return { own: fromOwn, online: Math.min(online + promised, quantity - fromOwn) }
+  }
+
+  #putBack(itemId: string, to: Places = { own: 0, online: 0 }): void {
+    this.#change(itemId, ({ own, online }) => ({ own: own + to.own, online: online + to.online }))
   }
 
   #takeOff(line: Units): void {

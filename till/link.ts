@@ -1,13 +1,18 @@
 /** Carries the reports of a till to the seller servers, and brings back the news of its store. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { TillAnswer, TillRequest } from '../common/stores.ts'
+import { type TillAnswer, type TillRequest, takesBack } from '../common/stores.ts'
+import { AWAITS_UPGRADE } from '../platform/http/problem.ts'
 import { ApiProblem } from '../roles/api/api-problem.ts'
 import { type ApiClient, createApiClient } from '../roles/api/http-client.ts'
 import type { Connection } from './books.ts'
-import type { Till } from './till.ts'
+import type { Till, Wish } from './till.ts'
 
 /** How often a running till asks for news. */
 const INTERVAL_MS = 2_000
+/** How often it tries whether the marketplace is upgraded, while it waits for that. */
+const UPGRADE_INTERVAL_MS = 30_000
+/** Codes that were edited during an upgrade are in no news, so it asks for all now and then. */
+const ALL_SHELVES_INTERVAL_MS = 3_600_000
 
 type Address = Omit<Connection, 'openedAt'>
 
@@ -19,11 +24,21 @@ export function clientFor({ servers, ca, key }: Address, signal: AbortSignal): A
 
 /** Throws ApiProblem. */
 export async function send(api: ApiClient, storeId: number, body: TillRequest) {
+  return (await sendTimed(api, storeId, body)).answer
+}
+
+/** `atMs`: by the clock of the server, or NaN. */
+async function sendTimed(api: ApiClient, storeId: number, body: TillRequest) {
   const path = `/v1/stores/${storeId}/reports`
-  const answer = (await api.request<TillAnswer>({ method: 'post', path, body })).body
-  if (Array.isArray(answer?.taken) && answer.news !== undefined) return answer
+  const { body: answer, headers } = await api.request<TillAnswer>({ method: 'post', path, body })
+  const atMs = Date.parse(headers.date ?? '')
+  if (Array.isArray(answer?.taken) && answer.news !== undefined) return { answer, atMs }
   throw new ApiProblem(502, { code: 'UNAVAILABLE', detail: 'This is not a server of Agora' })
 }
+
+/** How a server or a group says that it knows no voids and returns. */
+const needsUpgrade = (error: unknown): boolean =>
+  error instanceof ApiProblem && (error.status === 400 || error.detail.startsWith(AWAITS_UPGRADE))
 
 export class Link {
   /** Why the last exchange has failed. */
@@ -34,6 +49,9 @@ export class Link {
   #last: Promise<unknown> = Promise.resolve()
   /** The next exchange, while it has not begun. Callers share it. */
   #next: Promise<boolean> | undefined
+  /** By performance.now(), which nobody sets. */
+  #upgradeDueMs = 0
+  #allShelvesDueMs = performance.now() + ALL_SHELVES_INTERVAL_MS
 
   constructor(till: Till) {
     this.#till = till
@@ -70,6 +88,11 @@ export class Link {
     if (this.#till.books.facts.outage === null) this.#soon().catch(() => undefined)
   }
 
+  /** The next exchange also fetches all shelves, not only those that have changed. */
+  wantAllShelves(): void {
+    this.#allShelvesDueMs = 0
+  }
+
   close(): void {
     this.#closing.abort()
     this.#client?.api.close()
@@ -94,12 +117,11 @@ export class Link {
       this.#client?.api.close()
       this.#client = { api: clientFor(connection, signal), of: connection }
     }
-    const [asked, sinceMs] = [this.#till.ask(), Date.now()]
+    const [{ api }, sinceMs] = [this.#client, Date.now()]
+    const ask = (wish?: Wish): Promise<boolean> => this.#ask(api, connection.storeId, wish)
     try {
-      const answer = await send(this.#client.api, connection.storeId, asked.request)
-      if (signal.aborted) return false
-      this.#till.noteDecimals(this.#client.api.currencyDecimals)
-      this.#till.takeAnswer(asked, answer)
+      if (!(await ask())) await ask('before the upgrade')
+      if (this.#till.books.pending.length === 0) for (const wish of this.#wishes()) await ask(wish)
       this.problem = undefined
       return true
     } catch (error) {
@@ -108,6 +130,37 @@ export class Link {
       this.#fail(sinceMs, error.detail, error.status === 401)
       return false
     }
+  }
+
+  /** Resolves with false if the marketplace is too old for the voids and returns among them. */
+  async #ask(api: ApiClient, storeId: number, wish: Wish | undefined): Promise<boolean> {
+    const asked = this.#till.ask(wish)
+    try {
+      const { answer, atMs } = await sendTimed(api, storeId, asked.request)
+      this.#closing.signal.throwIfAborted()
+      this.#till.noteDecimals(api.currencyDecimals)
+      this.#till.takeAnswer(asked, answer)
+      if (!Number.isNaN(atMs)) this.#till.noteClock(atMs)
+      return true
+    } catch (error) {
+      if (needsUpgrade(error) && asked.request.reports.some(takesBack)) return false
+      throw error
+    }
+  }
+
+  /** What is due besides the usual exchange. */
+  *#wishes(): Generator<Wish> {
+    const { facts, floor } = this.#till.books
+    const nowMs = performance.now()
+    const lacksCodes = [...floor.shelves.values()].some(({ sku }) => sku === undefined)
+    if ((lacksCodes || facts.owed.length > 0) && nowMs >= this.#upgradeDueMs) {
+      this.#upgradeDueMs = nowMs + UPGRADE_INTERVAL_MS
+      if (lacksCodes) this.wantAllShelves()
+      if (facts.owed.length > 0) yield 'owed reports'
+    }
+    if (nowMs < this.#allShelvesDueMs) return
+    this.#allShelvesDueMs = nowMs + ALL_SHELVES_INTERVAL_MS
+    yield 'all shelves'
   }
 
   #fail(sinceMs: number, problem: string, isKeyRefused = false): void {

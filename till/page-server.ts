@@ -13,6 +13,7 @@ import { createLogger } from '../platform/observability/log.ts'
 import * as field from '../roles/api/fields.ts'
 import { tokenHash } from '../roles/server/sessions.ts'
 import type { OpenTill } from './connect.ts'
+import { findSale } from './returns.ts'
 import { receiptsOf, shelvesOf, statusOf, type TillView } from './view.ts'
 
 const RECEIPTS_SHOWN = 20
@@ -35,13 +36,19 @@ export async function serveTillPage(opened: OpenTill, address: HostPort) {
   return { url: `${server.url}/#key=${key}`, close: () => server.close(0) }
 }
 
-function serveView(routes: Express, { till }: OpenTill): void {
+function serveView(routes: Express, { till, warnings }: OpenTill): void {
+  routes.get(
+    '/v1/receipts/:number',
+    route({ params: z.object({ number: z.coerce.number().int() }) }, async ({ params }) => ({
+      body: findSale(params.number, till.books).receipt,
+    })),
+  )
   const query = z.object({ seen: z.string().optional() })
   routes.get(
     '/v1/till',
     route({ query }, async (input) => {
       const { books } = till
-      const status = statusOf(books, Date.now())
+      const status = statusOf(books, Date.now(), warnings())
       const version = JSON.stringify([books.facts.answers, books.facts.lastNumber, status])
       if (input.query.seen === version) return {}
       const view: TillView = {
@@ -76,6 +83,11 @@ function serveActions(routes: Express, { till, link }: OpenTill): void {
 
   post('/v1/sales', z.object({ id, lines: lines(field.units), anyway: z.boolean() }), (sale) =>
     till.sell(sale.lines, sale),
+  )
+  const receipt = z.object({ id, receipt: z.int() })
+  post('/v1/voids', receipt, (wish) => till.takeBack(wish.receipt, undefined, wish.id))
+  post('/v1/returns', receipt.extend({ lines: lines(field.units) }), (wish) =>
+    till.takeBack(wish.receipt, wish.lines, wish.id),
   )
   post('/v1/counts', z.object({ lines: lines(field.unitsForSale) }), (counted) =>
     till.count(counted.lines),

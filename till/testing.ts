@@ -8,6 +8,8 @@ export const lamp: TillShelf = {
   name: 'Lamp',
   price: { amount: 1_200, currency: 'USD' },
   isRemoved: false,
+  sku: 'LAMP-1',
+  barcode: '036000291452',
   countRound: 0,
   ...{ own: 2, online: 1, promised: 0, recall: 0 },
 }

@@ -6,7 +6,6 @@ import { randomBytes } from 'node:crypto'
 import { AppError } from '../common/errors.ts'
 import { QUANTITY_MAX, totalOf } from '../common/money.ts'
 import {
-  type Report,
   storeLimits,
   type TillAnswer,
   type TillRequest,
@@ -14,9 +13,12 @@ import {
   type Units,
   unitsOn,
 } from '../common/stores.ts'
+import { asSent, asSentBeforeUpgrade, type Booked, type FileRun } from './booked.ts'
 import type { Books, Connection, Entry } from './books.ts'
 import type { FloorOrder } from './floor.ts'
+import { returnOf } from './returns.ts'
 import { type Receipt, receiptOf } from './view.ts'
+import { CLOCK_OFF_MS } from './warnings.ts'
 
 export type Disk = {
   read(): Books
@@ -29,15 +31,24 @@ export type SaleOptions = {
   readonly anyway?: boolean | undefined
   /** A repeat with the same id gets the first receipt. Default: a new one. */
   readonly id?: string | undefined
+  /** It is an order of a file. `after`: the last receipt of that file, as the caller knows it. */
+  readonly file?: { readonly run: FileRun; readonly after: number | undefined }
 }
 
 export type OrderAction = 'accept' | 'refuse' | 'hand-over'
 
 /** `answers`: how many answers the till had stored when it asked. */
-export type Asked = { readonly request: TillRequest; readonly answers: number }
+export type Asked = {
+  readonly request: TillRequest
+  readonly answers: number
+  readonly wish?: Wish | undefined
+}
+
+/** What a request asks for, if not the usual. booked.ts explains the last two. */
+export type Wish = 'all shelves' | 'before the upgrade' | 'owed reports'
 
 /** A report that has no number and no time yet. */
-type Draft = Omit<Report, 'number' | 'id' | 'atMs'> & { readonly id?: string | undefined }
+type Draft = Omit<Booked, 'number' | 'id' | 'atMs'> & { readonly id?: string | undefined }
 
 const randomId = (): string => randomBytes(8).toString('hex')
 
@@ -65,13 +76,12 @@ export class Till {
   }
 
   /** OUT_OF_STOCK says what `anyway` would do. ITEM_NOT_FOUND, QUANTITY_LIMIT. */
-  sell(wanted: readonly Units[], { anyway = false, id }: SaleOptions = {}): Receipt {
-    let earlier: Report | undefined
-    const after = this.#disk.write((books) => {
-      const isSame = (report: Report): boolean => report.id === id
-      if (id !== undefined)
-        earlier = books.pending.find(isSame) ?? books.facts.receipts.find(isSame)
-      if (earlier !== undefined) return []
+  sell(wanted: readonly Units[], { anyway = false, id, file }: SaleOptions = {}): Receipt {
+    return this.#print(id, (books) => {
+      const known = file && books.facts.files.find(({ path }) => path === file.run.path)
+      if (known?.receipt !== file?.after) {
+        throw new AppError('VERSION_MISMATCH', { message: 'Another process is selling this file.' })
+      }
       const lines = checked(addedUp(wanted), books).map(({ shelf, ...line }) => {
         return { ...line, price: shelf.price }
       })
@@ -81,9 +91,35 @@ export class Till {
       const warnings = anyway ? [] : lines.flatMap((line) => warningAbout(line, books))
       if (warnings.length > 0) throw new AppError('OUT_OF_STOCK', { message: warnings.join('\n') })
       const priced = lines.map((line) => ({ ...line, price: line.price.amount }))
-      return this.#reports(books, ...givenUp(priced, books), { kind: 'sale', lines: priced, id })
+      const notes = {
+        ...(anyway && { places: lines.map((line) => books.floor.placesOf(line)) }),
+        ...(file && { file: file.run }),
+      }
+      const sale: Draft = { kind: 'sale', lines: priced, id, ...((anyway || file) && { notes }) }
+      return [...givenUp(priced, books), sale]
     })
-    return receiptOf(earlier ?? (after.pending.at(-1) as Report), after)
+  }
+
+  /**
+   * Takes back units of a sale. Without `units`, it voids all that is left of it. `id`: as for a
+   * sale. SALE_NOT_FOUND, NOT_REFUNDABLE.
+   */
+  takeBack(receipt: number, units?: readonly Units[], id?: string): Receipt {
+    return this.#print(id, (books) => [
+      { ...returnOf(receipt, units && addedUp(units), books), id },
+    ])
+  }
+
+  /** The last draft is the receipt. */
+  #print(id: string | undefined, decide: (books: Books) => readonly Draft[]): Receipt {
+    let earlier: Booked | undefined
+    const after = this.#disk.write((books) => {
+      const isSame = (report: Booked): boolean => report.id === id
+      if (id !== undefined)
+        earlier = books.pending.find(isSame) ?? books.facts.receipts.find(isSame)
+      return earlier === undefined ? this.#reports(books, ...decide(books)) : []
+    })
+    return receiptOf(earlier ?? (after.pending.at(-1) as Booked), after)
   }
 
   /** For each item, all units that lie in the store. ITEM_NOT_FOUND, QUANTITY_LIMIT. */
@@ -125,17 +161,20 @@ export class Till {
   }
 
   /** The oldest reports that are not taken yet. */
-  ask(): Asked {
+  ask(wish?: Wish): Asked {
     const { pending, facts } = this.books
     let lines = 0
-    const reports = pending.slice(0, storeLimits.reports).filter((report) => {
-      lines += report.lines.length
-      return lines <= storeLimits.lines
-    })
-    return {
-      request: { epoch: facts.epoch, position: facts.position, reports },
-      answers: facts.answers,
-    }
+    const due = wish === 'owed reports' ? facts.owed : pending
+    const reports = due
+      .slice(0, storeLimits.reports)
+      .filter((report) => {
+        lines += report.lines.length
+        return lines <= storeLimits.lines
+      })
+      .map(wish === 'before the upgrade' ? asSentBeforeUpgrade : asSent)
+    // With reports, the marketplace needs the true position to tell whether it has lost some.
+    const position = wish === 'all shelves' && reports.length === 0 ? 0 : facts.position
+    return { request: { epoch: facts.epoch, position, reports }, answers: facts.answers, wish }
   }
 
   takeAnswer(asked: Asked, answer: TillAnswer): void {
@@ -144,7 +183,7 @@ export class Till {
     if (recalledIn(this.books).length > 0) this.#giveBack()
   }
 
-  #noteAnswer({ answers }: Asked, answer: TillAnswer): void {
+  #noteAnswer({ answers, wish }: Asked, answer: TillAnswer): void {
     this.#disk.write((books) => {
       const { facts } = books
       // Another process was faster, and its news may be newer.
@@ -156,8 +195,14 @@ export class Till {
       const start = isOutOfStep ? this.#reports(books, { kind: 'start', lines: [] }) : []
       const forgotten: Entry[] =
         lastReport < facts.lastReport ? [{ type: 'forgotten', after: lastReport }] : []
+      const unsure: Entry[] =
+        lastReport > facts.lastNumber
+          ? [{ type: 'facts', facts: { unsureUpTo: facts.lastNumber } }]
+          : []
+      const atMs = Math.round(this.#nowMs())
+      const how = wish === 'before the upgrade' && { isBeforeUpgrade: true as const }
       // In this order, because a power cut may leave only the first entries.
-      return [...forgotten, ...start, { type: 'answer', answer, atMs: Math.round(this.#nowMs()) }]
+      return [...unsure, ...forgotten, ...start, { type: 'answer', answer, atMs, ...how }]
     })
   }
 
@@ -166,6 +211,18 @@ export class Till {
     if (currencyDecimals === undefined) return
     if (currencyDecimals === this.books.facts.currencyDecimals) return
     this.#disk.write(() => [{ type: 'facts', facts: { currencyDecimals } }])
+  }
+
+  /** `theirsMs`: what the clock of the marketplace shows now. Only a change is written down. */
+  noteClock(theirsMs: number): void {
+    const nowMs = Math.round(this.#nowMs())
+    const clockAheadMs = Math.abs(nowMs - theirsMs) < CLOCK_OFF_MS ? 0 : nowMs - theirsMs
+    const known = this.books.facts
+    // It was right to set back a clock that is right now.
+    const latestMs = clockAheadMs === 0 ? Math.min(known.latestMs, nowMs) : known.latestMs
+    const isSame = Math.abs(clockAheadMs - known.clockAheadMs) < CLOCK_OFF_MS / 2
+    if (isSame && latestMs === known.latestMs) return
+    this.#disk.write(() => [{ type: 'facts', facts: { clockAheadMs, latestMs } }])
   }
 
   /** `sinceMs`: when the request was sent. */

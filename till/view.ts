@@ -1,18 +1,45 @@
 /** The books of a till as people see them, at the prompt and on the page. */
-import type { Money } from '../common/money.ts'
+import { type Money, unitsIn } from '../common/money.ts'
 import {
   mustCount,
   type OrderLine,
   type Report,
   type TillShelf,
+  takesBack,
   unitsOn,
 } from '../common/stores.ts'
 import type { Books } from './books.ts'
 import type { FloorOrder } from './floor.ts'
 
 export type Receipt = Pick<Report, 'number' | 'id' | 'atMs'> & {
-  readonly lines: readonly (OrderLine & { readonly price: Money })[]
+  readonly lines: readonly (OrderLine & {
+    readonly price: Money
+    /** The part of `quantity` that was returned or voided since. */
+    readonly returned?: number
+    /** See Report. */
+    readonly isCounted?: true
+  })[]
+  /** As it was printed. */
   readonly total: Money
+  readonly isVoid?: true
+  /** Only for a void or a return: which of them it is, and the receipt that it takes back. */
+  readonly kind?: Report['kind']
+  readonly of?: number
+}
+
+export const titleOf = ({ number, kind, of }: Receipt): string =>
+  of === undefined
+    ? `Receipt ${number}`
+    : `${kind === 'void' ? 'Void of' : 'Return to'} receipt ${of}`
+
+export type Warning = {
+  readonly code:
+    | 'disk-full'
+    | 'disk-not-writable'
+    | 'disk-in-memory'
+    | 'clock-off'
+    | 'clock-set-back'
+  readonly text: string
 }
 
 export type Shelf = Omit<TillShelf, 'countRound'> & { readonly mustCount: boolean }
@@ -26,10 +53,13 @@ export type Status = {
   readonly isNetworkOff: boolean
   readonly isKeyRefused: boolean
   readonly salesToReport: number
+  /** Voids and returns. During an upgrade, they may have to wait although the till is online. */
+  readonly returnsToReport: number
   readonly offers: number
   readonly itemsToCount: number
   /** Undefined: the marketplace has not told them. */
   readonly currencyDecimals: number | undefined
+  readonly warnings: readonly Warning[]
 }
 
 export type TillView = {
@@ -48,26 +78,37 @@ export const restoredWarning =
 export const counted = (count: number, thing: string): string =>
   `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`
 
-export function statusOf({ facts, pending, floor }: Books, nowMs: number): Status {
+export function statusOf(
+  { facts, pending, floor }: Books,
+  nowMs: number,
+  warnings: readonly Warning[] = [],
+): Status {
   const { connection, name, outage, isNetworkOff, countRound } = facts
   const salesToReport = pending.filter(({ kind }) => kind === 'sale').length
   const state = outage === null ? 'online' : `offline for ${durationText(nowMs - outage.sinceMs)}`
+  const returnsToReport = pending.filter(takesBack).length + facts.owed.length
+  const toReport = [
+    ...(salesToReport > 0 ? [counted(salesToReport, 'sale')] : []),
+    ...(returnsToReport > 0 ? [counted(returnsToReport, 'return')] : []),
+  ].join(' and ')
   const isNew = ({ state, isAccepting }: FloorOrder): boolean => state === 'offered' && !isAccepting
   return {
     storeId: connection?.storeId ?? 0,
     name,
-    text: salesToReport === 0 ? state : `${state}, ${counted(salesToReport, 'sale')} to report`,
+    text: toReport === '' ? state : `${state}, ${toReport} to report`,
     isOnline: outage === null,
     isNetworkOff,
     isKeyRefused: outage?.isKeyRefused === true,
     salesToReport,
+    returnsToReport,
     offers: [...floor.orders.values()].filter(isNew).length,
     itemsToCount: [...floor.shelves.values()].filter((one) => mustCount(one, countRound)).length,
     currencyDecimals: facts.currencyDecimals,
+    warnings,
   }
 }
 
-function durationText(ms: number): string {
+export function durationText(ms: number): string {
   const minutes = Math.floor(ms / 60_000)
   if (minutes < 1) return `${Math.max(0, Math.floor(ms / 1_000))} s`
   if (minutes < 120) return `${minutes} min`
@@ -85,26 +126,36 @@ export function shelvesOf({ floor, facts }: Books): Shelf[] {
     .sort((a, b) => byName.compare(a.name, b.name))
 }
 
+/** `later`: reports that may have taken some of it back. */
 export function receiptOf(
-  { number, id, atMs, lines: sold }: Report,
+  { number, id, atMs, kind, lines: sold, receipt }: Report,
   { floor, facts }: Books,
+  later: readonly Report[] = [],
 ): Receipt {
   const currency = floor.shelves.values().next().value?.price.currency ?? 'XXX'
-  const lines = sold.map(({ itemId, quantity, price = 0 }) => {
+  const returns = later.filter((one) => one.receipt?.id === id)
+  const back = returns.flatMap((one) => one.lines)
+  const lines = sold.map(({ itemId, quantity, price = 0, isCounted }) => {
     const name = floor.shelves.get(itemId)?.name ?? facts.lostNames[itemId] ?? itemId
-    return { itemId, name, quantity, price: { amount: price, currency } }
+    const returned = unitsIn(back.filter((line) => line.itemId === itemId))
+    const since = { ...(returned > 0 && { returned }), ...(isCounted && { isCounted }) }
+    return { itemId, name, quantity, price: { amount: price, currency }, ...since }
   })
   const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
-  return { number, id, atMs, lines, total: { amount, currency } }
+  const isVoid = returns.some((one) => one.kind === 'void')
+  const more = { ...(isVoid && { isVoid }), ...(receipt && { kind, of: receipt.number }) }
+  return { number, id, atMs, lines, total: { amount, currency }, ...more }
 }
 
-/** Newest first. Of those that are reported, the till keeps only the latest. */
+/** The sales, newest first. Of those that are reported, only the latest. */
 export function receiptsOf(books: Books, limit: number): Receipt[] {
-  const sales = [...books.facts.receipts, ...books.pending.filter(({ kind }) => kind === 'sale')]
-  return sales
+  const all = [...books.facts.receipts, ...books.pending]
+  const returns = all.filter(takesBack)
+  return all
+    .filter(({ kind }) => kind === 'sale')
     .slice(-limit)
     .reverse()
-    .map((sale) => receiptOf(sale, books))
+    .map((sale) => receiptOf(sale, books, returns))
 }
 
 /** What the latest receipts have of the items that the store has lost in a restore. */
@@ -113,8 +164,9 @@ export function lostSales({ facts, floor, pending }: Books): OrderLine[] {
   if (lost.length === 0) return []
   const sold = new Map<string, number>()
   for (const { kind, lines } of [...facts.receipts, ...pending]) {
-    for (const { itemId, quantity } of kind === 'sale' ? lines : []) {
-      sold.set(itemId, (sold.get(itemId) ?? 0) + quantity)
+    const sign = Number(kind === 'sale') - Number(takesBack({ kind }))
+    for (const { itemId, quantity } of lines) {
+      sold.set(itemId, (sold.get(itemId) ?? 0) + sign * quantity)
     }
   }
   return lost

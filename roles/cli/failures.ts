@@ -134,6 +134,7 @@ function hintAtTill(code: string, context: TypedContext): string | undefined {
   const hints: Readonly<Record<string, string>> = {
     OUT_OF_STOCK: 'Nothing was sold. If the units are really there, add --anyway.',
     ITEM_NOT_FOUND: `Its items: ${typed('stock')}`,
+    SALE_NOT_FOUND: `Its receipts: ${typed('receipts')}`,
     ORDER_NOT_FOUND: `Its orders: ${typed('orders')}`,
     UNAUTHENTICATED: `For a new key: ./agora seller stores key ${context.role.split(' ')[1]}`,
     ROUTE_NOT_FOUND: 'Is this a server for sellers? Buyers have different ones.',

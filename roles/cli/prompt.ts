@@ -48,6 +48,8 @@ export type CommandReader = Commands & {
   readonly redrawsEveryMs?: number
   /** The ids that Tab offers for an operand of this name. */
   readonly valuesOf: ValuesOf
+  /** Gets each line first, as it was typed. Undefined: it is left to the commands. */
+  readonly runOther?: (line: string) => Promise<ExitCode | undefined>
 }
 
 /** Returns 0 at a terminal. For a script on standard input: the exit code of its last command. */
@@ -56,6 +58,9 @@ export async function readCommands(parts: CommandReader): Promise<ExitCode> {
   const isTerminal = process.stdin.isTTY === true
   let last: ExitCode = exitCodes.ok
   for await (const line of isTerminal ? typedLines(parts) : inputLines()) {
+    const other = await parts.runOther?.(line)
+    last = other ?? last
+    if (other !== undefined) continue
     const words = shellWords(line)
     if (words === undefined) {
       say('A quote is not closed.')

@@ -1,4 +1,6 @@
 /** What every command of a till gets, and what they all say about its state. */
+import { AppError } from '../../common/errors.ts'
+import type { OrderLine, TillShelf } from '../../common/stores.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { oneLine, styled } from '../../platform/terminal/style.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -40,8 +42,31 @@ export async function refresh(context: Context): Promise<void> {
   else await catchUp(context)
 }
 
+/** If the books refuse `work`, it gets a second try with news: the seller may have changed them. */
+export async function withFreshNews<Value>(context: Context, work: () => Value): Promise<Value> {
+  try {
+    return work()
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+    const { till, link } = context.open()
+    // A prompt knows that it is offline, and must not keep the next scan waiting.
+    if (context.inPrompt && till.books.facts.outage !== null) throw error
+    if (error.code === 'ITEM_NOT_FOUND') link.wantAllShelves()
+    else if (context.inPrompt) throw error
+    await catchUp(context)
+    return work()
+  }
+}
+
+export const itemsNow = (context: Context): TillShelf[] => [
+  ...context.open().till.books.floor.shelves.values(),
+]
+
+export const linesText = ({ lines }: { readonly lines: readonly OrderLine[] }): string =>
+  oneLine(lines.map(({ quantity, name }) => `${quantity} × ${name}`).join('; '))
+
 export const statusNow = (context: Context): Status =>
-  statusOf(context.open().till.books, Date.now())
+  statusOf(context.open().till.books, Date.now(), context.open().warnings())
 
 /** Says what the cashier should know or do. A prompt shows most of it anyway. */
 export function sayNeeds(context: Context): void {
@@ -66,12 +91,22 @@ export function sayTasks(context: Context): void {
   }
 }
 
-export function promptText({ storeId, name, text, isOnline, offers, itemsToCount }: Status) {
+export function promptText({
+  storeId,
+  name,
+  text,
+  isOnline,
+  offers,
+  itemsToCount,
+  warnings,
+}: Status) {
+  const troubles = [...new Set(warnings.map(({ code }) => code.split('-')[0]))].join(' and ')
   const parts = [
     `${styled('stderr', 'bold', `till ${storeId}`)} ${name}`,
     styled('stderr', isOnline ? 'green' : 'red', text),
     ...(offers > 0 ? [styled('stderr', 'bold', counted(offers, 'offer'))] : []),
     ...(itemsToCount > 0 ? [`${itemsToCount} to count`] : []),
+    ...(troubles === '' ? [] : [styled('stderr', 'red', `check the ${troubles}`)]),
   ]
   return `${parts.join(' · ')}> `
 }

@@ -1,12 +1,10 @@
-/** The commands for the work at the counter: selling, counting, and online orders. */
+/** The commands for the work at the counter: counting and online orders, besides selling.ts. */
 import type { Command } from 'commander'
 import { AppError } from '../../common/errors.ts'
-import { parseItemId } from '../../common/ids.ts'
-import { formatMoney } from '../../common/money.ts'
-import { type OrderLine, type Units, unitsOn } from '../../common/stores.ts'
+import { type Units, unitsOn } from '../../common/stores.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
-import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
-import { type Column, formatTable } from '../../platform/terminal/table.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
+import type { Column } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { nameColumn } from '../../roles/cli/items.ts'
 import {
@@ -17,20 +15,22 @@ import {
   say,
   type ShownColumn,
   shownTime,
-  withDecimals,
 } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { FloorOrder } from '../floor.ts'
 import type { OrderAction } from '../till.ts'
+import { unitsInWords } from '../typed-units.ts'
+import { counted, restoredWarning, type Shelf, shelvesOf } from '../view.ts'
 import {
-  counted,
-  type Receipt,
-  receiptsOf,
-  restoredWarning,
-  type Shelf,
-  shelvesOf,
-} from '../view.ts'
-import { type Context, catchUp, refresh, sayNeeds } from './context.ts'
+  type Context,
+  catchUp,
+  itemsNow,
+  linesText,
+  refresh,
+  sayNeeds,
+  withFreshNews,
+} from './context.ts'
+import { addSelling } from './selling.ts'
 
 export function addCounterCommands(program: Command, context: () => Context): void {
   program.commandsGroup('At the counter:')
@@ -40,106 +40,14 @@ export function addCounterCommands(program: Command, context: () => Context): vo
   addOrders(program, context)
 }
 
-/** Reads `2-1 3 2-2` and `2-1=3 2-2`. Without `usual`, each item needs its number. */
-function parseUnits(words: readonly string[], usual?: number): Units[] {
-  const lines: { itemId: string; quantity: number | undefined }[] = []
-  for (const word of words.flatMap((one) => one.split('='))) {
-    const last = lines.at(-1)
-    if (parseItemId(word)) lines.push({ itemId: word, quantity: undefined })
-    else if (last && last.quantity === undefined && /^\d+$/.test(word)) last.quantity = Number(word)
-    else throw new UsageError(`Expected an item and its units, as in: 2-1 3. Not: ${word}`)
-  }
-  return lines.map(({ itemId, quantity = usual }) => {
-    if (quantity === undefined) throw new UsageError(`How many of ${itemId}? As in: ${itemId} 7`)
-    if (quantity < (usual ?? 0)) throw new UsageError(`Give at least ${usual} unit of ${itemId}.`)
-    return { itemId, quantity }
-  })
-}
-
 const named: readonly Column<Pick<Shelf, 'itemId' | 'name'>>[] = [
   { title: 'item', value: ({ itemId }) => itemId },
   nameColumn,
 ]
-const timeOf = (atMs: number): string => shownTime(new Date(atMs).toISOString())
-const linesText = ({ lines }: { readonly lines: readonly OrderLine[] }): string =>
-  oneLine(lines.map(({ quantity, name }) => `${quantity} × ${name}`).join('; '))
-
-/** Where no terminal says otherwise, for example on the way to a printer. */
-const RECEIPT_WIDTH = 80
-
-const lineColumns: readonly ShownColumn<Receipt['lines'][number]>[] = [
-  { title: 'item', value: ({ itemId }) => itemId },
-  { ...nameColumn, fit: wrap },
-  figure('units', ({ quantity }) => quantity),
-  moneyColumn('price', ({ price }) => price),
-  moneyColumn('sum', ({ price, quantity }) => ({ ...price, amount: price.amount * quantity })),
-]
-
-const receiptColumns: readonly ShownColumn<Receipt>[] = [
-  figure('receipt', ({ number }) => number),
-  { title: 'sold at', value: ({ atMs }) => timeOf(atMs) },
-  { title: 'units', value: linesText, mayCut: true, fit: wrap },
-  moneyColumn('total', ({ total }) => total),
-]
-
-function addSelling(program: Command, context: () => Context): void {
-  program
-    .command('sell <item...>')
-    .description('sell items and print the receipt; a number after an item gives its units')
-    .option('--anyway', 'also units that are meant for online orders, or not in the books')
-    .addHelpText('after', examples('sell 2-1', 'sell 2-1 3 4-7', 'sell 2-1 --anyway'))
-    .action(async (words: string[], { anyway }) => {
-      const receipt = await sell(parseUnits(words, 1), anyway === true, context())
-      if (receipt === undefined) return say('Nothing was sold.')
-      const { name, currencyDecimals } = context().open().till.books.facts
-      const columns = withDecimals(lineColumns, currencyDecimals)
-      const text = [
-        `${oneLine(name)} · receipt ${receipt.number} · ${timeOf(receipt.atMs)}`,
-        formatTable(receipt.lines, columns, { width: terminalWidth() ?? RECEIPT_WIDTH }),
-        `Total ${formatMoney(receipt.total, currencyDecimals)}`,
-      ]
-      printResult(context(), receipt, text.join('\n'))
-      // The sale is made. No error from here on may make somebody repeat it.
-      await refresh(context()).catch(() => undefined)
-      if (!context().inPrompt) sayNeeds(context())
-    })
-  program
-    .command('receipts')
-    .description('list the latest sales')
-    .option('--limit <n>', 'how many to show at most', wholeNumber(1), 20)
-    .action(({ limit }) => {
-      const receipts = receiptsOf(context().open().till.books, limit)
-      printTable(context(), receipts, receipts, receiptColumns, 'This till has no receipts.')
-    })
-}
-
-/** Undefined: the cashier was asked, and has said no. */
-async function sell(lines: Units[], anyway: boolean, context: Context) {
-  const { till } = context.open()
-  const attempt = (): Receipt | AppError => {
-    try {
-      return till.sell(lines, { anyway })
-    } catch (error) {
-      if (error instanceof AppError) return error
-      throw error
-    }
-  }
-  let outcome = attempt()
-  // The seller may have handed out more since the till last ran.
-  if (outcome instanceof AppError && !context.inPrompt && (await catchUp(context))) {
-    outcome = attempt()
-  }
-  if (!(outcome instanceof AppError)) return outcome
-  if (outcome.code !== 'OUT_OF_STOCK' || !process.stdin.isTTY || context.json) throw outcome
-  say(outcome.message)
-  const { confirm } = await import('@inquirer/prompts')
-  const question = { message: 'Sell anyway?', default: false }
-  const isWanted = await confirm(question, { output: process.stderr })
-  return isWanted ? till.sell(lines, { anyway: true }) : undefined
-}
 
 const shelfColumns: readonly ShownColumn<Shelf>[] = [
   ...named,
+  { title: 'SKU', value: ({ sku }) => sku ?? '', mayDrop: true },
   moneyColumn('price', ({ price }) => price),
   figure('own', ({ own }) => own),
   figure('online', ({ online }) => online),
@@ -163,11 +71,12 @@ function addCounting(program: Command, context: () => Context): void {
     .command('count [item...]')
     .description('enter all units that lie in the store, also those for online orders')
     .addHelpText('after', '\nWithout items, it asks for one after the other.')
-    .addHelpText('after', examples('count', 'count 2-1 7', 'count 2-1 7 4-7 0'))
+    .addHelpText('after', examples('count', 'count 2-1 7', 'count LAMP-RED 7 4006381333931 0'))
     .action(async (words: string[]) => {
       await refresh(context())
+      const typed = await withFreshNews(context(), () => unitsInWords(words, itemsNow(context())))
       const before = shelvesOf(context().open().till.books)
-      const lines = words.length > 0 ? parseUnits(words) : await askForCounts(before, context())
+      const lines = words.length > 0 ? typed : await askForCounts(before, context())
       if (words.length > 0) context().open().till.count(lines)
       const results = lines.map(({ itemId, quantity }) => {
         const shelf = before.find((one) => one.itemId === itemId)

@@ -8,16 +8,19 @@ import { progress } from '../../platform/terminal/progress.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { asTyped } from '../../roles/cli/context.ts'
 import { reportFailure, UsageError } from '../../roles/cli/failures.ts'
-import { say } from '../../roles/cli/output.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
 import { commandsOf, createProgram } from '../../roles/cli/program.ts'
 import { readCommands } from '../../roles/cli/prompt.ts'
 import type { CliEnvironment } from '../../roles/cli/run.ts'
+import { itemsWithCode } from '../codes.ts'
 import { type OpenTill, openTill } from '../connect.ts'
 import { hasJournal } from '../journal.ts'
-import { statusOf } from '../view.ts'
+import type { Warning } from '../view.ts'
+import { diskWarnings } from '../warnings.ts'
 import { addCounterCommands } from './counter.ts'
-import { type Context, catchUp, promptText, sayNeeds } from './context.ts'
+import { type Context, catchUp, itemsNow, promptText, sayNeeds, statusNow } from './context.ts'
 import { addRunningCommands } from './running.ts'
+import { sellScanned } from './selling.ts'
 
 const definition = {
   description: 'The till of a store. It sells with or without a network.',
@@ -30,6 +33,8 @@ const definition = {
   ],
   firstSteps: ['connect', 'stock', 'sell 2-1', 'orders', 'page'],
 } as const
+
+const diskErrors = ['EACCES', 'EPERM', 'EROFS', 'ENOSPC']
 
 /** For shell completion. */
 export const commands = () => commandsOf({ ...definition, role: 'till' })
@@ -52,6 +57,9 @@ class Runner {
   #json = false
   #inPrompt = false
   #opened: OpenTill | undefined
+  readonly #commandNames = ['help', 'exit', 'quit', ...commands().commands.map(({ name }) => name)]
+  /** The warnings that still hold, and have been said. */
+  #said: readonly Warning['code'][] = []
 
   constructor(storeId: number | undefined, environment: CliEnvironment) {
     this.#storeId = storeId
@@ -77,10 +85,11 @@ class Runner {
     this.#inPrompt = true
     await catchUp(this.#context())
     void link.keepInTouch((error) => this.#report(error))
-    if (process.stdin.isTTY) say('Type help for all commands.')
+    if (process.stdin.isTTY) say('Scan a code to sell one unit, or type help for all commands.')
     sayNeeds(this.#context())
+    this.#sayWarnings()
     const code = await readCommands({
-      text: () => promptText(statusOf(this.#open().till.books, Date.now())),
+      text: () => promptText(statusNow(this.#context())),
       redrawsEveryMs: 1_000,
       history: new HistoryFile(join(this.#folder(), 'history')),
       valuesOf: (name) => {
@@ -89,6 +98,7 @@ class Runner {
       },
       program: () => this.#program(),
       runOne: (typed) => this.#runOne(typed),
+      runOther: (line) => this.#scan(line.trim()),
     })
     if (till.books.pending.length > 0) await catchUp(this.#context())
     return code
@@ -105,7 +115,34 @@ class Runner {
       (error) => this.#report(error),
     )
     progress.stop()
+    if (code !== exitCodes.error) this.#sayWarnings()
     return { code, understood: understood || code === exitCodes.ok }
+  }
+
+  /** Undefined: this line of the prompt is not what a scanner types. A command wins over a code. */
+  async #scan(line: string): Promise<ExitCode | undefined> {
+    const [first = ''] = line.split(/\s/)
+    if (line === '' || this.#commandNames.includes(line)) return undefined
+    this.#json = this.#flags.json === true
+    try {
+      const isKnown = itemsWithCode(line, itemsNow(this.#context())).length > 0
+      // A word without digits is more likely a mistyped command than an unknown code.
+      if (!isKnown && (line !== first || !/^\w.*\d|^\d/.test(line))) return undefined
+      await sellScanned(line, this.#context())
+      this.#sayWarnings()
+      return exitCodes.ok
+    } catch (error) {
+      return this.#report(error)
+    } finally {
+      progress.stop()
+    }
+  }
+
+  /** A prompt says each one once, and then reminds of it in its text. */
+  #sayWarnings(): void {
+    const warnings = this.#opened?.warnings() ?? []
+    for (const { code, text } of warnings) if (!this.#said.includes(code)) say(`Warning: ${text}`)
+    this.#said = warnings.map(({ code }) => code)
   }
 
   #typed() {
@@ -153,9 +190,18 @@ class Runner {
   }
 
   #report(error: unknown): ExitCode {
+    if (diskErrors.includes(Object(error).code) && hasJournal(this.#folder())) {
+      const warnings = diskWarnings(this.#folder())
+      if (this.#json) printResult({ json: true }, { code: Object(error).code, warnings }, '')
+      for (const { text } of warnings) say(`Warning: ${text}`)
+    }
     const problem =
       error instanceof AppError
-        ? new ApiProblem(errorTable[error.code].http, { code: error.code, detail: error.message })
+        ? new ApiProblem(errorTable[error.code].http, {
+            ...error.details,
+            code: error.code,
+            detail: error.message,
+          })
         : error
     return reportFailure(problem, { ...this.#typed(), json: this.#json })
   }

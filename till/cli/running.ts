@@ -52,6 +52,9 @@ async function printStatus(context: Context): Promise<void> {
   const { problem } = context.open().link
   if (isNetworkOff) say(`To use the network again: ${context.typed('online')}`)
   else if (problem !== undefined) say(`${problem}.`)
+  if (context.open().till.books.facts.owed.length > 0) {
+    say('The marketplace has the units of your returns. It takes their receipts after its upgrade.')
+  }
   sayTasks(context)
 }
 
@@ -100,6 +103,7 @@ function addPage(program: Command, context: () => Context): void {
           'Open this address. The page works, also without a network, until you press Ctrl-C here.',
         )
         printResult(context(), { url: page.url }, page.url)
+        for (const { text } of opened.warnings()) say(`Warning: ${text}`)
         const stopped = new AbortController()
         const signals = ['SIGINT', 'SIGTERM'].map((name) => once(process, name, stopped))
         await Promise.any(signals)

@@ -40,7 +40,7 @@ export function tillTests(town: () => Town): void {
       ...(await stock())?.shelves[0],
       mustCount: (await seller.listStores())[0]?.mustCount,
     })
-    return { ...commandLine, sellerName, id, itemId, books }
+    return { ...commandLine, seller, sellerName, id, itemId, books }
   }
 
   it('sells offline, says what it has to report, and reports it when it is back [T3]', async () => {
@@ -66,6 +66,33 @@ export function tillTests(town: () => Town): void {
     expect((await till('online')).stdout).toContain('online. Reported 2 sales.')
     expect(await shelf()).toMatchObject({ own: 0, online: 1, sold: 7, corrected: 0 })
     expect((await asSeller(`stores receipts ${id}`)).stdout).toMatch(/4 × Lamp +48.00 USD/)
+  })
+
+  it('sells by an edited barcode, and takes units back offline [T16, T17]', async () => {
+    const { till, seller, id, itemId, books } = await stockedTill()
+    await till('stock')
+    await seller.editItem(itemId, { barcode: '036000291452' })
+    expect((await till('stock --json')).stdout).toContain('"barcode":"036000291452"')
+    await till('offline')
+    const sell = async (words: string) => JSON.parse((await till(`sell ${words} --json`)).stdout)
+    const mistake = await sell('0036000291452 22 --anyway')
+    expect((await till(`void ${mistake.number}`)).stdout).toContain('To pay back')
+    const { number } = await sell('036000291452 3')
+    await till(`return ${number} 036000291452`)
+    expect((await till(`return ${number} ${itemId} 3`)).stderr).toContain('has 2 left to return')
+    await till('online')
+    expect(await books()).toMatchObject({
+      own: 4,
+      online: 2,
+      sold: 2,
+      corrected: 0,
+      mustCount: false,
+    })
+    expect((await seller.listReceipts(id)).items).toMatchObject([
+      { lines: [{ quantity: 3, returned: 1 }] },
+      { isVoid: true },
+    ])
+    expect(await command(town().cluster, 'audit')).toMatchObject({ status: 0 })
   })
 
   it('restored from a backup counts no sale twice, and is asked to count [T5, T6]', async () => {

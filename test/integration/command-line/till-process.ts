@@ -15,10 +15,10 @@ export function stock(parent: string, name: string, own: number): string {
 }
 
 /** A prompt that sells one unit after the other. */
-export function startSelling(folder: string, sales: number) {
+export function startSelling(folder: string, sales: number, command = 'sell 2-1') {
   const words = [assetPath('dist/launcher/main.js'), 'till', '3', '--dir', folder, '--json']
   const child = spawn(process.execPath, words, { stdio: ['pipe', 'pipe', 'ignore'] })
-  child.stdin.on('error', () => undefined).end('sell 2-1\n'.repeat(sales))
+  child.stdin.on('error', () => undefined).end(`${command}\n`.repeat(sales))
   let printed = ''
   child.stdout.setEncoding('utf8').on('data', (text) => {
     printed += text

@@ -1,11 +1,13 @@
 /** Real processes of a till that has no marketplace, and that die in the middle of their sales. */
 import { spawnSync } from 'node:child_process'
-import { mkdirSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import { expect, it } from 'vitest'
 import { assetPath } from '../../../platform/assets.ts'
+import { Journal } from '../../../till/journal.ts'
 import { lamp, stockedTill } from '../../../till/testing.ts'
+import { Till } from '../../../till/till.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { salesIn, startSelling, stock } from './till-process.ts'
@@ -22,6 +24,46 @@ it('a receipt has the whole of a long name, within 80 columns', () => {
   const lines = stripVTControlCharacters(stdout).split('\n')
   expect(lines.filter(({ length }) => length > 80)).toEqual([])
   expect(stdout.match(/Reading|Blue/g)).toHaveLength(15)
+})
+
+it('the prompt sells each code that is scanned, and warns of a clock that was set back [T16, T19]', () => {
+  const folder = stock(root, 'scanned', 3)
+  new Till(new Journal(folder), { nowMs: () => Date.now() + 9e7 }).count([
+    { itemId: '2-1', quantity: 4 },
+  ])
+  const words = [assetPath('dist/launcher/main.js'), 'till', '3', '--dir', folder, '--json']
+  const input = '0036000291452\r\n4006381333931\nlamp-1\nvoid 3\nreturn 4 LAMP-1\nvoid 4\n'
+  const { stdout, stderr } = spawnSync(process.execPath, words, { input, encoding: 'utf8' })
+  expect(
+    stdout
+      .trim()
+      .split('\n')
+      .map((line) => JSON.parse(line)),
+  ).toMatchObject([
+    { number: 3, lines: [{ itemId: '2-1', quantity: 1 }] },
+    { code: 'ITEM_NOT_FOUND' },
+    {
+      number: 4,
+      warnings: expect.arrayContaining([expect.objectContaining({ code: 'clock-set-back' })]),
+    },
+    { kind: 'void', of: 3 },
+    { kind: 'return', of: 4 },
+    { code: 'NOT_REFUNDABLE' },
+  ])
+  expect(stderr.match(/clock was set back/g)).toHaveLength(1)
+})
+
+it('each line of a file is sold once, although the till is killed again and again [T18]', async () => {
+  const folder = stock(root, 'file', 1_000_000)
+  const units = Array.from({ length: 400 }, (_, at) => at + 1)
+  const file = join(folder, 'orders')
+  writeFileSync(file, units.map((quantity) => `LAMP-1 ${quantity}\n`).join(''))
+  for (const isKilled of [true, true, false]) {
+    const { child, receipts, ended } = startSelling(folder, 1, `sell --file ${file}`)
+    if (isKilled) child.stdout.on('data', () => receipts().length > 2 && child.kill('SIGKILL'))
+    await ended
+  }
+  expect(salesIn(folder).map(({ lines }) => lines[0]?.quantity)).toEqual(units)
 })
 
 it('three processes of one till sell each of its units once [T3]', async () => {

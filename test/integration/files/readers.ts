@@ -18,6 +18,7 @@ import { fileAt } from '../../../seller/cli/items/import.ts'
 import { readPictures } from '../../../seller/cli/items/pictures.ts'
 import { readCatalogue } from '../../../seller/import/read/read.ts'
 import { Journal } from '../../../till/journal.ts'
+import { readOrders } from '../../../till/order-file.ts'
 
 const dollars = { currency: 'USD', currencyDecimals: 2 }
 const directoryOf = (path: string): ClusterDirectory => new ClusterDirectory(dirname(path))
@@ -43,6 +44,7 @@ const readers = {
       failed() {},
     }),
   journal: (path) => new Journal(dirname(path)).read(),
+  orders: readOrders,
   history: (path) => new HistoryFile(path).read()[0],
   login: (path) =>
     new SessionFile({ folder: dirname(path), role: 'buyer', servers: ['a'], profile: 'p' }).read(),

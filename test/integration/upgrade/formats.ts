@@ -68,7 +68,11 @@ export const formats: Readonly<Record<string, Format>> = {
     version: journalVersion,
     shape: [
       ...typesIn('till/books.ts'),
-      ...typesIn('common/stores.ts', /^(Units|Report|ShelfUnits|Till(Answer|News|Order|Shelf))$/),
+      ...typesIn('till/booked.ts'),
+      ...typesIn(
+        'common/stores.ts',
+        /^(Units|Places|Report|ShelfUnits|Till(Answer|News|Order|Shelf))$/,
+      ),
     ],
   },
   logins: {

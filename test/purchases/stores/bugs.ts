@@ -28,6 +28,14 @@ export const storeBugs: Readonly<Record<string, PlantedBug>> = {
       return apply({ ...body, reports }, tables, nowMs)
     }),
   },
+  'a return leaves its units sold': {
+    products: replacing('takeReports', (apply, body, tables, nowMs) => {
+      const reports = body.reports.map((one) =>
+        one.kind === 'return' ? { ...one, lines: [] } : one,
+      )
+      return apply({ ...body, reports }, tables, nowMs)
+    }),
+  },
   'a lost disk leads to no count': {
     products: replacing('takeReports', async (apply, body, tables, nowMs) => {
       const outcome = await apply(body, tables, nowMs)

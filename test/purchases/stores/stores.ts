@@ -1,5 +1,5 @@
 /** Starts the stores of a run, lets offers expire, and checks the rules after each command. */
-import type { StoreOrderState } from '../../../common/stores.ts'
+import { type StoreOrderState, takesBack } from '../../../common/stores.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { items } from '../../../db-products/items/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
@@ -144,8 +144,11 @@ export class Stores {
     const { products, scenario } = this.#world()
     const { tables } = products
     for (const { store_id, serial, own, corrected } of tables.all(shelves)) {
-      const claimed = this.all[store_id - 1]?.books.floor.shelves.get(idOf(serial))?.own ?? 0
-      const isHandedOut = claimed <= own || corrected < 0 || !this.#isOrderly(store_id)
+      const { floor, pending = [] } = this.all[store_id - 1]?.books ?? {}
+      const claimed = floor?.shelves.get(idOf(serial))?.own ?? 0
+      const back = pending.filter(takesBack).flatMap(({ lines }) => lines)
+      const unreported = unitsOf(back.filter(({ itemId }) => itemId === idOf(serial)))
+      const isHandedOut = claimed <= own + unreported || corrected < 0 || !this.#isOrderly(store_id)
       this.#expect(isHandedOut, `T2: a till would sell ${claimed} units, and owns ${own}`)
     }
     const isOrderlyRun = this.all.every(({ id }) => this.#isOrderly(id))

@@ -3,7 +3,12 @@ import { expect } from 'vitest'
 import { assert } from '../../../common/assert.ts'
 import { itemId } from '../../../common/ids.ts'
 import { unitsIn } from '../../../common/money.ts'
-import type { OrderEnding, StoreOrderBody } from '../../../common/stores.ts'
+import type {
+  OrderEnding,
+  StoreOrderBody,
+  TillAnswer,
+  TillRequest,
+} from '../../../common/stores.ts'
 import { productsApplication } from '../../../db-products/application.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { items } from '../../../db-products/items/tables.ts'
@@ -17,6 +22,7 @@ import { restoredSql } from '../../../db-products/stores/restored.ts'
 import { isOpen, shelves, storeOrders, stores } from '../../../db-products/stores/tables.ts'
 import { warehouseOf } from '../../../db-products/stores/units.ts'
 import { extent, theOne } from '../../../replication/feed/feed.ts'
+import { inGroupVersion, stateVersion } from '../../../replication/state-machine/versions.ts'
 import type { Products } from '../../../roles/server/groups.ts'
 import { answerTill } from '../../../seller/server/stores/reports.ts'
 import { Till } from '../../../till/till.ts'
@@ -28,6 +34,8 @@ const keyHash = 'a'.repeat(64)
 const sellerId = 1
 /** Of each item. */
 const UNITS = 10
+
+const anyRequest = { requestId: '', fingerprint: '', retention: 'day', submittedAtMs: 0 } as const
 
 const answers: Answers = {
   ...productsAnswers,
@@ -47,6 +55,8 @@ type Backup = readonly (() => Promise<unknown>)[]
 export const idOf = ({ category, serial }: Item): string => itemId(category, serial)
 
 export class Street {
+  /** That of the group. Below that of the code, an upgrade is under way. */
+  version = stateVersion
   #nowMs = 1_700_000_000_000
   #group = this.#newGroup()
   #history: (() => Promise<unknown>)[] = []
@@ -99,12 +109,15 @@ export class Street {
 
   /** The till calls until it has nothing more to report. */
   async hear(till: Till): Promise<void> {
-    const products = this.#group.clientOver<Products>((_deadline, effect) => effect())
     do {
       const asked = till.ask()
-      const request = { ...asked.request, storeId: storeOf(till), keyHash }
-      till.takeAnswer(asked, await answerTill(products, request, { atUnixMs: Infinity }))
+      till.takeAnswer(asked, await this.answer(storeOf(till), asked.request))
     } while (till.books.pending.length > 0)
+  }
+
+  answer(storeId: number, request: TillRequest): Promise<TillAnswer> {
+    const products = this.#group.clientOver<Products>((_deadline, effect) => effect())
+    return answerTill(products, { ...request, storeId, keyHash }, { atUnixMs: Infinity })
   }
 
   /** The cashier accepts the first order, and hands it over. */
@@ -186,7 +199,9 @@ export class Street {
 
   #newGroup(): Group<ProductsCommand> {
     const group = new Group<ProductsCommand>({
-      apply: (body, tables, atMs) => {
+      apply: (newest, tables, atMs) => {
+        const command = { request: anyRequest, body: newest }
+        const { body } = inGroupVersion(command, this.version, productsApplication('USD'))
         this.#history.push(() => applyToProducts(body, this.tables, atMs))
         return applyToProducts(body, tables, atMs)
       },

@@ -3,12 +3,13 @@
  * with faults. It remembers what the cashiers have done, for the verdict.
  */
 import { AppError } from '../../../common/errors.ts'
-import type { Report, TillRequest } from '../../../common/stores.ts'
+import { keptOf, type Report, type TillRequest } from '../../../common/stores.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { answerTill } from '../../../seller/server/stores/reports.ts'
 import type { Products } from '../../../roles/server/groups.ts'
 import { Books, type Entry } from '../../../till/books.ts'
 import { type Disk, type OrderAction, Till } from '../../../till/till.ts'
+import { receiptsOf } from '../../../till/view.ts'
 import type { Group } from '../group.ts'
 import { call, ModelServer, type Network } from '../network.ts'
 import type { Scenario } from '../scenario.ts'
@@ -143,6 +144,7 @@ export class ModelStore {
     const [units] = numbers
     const line = { itemId: idOf(item + 1), quantity: Math.max(1, units) }
     try {
+      if (what === 'sell' && numbers[1] >= 2) this.#takeBack(numbers[1] === 3, units)
       if (what === 'sell' || what === 'insist')
         this.#till.sell([line], { anyway: what === 'insist' })
       else if (what === 'count') this.#till.count([{ ...line, quantity: units }])
@@ -160,6 +162,15 @@ export class ModelStore {
     } catch (error) {
       if (!(error instanceof AppError)) this.#world.watch.complain(String(error))
     }
+  }
+
+  /** Before some sales, the cashier voids an earlier one, or takes one of its units back. */
+  #takeBack(isVoid: boolean, which: number): void {
+    const receipts = receiptsOf(this.books, 4).filter((receipt) => keptOf(receipt) > 0)
+    const receipt = receipts[which % receipts.length]
+    if (receipt === undefined) return
+    const units = isVoid ? undefined : receipt.lines.map((line) => ({ ...line, quantity: 1 }))
+    this.#till.takeBack(receipt.number, units, `takenback${this.reports.length}`)
   }
 
   #answerOrder(action: OrderAction, which: number): void {

@@ -1,5 +1,5 @@
 /** Checks the rules about stores at the end of a run. */
-import { refundIdOf } from '../../../common/stores.ts'
+import { type Report, refundIdOf, takesBack, type Units } from '../../../common/stores.ts'
 import { refunds } from '../../../db-customers/refunds/tables.ts'
 import { items } from '../../../db-products/items/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
@@ -23,10 +23,13 @@ function checkTill({ products: { tables }, scenario }: World, store: ModelStore,
     tables.all(reports).flatMap((row) => (row.store_id === store.id ? row.id : [])),
   )
   const printed = store.reports.filter(({ kind }) => kind === 'sale')
-  for (const { id, number } of printed) {
+  const returns = store.reports.filter((one) => takesBack(one) && taken.has(one.id))
+  for (const { id, number } of [...printed, ...store.reports.filter(takesBack)]) {
     expect(taken.has(id) || store.endangered.has(id), `T4: receipt ${number} has disappeared`)
   }
-  const counted = printed.filter(({ id }) => taken.has(id)).flatMap(({ lines }) => lines)
+  const counted = printed
+    .filter(({ id }) => taken.has(id))
+    .flatMap((sale) => keptLines(sale, returns))
   for (const shelf of tables.all(shelves).filter(({ store_id }) => store_id === store.id)) {
     const itemId = idOf(shelf.serial)
     const sold = unitsOf(counted.filter((line) => line.itemId === itemId))
@@ -41,6 +44,16 @@ function checkTill({ products: { tables }, scenario }: World, store: ModelStore,
   expect(!store.hasLostItsDisk || hasRestored || rounds > 0, 'T5: no count after a lost disk')
   const isIntact = scenario.stores?.[store.id - 1]?.deeds.every(isOrderly)
   expect(!isIntact || rounds === 0, 'T5: a store must count for no reason')
+}
+
+/** A till with an older disk may take units back again. They count once. */
+function keptLines(sale: Report, returns: readonly Report[]): Units[] {
+  const own = returns.filter(({ receipt }) => receipt?.id === sale.id)
+  if (own.some(({ kind }) => kind === 'void')) return []
+  return sale.lines.map(({ itemId, quantity }) => {
+    const back = own.flatMap(({ lines }) => lines.filter((line) => line.itemId === itemId))
+    return { itemId, quantity: Math.max(0, quantity - unitsOf(back)) }
+  })
 }
 
 /** Each sold unit is delivered or refunded, once. */
