@@ -10,6 +10,7 @@ import { isolated, timeText } from '../kit/words.ts'
 import { LiveBadge, Rating } from './overview.tsx'
 import { RefundDialog } from './refund.tsx'
 import { news, seller, session } from './seller.ts'
+import { CounterSales } from './stores/counter-sales.tsx'
 
 function useSales(limit: number) {
   return useLoad(String(news.sales.value), () => session.call(() => seller.listSales({ limit })))
@@ -24,6 +25,7 @@ export function SalesPage() {
         <LiveBadge />
       </Heading>
       <Rating />
+      <CounterSales />
       {refunding && <RefundDialog sale={refunding} onClose={() => setRefunding(undefined)} />}
       <Paged from={sales} nextPage={(next) => session.call(() => seller.nextPage<SaleBody>(next))}>
         {(all) =>

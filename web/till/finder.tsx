@@ -1,6 +1,7 @@
-/** Finds the items of a store by name or id. A scanner that types an id and Enter works, too. */
+/** Finds the items of a store by name, id, SKU or barcode. */
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
+import { itemsWithCode } from '../../till/codes.ts'
 import type { Shelf } from '../../till/view.ts'
 import { Field } from '../kit/components.tsx'
 
@@ -17,8 +18,8 @@ export function Finder({ shelves, onEnter, children }: Props) {
   const [typed, setTyped] = useState('')
   const find = (text: string): readonly Shelf[] => {
     const words = text.toLowerCase().trim().split(/\s+/)
-    const byId = shelves.find(({ itemId }) => itemId === text.trim())
-    if (byId) return [byId]
+    const byCode = text.trim() === '' ? [] : itemsWithCode(text, shelves)
+    if (byCode.length > 0) return byCode
     return shelves.filter(({ name }) => words.every((word) => name.toLowerCase().includes(word)))
   }
   const found = find(typed)
@@ -27,7 +28,7 @@ export function Finder({ shelves, onEnter, children }: Props) {
       <Field
         label="Find an item"
         type="search"
-        placeholder="Name or id"
+        placeholder="Name, id, SKU or barcode"
         value={typed}
         onInput={(event) => setTyped(event.currentTarget.value)}
         onKeyDown={({ key, currentTarget: { value } }) => {

@@ -8,6 +8,7 @@ import { useAction } from '../kit/loading.tsx'
 import { counted } from '../kit/words.ts'
 import { OrdersPage } from './orders.tsx'
 import { ReceiptsPage } from './receipts.tsx'
+import { Scanner } from './scanner.tsx'
 import { SellPage } from './sell.tsx'
 import { StockPage } from './stock.tsx'
 import { act, toastTrouble, trouble, view, watchTill } from './till.ts'
@@ -15,7 +16,7 @@ import './till.css'
 
 /** What the cashier must know stands above every page. */
 const withNotices = (Page: ComponentType<{ readonly view: TillView }>) => () => {
-  const { isKeyRefused, itemsToCount = 0, storeId } = view.value?.status ?? {}
+  const { isKeyRefused, itemsToCount = 0, storeId, warnings = [] } = view.value?.status ?? {}
   const toStock = (
     <a class="button" href="/stock">
       Count
@@ -24,6 +25,11 @@ const withNotices = (Page: ComponentType<{ readonly view: TillView }>) => () => 
   return (
     <>
       {trouble.value && <Notice tone="bad">{trouble.value}</Notice>}
+      {warnings.map(({ code, text }) => (
+        <Notice key={code} tone="warning">
+          {text}
+        </Notice>
+      ))}
       {isKeyRefused && (
         <Notice tone="warning">
           The key of this store was replaced. You can go on selling. To report the sales, enter the
@@ -78,5 +84,5 @@ function Network() {
   )
 }
 
-startSite({ name: 'Till', pages, end: <Network /> })
+startSite({ name: 'Till', pages, middle: <Scanner />, end: <Network /> })
 void watchTill()

@@ -1,5 +1,6 @@
 /** What lies in the store, and counting it. */
-import { useState } from 'preact/hooks'
+import { signal } from '@preact/signals'
+import { useEffect } from 'preact/hooks'
 import { unitsOn } from '../../common/stores.ts'
 import type { Shelf, TillView } from '../../till/view.ts'
 import { Badge, Button, Dialog, Field, Form, Notice } from '../kit/components.tsx'
@@ -9,13 +10,25 @@ import { counted, isolated } from '../kit/words.ts'
 import { Finder } from './finder.tsx'
 import { act, troubleText } from './till.ts'
 
+const counting = signal<Shelf | undefined>(undefined)
+
+export function setCounting(shelf: Shelf | undefined): void {
+  counting.value = shelf
+}
+
 export function StockPage({ view }: { readonly view: TillView }) {
-  const [counting, setCounting] = useState<Shelf>()
+  useEffect(() => () => setCounting(undefined), [])
   const shelves = view.shelves.toSorted((a, b) => Number(b.mustCount) - Number(a.mustCount))
   return (
     <>
       <Heading title="Stock" />
-      {counting && <Count shelf={counting} onClose={() => setCounting(undefined)} />}
+      {counting.value && (
+        <Count
+          key={counting.value.itemId}
+          shelf={counting.value}
+          onClose={() => setCounting(undefined)}
+        />
+      )}
       <Finder shelves={shelves} onEnter={setCounting}>
         {(found) =>
           found.length > 0 && (
@@ -28,8 +41,8 @@ export function StockPage({ view }: { readonly view: TillView }) {
                       {shelf.mustCount && <Badge tone="warning">To count</Badge>}
                     </div>
                     <small class="muted">
-                      {shelf.itemId} · {shelf.own} for the till · {shelf.online} online ·{' '}
-                      {shelf.promised} promised
+                      {shelf.itemId} · {shelf.sku && `${shelf.sku} · `}
+                      {shelf.own} for the till · {shelf.online} online · {shelf.promised} promised
                     </small>
                   </div>
                   <Button

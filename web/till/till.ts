@@ -2,8 +2,8 @@
 import { signal } from '@preact/signals'
 import type { Money } from '../../common/money.ts'
 import { pathWithQuery } from '../../roles/api/http-client.ts'
-import type { TillView } from '../../till/view.ts'
-import { sleep } from '../kit/client-runtime.ts'
+import type { Receipt, TillView } from '../../till/view.ts'
+import { newKey, sleep } from '../kit/client-runtime.ts'
 import { toast } from '../kit/frame.tsx'
 import { callerWith, keyFromAddress } from '../kit/own-server.ts'
 import { hasCode, isUndecided, priceText, problemText } from '../kit/words.ts'
@@ -44,6 +44,12 @@ async function load(): Promise<void> {
 export async function act<Body>(path: string, body: object): Promise<Body> {
   return await call<Body>('post', path, body).finally(load)
 }
+
+export const findReceipt = (number: string): Promise<Receipt> =>
+  call('get', `/v1/receipts/${number}`)
+
+/** Send the same one with each attempt, so that a lost answer cannot double a receipt. */
+export const newReceiptId = (): string => newKey().replaceAll('-', '').padEnd(8, '0').slice(0, 32)
 
 export async function watchTill(): Promise<never> {
   for (;;) {

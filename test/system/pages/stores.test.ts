@@ -88,6 +88,52 @@ describe('in a browser', needs(browser), () => {
     }
   })
 
+  it('a cashier scans, voids and takes a unit back, and the seller sees it [T16, T17]', async () => {
+    const { open, seller, itemId, sellerName } = await town.newTrade(30)
+    await seller.editItem(itemId, { barcode: '036000291452', sku: 'LAMP 1' })
+    const store = await open({ own: 30 }, { name: 'Main Street' })
+    const served = await serveTillPage(store, address)
+    try {
+      const page = await windows.open(served.url)
+      const scan = (...codes: string[]) =>
+        page.keyboard.type(codes.map((one) => `${one}\n`).join(''))
+      await press(page, 'Work offline')
+      await see(page, /^offline for/)
+      await follow(page, 'Orders')
+      await scan('0036000291452', 'lamp 1', '4006381333931')
+      await see(page, 'This store has no item 4006381333931.')
+      await page.getByLabel('Find an item').fill('desk')
+      await scan('036000291452')
+      await press(page, 'Sell $134.70')
+      await see(page, 'Receipt 2')
+      // The receipt is still open, and one of its buttons has the focus.
+      await scan('LAMP 1', 'LAMP 1')
+      await press(page, 'Sell $89.80')
+      await press(page, /^Void$/)
+      await press(page, 'Void $89.80')
+      await see(page, 'Void of receipt 3')
+      await press(page, 'Done')
+      await follow(page, 'Receipts')
+      await page.getByLabel('Number of a receipt').fill('2')
+      await press(page, 'Find it')
+      await press(page, 'Return units')
+      await press(page, /^One more of/)
+      await look(page, 'till-return')
+      await press(page, 'Pay back $44.90')
+      await press(page, 'Done')
+      await press(page, 'Go online')
+      await see(page, /^online$/)
+
+      const desk = await windows.open(`${town.cluster.report.sellers[0]}/sales`)
+      await logIn(desk, sellerName)
+      await see(desk, '1 returned')
+      await see(desk, /Total of 2 receipts\s*\$89.80/)
+      await look(desk, 'desk-counter-sales')
+    } finally {
+      await served.close()
+    }
+  })
+
   it('a seller opens a store, hands out units, and sees where each order is [T9]', async () => {
     const { open, buy, refundOf, itemId, sellerName, buyerName } = await town.newTrade(9)
     const { sellers, buyers } = town.cluster.report

@@ -13,10 +13,18 @@ type Props<Entry> = {
   readonly version: string
   readonly firstPage: (query: { readonly limit: number }) => Promise<PageBody<Entry>>
   readonly whenEmpty: string
+  /** Stands below the entries. */
+  readonly summary?: (entries: readonly Entry[], hasMore: boolean) => ComponentChildren
   readonly children: (entry: Entry) => ComponentChildren
 }
 
-export function LiveList<Entry>({ version, firstPage, whenEmpty, children }: Props<Entry>) {
+export function LiveList<Entry>({
+  version,
+  firstPage,
+  whenEmpty,
+  summary,
+  children,
+}: Props<Entry>) {
   const [pages, setPages] = useState(1)
   const list = useLoad(`${version} ${pages}`, () =>
     session.call(async () => {
@@ -37,6 +45,7 @@ export function LiveList<Entry>({ version, firstPage, whenEmpty, children }: Pro
           ) : (
             <ul class="lines">{items.map(children)}</ul>
           )}
+          {items.length > 0 && summary?.(items, next !== null)}
           {next !== null && <Button onClick={() => setPages(pages + 1)}>Show more</Button>}
         </>
       )}
