@@ -126,8 +126,8 @@ class Runner {
     this.#json = this.#flags.json === true
     try {
       const isKnown = itemsWithCode(line, itemsNow(this.#context())).length > 0
-      // A word without digits is more likely a mistyped command than an unknown code.
-      if (!isKnown && (line !== first || !/^\w.*\d|^\d/.test(line))) return undefined
+      // A word in small letters is more likely a mistyped command than an unknown code.
+      if (!isKnown && (line !== first || !/^(?=\w).*[\dA-Z]/.test(line))) return undefined
       await sellScanned(line, this.#context())
       this.#sayWarnings()
       return exitCodes.ok
@@ -191,6 +191,8 @@ class Runner {
 
   #report(error: unknown): ExitCode {
     if (diskErrors.includes(Object(error).code) && hasJournal(this.#folder())) {
+      // The path in an error of the lock is the name of its holder.
+      if (Object(error).syscall === 'symlink') Object(error).path = this.#folder()
       const warnings = diskWarnings(this.#folder())
       if (this.#json) printResult({ json: true }, { code: Object(error).code, warnings }, '')
       for (const { text } of warnings) say(`Warning: ${text}`)

@@ -30,7 +30,7 @@ export function SalesPage() {
       <Paged from={sales} nextPage={(next) => session.call(() => seller.nextPage<SaleBody>(next))}>
         {(all) =>
           all.length === 0 ? (
-            <Empty icon={ReceiptText} title="Nothing is sold yet">
+            <Empty icon={ReceiptText} title="Nothing is sold online yet">
               <p>A sale shows up here the moment it happens.</p>
             </Empty>
           ) : (

@@ -1,6 +1,6 @@
 /** The basket and its dialogs. They outlast a look at another page, and a scan changes them. */
 import { signal } from '@preact/signals'
-import type { Receipt } from '../../till/view.ts'
+import type { Receipt, Shelf } from '../../till/view.ts'
 import { newReceiptId } from './till.ts'
 
 type Basket = {
@@ -25,6 +25,9 @@ export function add(itemId: string, more: number): void {
   else units.delete(itemId)
   basket.value = { ...basket.value, units }
 }
+
+/** While a return is being entered, it gets the scans instead of the basket. */
+export const scanTaker = signal<((shelf: Shelf) => void) | undefined>(undefined)
 
 /** Scans that came while the basket was in doubt. A cashier who scans does not look up. */
 const waiting: string[] = []

@@ -1,11 +1,13 @@
 /** Asks before a receipt is voided, or which of its units come back. */
 import { Minus, Plus } from 'lucide-preact'
-import { useState } from 'preact/hooks'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import { keptOf } from '../../common/stores.ts'
 import type { Receipt } from '../../till/view.ts'
 import { Button, Dialog, Notice } from '../kit/components.tsx'
+import { toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { isUndecided, isolated } from '../kit/words.ts'
+import { scanTaker } from './basket.ts'
 import { act, moneyText, newReceiptId, troubleText } from './till.ts'
 
 type Props = {
@@ -21,6 +23,20 @@ export function TakeBack({ receipt, kind, onDone, onClose }: Props) {
   const { isBusy, error, run } = useAction()
   const isInDoubt = error !== undefined && isUndecided(error)
   const { number, total } = receipt
+  useLayoutEffect(() => {
+    if (kind === 'void') return undefined
+    scanTaker.value = ({ itemId, name }) => {
+      const { quantity = 0, returned = 0 } =
+        receipt.lines.find((one) => one.itemId === itemId) ?? {}
+      const more = (units[itemId] ?? 0) + 1
+      if (more > quantity - returned)
+        toast(`Receipt ${number} has no ${isolated(name)} left.`, 'bad')
+      else if (!isBusy && !isInDoubt) setUnits({ ...units, [itemId]: more })
+    }
+    return () => {
+      scanTaker.value = undefined
+    }
+  })
   const chosen = receipt.lines.map((line) => ({
     ...line,
     quantity: units[line.itemId] ?? 0,

@@ -8,7 +8,7 @@ import { itemsWithCode, unknownCode } from '../../till/codes.ts'
 import type { Shelf } from '../../till/view.ts'
 import { Button, Dialog } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
-import { addScanned } from './basket.ts'
+import { addScanned, scanTaker } from './basket.ts'
 import { setCounting } from './stock.tsx'
 import { moneyText, view } from './till.ts'
 
@@ -68,9 +68,12 @@ export function Scanner() {
   const [unclear, setUnclear] = useState<readonly string[]>([])
   const take = (shelf: Shelf): void => {
     const { pathname } = location
-    if (pathname === '/stock') setCounting(shelf)
-    else addScanned(shelf.itemId)
-    if (pathname !== '/stock' && pathname !== '/') route('/')
+    if (scanTaker.value) scanTaker.value(shelf)
+    else if (pathname === '/stock') setCounting(shelf)
+    else {
+      addScanned(shelf.itemId)
+      if (pathname !== '/') route('/')
+    }
   }
   useEffect(
     () =>

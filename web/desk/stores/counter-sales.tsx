@@ -9,6 +9,8 @@ import { seller, session } from '../seller.ts'
 import { LiveList } from './live-list.tsx'
 
 const REFRESH_MS = 3_000
+/** The online sales stand below. */
+const PAGE_LIMIT = 10
 
 /** Shows nothing to a seller without stores. */
 export function CounterSales() {
@@ -38,7 +40,7 @@ export function CounterSales() {
       <LiveList
         key={store.id}
         version={`${store.lastReport} ${store.heardAt}`}
-        firstPage={(query) => seller.listReceipts(store.id, query)}
+        firstPage={() => seller.listReceipts(store.id, { limit: PAGE_LIMIT })}
         whenEmpty="Its till has not reported any sale."
         summary={(receipts, hasMore) => (
           <strong class="row spread">
@@ -60,13 +62,13 @@ function Receipt({ receipt }: { readonly receipt: ReceiptBody }) {
   const { number, soldAt, lines, isVoid } = receipt
   return (
     <li class="stack tight">
-      <div class="row spread">
+      <div class="sale">
         <span>
-          Receipt {number} <small class="muted">{timeText(soldAt)}</small>{' '}
-          {isVoid && <Badge tone="warning">Void</Badge>}
+          Receipt {number} {isVoid && <Badge tone="warning">Void</Badge>}
         </span>
         <strong class="figure">{moneyText({ amount: keptOf(receipt) })}</strong>
       </div>
+      <small class="muted">{timeText(soldAt)}</small>
       {lines.map(({ itemId, name, quantity, price, returned }) => (
         <small key={itemId} class="muted">
           {quantity} × <bdi>{name}</bdi> at {moneyText(price)}{' '}
