@@ -24,7 +24,7 @@ import {
   positive,
   reservationOfOrder,
 } from './fields.ts'
-import type { OrderReply__Output, Revision__Output } from './gen/index.ts'
+import type { Done__Output, Revision__Output } from './gen/index.ts'
 import { type OrderRow, orderRevisions, orders, type RevisionRow } from './tables.ts'
 
 /** Longer than a call at a portal can take. */
@@ -39,7 +39,7 @@ export type OrderResult = {
   readonly wanted?: OrderedUnits[]
 }
 
-export const orderReply = ({ revision, wanted = [] }: OrderResult): OrderReply__Output => ({
+export const orderReply = ({ revision, wanted = [] }: OrderResult): Done__Output => ({
   revision: revision ?? null,
   wanted,
 })
