@@ -2,7 +2,7 @@
 // starts it without finding and reading a thousand modules. Names stay as they are, so stack traces
 // can be read. Meanwhile, Vite builds the pages.
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs'
-import { isBuiltin } from 'node:module'
+import { createRequire, isBuiltin } from 'node:module'
 import { dirname, join, relative } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { build } from 'esbuild'
@@ -72,6 +72,13 @@ const loadLater = {
       contents: `export default (...given) => require('${path}').default(...given)`,
       resolveDir: root,
     }))
+    // axios looks at `Request` and `FormData`, and with them Node loads all of `fetch`. No program
+    // uses that adapter, or sends a form.
+    onLoad({ filter: /axios.dist.node.axios\.cjs$/ }, ({ path }) => ({
+      contents: readFileSync(path, 'utf8')
+        .replace(/^getFetch\(\);$/m, '')
+        .replace(/^(const FormDataCtor = ).*/m, '$1undefined;'),
+    }))
     // esbuild does not follow createRequire.
     onLoad({ filter: /platform.secrets.certificates\.ts$/ }, ({ path }) => ({
       contents: readFileSync(path, 'utf8').replaceAll("= load('", "= require('"),
@@ -114,6 +121,8 @@ const programs = build({
   format: 'esm',
   target: 'node20',
   external,
+  // soap requires this file, so `import` would bring a second copy.
+  alias: { axios: createRequire(import.meta.url).resolve('axios') },
   banner: { js: head },
   footer: { js: '})' },
   define: { 'import.meta': 'importMeta' },
