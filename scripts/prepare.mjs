@@ -206,8 +206,8 @@ async function build() {
   const startedAt = new Date()
   for (const mark of [built, join(root, 'dist', '.packed')]) rmSync(mark, { force: true })
   const compiler = [join(modules, 'typescript', 'bin', 'tsc'), '-p', 'tsconfig.build.json']
-  // Checking types would take half of the time. `npm run typecheck` does that.
-  await run('Building', process.execPath, [...compiler, '--noCheck'])
+  // Reading and checking types would take most of the time. `npm run typecheck` does that.
+  await run('Building', process.execPath, [...compiler, '--noCheck', '--noResolve'])
   await import('./bundle.mjs')
   removeStale(join(root, 'dist'), root)
   renewCompileCache()

@@ -77,7 +77,8 @@ function build(name: string, folder: string): void {
   shell('git archive "$1" | tar -xm -C "$2" && rm -r "$2/test"', name, folder)
   // Until torture had a folder of its own, the benchmarks imported the tests.
   if (!existsSync(join(folder, 'torture'))) rmSync(join(folder, 'bench'), { recursive: true })
-  const compiler = 'node_modules/typescript/bin/tsc -p tsconfig.build.json --noCheck'
+  const flags = '--noCheck --noResolve --sourceMap false'
+  const compiler = `node_modules/typescript/bin/tsc -p tsconfig.build.json ${flags}`
   const bundler = existsSync(join(folder, 'scripts/bundle.mjs')) ? '"$1" scripts/bundle.mjs' : ''
   shell(`cd "$2"; "$1" ${compiler}; ${bundler}`, process.execPath, folder)
 }
