@@ -31,6 +31,8 @@ const { values: options } = parseArgs({
 function run(folder, command, args) {
   const result = spawnSync(command, args, {
     cwd: folder,
+    // A search jumps all over its memory, which is faster in huge pages.
+    env: { GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1', ...process.env },
     encoding: 'utf8',
     timeout: timeLimitMs,
     maxBuffer: 64 * 1_024 * 1_024,
@@ -67,10 +69,12 @@ function search(bounds, [compiler, ...optimization]) {
     const translated = must(folder, 'spin', ['-a', ...defined, 'view-change.pml'])
     if (/error/i.test(translated)) throw new Error(`spin -a ${defined.join(' ')}:\n${translated}`)
     const flags = ['-w', '-DSAFETY', '-DNOREDUCE', '-DNOFAIR', `-DMEMLIM=${memoryLimitMebibytes}`]
+    // Whole states are stored sooner than packed ones, but need a fifth more memory.
+    if (!options.large) flags.push('-DNOCOMP')
     must(folder, compiler, [...optimization, ...flags, '-o', 'pan', 'pan.c'])
     const startedAt = performance.now()
     // -E: a bounded model ends, which is not an error.
-    const { output } = run(folder, './pan', ['-E', `-m${maxDepth}`, '-w22'])
+    const { output } = run(folder, './pan', ['-E', `-m${maxDepth}`, '-w23'])
     return {
       states: figure(output, /(\d+) states, stored/),
       depth: figure(output, /depth reached (\d+)/),
@@ -105,9 +109,12 @@ function report(name, { states, depth, seconds }, verdict) {
   console.log(`  ${name}: ${figures}: ${verdict}`)
 }
 
+/** Otherwise each index of an array costs two calls, which check its bounds. */
+const inlining = ['-fwhole-program', '-finline-small-functions', '-fpartial-inlining']
+
 function checkClean({ name, bounds, isLarge }) {
   // -O2 takes seconds longer to compile. Only a large search wins them back.
-  const result = search(bounds, ['gcc', isLarge ? '-O2' : '-O1'])
+  const result = search(bounds, ['gcc', isLarge ? '-O2' : '-O1', ...inlining])
   const isClean = result.violation === undefined && result.incomplete === undefined
   report(name, result, isClean ? 'exhausted, no violation' : 'NOT CLEAN')
   if (result.incomplete !== undefined) console.log(`    not exhausted: ${result.incomplete}`)
