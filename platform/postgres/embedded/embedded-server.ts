@@ -68,8 +68,10 @@ export async function startEmbedded({
   for (const { dataDir: deleted, cluster } of await abandonedClusters()) {
     await removeOutside(deleted, cluster)
   }
-  const location = (await findExisting(dataDir)) ?? (await createCluster(dataDir))
-  const binaries = await ensureBinaries(location.user)
+  const existing = await findExisting(dataDir)
+  const planned = existing ?? (await planCluster(dataDir))
+  const binaries = await ensureBinaries(planned.user)
+  const location = existing ?? (await createCluster(dataDir, planned, binaries))
   await requireSameVersion(location, binaries)
   const conf = postgresqlConf({ maxConnections })
   const running = await adopt(location, binaries, conf, runtimeName)
@@ -126,10 +128,12 @@ async function findExisting(dataDir: string): Promise<ClusterLocation | undefine
 const unreachableCopy = (dataDir: string) => join(resolve(dataDir), 'postgres.unreachable')
 
 /** If several processes create the cluster at the same time, all of them use the first one. */
-async function createCluster(dataDir: string): Promise<ClusterLocation> {
-  const planned = await planCluster(dataDir)
+async function createCluster(
+  dataDir: string,
+  planned: ClusterLocation,
+  binaries: Binaries,
+): Promise<ClusterLocation> {
   const { cluster, entry, user } = planned
-  const binaries = await ensureBinaries(user)
   const copy = unreachableCopy(dataDir)
   const source = (await exists(copy)) ? copy : await ensureTemplate(user, binaries)
   const temporary = `${cluster}.new-${randomBytes(6).toString('hex')}`
