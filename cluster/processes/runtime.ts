@@ -2,6 +2,14 @@
 import { assetPath } from '../../platform/assets.ts'
 import { readText } from '../../platform/text-file.ts'
 
+/** Node.js 20 rejects its compiled code with the flags below anyway, so these cost nothing more. */
+const flagsOfNode20 = [
+  // Its only optimizing compiler is expensive, so code must be hotter to be worth it.
+  '--interrupt-budget=500000',
+  // In MiB. A start fills most of this, and would be interrupted to look for garbage.
+  '--initial-old-space-size=48',
+]
+
 /**
  * V8's defaults suit one large process on many cores. Here many small ones share a few.
  *
@@ -15,6 +23,7 @@ export const nodeFlags = [
   // Waking other threads for these small jobs costs more than they help.
   '--single-threaded-gc',
   '--no-concurrent-sparkplug',
+  ...(process.versions.node.startsWith('20.') ? flagsOfNode20 : []),
 ] as const
 
 /** For the user. Undefined if this version of Node.js is the recommended one, or newer. */
