@@ -24,7 +24,15 @@ const settingsFor = (minutes: number) => ({
   // Files of one worker share their modules: loading them again would take much of the time.
   isolate: false,
   // Garbage is collected less often, and without threads that would wait for a core.
-  execArgv: ['--min-semi-space-size=32', '--max-semi-space-size=32', '--single-threaded-gc'],
+  execArgv: [
+    '--min-semi-space-size=32',
+    '--max-semi-space-size=32',
+    '--single-threaded-gc',
+    // See cluster/processes/runtime.ts.
+    ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=500000'] : []),
+  ],
+  // Otherwise each project would transform the same sources again.
+  experimental: { fsModuleCache: true },
 })
 
 // `npm test` runs the first three projects, and `npm run test:system` the others.
