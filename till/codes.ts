@@ -14,18 +14,37 @@ function gtinOf(code: string): string | undefined {
   return /^\d{8,14}$/.test(digits) ? digits.padStart(14, '0') : undefined
 }
 
+type Index = { readonly exact: Map<string, Coded[]>; readonly alike: Map<string, Coded[]> }
+
+/** A file of orders looks up thousands of codes in the same list. */
+const indexes = new WeakMap<readonly Coded[], Index>()
+
+/** No code has a line break, so this key is not that of another code. */
+const gtinKeys = (code: string): string[] => [gtinOf(code) ?? []].flat().map((one) => `\n${one}`)
+
+function indexOf(items: readonly Coded[]): Index {
+  const index: Index = { exact: new Map(), alike: new Map() }
+  for (const item of items) {
+    const [sku, barcode] = [item.sku?.trim() ?? '', item.barcode?.trim() ?? '']
+    const add = (to: Map<string, Coded[]>, keys: readonly string[]): void => {
+      for (const key of keys.filter(Boolean)) to.set(key, [...(to.get(key) ?? []), item])
+    }
+    add(index.exact, [item.itemId, sku, barcode, ...gtinKeys(barcode)])
+    const asNumber = /^\d+$/.test(sku) ? gtinKeys(sku) : []
+    add(index.alike, [sku.toLowerCase(), barcode.toLowerCase(), ...asNumber])
+  }
+  indexes.set(items, index)
+  return index
+}
+
 /** Several if the code is ambiguous. Case counts only if it tells items apart. */
 export function itemsWithCode<Item extends Coded>(typed: string, items: readonly Item[]): Item[] {
-  const code = typed.trim()
-  const [gtin, lower] = [gtinOf(code), code.toLowerCase()]
-  const isExact = ({ itemId, sku, barcode }: Item): boolean =>
-    [itemId, sku?.trim(), barcode?.trim()].includes(code) ||
-    (gtin !== undefined && gtin === gtinOf(barcode ?? ''))
-  const isLike = ({ sku, barcode }: Item): boolean =>
-    [sku, barcode].some((one) => one?.trim().toLowerCase() === lower) ||
-    (gtin !== undefined && /^\d+$/.test(sku ?? '') && gtin === gtinOf(sku ?? ''))
-  const exact = items.filter(isExact)
-  const found = exact.length > 0 ? exact : items.filter(isLike)
+  const index = indexes.get(items) ?? indexOf(items)
+  const among = (keys: Map<string, Coded[]>, code: string): Item[] => [
+    ...new Set([code, ...gtinKeys(code)].flatMap((key) => (keys.get(key) ?? []) as Item[])),
+  ]
+  const exact = among(index.exact, typed.trim())
+  const found = exact.length > 0 ? exact : among(index.alike, typed.trim().toLowerCase())
   // A removed item keeps its barcode, which its successor may have, too.
   const current = found.filter(({ isRemoved }) => !isRemoved)
   return current.length > 0 ? current : found

@@ -42,6 +42,7 @@ describe('a code [T16]', () => {
     expect(
       itemsWithCode(code, shelves)
         .map(({ itemId }) => itemId)
+        .sort()
         .join(),
     ).toBe(ids)
   })

@@ -5,7 +5,6 @@
 import { CsvError, parse } from 'csv-parse/sync'
 import { RefusedFile, readText } from '../platform/text-file.ts'
 
-const FILE_MAX_BYTES = 4 * 2 ** 20
 const LINES_MAX = 100_000
 /** A title may stand above the header. */
 const HEADER_WITHIN_LINES = 10
@@ -30,7 +29,7 @@ const plain = (cell: string): string => cell.toLowerCase().replace(/[^a-z]/g, ''
 
 /** Throws RefusedFile, or the error of the file system. */
 export function readOrders(path: string): FileOrder[] {
-  const lines = readText(path, FILE_MAX_BYTES).split('\n', LINES_MAX + 2)
+  const lines = readText(path).split('\n', LINES_MAX + 2)
   if (lines.length > LINES_MAX + 1) {
     throw new RefusedFile(`${path} has more than ${LINES_MAX} lines. Split it.`)
   }

@@ -18,7 +18,8 @@ export function itemWithCode(code: string, items: readonly Coded[]): string {
 
 /** In a command, an id always means its item, also if it is the SKU of another one. */
 export function itemNamed(word: string, items: readonly Coded[]): string {
-  return items.some(({ itemId }) => itemId === word) ? word : itemWithCode(word, items)
+  const isId = parseItemId(word) && items.some(({ itemId }) => itemId === word)
+  return isId ? word : itemWithCode(word, items)
 }
 
 /** No store has that many units, and no GTIN has fewer digits. */

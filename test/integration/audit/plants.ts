@@ -122,6 +122,10 @@ const inProducts: readonly Plant[] = [
   [plusOne('shelves', 'promised'), 'shelf-promised 4-7 1'],
   [plusOne('shelves', 'sold'), 'item-units 4-7', 'shelf-sold 4-7 1'],
   [plusOne('reports', 'sold.0.quantity', "kind = 'sale'"), 'shelf-sold 4-7 1'],
+  [
+    `UPDATE reports SET sold = jsonb_set(sold, '{0,returned}', '1') WHERE kind = 'sale'`,
+    'shelf-sold 4-7 1 returned',
+  ],
   // After a restore, a till may report what the marketplace cannot book. That is no difference.
   [
     `UPDATE reports SET sold = '[{"serial": 7, "quantity": 1, "isUnbooked": true}]' WHERE sold = '[]'`,
