@@ -1,0 +1,88 @@
+/** A seller's shipping terms, the postage that follows from them, and a buyer's choice of delivery. */
+import { AMOUNT_MAX } from '../money.ts'
+
+/** In the countries of a zone: all those that no other zone names. */
+export const OTHER_COUNTRIES = '*'
+
+export const shippingLimits = {
+  zones: 50,
+  /** Stores that a seller offers for pickup, and that one cart names. */
+  pickup: 100,
+  /** Of the text that says where a store is. */
+  whereLength: 200,
+} as const
+
+/** Amounts are minor units. */
+export type Zone = {
+  readonly countries: readonly string[]
+  /** For the first unit of an order, and for each further one. */
+  readonly first: number
+  readonly further: number
+  /** Goods of at least this total are shipped for free. */
+  readonly freeFrom?: number | undefined
+}
+
+/** Those of a seller without terms. */
+export const anywhereForFree: readonly Zone[] = [
+  { countries: [OTHER_COUNTRIES], first: 0, further: 0 },
+]
+
+export function zoneOf(zones: readonly Zone[], country: string): Zone | undefined {
+  const naming = (code: string) => zones.find(({ countries }) => countries.includes(code))
+  return naming(country) ?? naming(OTHER_COUNTRIES)
+}
+
+/** Undefined: it would be more than any purchase may cost. */
+export function postageIn(
+  { first, further, freeFrom }: Zone,
+  goods: { readonly units: number; readonly total: number },
+): number | undefined {
+  if (freeFrom !== undefined && goods.total >= freeFrom) return 0
+  const postage = first + further * (goods.units - 1)
+  return postage <= AMOUNT_MAX ? postage : undefined
+}
+
+/** The first country that the zones name twice. */
+export function repeatedCountry(zones: readonly Pick<Zone, 'countries'>[]): string | undefined {
+  const all = zones.flatMap(({ countries }) => countries)
+  return all.find((code, place) => all.indexOf(code) !== place)
+}
+
+/** Who sends one order of a purchase: `7` is our seller 7, and `nord/7` that of a partner. */
+export function senderOf(sellerId: number, partner?: string): string {
+  return partner ? `${partner}/${sellerId}` : String(sellerId)
+}
+
+export const senderPattern = /^([a-z][a-z0-9-]{0,31}\/)?(0|[1-9]\d{0,15})$/
+
+export type Postage = { readonly sender: string; readonly amount: number }
+
+export function sumOfPostage(postage: readonly Pick<Postage, 'amount'>[]): number {
+  return postage.reduce((sum, { amount }) => sum + amount, 0)
+}
+
+/** The most that the buyer pays. A sender that was never seen may charge nothing. */
+export function ceilingFor(sender: string, seen: readonly Postage[]): number {
+  return seen.find((postage) => postage.sender === sender)?.amount ?? 0
+}
+
+/** Postage that a buyer has seen, and the lines that it was for. */
+export type SeenPostage = Postage & {
+  readonly lines: readonly { readonly itemId: string; readonly quantity: number }[]
+}
+
+/** What a buyer has chosen for a cart. It names the address, but does not contain it. */
+export type Delivery = {
+  /** Both are empty if the buyer only collects. */
+  readonly addressId: string
+  readonly country: string
+  /** Stores at which the buyer collects the goods of their sellers. */
+  readonly pickup: readonly number[]
+  readonly postage: readonly SeenPostage[]
+}
+
+/**
+ * Why a seller cannot deliver. `country`: no zone has it. `address`: there is none, and no pickup.
+ * `store`: the chosen store offers no pickup, or lacks the units.
+ */
+export type Obstacle = 'country' | 'address' | 'store'
