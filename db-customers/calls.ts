@@ -2,6 +2,7 @@
 import type { CommandOf } from '../replication/replica/declarations.ts'
 import { accountCalls } from './accounts/calls.ts'
 import { passwordCalls } from './accounts/passwords.ts'
+import { addressCalls } from './addresses/calls.ts'
 import { cartCalls } from './carts/calls.ts'
 import { advanceCalls } from './purchases/advance.ts'
 import { claimCalls } from './purchases/claims.ts'
@@ -19,6 +20,7 @@ export const customersCalls = {
   ...sessionCalls,
   ...sessionQueries,
   ...cartCalls,
+  ...addressCalls,
   ...openCalls,
   ...advanceCalls,
   ...claimCalls,

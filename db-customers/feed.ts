@@ -1,7 +1,9 @@
 /**
  * What readers of the feed see of the customers group: accounts, purchases and refunds. Passwords,
- * sessions, carts and cards are not for them. docs/integrating/feed.md describes it.
+ * sessions, carts, addresses and cards are not for them. docs/integrating/feed.md describes it.
  */
+import type { Money } from '../common/money.ts'
+import { type Postage, sumOfPostage } from '../common/orders/shipping.ts'
 import { defineKind, type Feed, usuallyKept } from '../replication/feed/feed.ts'
 import { type AccountRow, accounts } from './accounts/tables.ts'
 import { type PurchaseRow, purchases } from './purchases/tables.ts'
@@ -40,11 +42,18 @@ function showPurchase(purchase: PurchaseRow) {
       quantity,
       price: price ?? ceiling,
     })),
+    postage: postageIn(purchase.postage ?? purchase.delivery?.postage, purchase.total),
     total: purchase.total,
     failureCode: purchase.failure_code,
     screening: screening ? { verdict: screening.verdict, rule: screening.rule } : undefined,
     createdAt: new Date(purchase.transitions[0]?.atMs ?? 0).toISOString(),
   }
+}
+
+/** Undefined without any, as older versions show it. */
+function postageIn(postage: readonly Postage[] | null | undefined, { currency }: Money) {
+  const amount = sumOfPostage(postage ?? [])
+  return amount > 0 ? { amount, currency } : undefined
 }
 
 function showRefund(refund: RefundRow) {
@@ -55,6 +64,7 @@ function showRefund(refund: RefundRow) {
     sellerId,
     state,
     lines: refund.lines.map(({ itemId, quantity }) => ({ itemId, quantity })),
+    postage: postageIn(refund.postage, total),
     total: { amount: total.amount, currency: total.currency },
     restock,
     reason: refund.reason ?? undefined,

@@ -26,7 +26,7 @@ export const role = z
   .transform((wire): Role => (wire === 'SELLER' ? 'seller' : 'buyer'))
 
 /** Text that can be stored. */
-function text(lengthMin: number, lengthMax: number) {
+export function text(lengthMin: number, lengthMax: number) {
   return z
     .string()
     .refine((value) => isPlainText(value) && value === nfc(value), {

@@ -65,13 +65,25 @@ CREATE INDEX IF NOT EXISTS sessions_by_expiry ON state.sessions (expires_at_ms, 
 CREATE INDEX IF NOT EXISTS sessions_by_account
   ON state.sessions (role, account_id, started_at_ms, id);
 
--- An empty cart without a base has no row. lines and base: [{itemId, quantity, price}].
+-- An empty cart without a base and a delivery has no row.
+-- lines and base: [{itemId, quantity, price}].
 CREATE TABLE IF NOT EXISTS state.carts (
   token_hash text  COLLATE "C" PRIMARY KEY,
   lines      jsonb NOT NULL,
   locked_by  text  COLLATE "C",
-  base       jsonb
+  base       jsonb,
+  delivery   jsonb
 );
+
+-- Where parcels go. addresses/tables.ts explains the columns.
+CREATE TABLE IF NOT EXISTS state.addresses (
+  id        text   COLLATE "C" PRIMARY KEY,
+  buyer_id  bigint,
+  recipient jsonb  NOT NULL,
+  place     bigint NOT NULL,
+  purchases bigint NOT NULL
+);
+CREATE INDEX IF NOT EXISTS addresses_by_buyer ON state.addresses (buyer_id, place);
 
 -- An empty saved cart has no row.
 CREATE TABLE IF NOT EXISTS state.saved_carts (
@@ -81,7 +93,7 @@ CREATE TABLE IF NOT EXISTS state.saved_carts (
 
 -- lines: [{itemId, sellerId, quantity, ceiling, price, name}], transitions: [{state, atMs}].
 -- serial: the order in which purchases were opened.
--- purchases/tables.ts describes the last four columns.
+-- purchases/tables.ts describes the last six columns.
 CREATE TABLE IF NOT EXISTS state.purchases (
   id                  text   COLLATE "C" PRIMARY KEY,
   serial              bigint NOT NULL,
@@ -102,7 +114,9 @@ CREATE TABLE IF NOT EXISTS state.purchases (
   facts               text   COLLATE "C",
   screening           jsonb,
   ticket              jsonb,
-  bought_together     jsonb
+  bought_together     jsonb,
+  delivery            jsonb,
+  postage             jsonb
 );
 CREATE INDEX IF NOT EXISTS purchases_by_buyer ON state.purchases (buyer_id, serial);
 CREATE INDEX IF NOT EXISTS purchases_standing ON state.purchases (stepped_at_ms, serial)
@@ -144,7 +158,8 @@ CREATE TABLE IF NOT EXISTS state.refunds (
   restock      boolean NOT NULL,
   opened_at_ms bigint  NOT NULL,
   reason       text    COLLATE "C",
-  failure      text    COLLATE "C"
+  failure      text    COLLATE "C",
+  postage      jsonb
 );
 CREATE INDEX IF NOT EXISTS refunds_by_purchase ON state.refunds (purchase_id, serial);
 CREATE INDEX IF NOT EXISTS refunds_open ON state.refunds (serial)

@@ -45,6 +45,14 @@ export const migrations: readonly Migration[] = [
       ALTER TABLE state.carts ADD COLUMN base jsonb;
       ALTER TABLE IF EXISTS state.refunds ADD COLUMN failure text COLLATE "C"`,
   },
+  {
+    to: 12,
+    // Purchases can have a delivery, and postage.
+    sql: `
+      ALTER TABLE state.carts ADD COLUMN delivery jsonb;
+      ALTER TABLE state.purchases ADD COLUMN delivery jsonb, ADD COLUMN postage jsonb;
+      ALTER TABLE IF EXISTS state.refunds ADD COLUMN postage jsonb`,
+  },
 ]
 
 /** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */

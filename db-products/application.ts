@@ -8,6 +8,7 @@ import { type ProductsCommand, services } from './calls.ts'
 import { pausePartners } from './consortium/roster.ts'
 import { productsFeed } from './feed.ts'
 import { enterSlot, skipNumbers } from './numbers.ts'
+import { restoreOrders } from './orders/cancel.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
 import { restoreStores } from './stores/restored.ts'
@@ -47,6 +48,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await skipNumbers(gap, tables)
       await restoreStores(gap, tables)
       await pausePartners(tables)
+      await restoreOrders(tables)
     },
     feed: productsFeed(currency),
   }

@@ -12,11 +12,15 @@ import type { Routes, Unrouted } from './groups/route.ts'
 import { creationCalls } from './items/create.ts'
 import { editCalls } from './items/edit.ts'
 import { itemQueries } from './items/queries.ts'
+import { orderCalls } from './orders/calls.ts'
+import { orderQueries } from './orders/queries.ts'
+import { orderRefundCalls } from './orders/refunds.ts'
+import { returnCalls } from './orders/returns.ts'
 import { pictureCalls } from './pictures/calls.ts'
 import { bookmarkCalls } from './portals/bookmarks.ts'
 import { clientCalls } from './portals/clients.ts'
-import { orderCalls } from './portals/orders.ts'
 import { partCalls } from './portals/parts.ts'
+import { orderCalls as portalOrderCalls } from './portals/orders.ts'
 import { productCalls } from './portals/products.ts'
 import { revisionCalls } from './portals/revisions.ts'
 import { reservationCalls } from './reservations/calls.ts'
@@ -25,6 +29,7 @@ import { rankingQueries } from './sales/rankings.ts'
 import { refundCalls } from './sales/refunds.ts'
 import { searchCalls } from './search/calls.ts'
 import { sellerCalls } from './sellers/calls.ts'
+import { shippingCalls } from './shipping/calls.ts'
 import { endingCalls } from './stores/endings.ts'
 import { storeQueries } from './stores/queries.ts'
 import { reportCalls } from './stores/reports.ts'
@@ -42,6 +47,11 @@ export const productsCalls = {
   ...saleQueries,
   ...rankingQueries,
   ...refundCalls,
+  ...shippingCalls,
+  ...orderCalls,
+  ...returnCalls,
+  ...orderRefundCalls,
+  ...orderQueries,
   ...voteCalls,
   ...sellerCalls,
   ...storeCalls,
@@ -54,7 +64,7 @@ export const productsCalls = {
 export const portalCalls = {
   ...clientCalls,
   ...productCalls,
-  ...orderCalls,
+  ...portalOrderCalls,
   ...revisionCalls,
   ...partCalls,
   ...bookmarkCalls,

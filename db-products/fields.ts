@@ -3,7 +3,13 @@
  * before the command is ordered. What depends on the state is decided when it is applied.
  */
 import { z } from 'zod'
-import { CATEGORY_MAX, parseItemId, parsePurchaseId, skuPattern } from '../common/ids.ts'
+import {
+  CATEGORY_MAX,
+  HOUSE_SELLER,
+  parseItemId,
+  parsePurchaseId,
+  skuPattern,
+} from '../common/ids.ts'
 import { detailProblem, forEachDetail, tidyDetail } from '../common/item-details.ts'
 import {
   HANDLE_LENGTH_MAX,
@@ -33,6 +39,9 @@ export function text(lengthMax: number) {
     .refine((value) => foldWord(value) !== '', { error: 'must not be blank' })
 }
 
+/** The same, or empty. */
+export const textOrNone = (lengthMax: number) => z.union([z.literal(''), text(lengthMax)])
+
 /** Empty for text that nobody can see. */
 export function foldWord(word: string): string {
   return foldCase(word).trim()
@@ -40,6 +49,8 @@ export function foldWord(word: string): string {
 
 /** Assigned by the customers group. */
 export const accountId = integer(1, Number.MAX_SAFE_INTEGER)
+/** Also the marketplace itself. */
+export const sellerId = integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER)
 export const category = integer(0, CATEGORY_MAX)
 export const itemName = text(itemLimits.itemNameMax)
 
@@ -67,7 +78,7 @@ export const sku = z
   .string()
   .refine((value) => value === '' || skuPattern.test(value), 'must be an SKU')
 
-export const handle = z.union([z.literal(''), text(HANDLE_LENGTH_MAX)])
+export const handle = textOrNone(HANDLE_LENGTH_MAX)
 export const countId = z.string().regex(skuPattern)
 
 export const options = z

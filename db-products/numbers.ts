@@ -4,7 +4,10 @@ import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import { counters, lastNumber, nextNumber } from '../replication/state-machine/counters.ts'
 import { items } from './items/tables.ts'
 
-/** They are seen outside their group, so no other group may give them out. */
+/**
+ * They are seen outside their group, so no other group may give them out. `store_order` numbers
+ * orders and their parts.
+ */
 const uniqueNumbers = ['item_serial', 'sale_serial', 'store', 'store_order']
 
 /** Every group counts these from 1. Its other counters are quantities, and no ids. */

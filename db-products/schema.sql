@@ -99,7 +99,8 @@ CREATE TABLE IF NOT EXISTS state.reservations (
   state         text COLLATE "C" NOT NULL,
   buyer_id      bigint,
   lines         jsonb NOT NULL,
-  changed_at_ms bigint NOT NULL
+  changed_at_ms bigint NOT NULL,
+  delivery      jsonb
 ) WITH (fillfactor = 60); -- each row is updated once
 
 -- sale_serial: numbers the sales in their order, for which group time is too coarse. refunded: units
@@ -121,6 +122,50 @@ CREATE TABLE IF NOT EXISTS state.sales (
 CREATE INDEX IF NOT EXISTS sales_by_seller ON state.sales (seller_id, sale_serial);
 CREATE INDEX IF NOT EXISTS sales_by_item ON state.sales (serial, sale_serial);
 CREATE INDEX IF NOT EXISTS sales_by_purchase ON state.sales (purchase_id);
+
+-- What one seller owes the buyer of one purchase. orders/tables.ts explains the columns.
+CREATE TABLE IF NOT EXISTS state.seller_orders (
+  id              bigint PRIMARY KEY,
+  seller_id       bigint,
+  origin          jsonb,
+  purchase_id     text COLLATE "C" NOT NULL,
+  buyer_id        bigint,
+  state           text COLLATE "C" NOT NULL,
+  has_open_return boolean NOT NULL,
+  is_due          boolean NOT NULL,
+  lines           jsonb NOT NULL,
+  postage         bigint NOT NULL,
+  postage_state   text COLLATE "C" NOT NULL,
+  address_id      text COLLATE "C",
+  pickup          jsonb,
+  shipments       jsonb NOT NULL,
+  cancel_request  jsonb,
+  cancellation    jsonb,
+  returns         jsonb NOT NULL,
+  refunds         jsonb NOT NULL,
+  refund_count    bigint NOT NULL,
+  is_restored     boolean NOT NULL,
+  placed_at_ms    bigint NOT NULL
+);
+CREATE INDEX IF NOT EXISTS seller_orders_by_seller
+  ON state.seller_orders (seller_id, placed_at_ms, id);
+CREATE INDEX IF NOT EXISTS seller_orders_by_buyer
+  ON state.seller_orders (buyer_id, placed_at_ms, id);
+CREATE INDEX IF NOT EXISTS seller_orders_by_purchase ON state.seller_orders (purchase_id);
+CREATE INDEX IF NOT EXISTS seller_orders_open
+  ON state.seller_orders (seller_id, placed_at_ms, id) WHERE state = 'open';
+CREATE INDEX IF NOT EXISTS seller_orders_cancelled
+  ON state.seller_orders (seller_id, placed_at_ms, id) WHERE state = 'cancelled';
+CREATE INDEX IF NOT EXISTS seller_orders_returning
+  ON state.seller_orders (seller_id, placed_at_ms, id) WHERE has_open_return;
+CREATE INDEX IF NOT EXISTS seller_orders_due ON state.seller_orders (id) WHERE is_due;
+
+-- zones: [{countries, first, further, freeFrom}]. pickup: [{storeId, where}].
+CREATE TABLE IF NOT EXISTS state.shipping (
+  seller_id bigint PRIMARY KEY,
+  zones     jsonb NOT NULL,
+  pickup    jsonb NOT NULL
+);
 
 -- The refunds that the sales count already. Never deleted, so that none is counted twice.
 CREATE TABLE IF NOT EXISTS state.refunds (
@@ -225,7 +270,8 @@ CREATE TABLE IF NOT EXISTS state.store_orders (
   passed_by    jsonb NOT NULL,
   setback      text COLLATE "C",
   placed_at_ms bigint NOT NULL,
-  due_at_ms    bigint
+  due_at_ms    bigint,
+  order_id     bigint
 );
 CREATE INDEX IF NOT EXISTS store_orders_by_seller ON state.store_orders (seller_id, id);
 CREATE INDEX IF NOT EXISTS store_orders_by_purchase ON state.store_orders (purchase_id);

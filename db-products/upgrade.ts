@@ -149,6 +149,13 @@ export const migrations: readonly Migration[] = [
       END $$;
       ALTER TABLE state.items ALTER COLUMN put_up SET NOT NULL`,
   },
+  {
+    to: 12,
+    // Purchases become orders. Earlier sales do not, and their stores' orders stay on their own.
+    sql: `
+      ALTER TABLE state.reservations ADD COLUMN delivery jsonb;
+      ALTER TABLE IF EXISTS state.store_orders ADD COLUMN order_id bigint`,
+  },
 ]
 
 export const translations: readonly Translation<ProductsCommand>[] = [
@@ -159,6 +166,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
     back: (one) => (one.type === 'endOrder' && one.state === 'waiting' ? undefined : one),
   },
   { from: 12, back: withoutReturnsAndCodes },
+  { from: 12, back: withoutOrders },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -174,6 +182,20 @@ function withoutReturnsAndCodes(command: ProductsCommand): ProductsCommand | und
     case 'editItem':
     case 'editItems':
       return { ...command, tellsCodes: undefined }
+    default:
+      return command
+  }
+}
+
+/** Purchases without a delivery cannot wait for the upgrade. They are sold without an order. */
+function withoutOrders(command: ProductsCommand): ProductsCommand | undefined {
+  switch (command.type) {
+    case 'reserve':
+      return command.delivery ? undefined : command
+    case 'bookSale':
+      return command.delivery ? undefined : { ...command, makesOrders: undefined }
+    case 'confirm':
+      return { ...command, makesOrders: undefined }
     default:
       return command
   }

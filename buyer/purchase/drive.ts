@@ -121,23 +121,25 @@ const reservationRefusals: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'ITEM_NOT_FOUND',
   'CURRENCY_MISMATCH',
   'PARTNER_UNAVAILABLE',
+  'UNDELIVERABLE',
 ])
 
 async function reserve(purchase: Purchase, context: Context): Promise<Step | 'lost'> {
   const { ports } = context
-  const { id: purchaseId, buyerId } = purchase
+  const { id: purchaseId, buyerId, delivery } = purchase
   const lines = purchase.lines.map(({ itemId, quantity, ceiling, renames }) => ({
     itemId,
     quantity,
     ceiling,
     ...(renames && { renames }),
   }))
-  const request = { purchaseId, buyerId, lines }
+  const request = { purchaseId, buyerId, lines, delivery }
   try {
     const reserved = await atOwners(context, (attempt) =>
       ports.reservations.reserve(request, attempt),
     )
-    return { to: 'reserved', lines: withTerms(purchase, reserved) }
+    const postage = delivery && reserved.postage
+    return { to: 'reserved', lines: withTerms(purchase, reserved.lines), postage }
   } catch (error) {
     const code = error instanceof AppError ? error.code : undefined
     // Another server, with a later claim, has released the purchase already.

@@ -9,11 +9,13 @@
 import { z } from 'zod'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { formatMoney } from '../../common/money.ts'
-import { groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
+import type { Delivery } from '../../common/orders/shipping.ts'
+import { groupOfItem } from '../../common/product-groups.ts'
 import type { PartnerOwners } from '../../consortium/consortium.ts'
-import type { ReservationReply__Output } from '../../db-products/api.ts'
+import type { ReservationReply__Output, WantedDelivery } from '../../db-products/api.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
+import { refundsAt } from './owners-refunds.ts'
 import type { Reservations, ReservedLine, ReserveRequest } from './ports.ts'
 import { contextOf } from './services.ts'
 import { Silence } from './silence.ts'
@@ -83,59 +85,39 @@ export function reservations(
       return lines.every(({ itemId, quantity }) => leftOf(itemId) >= quantity)
     },
     async reserve(asked, deadline) {
-      const { purchaseId, buyerId, lines } = asked
-      const request = { context: contextOf('reserve', purchaseId), purchaseId, buyerId }
+      const { purchaseId, buyerId, lines, delivery } = asked
+      const request = {
+        context: contextOf('reserve', purchaseId),
+        ...{ purchaseId, buyerId },
+        delivery: delivery ? wantedDelivery(delivery) : null,
+      }
+      const call = delivery ? 'reserveForDelivery' : 'reserve'
       let othersMayHold = groupsOf(lines).length > 1
       // The first refusal ends it. It does not wait for owners that are slow, or down.
       const reserved = await atEach(lines, async (group, own) => {
         const reply = await silence.watch(
           group,
-          group.reserve({ ...request, lines: own }, { deadline }),
+          group[call]({ ...request, lines: own }, { deadline }),
         )
         othersMayHold = true
-        return await heldByPartners(reply, asked, partners)
+        return { lines: await heldByPartners(reply, asked, partners), postage: reply.postage }
       }).catch((error: unknown) => {
         throw explained(error, { othersMayHold }, currencyDecimals)
       })
-      return reserved.flat()
+      return {
+        lines: reserved.flatMap((ofGroup) => ofGroup.lines),
+        postage: reserved.flatMap((ofGroup) => ofGroup.postage),
+      }
     },
     confirm: settle('confirm'),
     release: settle('release'),
-    async countRefund({ id: refundId, purchaseId, lines, restock }, deadline) {
-      const request = {
-        context: contextOf('count refund', refundId),
-        refundId,
-        purchaseId,
-        restock,
-      }
-      await atEach(lines, (group, own) =>
-        group.countRefund({ ...request, lines: own }, { deadline }).catch((error: unknown) => {
-          // A restore has lost the sale. The buyer has the money, so the refund must end.
-          if (!(error instanceof AppError && error.code === 'NOT_REFUNDABLE')) throw error
-        }),
-      )
-    },
-    async listOrdersToRefund(limit, deadline) {
-      const listIn = async (group: ProductGroup) => {
-        // A local read does not wake an idle group, but cannot show that a silent one is back.
-        const request = { context: { local: !silence.has(group) }, limit }
-        const list = group.listOrdersToRefund(request, { deadline })
-        return await (silence.has(group) ? silence.watch(group, list) : list).catch(
-          (error: unknown) => {
-            // A group that is down must not hold up the refunds of the others.
-            if (error instanceof AppError && isRetryable(error)) return { json: [] }
-            throw error
-          },
-        )
-      }
-      const lists = await Promise.all(groups.map(listIn))
-      return lists.flatMap(({ json }) => json.map((order) => JSON.parse(order)))
-    },
-    async closeOrder({ id }, deadline) {
-      const context = contextOf('close order', String(id))
-      await at(groupOfNumber(id)).closeStoreOrder({ context, id }, { deadline })
-    },
+    ...refundsAt({ groups, at, silence }),
   }
+}
+
+function wantedDelivery({ addressId, country, pickup, postage }: Delivery): WantedDelivery {
+  const ceilings = postage.map(({ sender, amount }) => ({ sender, amount }))
+  return { addressId, country, pickup: [...pickup], postage: ceilings }
 }
 
 function partnersIn(lines: ReservationReply__Output['lines']): string[] {

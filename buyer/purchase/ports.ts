@@ -9,9 +9,9 @@ import type { Deadline } from '../../common/deadline.ts'
 import type { ErrorCode } from '../../common/errors.ts'
 import type { Lengths } from '../../common/fair-queue.ts'
 import type { Money } from '../../common/money.ts'
+import type { Delivery, Postage } from '../../common/orders/shipping.ts'
 import type { PurchaseState, RefundState } from '../../common/purchase-states.ts'
 import type { Random } from '../../common/random.ts'
-import type { StoreOrderBody } from '../../common/stores.ts'
 import type { BuyerFacts__Output } from '../../db-customers/api.ts'
 import type { PaymentClient } from '../../payment-soap/client.ts'
 
@@ -61,11 +61,13 @@ export type Refund = {
   readonly purchaseId: string
   readonly state: RefundState
   readonly lines: readonly { readonly itemId: string; readonly quantity: number }[]
+  readonly postage: readonly Postage[]
+  /** With the postage. */
   readonly total: Money
   /** The units go back on sale. */
   readonly restock: boolean
   readonly openedAtMs: number
-  /** Why nobody can deliver its units. Empty if somebody has asked for it. */
+  /** What has become of its units. Empty if a seller or the operator has just refunded them. */
   readonly reason: string
   /** Why it has failed. Empty otherwise. */
   readonly failure: string
@@ -73,8 +75,16 @@ export type Refund = {
 
 export type RefundStep = { readonly to: RefundState; readonly failure?: string }
 
-/** Units that are paid for, but that nobody can deliver. `id`: of their refund. */
-export type Undeliverable = Pick<Refund, 'id' | 'purchaseId' | 'lines' | 'reason'>
+/** Money that a buyer must get back, because an owner has cancelled units or taken them back. */
+export type DueRefund = Pick<Refund, 'id' | 'purchaseId' | 'lines' | 'reason'> & {
+  /** The senders whose postage goes back. */
+  readonly postageOf?: readonly string[]
+  /** Only for an order, which has put the units back on sale itself. */
+  readonly restock?: boolean
+}
+
+/** `storeOrder`: the id of a store's order that is part of no order. */
+export type ListedRefund = DueRefund & { readonly storeOrder?: number }
 
 /** A purchase as the customers group records it. Times are group time. */
 export type Purchase = {
@@ -82,7 +92,11 @@ export type Purchase = {
   readonly buyerId: number
   readonly state: PurchaseState
   readonly lines: readonly PurchaseLine[]
-  /** Of the ceilings until `reserved`, then of the prices. */
+  /** As in the cart, so its postage is a ceiling. */
+  readonly delivery?: Delivery
+  /** From `reserved` on: what is paid, to the senders that charge any. */
+  readonly postage: readonly (Postage & { readonly isRefunded: boolean })[]
+  /** With postage. Of the ceilings until `reserved`, then of the prices. */
   readonly total: Money
   readonly cardLast4: string
   readonly authorizationId?: string
@@ -108,6 +122,8 @@ export type Step = { readonly screening?: Screening | undefined; readonly forOpe
   | {
       readonly to: 'reserved'
       readonly lines: readonly (PurchaseLine & { readonly reserved: ReservedTerms })[]
+      /** Needed if the purchase has a delivery. */
+      readonly postage?: readonly Postage[] | undefined
     }
   | { readonly to: 'review'; readonly authorizationId: string; readonly limitSeconds: number }
   | { readonly to: 'approved' }
@@ -148,7 +164,7 @@ export type PurchaseRecords = {
     deadline: Deadline,
   ): Promise<Claimable & { readonly refunds: readonly Refund[] }>
   /** Once for each id. NOT_REFUNDABLE if somebody has refunded all its units already. */
-  openRefund(units: Undeliverable, deadline: Deadline): Promise<Refund>
+  openRefund(due: DueRefund, deadline: Deadline): Promise<Refund>
   /** Returns the refund as it is then, which may be further. */
   advanceRefund(refund: Refund, step: RefundStep, deadline: Deadline): Promise<Refund>
 }
@@ -157,9 +173,15 @@ export type ReserveRequest = {
   readonly purchaseId: string
   readonly buyerId: number
   readonly lines: readonly Pick<PurchaseLine, 'itemId' | 'quantity' | 'ceiling' | 'renames'>[]
+  readonly delivery?: Delivery | undefined
 }
 
 export type ReservedLine = ReservedTerms & { readonly itemId: string; readonly quantity: number }
+
+export type Reserved = {
+  readonly lines: readonly ReservedLine[]
+  readonly postage: readonly Postage[]
+}
 
 /** Its lines say which owners have its units. */
 export type Holding = Pick<Purchase, 'id' | 'lines'>
@@ -176,14 +198,15 @@ export type Reservations = {
    * Each owner reserves all its lines or none. PURCHASE_ABANDONED after a release. If one refuses
    * and others were asked, the error has `details.othersMayHold`.
    */
-  reserve(request: ReserveRequest, deadline: Deadline): Promise<readonly ReservedLine[]>
+  reserve(request: ReserveRequest, deadline: Deadline): Promise<Reserved>
   confirm(purchase: Holding, deadline: Deadline): Promise<void>
   /** If nothing is reserved yet, a later `reserve` is refused. */
   release(purchase: Holding, deadline: Deadline): Promise<void>
   countRefund(refund: Refund, deadline: Deadline): Promise<void>
-  /** The oldest orders that no store can deliver. It may name some that are closed by now. */
-  listOrdersToRefund(limit: number, deadline: Deadline): Promise<readonly StoreOrderBody[]>
-  closeOrder(order: StoreOrderBody, deadline: Deadline): Promise<void>
+  /** Those of the oldest orders. It may name some that are closed by now. */
+  listDueRefunds(limit: number, deadline: Deadline): Promise<readonly ListedRefund[]>
+  /** The customers group has it now, so its order need not list it any more. */
+  closeDueRefund(due: ListedRefund, deadline: Deadline): Promise<void>
 }
 
 /** The payment service. The purchase's id is the payment's reference. */

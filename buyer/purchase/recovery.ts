@@ -1,15 +1,14 @@
 /**
  * Every buyer server runs this loop. It finds what nobody is driving: purchases that have stalled
- * or whose review is over, refunds, orders that no store can deliver, and a queue. It has no card,
+ * or whose review is over, refunds, orders that owe one, and a queue. It has no card,
  * so it can only capture a payment that is authorized already.
  */
 import { randomUUID } from 'node:crypto'
 import type { RequestDeadline } from '../../common/deadline.ts'
 import { AppError, isRetryable } from '../../common/errors.ts'
 import { shuffled } from '../../common/random.ts'
-import type { StoreOrderBody } from '../../common/stores.ts'
 import { drive, isClaimLost } from './drive.ts'
-import type { Ports, Purchase, Refund, ReportProblem } from './ports.ts'
+import type { ListedRefund, Ports, Purchase, Refund, ReportProblem } from './ports.ts'
 import { driveRefund, refundOrder } from './refund.ts'
 import {
   HOPELESS_WORK_MS,
@@ -60,7 +59,7 @@ export function startRecovery(options: RecoveryOptions): { stop(): Promise<void>
   }
   const refundOrders = async (): Promise<void> => {
     for (let done = PURCHASES_MAX; done >= PURCHASES_MAX && !signal.aborted; ) {
-      const orders = await reservations.listOrdersToRefund(PURCHASES_MAX, soon())
+      const orders = await reservations.listDueRefunds(PURCHASES_MAX, soon())
       done = await workOff(orders.map(ofOrder), options)
     }
   }
@@ -121,9 +120,9 @@ function workWith(options: RecoveryOptions) {
     purchaseId: refund.purchaseId,
     drive: (deadline) => driveRefund(refund, options.ports, deadline),
   })
-  const ofOrder = (order: StoreOrderBody): Work => ({
-    purchaseId: order.purchaseId,
-    drive: (deadline) => refundOrder(order, options.ports, deadline),
+  const ofOrder = (due: ListedRefund): Work => ({
+    purchaseId: due.purchaseId,
+    drive: (deadline) => refundOrder(due, options.ports, deadline),
   })
   return { ofPurchase, ofRefund, ofOrder }
 }

@@ -8,9 +8,8 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
-import { refundIdOf, type StoreOrderBody } from '../../common/stores.ts'
 import { describeMoney, describePayment, refundDisagreement } from './disagreements.ts'
-import type { Ports, Refund, RefundStep, Undeliverable } from './ports.ts'
+import type { DueRefund, ListedRefund, Ports, Refund, RefundStep } from './ports.ts'
 import { withRetry } from './retry.ts'
 
 /** When the deadline passes, it throws the last AppError. The refund then stays open. */
@@ -25,14 +24,14 @@ export async function driveRefund(refund: Refund, ports: Ports, deadline: Deadli
 
 /** Afterwards any server finds the refund, and drives it. False: it is too early. */
 export async function openRefundOf(
-  units: Undeliverable,
+  units: DueRefund,
   ports: Ports,
   deadline: Deadline,
 ): Promise<boolean> {
   return (await open(units, ports, deadline)) !== 'too early'
 }
 
-async function open(units: Undeliverable, ports: Ports, deadline: Deadline) {
+async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
   const { records } = ports
   const retry = <T>(call: (attempt: Deadline) => Promise<T>) => withRetry(call, ports, deadline)
   try {
@@ -54,18 +53,17 @@ async function open(units: Undeliverable, ports: Ports, deadline: Deadline) {
 }
 
 /**
- * Refunds an order that nobody can deliver. The order is closed only when the refund has a record,
- * from which any server can go on. False: it is too early.
+ * Pays what an order owes its buyer. The order lists the refund until it has a record, from which
+ * any server can go on. False: it is too early.
  */
 export async function refundOrder(
-  order: StoreOrderBody,
+  due: ListedRefund,
   ports: Ports,
   deadline: Deadline,
 ): Promise<boolean> {
-  const units = { ...order, id: refundIdOf(order.id), reason: order.reason ?? '' }
-  const refund = await open(units, ports, deadline)
+  const refund = await open(due, ports, deadline)
   if (refund === 'too early') return false
-  await withRetry((attempt) => ports.reservations.closeOrder(order, attempt), ports, deadline)
+  await withRetry((attempt) => ports.reservations.closeDueRefund(due, attempt), ports, deadline)
   if (refund) await driveRefund(refund, ports, deadline)
   return true
 }

@@ -8,8 +8,14 @@ import { moneyOf } from '../../roles/server/wire.ts'
 import type { Purchase } from './ports.ts'
 
 /** The version that clients see and send back. */
-export function versionOf({ lines }: Pick<CartReply__Output, 'lines'>): string {
-  return cartVersion(lines.map((line) => ({ ...line, price: moneyOf(line.price) })))
+export function versionOf({
+  lines,
+  delivery,
+}: Pick<CartReply__Output, 'lines' | 'delivery'>): string {
+  return cartVersion(
+    lines.map((line) => ({ ...line, price: moneyOf(line.price) })),
+    delivery,
+  )
 }
 
 /**
@@ -24,11 +30,13 @@ export function requireBoughtCart(
   named: string,
 ): void {
   if (purchase === undefined) throw usedBefore('when the cart was empty')
-  const version = versionOf(now)
-  const bought = cartVersion(purchase.lines.map((line) => ({ ...line, price: line.ceiling })))
-  const isBoughtAgain = purchase.state === 'completed' && version === bought
+  const lines = purchase.lines.map((line) => ({ ...line, price: line.ceiling }))
+  const isSame = versionOf(now) === cartVersion(lines, purchase.delivery)
+  // A completed purchase has taken its delivery out of the cart.
+  const hasSameLines = versionOf({ ...now, delivery: null }) === cartVersion(lines)
+  const isBoughtAgain = purchase.state === 'completed' && hasSameLines
   // A request that names the cart means that one, whatever is in the cart by now.
-  if (!isBoughtAgain && (named !== '' || version === bought)) return
+  if (!isBoughtAgain && (named !== '' || isSame)) return
   throw usedBefore(`for purchase ${purchase.id}`, { purchaseId: purchase.id })
 }
 

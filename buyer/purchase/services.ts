@@ -62,9 +62,10 @@ export function purchaseRecords(customers: Customers): PurchaseRecords {
         queued: queued ?? noneQueued,
       }
     },
-    async openRefund({ id: refundId, purchaseId, lines, reason }, deadline) {
-      // Their owner has put the units back on sale, if it has them.
-      const what = { refundId, purchaseId, lines: [...lines], reason, restock: false }
+    async openRefund(due, deadline) {
+      const { id: refundId, purchaseId, reason, restock = false } = due
+      const lists = { lines: [...due.lines], postageOf: [...(due.postageOf ?? [])] }
+      const what = { refundId, purchaseId, reason, restock, ...lists }
       const request = { ...what, context: contextOf('open refund', refundId), sellerId: 0 }
       return refundOf((await customers.openRefund(request, { deadline })).refund)
     },
@@ -83,7 +84,7 @@ function recordedWith(step: Step) {
         quantity,
         ...reserved,
       }))
-      return { lines }
+      return { lines, postage: step.postage ? { senders: [...step.postage] } : null }
     }
     case 'queued':
       return { authorizationId: step.authorizationId, queueMax: step.queueMax }
@@ -133,6 +134,8 @@ export function purchaseOf(purchase: Purchase__Output): Purchase {
         ...(price === null ? {} : { reserved: { sellerId, name, soldBy, price: moneyOf(price) } }),
       }),
     ),
+    ...(purchase.delivery && { delivery: purchase.delivery }),
+    postage: purchase.postage,
     total: moneyOf(purchase.total),
     cardLast4: purchase.cardLast4,
     ...(authorizationId === '' ? {} : { authorizationId }),

@@ -3,14 +3,14 @@
  * While a purchase of the cart is open, the cart is locked: it can be neither changed nor saved.
  */
 import { z } from 'zod'
-import { AppError, type Outcome, succeed } from '../../common/errors.ts'
+import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import {
   findRows,
   type ReadSource,
   selectRows,
 } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
-import { integer } from '../../replication/replica/requests.ts'
+import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { CartReply__Output } from '../gen/index.ts'
@@ -19,12 +19,29 @@ import { needsTouch, recordActivity, type RecordedActivity } from '../sessions/i
 import { liveSession, prefetchHolder, prefetchSession } from '../sessions/rows.ts'
 import { sessions } from '../sessions/tables.ts'
 import { baseOf, marksIn, otherPurchases, otherPurchasesAmong } from './copies.ts'
-import { acceptPrices, addUnits, type Lines, mergeLines, removeUnits } from './lines.ts'
+import {
+  chosenDelivery,
+  deliveryMessage,
+  fitDelivery,
+  newDelivery,
+  seenPostage,
+} from './delivery.ts'
+import { acceptPrices, addUnits, checkTotal, type Lines, mergeLines, removeUnits } from './lines.ts'
 import { type CartOutcome, cartOutcome } from './outcomes.ts'
 import { getSavedLines, putCart, putSavedLines, unlockedCart } from './rows.ts'
 import { type CartRow, carts, type SavedCartRow, savedCarts } from './tables.ts'
+import { cartVersion } from './version.ts'
 
 const ownCart = z.object({ tokenHash: field.tokenHash })
+
+const acceptance = ownCart.extend({
+  prices: z
+    .array(z.object({ itemId: field.itemId, price: field.money, renames: field.renames }))
+    .max(field.CART_LINES_MAX, { error: `must have at most ${field.CART_LINES_MAX} entries` }),
+  cartVersion: field.cartVersion,
+  /** It replaces all postage that was seen before. */
+  postage: unlessEmpty(seenPostage),
+})
 
 /** For the commands that use changeCart(). */
 const anyChange = {
@@ -51,7 +68,7 @@ export const cartCalls = {
     apply({ tokenHash, itemId, quantity, price, renames, available }, tables, groupTimeMs) {
       const added = { itemId, quantity, price, ...(renames && { renames }) }
       return changeCart(tokenHash, tables, groupTimeMs, ({ lines }) =>
-        addUnits(lines, added, available),
+        toLines(addUnits(lines, added, available)),
       )
     },
   }),
@@ -66,7 +83,7 @@ export const cartCalls = {
       quantity: z.union([z.literal(0), field.quantity], { error: 'must be 0 to 10^6' }),
     }),
     apply: ({ tokenHash, ...units }, tables, groupTimeMs) =>
-      changeCart(tokenHash, tables, groupTimeMs, ({ lines }) => removeUnits(lines, units)),
+      changeCart(tokenHash, tables, groupTimeMs, ({ lines }) => toLines(removeUnits(lines, units))),
   }),
 
   clearCart: command('clearCart', {
@@ -74,7 +91,7 @@ export const cartCalls = {
     since: 1,
     shape: ownCart,
     apply: ({ tokenHash }, tables, groupTimeMs) =>
-      changeCart(tokenHash, tables, groupTimeMs, () => succeed([])),
+      changeCart(tokenHash, tables, groupTimeMs, () => succeed({ lines: [] })),
   }),
 
   saveCart: command('saveCart', {
@@ -82,7 +99,7 @@ export const cartCalls = {
     since: 1,
     shape: ownCart,
     apply: ({ tokenHash }, tables, groupTimeMs) =>
-      changeCart(tokenHash, tables, groupTimeMs, ({ lines }) => succeed(lines), 'save'),
+      changeCart(tokenHash, tables, groupTimeMs, () => succeed({}), 'save'),
   }),
 
   /** Applies this session's changes to the saved cart. Both carts are then the result. */
@@ -93,7 +110,7 @@ export const cartCalls = {
     shape: ownCart,
     apply({ tokenHash }, tables, groupTimeMs) {
       const merge: Change = (cart, saved) =>
-        mergeLines({ base: baseOf(cart, saved), own: cart.lines, saved })
+        toLines(mergeLines({ base: baseOf(cart, saved), own: cart.lines, saved }))
       return changeCart(tokenHash, tables, groupTimeMs, merge, 'merge')
     },
   }),
@@ -102,14 +119,22 @@ export const cartCalls = {
     ...anyChange,
     since: 1,
     refusals: [...anyChange.refusals, 'CART_CHANGED', 'QUANTITY_LIMIT', 'CURRENCY_MISMATCH'],
-    shape: ownCart.extend({
-      prices: z
-        .array(z.object({ itemId: field.itemId, price: field.money, renames: field.renames }))
-        .max(field.CART_LINES_MAX, { error: `must have at most ${field.CART_LINES_MAX} entries` }),
-      cartVersion: field.cartVersion,
-    }),
-    apply: ({ tokenHash, prices, cartVersion: seen }, tables, groupTimeMs) =>
-      changeCart(tokenHash, tables, groupTimeMs, ({ lines }) => acceptPrices(lines, prices, seen)),
+    shape: acceptance,
+    apply: (accepted, tables, groupTimeMs) =>
+      changeCart(accepted.tokenHash, tables, groupTimeMs, (cart) => accept(cart, accepted)),
+  }),
+
+  setDelivery: command('setDelivery', {
+    ...anyChange,
+    since: 12,
+    callers: ['buyers'],
+    refusals: [...anyChange.refusals, 'ADDRESS_NOT_FOUND'],
+    shape: ownCart.extend(chosenDelivery.shape),
+    apply: ({ tokenHash, ...chosen }, tables, groupTimeMs) =>
+      changeCart(tokenHash, tables, groupTimeMs, async (_cart, _saved, buyerId) => {
+        const delivery = await newDelivery(buyerId, chosen, tables)
+        return delivery.ok ? succeed({ delivery: delivery.value }) : delivery
+      }),
   }),
 
   getCart: query({
@@ -132,7 +157,27 @@ export const cartCalls = {
   }),
 }
 
-type Change = (cart: CartRow, saved: Lines) => Outcome<Lines>
+type Changed = Outcome<Partial<Pick<CartRow, 'lines' | 'delivery'>>>
+type Change = (cart: CartRow, saved: Lines, buyerId: number) => Changed | Promise<Changed>
+
+const toLines = (lines: Outcome<Lines>): Changed =>
+  lines.ok ? succeed({ lines: lines.value }) : lines
+
+/** CART_CHANGED unless the result has the version that the buyer has seen. */
+function accept(cart: CartRow, accepted: z.output<typeof acceptance>): Changed {
+  const { prices, postage, cartVersion: seen } = accepted
+  const lines = acceptPrices(cart.lines, prices)
+  const delivery = cart.delivery && postage ? { ...cart.delivery, postage } : cart.delivery
+  if (seen !== undefined && seen !== cartVersion(lines, delivery)) {
+    return refuse('CART_CHANGED', {
+      message:
+        'The cart or its prices have changed since you saw them. Nothing was accepted. Look at ' +
+        'them again first',
+    })
+  }
+  const checked = checkTotal(lines)
+  return checked.ok ? succeed({ lines, delivery }) : checked
+}
 
 /** With `saving`, the result becomes the saved cart, too. */
 async function changeCart(
@@ -148,14 +193,17 @@ async function changeCart(
   const cart = await unlockedCart(tokenHash, tables)
   if (!cart.ok) return cart
   const saved = await getSavedLines(buyerId, tables)
-  const changed = change(cart.value, saved)
+  const changed = await change(cart.value, saved, buyerId)
   if (!changed.ok) return changed
+  const { lines, delivery: chosen } = { ...cart.value, ...changed.value }
+  const delivery = fitDelivery(chosen, lines)
+  if (!delivery.ok) return delivery
 
-  const lines = changed.value
   recordActivity(found.value, tables, groupTimeMs)
   // Older versions know saveCart, too, so it must not give a base to a cart that has none.
   const isNewBase = saving === 'merge' || (saving === 'save' && cart.value.base !== null)
-  const now = { ...cart.value, lines, base: isNewBase ? lines : cart.value.base }
+  const base = isNewBase ? lines : cart.value.base
+  const now = { ...cart.value, lines, base, delivery: delivery.value }
   putCart(now, tables)
   if (saving) putSavedLines(buyerId, lines, tables)
   const others = await otherPurchases(lines, tables)
@@ -163,7 +211,7 @@ async function changeCart(
 }
 
 type CartFound = {
-  readonly cart: Pick<CartRow, 'lines' | 'locked_by'> | undefined
+  readonly cart: Pick<CartRow, 'lines' | 'locked_by' | 'delivery'> | undefined
   readonly saved: Pick<SavedCartRow, 'lines'> | undefined
   readonly session: RecordedActivity
 }
@@ -181,7 +229,7 @@ async function findCart(
     if (saved !== undefined) return { cart: cart.row, saved: saved.row, session }
   }
   const text = `
-    SELECT carts.lines, carts.locked_by, saved_carts.lines AS saved,
+    SELECT carts.lines, carts.locked_by, carts.delivery, saved_carts.lines AS saved,
       sessions.last_activity_ms, sessions.idle_timeout_seconds
     FROM state.sessions
     LEFT JOIN state.carts ON carts.token_hash = sessions.token_hash
@@ -190,12 +238,17 @@ async function findCart(
   type Found = RecordedActivity & {
     lines: CartRow['lines'] | null
     locked_by: string | null
+    delivery: CartRow['delivery']
     saved: SavedCartRow['lines'] | null
   }
   const [found] = await selectRows<Found>(pool, 'cart', text, [tokenHash])
   if (!found) return undefined
-  const { lines, locked_by, saved } = found
-  return { cart: { lines: lines ?? [], locked_by }, saved: { lines: saved ?? [] }, session: found }
+  const { lines, locked_by, delivery, saved } = found
+  return {
+    cart: { lines: lines ?? [], locked_by, delivery },
+    saved: { lines: saved ?? [] },
+    session: found,
+  }
 }
 
 function cartReply(cart: CartOutcome, replayed = false): CartReply__Output {
@@ -207,6 +260,7 @@ function cartReply(cart: CartOutcome, replayed = false): CartReply__Output {
       ...one,
       itemIds: [...one.itemIds],
     })),
+    delivery: deliveryMessage(cart.delivery),
     canMerge: true,
     replayed,
     // A change of the cart has recorded the activity itself.

@@ -4,7 +4,6 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type Money, QUANTITY_MAX, totalOf } from '../../common/money.ts'
 import { CART_LINES_MAX } from '../fields.ts'
 import type { CartLine } from './tables.ts'
-import { cartVersion } from './version.ts'
 
 export type Lines = readonly CartLine[]
 
@@ -62,28 +61,13 @@ export function withoutUnits(
     .filter(({ quantity }) => quantity > 0)
 }
 
-/**
- * Takes the given prices and names; other lines stay as they are. CART_CHANGED unless `seen`, the
- * version of the cart that the buyer saw, is that of the result. QUANTITY_LIMIT, CURRENCY_MISMATCH.
- */
-export function acceptPrices(
-  lines: Lines,
-  prices: readonly Omit<CartLine, 'quantity'>[],
-  seen: string | undefined,
-): Outcome<Lines> {
+/** Takes the given prices and names; other lines stay as they are. */
+export function acceptPrices(lines: Lines, prices: readonly Omit<CartLine, 'quantity'>[]): Lines {
   const termsOf = new Map(prices.map((one) => [one.itemId, one]))
-  const accepted = lines.map((line) => {
+  return lines.map((line) => {
     const { price = line.price, renames } = termsOf.get(line.itemId) ?? {}
     return { ...line, price, ...(renames && { renames }) }
   })
-  if (seen !== undefined && seen !== cartVersion(accepted)) {
-    return refuse('CART_CHANGED', {
-      message:
-        'The cart or its prices have changed since you saw them. Nothing was accepted. Look at ' +
-        'them again first',
-    })
-  }
-  return checkTotal(accepted)
 }
 
 /**
@@ -146,7 +130,7 @@ function sameTerms(line: CartLine, other: CartLine): boolean {
 }
 
 /** Checks that the lines have one currency and a total. CURRENCY_MISMATCH, QUANTITY_LIMIT. */
-function checkTotal(lines: Lines): Outcome<Lines> {
+export function checkTotal(lines: Lines): Outcome<Lines> {
   const currency = lines[0]?.price.currency
   if (currency === undefined) return succeed(lines)
   const other = lines.find(({ price }) => price.currency !== currency)

@@ -1,4 +1,5 @@
 /** What commands return of a cart. Results are stored with the request id. */
+import type { Delivery } from '../../common/orders/shipping.ts'
 import type { OtherPurchase } from './copies.ts'
 import { sameLines } from './lines.ts'
 import type { CartLine, CartRow, SavedCartRow } from './tables.ts'
@@ -10,10 +11,11 @@ export type CartOutcome = {
   readonly lockedBy: string | null
   /** Missing if there are none, as older versions store it. */
   readonly otherPurchases?: readonly OtherPurchase[]
+  readonly delivery?: Delivery
 }
 
 export function cartOutcome(
-  cart: Pick<CartRow, 'lines' | 'locked_by'> | undefined,
+  cart: Pick<CartRow, 'lines' | 'locked_by' | 'delivery'> | undefined,
   saved: Pick<SavedCartRow, 'lines'> | undefined,
   otherPurchases: readonly OtherPurchase[],
 ): CartOutcome {
@@ -23,5 +25,6 @@ export function cartOutcome(
     saved: sameLines(lines, saved?.lines ?? []),
     lockedBy: cart?.locked_by ?? null,
     ...(otherPurchases.length > 0 && { otherPurchases }),
+    ...(cart?.delivery && { delivery: cart.delivery }),
   }
 }

@@ -11,7 +11,13 @@ export async function unlockedCart(
   tables: TableSession,
 ): Promise<Outcome<CartRow>> {
   const stored = await tables.get(carts, { token_hash: tokenHash })
-  const cart: CartRow = stored ?? { token_hash: tokenHash, lines: [], locked_by: null, base: null }
+  const cart: CartRow = stored ?? {
+    token_hash: tokenHash,
+    lines: [],
+    locked_by: null,
+    base: null,
+    delivery: null,
+  }
   if (cart.locked_by === null) return succeed(cart)
   return refuse('PURCHASE_IN_PROGRESS', {
     message: `The cart is being bought (purchase ${cart.locked_by}); wait until that has ended`,
@@ -19,10 +25,10 @@ export async function unlockedCart(
   })
 }
 
-/** An empty cart without a base has no row. */
+/** An empty cart without a base and a delivery has no row. */
 export function putCart(cart: CartRow, tables: TableSession): void {
   assert(cart.lines.length > 0 || cart.locked_by === null, 'an empty cart is not locked')
-  if (cart.lines.length > 0 || cart.base !== null) tables.put(carts, cart)
+  if (cart.lines.length > 0 || cart.base !== null || cart.delivery !== null) tables.put(carts, cart)
   else tables.remove(carts, { token_hash: cart.token_hash })
 }
 

@@ -1,5 +1,6 @@
 /** The tables of carts: one for each session of a buyer, and a saved one for each buyer. */
 import type { Money } from '../../common/money.ts'
+import type { Delivery } from '../../common/orders/shipping.ts'
 import { defineTable } from '../../platform/postgres/tables/tables.ts'
 
 /**
@@ -26,12 +27,20 @@ export type CartRow = {
    * changes. Null in sessions that a version before 11 has begun.
    */
   base: readonly CartLine[] | null
+  /** It lasts until the cart is bought, and is not saved with it. */
+  delivery: Delivery | null
 }
 
 export const carts = defineTable<CartRow>()({
   name: 'state.carts',
   key: ['token_hash'],
-  columns: { token_hash: 'text', lines: 'jsonb', locked_by: 'text', base: 'jsonb' },
+  columns: {
+    token_hash: 'text',
+    lines: 'jsonb',
+    locked_by: 'text',
+    base: 'jsonb',
+    delivery: 'jsonb',
+  },
 })
 
 export type SavedCartRow = { buyer_id: number; lines: readonly CartLine[] }

@@ -22,7 +22,7 @@ it('depends on items, units and prices, not on the order of lines or fields', ()
     [line('3-1', 1, 100, 'EUR'), line('3-12', 2)],
     [line('3-11'), line('3-2', 2)],
   ]
-  expect(new Set([cart, ...others].map(cartVersion)).size).toBe(1 + others.length)
+  expect(new Set([cart, ...others].map((lines) => cartVersion(lines))).size).toBe(1 + others.length)
 })
 
 it('never changes, because logs contain versions', () => {

@@ -22,6 +22,7 @@ import { getQueue, joinQueue } from '../queue/rows.ts'
 import { countDecline } from '../screening/activity.ts'
 import { prefetchAccount } from '../sessions/rows.ts'
 import { purchaseReply } from './messages.ts'
+import { reservedPostage, withPostage } from './postage.ts'
 import { purchaseView, type PurchaseView } from './outcomes.ts'
 import { inState, prefetchPurchase, staleClaim } from './rows.ts'
 import { type PurchaseLine, type PurchaseRow, purchases } from './tables.ts'
@@ -80,6 +81,7 @@ const purchaseStep = z
     queueMax: unlessEmpty(integer(1, 1_000_000)),
     screening: unlessEmpty(screening),
     boughtTogether: unlessEmpty(z.array(suggestion).max(3)),
+    postage: unlessEmpty(reservedPostage),
   })
   .superRefine(({ to, lines, authorizationId, queueMax, screening }, context) => {
     const problem = (path: string, message: string) =>
@@ -183,7 +185,7 @@ function recordedWith(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
 function ownPartOf(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
   switch (step.to) {
     case 'reserved':
-      return reservedAt(step.lines, purchase)
+      return reservedAt(step, purchase)
     case 'queued':
     case 'review':
     case 'paid':
@@ -201,7 +203,7 @@ function ownPartOf(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
 }
 
 /** The reserved lines must be exactly the purchase's items, none of them above its ceiling. */
-function reservedAt(reserved: Step['lines'], purchase: PurchaseRow): Outcome<Recorded> {
+function reservedAt({ lines: reserved, postage }: Step, purchase: PurchaseRow): Outcome<Recorded> {
   const reservedOf = new Map(reserved.map((line) => [line.itemId as string, line]))
   if (reserved.length !== purchase.lines.length || reservedOf.size !== purchase.lines.length) {
     return refuse('INVALID_ARGUMENT', { message: 'These are not the lines of the purchase' })
@@ -228,7 +230,8 @@ function reservedAt(reserved: Step['lines'], purchase: PurchaseRow): Outcome<Rec
     total !== undefined,
     'prices up to the ceilings have a total, because the ceilings have one',
   )
-  return succeed({ lines, total })
+  const paid = withPostage(total, postage, purchase)
+  return paid.ok ? succeed({ lines, ...paid.value }) : paid
 }
 
 /** A purchase that is being released already has its reason, and keeps it. */
@@ -256,5 +259,7 @@ async function unlockCart(purchase: PurchaseRow, tables: TableSession): Promise<
   if (cart?.locked_by !== purchase.id) return
   const bought = purchase.state === 'completed' ? purchase.lines : []
   const base = cart.base && withoutUnits(cart.base, bought)
-  putCart({ ...cart, lines: withoutUnits(cart.lines, bought), base, locked_by: null }, tables)
+  const lines = withoutUnits(cart.lines, bought)
+  const delivery = purchase.state === 'completed' ? null : cart.delivery
+  putCart({ ...cart, lines, base, delivery, locked_by: null }, tables)
 }

@@ -3,6 +3,7 @@
  * The return types name every field, so a new one that is missing here does not compile.
  */
 import type { PurchaseState } from '../../common/purchase-states.ts'
+import { deliveryMessage } from '../carts/delivery.ts'
 import type {
   Activity__Output,
   Purchase__Output,
@@ -58,6 +59,8 @@ export function purchaseMessage(purchase: ShownPurchase): Purchase__Output {
     screening: purchase.screening ?? null,
     place: purchase.place ?? 0,
     boughtTogether: [...(purchase.bought_together ?? [])],
+    delivery: deliveryMessage(purchase.delivery),
+    postage: [...(purchase.postage ?? [])],
     refunds: (purchase.refunds ?? []).map(refundMessage),
   }
 }

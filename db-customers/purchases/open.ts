@@ -5,9 +5,11 @@
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { PurchaseId } from '../../common/ids.ts'
+import { sumOfPostage } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
+import { addresses } from '../addresses/tables.ts'
 import { MARKS_MAX, markCopies, otherPurchases, refuseAgain } from '../carts/copies.ts'
 import { totalOfLines } from '../carts/lines.ts'
 import { putCart, unlockedCart } from '../carts/rows.ts'
@@ -80,12 +82,19 @@ async function openPurchase(
   if (!found.ok) return found
   const cart = await unlockedCart(tokenHash, tables)
   if (!cart.ok) return cart
-  const { lines } = cart.value
+  const { lines, delivery } = cart.value
   if (lines.length === 0) return refuse('CART_EMPTY')
-  if (body.cartVersion !== undefined && body.cartVersion !== cartVersion(lines)) {
+  if (body.cartVersion !== undefined && body.cartVersion !== cartVersion(lines, delivery)) {
     return refuse('CART_CHANGED', {
       message: 'The cart has changed since you saw it. Nothing was bought. Look at it again first',
     })
+  }
+  const address = delivery?.addressId
+    ? await tables.get(addresses, { id: delivery.addressId })
+    : null
+  if (address === undefined) {
+    const message = "The cart's address was removed. Nothing was bought. Choose another one first"
+    return refuse('CART_CHANGED', { message })
   }
   const others = await otherPurchases(lines, tables)
   const unknown = others.find((other) => !inAdditionTo?.includes(other.purchaseId as PurchaseId))
@@ -96,6 +105,7 @@ async function openPurchase(
     })
   }
 
+  const goods = totalOfLines(lines)
   const opened: PurchaseRow = {
     id: purchaseId,
     serial: await nextNumber('purchase', tables),
@@ -111,7 +121,7 @@ async function openPurchase(
       price: null,
       name: null,
     })),
-    total: totalOfLines(lines),
+    total: { ...goods, amount: goods.amount + sumOfPostage(delivery?.postage ?? []) },
     card_last4: body.cardLast4,
     authorization_id: null,
     failure_code: null,
@@ -125,10 +135,13 @@ async function openPurchase(
     screening: null,
     ticket: null,
     bought_together: null,
+    delivery,
+    postage: null,
   }
   const purchase = { ...opened, facts: await countPurchase(opened, body, tables, groupTimeMs) }
   recordActivity(found.value, tables, groupTimeMs)
   tables.put(purchases, purchase)
+  if (address) tables.put(addresses, { ...address, purchases: address.purchases + 1 })
   putCart({ ...cart.value, locked_by: purchaseId }, tables)
   if (inAdditionTo) await markCopies(purchaseId, { session: found.value, cart: cart.value }, tables)
   return succeed(purchaseView(purchase))

@@ -28,13 +28,15 @@ export type PurchaseView = Pick<PurchaseRow, (typeof purchaseColumns)[number]> &
 } & { readonly place?: number }
 
 export function purchaseView(purchase: PurchaseRow): PurchaseView {
-  const { facts, screening, bought_together } = purchase
+  const { facts, screening, bought_together, delivery, postage } = purchase
   // Stored results leave out what is undefined.
   return {
     ...columnsOf(purchase, purchaseColumns),
     facts: facts ?? undefined,
     screening: screening ?? undefined,
     bought_together: bought_together ?? undefined,
+    delivery: delivery ?? undefined,
+    postage: postage ?? undefined,
   }
 }
 

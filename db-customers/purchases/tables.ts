@@ -2,6 +2,7 @@
 import type { ErrorCode } from '../../common/errors.ts'
 import type { Ticket } from '../../common/fair-queue.ts'
 import type { Money } from '../../common/money.ts'
+import type { Delivery, Postage } from '../../common/orders/shipping.ts'
 import type { PurchaseState } from '../../common/purchase-states.ts'
 import { defineTable } from '../../platform/postgres/tables/tables.ts'
 import type { Screening } from '../screening/tables.ts'
@@ -26,6 +27,9 @@ export type PurchaseTransition = { readonly state: PurchaseState; readonly atMs:
 
 export type Suggestion = { readonly itemId: string; readonly name: string }
 
+/** `isRefunded`: it is in a refund that has not failed. */
+export type PaidPostage = Postage & { readonly isRefunded: boolean }
+
 /** The columns that version 6 did not have. Each is null until there is something to say. */
 export type PurchaseExtras = {
   /** BuyerFacts as JSON; text is cheaper to write at each step. Null if version 6 has opened it. */
@@ -34,6 +38,10 @@ export type PurchaseExtras = {
   /** While it is `queued`. */
   ticket: Ticket | null
   bought_together: readonly Suggestion[] | null
+  /** As in the cart, so its postage is a ceiling. */
+  delivery: Delivery | null
+  /** With a delivery, from `reserved` on. Only of the senders that charge any. */
+  postage: readonly PaidPostage[] | null
 }
 
 export type PurchaseRow = PurchaseExtras & {
@@ -44,7 +52,7 @@ export type PurchaseRow = PurchaseExtras & {
   token_hash: string
   state: PurchaseState
   lines: readonly PurchaseLine[]
-  /** Of the ceilings until `reserved`, then of the prices. */
+  /** With postage. Of the ceilings until `reserved`, then of the prices. */
   total: Money
   card_last4: string
   authorization_id: string | null
@@ -84,5 +92,7 @@ export const purchases = defineTable<PurchaseRow>()({
     screening: 'jsonb',
     ticket: 'jsonb',
     bought_together: 'jsonb',
+    delivery: 'jsonb',
+    postage: 'jsonb',
   },
 })

@@ -6,14 +6,17 @@ import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { unitsIn } from '../../common/money.ts'
+import { sumOfPostage } from '../../common/orders/shipping.ts'
 import { refundTransitions } from '../../common/purchase-states.ts'
 import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { accountAt, accounts } from '../accounts/tables.ts'
+import { sender } from '../addresses/fields.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
+import { markingRefunded, postageLeft } from '../purchases/postage.ts'
 import { prefetchPurchase } from '../purchases/rows.ts'
 import { type PurchaseLine, type PurchaseRow, purchases } from '../purchases/tables.ts'
 import { refundReply } from './messages.ts'
@@ -21,8 +24,9 @@ import { refundView, type RefundView } from './outcomes.ts'
 import { type RefundRow, refunds } from './tables.ts'
 
 /**
- * Without lines: all that is left of the purchase. sellerId 0: the operator. Only the servers give
- * a `reason`, for goods that nobody can deliver: the lines then count as far as they are left.
+ * Without lines and postage: all that is left of the purchase. sellerId 0: the operator. Only the
+ * servers give a `reason`, for what an owner has cancelled or taken back: the lines and the postage
+ * then count as far as they are left.
  */
 const newRefund = z
   .object({
@@ -34,6 +38,11 @@ const newRefund = z
       .max(field.CART_LINES_MAX),
     restock: z.boolean(),
     reason: unlessEmpty(field.message),
+    postageOf: unlessEmpty(z.array(sender).max(field.CART_LINES_MAX)),
+  })
+  .refine(({ postageOf, reason }) => postageOf === undefined || reason !== undefined, {
+    path: ['postageOf'],
+    error: 'needs a reason',
   })
   .refine(({ lines, reason }) => lines.length <= 1 || reason !== undefined, {
     path: ['lines'],
@@ -100,9 +109,14 @@ async function openRefund(
   const asked = linesToRefund(body, purchase)
   if (!asked.ok) return asked
   const lines = asked.value
+  const postage = postageLeft(purchase, isForAll(body) ? 'all' : (body.postageOf ?? []))
+  if (lines.length + postage.length === 0) {
+    const message = `All of purchase ${purchaseId} is refunded already`
+    return refuse('NOT_REFUNDABLE', { message })
+  }
   const amount = purchase.lines.reduce(
     (sum, { itemId, price }) => sum + (price?.amount ?? 0) * unitsOf(itemId, lines),
-    0,
+    sumOfPostage(postage),
   )
   const refund: RefundRow = {
     id,
@@ -111,6 +125,7 @@ async function openRefund(
     seller_id: sellerId === 0 ? null : sellerId,
     state: 'pending',
     lines,
+    postage: postage.length > 0 ? postage : null,
     total: { amount, currency: purchase.total.currency },
     restock,
     opened_at_ms: groupTimeMs,
@@ -118,29 +133,33 @@ async function openRefund(
     failure: null,
   }
   tables.put(refunds, refund)
-  tables.put(purchases, withRefunded(purchase, lines, 1))
+  tables.put(purchases, withRefunded(purchase, refund, 1))
   return succeed(refundView(refund))
 }
 
 const leftOf = ({ quantity, refunded = 0 }: PurchaseLine): number => quantity - refunded
 
+const isForAll = ({ lines, postageOf }: NewRefund): boolean =>
+  lines.length === 0 && postageOf === undefined
+
 function linesToRefund(
-  { lines: named, sellerId, reason }: NewRefund,
+  body: NewRefund,
   { id, state, lines }: PurchaseRow,
 ): Outcome<RefundRow['lines']> {
+  const { lines: named, sellerId, reason } = body
   const no = (message: string) => refuse('NOT_REFUNDABLE', { message })
   if (state !== 'completed') return no(`Purchase ${id} is not completed. Its state is: ${state}`)
   const [asked] = named
   // A seller may have refunded an order before it turned out that nobody can deliver it.
   if (asked === undefined || reason !== undefined) {
-    const mostOf = (itemId: string) => (asked === undefined ? Infinity : unitsOf(itemId, named))
+    const mostOf = (itemId: string) => (isForAll(body) ? Infinity : unitsOf(itemId, named))
     const rest = lines
       .map((line) => ({
         itemId: line.itemId,
         quantity: Math.min(leftOf(line), mostOf(line.itemId)),
       }))
       .filter(({ quantity }) => quantity > 0)
-    return rest.length > 0 ? succeed(rest) : no(`All of purchase ${id} is refunded already`)
+    return succeed(rest)
   }
   const line = lines.find(({ itemId }) => itemId === asked.itemId)
   if (line === undefined || (sellerId !== 0 && line.sellerId !== sellerId)) {
@@ -162,7 +181,7 @@ async function advanceRefund(
   if (!refundTransitions[refund.state].includes(to)) return succeed(refundView(refund))
   const purchase = await tables.get(purchases, { id: refund.purchase_id })
   assert(purchase !== undefined, 'purchases are never removed')
-  if (to === 'failed') tables.put(purchases, withRefunded(purchase, refund.lines, -1))
+  if (to === 'failed') tables.put(purchases, withRefunded(purchase, refund, -1))
   if (to === 'completed') {
     const buyer = await accountAt('buyer', purchase.buyer_id, tables)
     const items_purchased = buyer.items_purchased - unitsIn(refund.lines)
@@ -173,12 +192,12 @@ async function advanceRefund(
   return succeed(refundView(advanced))
 }
 
-function withRefunded(purchase: PurchaseRow, given: RefundRow['lines'], sign: 1 | -1): PurchaseRow {
+function withRefunded(purchase: PurchaseRow, given: RefundRow, sign: 1 | -1): PurchaseRow {
   const lines = purchase.lines.map((line) => ({
     ...line,
-    refunded: (line.refunded ?? 0) + sign * unitsOf(line.itemId, given),
+    refunded: (line.refunded ?? 0) + sign * unitsOf(line.itemId, given.lines),
   }))
-  return { ...purchase, lines }
+  return { ...purchase, lines, postage: markingRefunded(purchase, given.postage ?? [], sign > 0) }
 }
 
 function unitsOf(itemId: string, lines: RefundRow['lines']): number {

@@ -9,5 +9,6 @@ export function refundReply(refund: RefundView, replayed = false): RefundReply__
 export function refundMessage(refund: RefundView): Refund__Output {
   const { id, purchase_id: purchaseId, state, total, restock, opened_at_ms: openedAtMs } = refund
   const texts = { reason: refund.reason ?? '', failure: refund.failure ?? '' }
-  return { id, purchaseId, state, lines: [...refund.lines], total, restock, openedAtMs, ...texts }
+  const lists = { lines: [...refund.lines], postage: [...(refund.postage ?? [])] }
+  return { id, purchaseId, state, ...lists, total, restock, openedAtMs, ...texts }
 }

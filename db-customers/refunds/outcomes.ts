@@ -15,11 +15,12 @@ const refundColumns = [
 ] as const
 
 export type RefundView = Pick<RefundRow, (typeof refundColumns)[number]> &
-  Partial<Pick<RefundRow, 'reason' | 'failure'>>
+  Partial<Pick<RefundRow, 'reason' | 'failure' | 'postage'>>
 
-/** Replicas of a version without reasons or failures must store the same result. */
+/** Replicas of a version without the last three must store the same result. */
 export const refundView = (refund: RefundRow): RefundView => ({
   ...columnsOf(refund, refundColumns),
   ...(refund.reason !== null && { reason: refund.reason }),
   ...(refund.failure !== null && { failure: refund.failure }),
+  ...(refund.postage !== null && { postage: refund.postage }),
 })

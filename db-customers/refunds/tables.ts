@@ -1,5 +1,6 @@
 /** The table of refunds. */
 import type { Money } from '../../common/money.ts'
+import type { Postage } from '../../common/orders/shipping.ts'
 import type { RefundState } from '../../common/purchase-states.ts'
 import { defineTable } from '../../platform/postgres/tables/tables.ts'
 
@@ -11,11 +12,14 @@ export type RefundRow = {
   seller_id: number | null
   state: RefundState
   lines: readonly { readonly itemId: string; readonly quantity: number }[]
+  /** Null: none. */
+  postage: readonly Postage[] | null
+  /** With the postage. */
   total: Money
   /** The units go back on sale. */
   restock: boolean
   opened_at_ms: number
-  /** Why nobody can deliver its units. Null if somebody has asked for it. */
+  /** What has become of its units. Null if a seller or the operator has just refunded them. */
   reason: string | null
   /** Why it has failed. Versions before 11 do not say. */
   failure: string | null
@@ -31,6 +35,7 @@ export const refunds = defineTable<RefundRow>()({
     seller_id: 'bigint',
     state: 'text',
     lines: 'jsonb',
+    postage: 'jsonb',
     total: 'jsonb',
     restock: 'boolean',
     opened_at_ms: 'bigint',

@@ -169,7 +169,7 @@ async function createSession(
   if (role === 'buyer') {
     const lines = await (body.hasBase ? copySavedCart : getSavedLines)(accountId, tables)
     const base = body.hasBase ? lines : null
-    putCart({ token_hash: tokenHash, lines, locked_by: null, base }, tables)
+    putCart({ token_hash: tokenHash, lines, locked_by: null, base, delivery: null }, tables)
   }
   return succeed({ session: sessionView(session), account: accountView(account) })
 }

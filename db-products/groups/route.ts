@@ -13,6 +13,7 @@ export type DecidingField = {
   /** The group that the id names. */
   readonly item: 'itemId'
   readonly store: 'storeId'
+  readonly order: 'orderId'
 }
 
 /** Asks several groups, and merges their replies. ask.ts has the parts for that. */

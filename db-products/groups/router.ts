@@ -14,7 +14,12 @@ type RoutedName = {
 /** All groups as one. It lacks the calls for which the caller has to choose the groups. */
 export type Products = Pick<ProductGroup, RoutedName>
 
-type Named = { readonly sellerId?: number; readonly itemId?: string; readonly storeId?: number }
+type Named = {
+  readonly sellerId?: number
+  readonly itemId?: string
+  readonly storeId?: number
+  readonly orderId?: number
+}
 /** Returns the number of a group. */
 type Choose = (request: Named, deadline: Deadline) => number | Promise<number>
 
@@ -24,6 +29,7 @@ export function routeProducts(groups: readonly ProductGroup[], homeOf: HomeOf): 
     seller: ({ sellerId = 0 }, deadline) => homeOf(sellerId, deadline),
     item: ({ itemId = '' }) => groupOfItem(itemId),
     store: ({ storeId = 0 }) => groupOfNumber(storeId),
+    order: ({ orderId = 0 }) => groupOfNumber(orderId),
   }
   const methods = Object.entries(productsCalls).flatMap(([name, { route }]) => {
     if (route === 'chosen') return []

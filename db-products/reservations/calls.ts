@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { type ItemId, itemId } from '../../common/ids.ts'
 import { type Money, totalOf } from '../../common/money.ts'
+import { senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
@@ -13,8 +14,20 @@ import type { ReservationReply__Output } from '../gen/index.ts'
 import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
 import { sellers } from '../sellers/tables.ts'
+import { wantedDelivery } from '../shipping/fields.ts'
+import { reserveDelivery } from '../shipping/quote.ts'
+import { beforeRestore } from '../stores/tables.ts'
 import { bought } from '../votes/tables.ts'
-import { confirm, hold, release, reservedLine, shortfallOf, viewOf, type Wanted } from './holds.ts'
+import {
+  type Confirmation,
+  confirm,
+  hold,
+  release,
+  reservedLine,
+  shortfallOf,
+  viewOf,
+  type Wanted,
+} from './holds.ts'
 import { bookSale } from './lost-sales.ts'
 import { type ReservationRow, reservations, type ReservationView } from './tables.ts'
 
@@ -48,41 +61,51 @@ const purchase = ({ currency }: Context) =>
         .refine(namesEachItemOnce, { error: 'must name each item once' })
         // Nobody pays more than the ceilings, so no later total can be too large.
         .refine((lines) => hasTotal(lines, currency), { error: 'have a total that is too large' }),
+      delivery: unlessEmpty(wantedDelivery),
     })
     .transform((fields) => ({ currency, ...fields }))
 
 const byPurchaseId = z.object({ purchaseId: field.purchaseId })
 
+const makingOrders = <Fields extends object>(
+  fields: Fields,
+): Fields & Pick<Confirmation, 'makesOrders'> => ({ ...fields, makesOrders: true })
+
+const reserving = command('reserve', {
+  since: 1,
+  callers: ['sellers', 'buyers'],
+  route: 'chosen',
+  refusals: [
+    'ITEM_NOT_FOUND',
+    'OUT_OF_STOCK',
+    'PRICE_CHANGED',
+    'PARTNER_UNAVAILABLE',
+    'UNDELIVERABLE',
+    'PURCHASE_ABANDONED',
+  ],
+  shape: purchase,
+  prefetch({ purchaseId, lines }, keys) {
+    keys.add(reservations, { purchase_id: purchaseId })
+    for (const one of lines) prefetchItem(one, keys)
+  },
+  apply: reserve,
+  reply: reservationReply,
+})
+
 export const reservationCalls = {
-  reserve: command('reserve', {
-    since: 1,
-    callers: ['sellers', 'buyers'],
-    route: 'chosen',
-    refusals: [
-      'ITEM_NOT_FOUND',
-      'OUT_OF_STOCK',
-      'PRICE_CHANGED',
-      'PARTNER_UNAVAILABLE',
-      'PURCHASE_ABANDONED',
-    ],
-    shape: purchase,
-    prefetch({ purchaseId, lines }, keys) {
-      keys.add(reservations, { purchase_id: purchaseId })
-      for (const one of lines) prefetchItem(one, keys)
-    },
-    apply: reserve,
-    reply: reservationReply,
-  }),
+  reserve: reserving,
+  reserveForDelivery: reserving,
 
   confirm: command('confirm', {
     since: 1,
     callers: ['sellers', 'buyers'],
     route: 'chosen',
     refusals: ['PURCHASE_NOT_FOUND', 'ILLEGAL_TRANSITION'],
-    shape: byPurchaseId,
+    shape: byPurchaseId.transform(makingOrders),
     prefetch({ purchaseId }, keys) {
       keys.add(reservations, { purchase_id: purchaseId })
-      keys.add(counters, { name: 'sale_serial' })
+      keys.add(counters, { name: 'sale_serial' }, { name: 'store_order' })
+      keys.add(counters, { name: beforeRestore.holds })
     },
     async prefetchFound({ purchaseId }, keys, tables) {
       const held = await tables.get(reservations, { purchase_id: purchaseId })
@@ -104,7 +127,7 @@ export const reservationCalls = {
     callers: [],
     route: 'chosen',
     refusals: ['ITEM_NOT_FOUND', 'OUT_OF_STOCK', 'PARTNER_UNAVAILABLE', 'ILLEGAL_TRANSITION'],
-    shape: purchase,
+    shape: (context) => purchase(context).transform(makingOrders),
     apply: bookSale,
     reply: reservationReply,
   }),
@@ -161,12 +184,17 @@ async function reserve(
   const refusal = refusalOf(wanted, command.currency)
   if (refusal !== undefined) return refusal
 
-  const lines = wanted.map(({ line, item }) => reservedLine(item, line.quantity))
+  const goods = wanted.map(({ line, item }) => ({ item, quantity: line.quantity }))
+  const delivery = command.delivery
+    ? await reserveDelivery(goods, command.delivery, tables)
+    : succeed(null)
+  if (!delivery.ok) return delivery
+
+  const lines = goods.map(({ item, quantity }) => reservedLine(item, quantity))
   const reservation = { purchase_id: command.purchaseId, buyer_id: command.buyerId, lines }
   const unreachable = await openTrades(reservation, tables, groupTimeMs)
   if (unreachable !== undefined) return unreachable
-  await hold(reservation, tables, groupTimeMs)
-  return succeed(viewOf({ ...reservation, state: 'held', changed_at_ms: groupTimeMs }))
+  return succeed(await hold({ ...reservation, delivery: delivery.value }, tables, groupTimeMs))
 }
 
 function refusalOf(wanted: readonly Wanted[], currency: string): Outcome<never> | undefined {
@@ -192,7 +220,7 @@ function currentOffer({ item, isRenamed }: Wanted, currency: string): CurrentOff
 }
 
 function reservationReply(
-  { state, lines, month = '' }: ReservationView,
+  { state, lines, month = '', delivery }: ReservationView,
   replayed: boolean,
   { currency }: Context,
 ): ReservationReply__Output {
@@ -211,6 +239,9 @@ function reservationReply(
       }),
     ),
     month,
+    postage: (delivery?.sellers ?? []).map(({ sellerId, postage }) => {
+      return { sender: senderOf(sellerId), amount: postage }
+    }),
     replayed,
   }
 }

@@ -13,9 +13,10 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { endTrades, wordsHashOf } from '../consortium/trades.ts'
 import { itemAt, type ItemRow, items } from '../items/tables.ts'
+import { placeOrders } from '../orders/place.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
 import { countForSeller } from '../sellers/counts.ts'
-import { placeOrders } from '../stores/orders.ts'
+import { placeParts } from '../stores/orders.ts'
 import { withMoreForSale } from '../stores/units.ts'
 import { bought } from '../votes/tables.ts'
 import {
@@ -37,7 +38,8 @@ export type Wanted = {
 
 const ownOf = (lines: readonly ReservationLine[]) => lines.filter(({ origin }) => !origin)
 
-type Reservation = Pick<ReservationRow, 'purchase_id' | 'buyer_id' | 'lines'>
+type Reservation = Pick<ReservationRow, 'purchase_id' | 'buyer_id' | 'lines'> &
+  Partial<Pick<ReservationRow, 'delivery'>>
 
 /**
  * From now on the reservation holds exactly these lines, whatever it has held before. The caller
@@ -47,7 +49,7 @@ export async function hold(
   reservation: Reservation,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<void> {
+): Promise<ReservationView> {
   const before = await tables.get(reservations, { purchase_id: reservation.purchase_id })
   assert(before === undefined || before.state === 'held', 'a reservation that has ended stays so')
   const more = new Map(before?.lines.map(({ serial, quantity }) => [serial, -quantity]))
@@ -57,7 +59,7 @@ export async function hold(
   for (const [serial, units] of more) {
     if (units !== 0) await moveUnits(serial, { held: units, forSale: -units }, tables)
   }
-  tables.put(reservations, { ...reservation, state: 'held', changed_at_ms: groupTimeMs })
+  return put(reservation, 'held', tables, groupTimeMs)
 }
 
 /** OUT_OF_STOCK comes first: accepting the new price would not help the buyer then. */
@@ -85,9 +87,12 @@ export function reservedLine(item: ItemRow, quantity: number): ReservationLine {
   }
 }
 
-/** Records the sales and who has bought what. Units that lie in stores get an order there. */
+/** `makesOrders`: not for the portals, and not while a replica lacks orders. */
+export type Confirmation = { readonly purchaseId: string; readonly makesOrders?: true | undefined }
+
+/** Records the sales, who has bought what, and who must deliver it. */
 export async function confirm(
-  command: { readonly purchaseId: string },
+  command: Confirmation,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ReservationView>> {
@@ -103,8 +108,10 @@ export async function confirm(
   }
   await allowVotes(reservation, tables)
   await endTrades(reservation, 'sold', tables)
-  await placeOrders({ sold, heldAtMs: reservation.changed_at_ms }, tables, groupTimeMs)
-  return end(reservation, 'confirmed', tables, groupTimeMs)
+  const heldAtMs = reservation.changed_at_ms
+  if (command.makesOrders) await placeOrders({ reservation, sold }, tables, groupTimeMs)
+  else await placeParts({ sold, heldAtMs, orderId: null }, tables, groupTimeMs)
+  return succeed(put(reservation, 'confirmed', tables, groupTimeMs))
 }
 
 async function recordSale(
@@ -150,7 +157,7 @@ export async function release(
   const { purchaseId: purchase_id } = command
   const reservation = await tables.get(reservations, { purchase_id })
   if (reservation === undefined) {
-    return end({ purchase_id, buyer_id: null, lines: [] }, 'released', tables, groupTimeMs)
+    return succeed(put({ purchase_id, buyer_id: null, lines: [] }, 'released', tables, groupTimeMs))
   }
   if (reservation.state === 'released') return succeed(viewOf(reservation))
   if (reservation.state === 'confirmed') return illegalTransition(reservation)
@@ -159,7 +166,7 @@ export async function release(
     await moveUnits(serial, { held: -quantity, forSale: quantity }, tables)
   }
   await endTrades(reservation, 'released', tables)
-  return end(reservation, 'released', tables, groupTimeMs)
+  return succeed(put(reservation, 'released', tables, groupTimeMs))
 }
 
 /** `added`: units to add, or to take away when negative. */
@@ -174,15 +181,15 @@ async function moveUnits(
   tables.put(items, moved)
 }
 
-function end(
+function put(
   reservation: Reservation,
-  state: 'confirmed' | 'released',
+  state: ReservationRow['state'],
   tables: TableSession,
   groupTimeMs: number,
-): Outcome<ReservationView> {
-  const ended: ReservationRow = { ...reservation, state, changed_at_ms: groupTimeMs }
-  tables.put(reservations, ended)
-  return succeed(viewOf(ended))
+): ReservationView {
+  const row: ReservationRow = { delivery: null, ...reservation, state, changed_at_ms: groupTimeMs }
+  tables.put(reservations, row)
+  return viewOf(row)
 }
 
 function illegalTransition({ state }: ReservationRow): Outcome<never> {
@@ -190,7 +197,12 @@ function illegalTransition({ state }: ReservationRow): Outcome<never> {
   return refuse('ILLEGAL_TRANSITION', { message, details: { state } })
 }
 
-export function viewOf({ state, lines, changed_at_ms }: ReservationRow): ReservationView {
+export function viewOf({ state, lines, changed_at_ms, delivery }: ReservationRow): ReservationView {
   const hasTrades = lines.some(({ origin }) => origin)
-  return hasTrades ? { state, lines, month: monthOf(changed_at_ms) } : { state, lines }
+  return {
+    state,
+    lines,
+    ...(hasTrades && { month: monthOf(changed_at_ms) }),
+    ...(delivery && { delivery }),
+  }
 }

@@ -1,14 +1,20 @@
 /** Books the sale of a purchase that this group has lost, for `./agora settle`. */
 import { type Outcome, refuse } from '../../common/errors.ts'
+import { ceilingFor, senderOf } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { ItemReference } from '../fields.ts'
 import { findItem, itemNotFound } from '../items/rows.ts'
+import { type Goods, quote, type WantedDelivery } from '../shipping/quote.ts'
 import { HELD_AT_LOST_TIME } from '../stores/tables.ts'
-import { confirm, hold, reservedLine } from './holds.ts'
-import { type ReservationLine, reservations, type ReservationView } from './tables.ts'
+import { type Confirmation, confirm, hold, reservedLine } from './holds.ts'
+import {
+  type ReservationLine,
+  reservations,
+  type ReservationView,
+  type ReservedDelivery,
+} from './tables.ts'
 
-type LostSale = {
-  readonly purchaseId: string
+type LostSale = Confirmation & {
   readonly buyerId: number
   /** `ceiling`: the price that was paid. The item may have another one here. */
   readonly lines: readonly {
@@ -16,16 +22,19 @@ type LostSale = {
     readonly quantity: number
     readonly ceiling: number
   }[]
+  /** `postage`: what was paid. The terms may be others here. */
+  readonly delivery?: WantedDelivery | undefined
 }
 
 /** All lines or none. If the purchase has a reservation, it only confirms that. */
 export async function bookSale(
-  { purchaseId, buyerId, lines: sold }: LostSale,
+  { purchaseId, buyerId, lines: sold, delivery: paid, makesOrders }: LostSale,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<ReservationView>> {
   if ((await tables.get(reservations, { purchase_id: purchaseId })) === undefined) {
     const lines: ReservationLine[] = []
+    const goods: Goods[] = []
     for (const line of sold) {
       const item = await findItem(line.item, tables)
       if (item === undefined) return itemNotFound(line.item)
@@ -33,8 +42,24 @@ export async function bookSale(
       if (item.origin) return refuse('PARTNER_UNAVAILABLE')
       if (item.quantity < line.quantity) return refuse('OUT_OF_STOCK')
       lines.push({ ...reservedLine(item, line.quantity), price: line.ceiling })
+      goods.push({ item, quantity: line.quantity })
     }
-    await hold({ purchase_id: purchaseId, buyer_id: buyerId, lines }, tables, HELD_AT_LOST_TIME)
+    const delivery = paid ? await asPaid(goods, paid, tables) : null
+    const reservation = { purchase_id: purchaseId, buyer_id: buyerId, lines, delivery }
+    await hold(reservation, tables, HELD_AT_LOST_TIME)
   }
-  return await confirm({ purchaseId }, tables, groupTimeMs)
+  return await confirm({ purchaseId, makesOrders }, tables, groupTimeMs)
+}
+
+async function asPaid(
+  goods: readonly Goods[],
+  paid: WantedDelivery,
+  tables: TableSession,
+): Promise<ReservedDelivery> {
+  const sellers = (await quote(goods, paid, tables)).map(({ sellerId, pickup }) => ({
+    sellerId,
+    postage: ceilingFor(senderOf(sellerId), paid.postage),
+    ...(pickup && { pickup }),
+  }))
+  return { addressId: paid.addressId, sellers }
 }

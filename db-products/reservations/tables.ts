@@ -1,6 +1,7 @@
 /** The table of schema.sql for reservations, and the stored result of their commands. */
 import { defineTable } from '../../platform/postgres/tables/tables.ts'
 import type { Origin } from '../items/tables.ts'
+import type { PickupPlace } from '../shipping/tables.ts'
 
 export type ReservationLine = {
   readonly serial: number
@@ -16,6 +17,17 @@ export type ReservationLine = {
   readonly wordsHash?: string
 }
 
+/** How our sellers deliver, and at what postage. It becomes part of their orders. */
+export type ReservedDelivery = {
+  /** Empty: the buyer only collects. */
+  readonly addressId: string
+  readonly sellers: readonly {
+    readonly sellerId: number
+    readonly postage: number
+    readonly pickup?: PickupPlace
+  }[]
+}
+
 export type ReservationRow = {
   purchase_id: string
   state: 'held' | 'confirmed' | 'released'
@@ -24,6 +36,8 @@ export type ReservationRow = {
   /** Those of a purchase are sorted by serial. */
   lines: readonly ReservationLine[]
   changed_at_ms: number
+  /** Null if the buyer has chosen none. */
+  delivery: ReservedDelivery | null
 }
 
 export const reservations = defineTable<ReservationRow>()({
@@ -35,8 +49,12 @@ export const reservations = defineTable<ReservationRow>()({
     buyer_id: 'bigint',
     lines: 'jsonb',
     changed_at_ms: 'bigint',
+    delivery: 'jsonb',
   },
 })
 
 /** `month`: only with the items of partners. While it is held, that of its trades. */
-export type ReservationView = Pick<ReservationRow, 'state' | 'lines'> & { readonly month?: string }
+export type ReservationView = Pick<ReservationRow, 'state' | 'lines'> & {
+  readonly month?: string
+  readonly delivery?: ReservedDelivery
+}

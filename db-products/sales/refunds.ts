@@ -1,18 +1,21 @@
 /**
- * Counts a refund in the sales and for their sellers, and puts its units back on sale if it says
- * so. The customers group has decided that there is such a refund, and the buyer has the money.
+ * Counts a refund in the sales, their orders and their sellers, and puts its units back on sale if
+ * it says so. The customers group has decided that there is such a refund, and the buyer has the money.
  */
 import { z } from 'zod'
-import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { items } from '../items/tables.ts'
+import { itemAt, items } from '../items/tables.ts'
+import { countInOrders, isRefundOf } from '../orders/refunds.ts'
+import { openOf } from '../orders/rows.ts'
+import { countOf } from '../orders/units.ts'
 import { countForSeller } from '../sellers/counts.ts'
+import { sender } from '../shipping/fields.ts'
 import { dropRefunded } from '../stores/orders.ts'
-import { withMoreForSale } from '../stores/units.ts'
+import { restock, saleAt } from './restock.ts'
 import { refunds, type SaleRow, sales } from './tables.ts'
 
 const refund = z.object({
@@ -25,6 +28,7 @@ const refund = z.object({
       error: 'must name each item once',
     }),
   restock: z.boolean(),
+  postageOf: unlessEmpty(z.array(sender).max(field.LINES_MAX)),
 })
 
 export const refundCalls = {
@@ -45,49 +49,65 @@ export const salesOfPurchaseSql =
 
 /** Idempotent by refund id. NOT_REFUNDABLE if these units were not sold. */
 async function countRefund(
-  { refundId: refund_id, purchaseId, lines, restock }: z.output<typeof refund>,
+  {
+    refundId,
+    purchaseId,
+    lines: named,
+    restock: isRestocked,
+    postageOf = [],
+  }: z.output<typeof refund>,
   tables: TableSession,
 ): Promise<Outcome<object>> {
-  if (await tables.get(refunds, { refund_id })) return succeed({})
+  if (await tables.get(refunds, { refund_id: refundId })) return succeed({})
+  const lines = named.map(({ itemId: { serial }, quantity }) => ({ serial, quantity }))
   const sold = (await tables.select(salesOfPurchaseSql, [purchaseId])).rows as SaleRow[]
-  for (const { itemId, quantity } of lines) {
-    const before = sold.find(({ serial }) => serial === itemId.serial)
+  for (const { serial, quantity } of lines) {
+    const sale = sold.find((one) => one.serial === serial)
     // The sale of a partner's item is the partner's to count.
-    if (!before && (await tables.get(items, { serial: itemId.serial }))?.origin) continue
-    if (before === undefined || before.refunded + quantity > before.quantity) {
+    if (!sale && (await tables.get(items, { serial }))?.origin) continue
+    if (sale === undefined || sale.refunded + quantity > sale.quantity) {
       return refuse('NOT_REFUNDABLE', { message: `Purchase ${purchaseId} lacks these units` })
     }
-    // Without the old row in the session, the feed would call the change a new sale.
-    const { item } = await rowsOf(before, tables)
-    const sale = { ...before, refunded: before.refunded + quantity }
-    tables.put(sales, sale)
-    const { backOnSale = 0, stillOpen = 0 } = item.stores ? await dropRefunded(sale, tables) : {}
-    if (restock) await takeBack(sale, { units: quantity - backOnSale, stillOpen }, tables)
-    await countForSeller(sale.seller_id, { items_sold: -quantity }, tables)
   }
-  tables.put(refunds, { refund_id })
+  const orders = await countInOrders({ refundId, purchaseId, lines, postageOf }, tables)
+  for (const { serial, quantity: units } of lines) {
+    const found = sold.find((one) => one.serial === serial)
+    if (found === undefined) continue
+    const sale = await countInSale(found.sale_serial, units, tables)
+    const order = orders.find(({ seller_id }) => seller_id === sale.seller_id)
+    if (order && isRefundOf(order, refundId)) continue
+    const open = order && countOf(serial, openOf(order))
+    await moveUnits(sale, { units, open, isRestocked }, tables)
+  }
+  tables.put(refunds, { refund_id: refundId })
   return succeed({})
 }
 
-async function rowsOf({ sale_serial, serial }: SaleRow, tables: TableSession) {
-  const sale = await tables.get(sales, { sale_serial })
-  const item = await tables.get(items, { serial })
-  assert(sale !== undefined && item !== undefined, 'the rows of sales and items stay for ever')
-  return { sale, item }
+/** The units no longer count as sold. Returns the new row. */
+async function countInSale(serial: number, units: number, tables: TableSession): Promise<SaleRow> {
+  // Without the old row in the session, the feed would call the change a new sale.
+  const before = await saleAt(serial, tables)
+  const sale = { ...before, refunded: before.refunded + units }
+  tables.put(sales, sale)
+  await countForSeller(sale.seller_id, { items_sold: -units }, tables)
+  return sale
 }
 
-/** `stillOpen`: units of the sale that have yet to be delivered. */
-async function takeBack(
-  refunded: SaleRow,
-  { units, stillOpen }: { readonly units: number; readonly stillOpen: number },
+/** `open`: the units of the sale that its order has yet to ship. Undefined without an order. */
+type Refunded = {
+  readonly units: number
+  readonly open: number | undefined
+  readonly isRestocked: boolean
+}
+
+async function moveUnits(
+  sale: SaleRow,
+  { units, open, isRestocked }: Refunded,
   tables: TableSession,
 ): Promise<void> {
-  const { sale, item } = await rowsOf(refunded, tables)
-  // A removed item is sold out for good, and no item has more than the limit.
-  const room = item.is_removed ? 0 : QUANTITY_MAX - item.quantity - item.held
-  // Only units that have left can come back.
-  const returned = Math.min(units, room, sale.quantity - sale.returned - stillOpen)
-  if (returned <= 0) return
-  tables.put(items, withMoreForSale(item, returned))
-  tables.put(sales, { ...sale, returned: sale.returned + returned })
+  const { stores } = await itemAt(sale.serial, tables)
+  const owed = open ?? sale.quantity - sale.refunded
+  const { backOnSale = 0, stillOpen = 0 } = stores ? await dropRefunded(sale, owed, tables) : {}
+  const counts = { units: units - backOnSale, stillOpen: open ?? stillOpen }
+  if (isRestocked) await restock(sale.sale_serial, counts, tables)
 }

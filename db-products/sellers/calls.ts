@@ -1,14 +1,14 @@
 /** The queries about a seller as a whole. */
 import { z } from 'zod'
-import { HOUSE_SELLER } from '../../common/ids.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
-import { integer } from '../../replication/replica/requests.ts'
 import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
+import * as field from '../fields.ts'
+import { shipping } from '../shipping/tables.ts'
 import { newSeller } from './counts.ts'
 import { type SellerRow, sellers } from './tables.ts'
 
-const bySellerId = z.object({ sellerId: integer(HOUSE_SELLER, Number.MAX_SAFE_INTEGER) })
+const bySellerId = z.object({ sellerId: field.sellerId })
 
 export const sellerCalls = {
   /** Zeros for a seller without votes and sales. */
@@ -30,7 +30,8 @@ export const sellerCalls = {
     async answer({ sellerId }, source) {
       if ((await readSeller(source, sellerId)).items > 0) return { isKnown: true }
       const [opened] = await findRows(source, counters, [{ name: `stores of ${sellerId}` }])
-      return { isKnown: opened !== undefined }
+      const [terms] = await findRows(source, shipping, [{ seller_id: sellerId }])
+      return { isKnown: opened !== undefined || terms !== undefined }
     },
   }),
 }

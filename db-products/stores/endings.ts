@@ -7,7 +7,7 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { serialNumber } from './access.ts'
 import { jsonReply } from './messages.ts'
-import { cancel, deliver, routeSome, takeBack, unassigned } from './orders.ts'
+import { cancel, deliver, putDelivered, routeSome, takeBack, unassigned } from './orders.ts'
 import { deliverAgain } from './restored.ts'
 import { unitsOf } from './routing.ts'
 import { isOpen, isRestored, type StoreOrderRow, storeOrders } from './tables.ts'
@@ -54,7 +54,7 @@ async function endOrder(
   if (order?.seller_id !== sellerId || !isOpen(order)) {
     return refuse('ORDER_NOT_FOUND', { message: `You have no open order ${id}` })
   }
-  if (state === 'delivered') return await noteDelivery(order, tables)
+  if (state === 'delivered') return await noteDelivery(order, tables, groupTimeMs)
   if (state === 'waiting') return await resume(order, tables, groupTimeMs)
   await takeBack(order, tables)
   tables.put(storeOrders, { ...order, ...(await cancel(order, 'seller', tables)) })
@@ -62,13 +62,20 @@ async function endOrder(
 }
 
 /** For a store, the seller may say it only after a restore, because its till may not. */
-async function noteDelivery(order: StoreOrderRow, tables: TableSession): Promise<Outcome<object>> {
-  if (order.state === 'warehouse') tables.put(storeOrders, { ...order, state: 'delivered' })
+async function noteDelivery(
+  order: StoreOrderRow,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  if (order.state === 'warehouse') await putDelivered(order, tables, groupTimeMs)
   else if (!isRestored(order)) {
     const message = `Order ${order.id} is for a store to deliver, not for your warehouse`
     return refuse('ORDER_NOT_FOUND', { message })
-  } else if (order.store_id !== null) await deliver(order, tables)
-  else await deliverAgain(order, { store_id: null, offer: 0, handed: unitsOf(order.lines) }, tables)
+  } else if (order.store_id !== null) await deliver(order, tables, groupTimeMs)
+  else {
+    const from = { store_id: null, offer: 0, handed: unitsOf(order.lines) }
+    await deliverAgain(order, from, tables, groupTimeMs)
+  }
   return succeed({})
 }
 

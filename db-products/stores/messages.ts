@@ -94,11 +94,12 @@ function showLine({ category, serial, name, quantity }: ItemLine): OrderLine {
 }
 
 /** Buyers read those of refunds, too. */
-const reasons: Readonly<Record<Setback, string>> = {
+export const reasons: Readonly<Record<Setback, string>> = {
   refused: 'The stores that have these units cannot deliver them.',
   unanswered: 'No store that has these units has answered in time.',
   gone: 'The store no longer has these units. They were sold at its counter, or are missing.',
   seller: 'The seller has cancelled this order.',
+  buyer: 'The buyer has cancelled this order.',
   refunded: 'It was refunded before it was delivered.',
   restored:
     'The marketplace was restored from a backup, and this order may have been delivered since. ' +

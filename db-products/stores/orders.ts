@@ -1,10 +1,13 @@
 /**
- * The way of an online order through the stores. A store holds the units while it is offered the
- * order or has accepted it. It then hands them over, or the order moves on.
+ * The way of an online order through the stores. Each row is a *part* of its seller's order
+ * (orders/), which hears of what is delivered or cancelled here. A store holds the units while it
+ * is offered a part or has accepted it. It then hands them over, or the part moves on.
  *
  *     waiting ─▶ offered ─▶ accepted ─▶ delivered       from a store, it can go back to waiting
  *        ├─▶ warehouse ─▶ delivered                     the seller delivers it
- *        └─▶ refunding ─▶ cancelled                     nobody can, or the seller has cancelled it
+ *        └─▶ cancelled                                  nobody can, or somebody has cancelled it
+ *
+ * A row that is part of no order is `refunding` before it is cancelled, until its refund is opened.
  */
 import { assert } from '../../common/assert.ts'
 import { itemId, parsePurchaseId } from '../../common/ids.ts'
@@ -13,7 +16,11 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { cancelUnits } from '../consortium/trades.ts'
 import { items } from '../items/tables.ts'
+import { noteCancellation, orderAt, putOrder, withShipment } from '../orders/rows.ts'
+import { unitsBy } from '../orders/units.ts'
+import { saleAt } from '../sales/restock.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
+import { reasons } from './messages.ts'
 import { isOnline, type Part, partsOf, split } from './routing.ts'
 import {
   beforeRestore,
@@ -33,9 +40,25 @@ type Lines = readonly StoreOrderLine[]
 /** The fields of an order that no store has. */
 export const unassigned = { state: 'waiting', store_id: null, offer: 0, due_at_ms: null } as const
 
-/** Makes one order for each seller, of those sales of a purchase whose items were handed out. */
-export async function placeOrders(
-  { sold, heldAtMs }: { readonly sold: readonly SaleRow[]; readonly heldAtMs: number },
+/** If a backup has a reservation, the lost marketplace may have sold and delivered it, too. */
+export async function isFromBeforeRestore(
+  heldAtMs: number,
+  tables: TableSession,
+): Promise<boolean> {
+  const restoredUntilMs = await lastNumber(beforeRestore.holds, tables)
+  return (restoredUntilMs > 0 && heldAtMs <= restoredUntilMs) || heldAtMs === HELD_AT_LOST_TIME
+}
+
+/** With an `orderId`, all sales are of that order. */
+type Sold = {
+  readonly sold: readonly SaleRow[]
+  readonly heldAtMs: number
+  readonly orderId: number | null
+}
+
+/** Routes those sales of a purchase whose items were handed out, seller by seller. */
+export async function placeParts(
+  { sold, heldAtMs, orderId: order_id }: Sold,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
@@ -58,12 +81,9 @@ export async function placeOrders(
     await addToItem(serial, { waiting: quantity }, tables)
   }
   for (const [seller_id, what] of bySeller) {
-    const id = await nextNumber('store_order', tables)
-    const order = { ...what, ...unassigned, id, seller_id, placed_at_ms: groupTimeMs }
-    // If a backup has the reservation, the lost marketplace may have sold and delivered it, too.
-    const restoredUntilMs = await lastNumber(beforeRestore.holds, tables)
-    const isInBackup = restoredUntilMs > 0 && heldAtMs <= restoredUntilMs
-    const setback = isInBackup || heldAtMs === HELD_AT_LOST_TIME ? 'restored' : null
+    const id = order_id ?? (await nextNumber('store_order', tables))
+    const order = { ...what, ...unassigned, id, order_id, seller_id, placed_at_ms: groupTimeMs }
+    const setback = (await isFromBeforeRestore(heldAtMs, tables)) ? 'restored' : null
     await route({ ...order, passed_by: [], setback }, tables, groupTimeMs)
   }
 }
@@ -109,6 +129,15 @@ async function send(
 /** For a waiting order. Returns what changes in it. */
 export async function cancel(order: StoreOrderRow, why: Setback, tables: TableSession) {
   await putBackOnSale(order.lines, tables)
+  if (order.order_id !== null) {
+    const lines = unitsBy(order.lines, ({ quantity }) => quantity)
+    const said =
+      why === 'seller'
+        ? { by: why, reason: '' }
+        : ({ by: 'marketplace', reason: reasons[why] } as const)
+    noteCancellation(await orderAt(order.order_id, tables), { ...said, lines }, tables)
+    return { ...unassigned, state: 'cancelled', setback: why } as const
+  }
   const units = order.lines.map((line) => ({ ...line, itemId: itemId(line.category, line.serial) }))
   await cancelUnits(order.purchase_id, units, tables)
   // Other marketplaces refund their own buyers, and the orders of the portals are on account.
@@ -132,8 +161,7 @@ export async function setAside(store_id: number, lines: Lines, sign: 1 | -1, tab
 /** Ends the claim of waiting lines. They count as returned, although they have never left. */
 export async function putBackOnSale(lines: Lines, tables: TableSession): Promise<void> {
   for (const { sale: sale_serial, serial, quantity } of lines) {
-    const sale = await tables.get(sales, { sale_serial })
-    assert(sale !== undefined, 'each line of an order was sold')
+    const sale = await saleAt(sale_serial, tables)
     tables.put(sales, { ...sale, returned: sale.returned + quantity })
     await addToItem(serial, { waiting: -quantity, forSale: quantity }, tables)
   }
@@ -183,7 +211,12 @@ export async function takeBack(order: StoreOrderRow, tables: TableSession): Prom
   }
 }
 
-export async function deliver(order: StoreOrderRow, tables: TableSession): Promise<void> {
+/** Its store has handed it over. */
+export async function deliver(
+  order: StoreOrderRow,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<void> {
   const { store_id } = order
   assert(store_id !== null, 'the order is at a store')
   for (const { serial, quantity } of order.lines) {
@@ -191,7 +224,22 @@ export async function deliver(order: StoreOrderRow, tables: TableSession): Promi
     await updateShelf(key, ({ promised }) => ({ promised: promised - quantity }), tables)
   }
   await listAtStore({ ...order, lines: [] }, tables)
-  tables.put(storeOrders, { ...order, state: 'delivered', due_at_ms: null })
+  await putDelivered(order, tables, groupTimeMs)
+}
+
+/** For a part whose units have left. It becomes a shipment of its order. */
+export async function putDelivered(
+  part: StoreOrderRow,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<void> {
+  tables.put(storeOrders, { ...part, state: 'delivered', due_at_ms: null })
+  if (part.order_id === null) return
+  const { store_id: id } = part
+  const store = id === null ? null : { id, name: (await storeAt(id, tables)).name }
+  const lines = unitsBy(part.lines, ({ quantity }) => quantity)
+  const shipment = { lines, carrier: '', trackingNumber: '', store, atMs: groupTimeMs }
+  putOrder(withShipment(await orderAt(part.order_id, tables), shipment), tables)
 }
 
 /** Every other command waits while orders are routed. So one command routes only so many lines. */
@@ -240,7 +288,7 @@ export async function routeDueOrders(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<'more' | 'done'> {
-  if ((await lastNumber('store_order', tables)) === 0) return 'done'
+  if ((await lastNumber('store', tables)) === 0) return 'done'
   const due = await selectOrders(ordersSql.due, groupTimeMs, tables)
   return (await routeSome(due, tables, groupTimeMs)) ? 'more' : 'done'
 }
@@ -257,18 +305,19 @@ export async function postpone(tables: TableSession, byMs: number): Promise<void
 }
 
 /**
- * Shrinks the open orders of a sale to the units that are still paid for. Those that leave are for
- * sale again, unless the warehouse had them: it may have sent them already.
+ * Shrinks the open parts of a refunded sale to at most `owed` units. Those that leave are for sale
+ * again, unless the warehouse had them: it may have sent them already.
  */
 export async function dropRefunded(
-  { purchase_id, serial, quantity, refunded }: SaleRow,
+  { purchase_id, serial }: SaleRow,
+  owed: number,
   tables: TableSession,
 ): Promise<{ readonly backOnSale: number; readonly stillOpen: number }> {
   const orders = await selectOrders(ordersSql.ofPurchase, purchase_id, tables)
   const open = unitsIn(
     orders.flatMap(({ lines }) => lines.filter((line) => line.serial === serial)),
   )
-  const stillOpen = Math.min(open, quantity - refunded)
+  const stillOpen = Math.min(open, owed)
   let [left, backOnSale] = [open - stillOpen, 0]
   for (const order of orders) {
     const [dropped, kept] = split(order.lines, new Map([[serial, left]]))

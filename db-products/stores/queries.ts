@@ -91,18 +91,6 @@ export const storeQueries = {
     answer: async (asked, source, { currency }) =>
       jsonList(await listReceipts(source, asked), (row) => showReceipt(row, currency)),
   }),
-
-  /** Oldest first. */
-  listOrdersToRefund: query({
-    callers: ['buyers'],
-    route: 'chosen',
-    shape: z.object({ limit: pageLimit }),
-    async answer({ limit }, { pool }) {
-      const text = "SELECT * FROM state.store_orders WHERE state = 'refunding' ORDER BY id LIMIT $1"
-      const rows = await selectRows<StoreOrderRow>(pool, 'orders to refund', text, [limit])
-      return jsonList({ rows }, showOrder)
-    },
-  }),
 }
 
 /** Throws UNAUTHENTICATED, also if there is no such store. */

@@ -20,6 +20,7 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { findItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
+import { grantRequest } from '../orders/cancel.ts'
 import { serialNumber, tillsStore, wrongKey } from './access.ts'
 import { jsonReply } from './messages.ts'
 import { deliver, ordersSql, routeSome, selectOrders, withdraw } from './orders.ts'
@@ -324,11 +325,12 @@ async function answer(report: Report, context: Context): Promise<void> {
   const asksAgain = report.kind === 'give-up'
   await withdraw(order, { why: asksAgain ? 'gone' : 'refused', asksAgain }, tables)
   withdrawn.add(order.id)
+  if (order.order_id !== null) await grantRequest(order.order_id, tables)
 }
 
 /** An offline till may hand over units that were cancelled meanwhile. They count as missing. */
 async function handOver(report: Report, lines: Lines, context: Context): Promise<void> {
-  const { store_id, tables } = context
+  const { store_id, tables, groupTimeMs } = context
   const restored = await orderFromBefore(report.order, store_id, tables)
   const order = restored ?? (await orderOf(report, context))
   if (order?.state === 'delivered' && order.store_id === store_id) return
@@ -336,9 +338,9 @@ async function handOver(report: Report, lines: Lines, context: Context): Promise
   if (restored !== undefined && isOpen(restored)) {
     const handed = unitsOf(report.lines.map((line) => ({ ...line, ...line.itemId })))
     const from = { store_id, offer: report.order?.offer ?? 0 }
-    delivered = await deliverAgain(restored, { ...from, handed }, tables)
+    delivered = await deliverAgain(restored, { ...from, handed }, tables, groupTimeMs)
   } else if (order !== undefined && restored === undefined) {
-    await deliver(order, tables)
+    await deliver(order, tables, groupTimeMs)
     delivered = order.lines
   }
   const [, cancelled] = split(lines, unitsOf(delivered))

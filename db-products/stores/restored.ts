@@ -6,7 +6,7 @@
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { counters, lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { itemAt } from '../items/tables.ts'
-import { listAtStore, setAside, takeBack, unassigned } from './orders.ts'
+import { listAtStore, putDelivered, setAside, takeBack, unassigned } from './orders.ts'
 import { split } from './routing.ts'
 import {
   beforeRestore,
@@ -88,11 +88,12 @@ export async function deliverAgain(
   order: StoreOrderRow,
   { handed, ...from }: Pick<StoreOrderRow, 'store_id' | 'offer'> & { readonly handed: Units },
   tables: TableSession,
+  groupTimeMs: number,
 ): Promise<readonly StoreOrderLine[]> {
   const lines = await takePart(order, handed, tables)
   if (lines.length === 0) return lines
   for (const line of lines) await takeUnits(line, from.store_id, tables)
-  tables.put(storeOrders, { ...order, ...from, lines, state: 'delivered', due_at_ms: null })
+  await putDelivered({ ...order, ...from, lines }, tables, groupTimeMs)
   return lines
 }
 

@@ -4,6 +4,7 @@
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { itemAt, type ItemRow } from '../items/tables.ts'
+import { orderAt } from '../orders/rows.ts'
 import {
   isRestored,
   type ItemLine,
@@ -47,7 +48,8 @@ type Holder = { readonly store: StoreRow; readonly stock: Stock }
 
 /**
  * Splits a waiting order. Stores that are online come first, then the seller's warehouse. What is
- * left waits for a store that has it but cannot be asked now.
+ * left waits for a store that has it but cannot be asked now. If the buyer collects the order, only
+ * that store counts, and it comes first even while it is offline.
  */
 export async function partsOf(
   order: StoreOrderRow,
@@ -56,19 +58,21 @@ export async function partsOf(
 ): Promise<Part[]> {
   const wanted: ItemRow[] = []
   for (const { serial } of order.lines) wanted.push(await itemAt(serial, tables))
-  const holders = await holdersOf(wanted, tables)
+  const pickup = order.order_id === null ? null : (await orderAt(order.order_id, tables)).pickup
+  const holders = (await holdersOf(wanted, tables)).filter(
+    ({ store }) => pickup === null || store.id === pickup.storeId,
+  )
   const willing = holders.filter(({ store }) => !order.passed_by.includes(store.id))
   if (isRestored(order)) return [placeOfRestored(order, holders)]
   const canAsk = ({ store }: Holder): boolean => isOnline(store, groupTimeMs) && hasRoom(store)
   const { parts, rest } = shareAmong(willing.filter(canAsk), order.lines)
 
-  const warehouse = new Map(wanted.map((item) => [item.serial, warehouseOf(item)]))
-  const [shipped, unserved] = split(rest, warehouse)
-
   const limitOf = ({ store }: Holder): number => order.placed_at_ms + 1_000 * store.wait_s
   const away = willing.filter((holder) => !canAsk(holder))
   const awaited = away.filter((holder) => groupTimeMs < limitOf(holder))
-  const [waiting, hopeless] = split(unserved, sumOf(awaited))
+  const warehouse = new Map(wanted.map((item) => [item.serial, warehouseOf(item)]))
+  const [shipped] = split(pickup ? split(rest, sumOf(awaited))[1] : rest, warehouse)
+  const [waiting, hopeless] = split(split(rest, unitsOf(shipped))[1], sumOf(awaited))
   const untilMs = Math.min(groupTimeMs + RETRY_MS, ...awaited.map(limitOf))
 
   const why = whyNobody(hopeless, order, {

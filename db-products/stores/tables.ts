@@ -109,7 +109,14 @@ export type StoreOrderLine = ItemLine & { readonly sale: number }
  * Why an order has left a store, or was cancelled. `gone`: its units are no longer there.
  * `restored`: it is from a backup (restored.ts). This one stays when the order leaves a store.
  */
-export type Setback = 'refused' | 'unanswered' | 'gone' | 'seller' | 'refunded' | 'restored'
+export type Setback =
+  | 'refused'
+  | 'unanswered'
+  | 'gone'
+  | 'seller'
+  | 'buyer'
+  | 'refunded'
+  | 'restored'
 
 export type StoreOrderRow = {
   id: number
@@ -126,6 +133,8 @@ export type StoreOrderRow = {
   placed_at_ms: number
   /** When the offer ends, or a waiting order is looked at again. Otherwise null. */
   due_at_ms: number | null
+  /** The order that it is a part of. Null for the portals, and for sales before version 12. */
+  order_id: number | null
 }
 
 export const isOpen = ({ state }: StoreOrderRow): boolean =>
@@ -163,6 +172,7 @@ export const storeOrders = defineTable<StoreOrderRow>()({
     setback: 'text',
     placed_at_ms: 'bigint',
     due_at_ms: 'bigint',
+    order_id: 'bigint',
   },
 })
 

@@ -1,6 +1,8 @@
 /** What the SQL of the groups finds, for tables that are in memory. */
 import { isOpen, isRefundOpen } from '../../common/purchase-states.ts'
 import { openOrderStates } from '../../common/stores.ts'
+import { addressesOfBuyerSql } from '../../db-customers/addresses/rows.ts'
+import { addresses } from '../../db-customers/addresses/tables.ts'
 import { openPurchasesSql } from '../../db-customers/carts/copies.ts'
 import { purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
@@ -10,6 +12,9 @@ import { staleOffersSql } from '../../db-products/consortium/catalogue.ts'
 import { heldTradesSql } from '../../db-products/consortium/selling.ts'
 import { offers, type TradeRow, trades } from '../../db-products/consortium/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
+import { restoredOrdersSql } from '../../db-products/orders/cancel.ts'
+import { ordersOfPurchaseSql } from '../../db-products/orders/refunds.ts'
+import { type SellerOrderRow, sellerOrders } from '../../db-products/orders/tables.ts'
 import { salesOfPurchaseSql } from '../../db-products/sales/refunds.ts'
 import { sales } from '../../db-products/sales/tables.ts'
 import { ordersSql } from '../../db-products/stores/orders.ts'
@@ -35,6 +40,11 @@ export const customersAnswers: Answers = {
     tables.all(sessions).filter((one) => one.role === role && one.account_id === id),
   [openPurchasesSql]: (tables, [id]) =>
     tables.all(purchases).filter(({ buyer_id, state }) => buyer_id === id && isOpen(state)),
+  [addressesOfBuyerSql]: (tables, [id]) =>
+    tables
+      .all(addresses)
+      .filter(({ buyer_id }) => buyer_id === id)
+      .sort((a, b) => b.place - a.place),
   'open refunds': (tables) => tables.all(refunds).filter(({ state }) => isRefundOpen(state)),
   refunds: (tables, [ids]) =>
     tables.all(refunds).filter(({ purchase_id }) => (ids as string[]).includes(purchase_id)),
@@ -47,6 +57,12 @@ export const customersAnswers: Answers = {
 const ordersIn = (tables: MemoryTables, isMeant: (order: StoreOrderRow) => boolean) =>
   tables
     .all(storeOrders)
+    .filter(isMeant)
+    .sort((a, b) => a.id - b.id)
+
+const wholeOrders = (tables: MemoryTables, isMeant: (order: SellerOrderRow) => boolean) =>
+  tables
+    .all(sellerOrders)
     .filter(isMeant)
     .sort((a, b) => a.id - b.id)
 
@@ -78,7 +94,14 @@ export const productsAnswers: Answers = {
       tables,
       (one) => one.purchase_id === id && openOrderStates.some((state) => state === one.state),
     ).reverse(),
-  'orders to refund': (tables) => ordersIn(tables, ({ state }) => state === 'refunding'),
+  [ordersOfPurchaseSql]: (tables, [id]) => wholeOrders(tables, (one) => one.purchase_id === id),
+  [restoredOrdersSql]: (tables) => wholeOrders(tables, ({ state }) => state === 'open'),
+  'orders to refund': (tables) => [
+    {
+      parts: ordersIn(tables, ({ state }) => state === 'refunding'),
+      orders: wholeOrders(tables, ({ is_due }) => is_due),
+    },
+  ],
   news(tables, [id, since]) {
     const store = tables.all(stores).find((one) => one.id === id)
     const changed = tables

@@ -91,7 +91,13 @@ export const bugs: Readonly<Record<string, PlantedBug>> = {
         quantity,
         price: ceiling,
       }))
-      tables.put(carts, { token_hash: tokenHash, lines: lines ?? [], locked_by: null, base: null })
+      tables.put(carts, {
+        token_hash: tokenHash,
+        lines: lines ?? [],
+        locked_by: null,
+        base: null,
+        delivery: null,
+      })
     }),
   },
   'a purchase counts as one unit': {

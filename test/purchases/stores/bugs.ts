@@ -113,9 +113,9 @@ export const storeBugs: Readonly<Record<string, PlantedBug>> = {
       ...ports,
       reservations: {
         ...ports.reservations,
-        async listOrdersToRefund(limit, deadline) {
-          const orders = await ports.reservations.listOrdersToRefund(limit, deadline)
-          for (const order of orders) await ports.reservations.closeOrder(order, deadline)
+        async listDueRefunds(limit, deadline) {
+          const orders = await ports.reservations.listDueRefunds(limit, deadline)
+          for (const order of orders) await ports.reservations.closeDueRefund(order, deadline)
           return orders
         },
       },

@@ -1,0 +1,38 @@
+/** Remembers the addresses of buyers, for the commands of carts. */
+import { isDeepStrictEqual } from 'node:util'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import type { Recipient } from '../../common/orders/address.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type AddressRow, addresses } from './tables.ts'
+
+/** A buyer's list shows so many. Older ones stay for their orders. */
+export const LISTED_MAX = 100
+/** Of those that no purchase has used. The oldest are forgotten. */
+const UNUSED_MAX = 20
+
+export const addressesOfBuyerSql = `
+  SELECT * FROM state.addresses WHERE buyer_id = $1 ORDER BY place DESC LIMIT ${LISTED_MAX}`
+
+export const noAddress = (id: string) => ({ message: `You have no address ${id}.` })
+
+/** With a `recipient`, the id is for a new row. It stays unused if the buyer has that address. */
+type Chosen = { readonly addressId: string; readonly recipient?: Recipient | undefined }
+
+/** Puts the address first in the buyer's list. ADDRESS_NOT_FOUND. */
+export async function chooseAddress(
+  buyer_id: number,
+  { addressId: id, recipient }: Chosen,
+  tables: TableSession,
+): Promise<Outcome<AddressRow>> {
+  const listed = (await tables.select(addressesOfBuyerSql, [buyer_id])).rows as AddressRow[]
+  const found =
+    listed.find((row) => isDeepStrictEqual(row.recipient, recipient)) ??
+    (await tables.get(addresses, { id })) ??
+    (recipient && { id, buyer_id, recipient, purchases: 0 })
+  if (found?.buyer_id !== buyer_id) return refuse('ADDRESS_NOT_FOUND', noAddress(id))
+  const chosen = { ...found, place: (listed[0]?.place ?? 0) + 1 }
+  tables.put(addresses, chosen)
+  const unused = listed.filter((row) => row.purchases === 0 && row.id !== chosen.id)
+  for (const row of unused.slice(UNUSED_MAX - 1)) tables.remove(addresses, { id: row.id })
+  return succeed(chosen)
+}

@@ -1,0 +1,50 @@
+/** The postage of a purchase: what its owners have reserved, and what refunds give back. */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import type { Money } from '../../common/money.ts'
+import { ceilingFor, type Postage, sumOfPostage } from '../../common/orders/shipping.ts'
+import { forEachSender, postage } from '../addresses/fields.ts'
+import type { PurchaseRow } from './tables.ts'
+
+export const reservedPostage = z
+  .object({ senders: forEachSender(postage) })
+  .transform(({ senders }) => senders)
+
+/** The total of the goods with their postage. PRICE_CHANGED if that is more than was seen. */
+export function withPostage(
+  goods: Money,
+  reserved: readonly Postage[] | undefined,
+  { delivery }: PurchaseRow,
+): Outcome<Pick<PurchaseRow, 'total' | 'postage'>> {
+  if (delivery === null) return succeed({ total: goods, postage: null })
+  // A server of an older version would charge no postage, and leave the order without its address.
+  if (reserved === undefined) {
+    return refuse('INVALID_ARGUMENT', { message: 'A purchase with a delivery needs its postage' })
+  }
+  if (reserved.some(({ sender, amount }) => amount > ceilingFor(sender, delivery.postage))) {
+    return refuse('PRICE_CHANGED', { message: 'The postage is above what was seen in the cart' })
+  }
+  const paid = reserved.flatMap((one) => (one.amount > 0 ? { ...one, isRefunded: false } : []))
+  return succeed({ total: { ...goods, amount: goods.amount + sumOfPostage(paid) }, postage: paid })
+}
+
+/** What is not refunded yet, of these senders or of all. */
+export function postageLeft(
+  { postage }: PurchaseRow,
+  senders: readonly string[] | 'all',
+): Postage[] {
+  return (postage ?? [])
+    .filter(
+      ({ sender, isRefunded }) => !isRefunded && (senders === 'all' || senders.includes(sender)),
+    )
+    .map(({ sender, amount }) => ({ sender, amount }))
+}
+
+export function markingRefunded(
+  { postage }: PurchaseRow,
+  given: readonly Postage[],
+  isRefunded: boolean,
+): PurchaseRow['postage'] {
+  const isGiven = ({ sender }: Postage): boolean => given.some((one) => one.sender === sender)
+  return postage?.map((paid) => (isGiven(paid) ? { ...paid, isRefunded } : paid)) ?? null
+}

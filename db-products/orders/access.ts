@@ -1,0 +1,76 @@
+/** Who may see an order, and how requests name it and its units. */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { itemId } from '../../common/ids.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import * as field from '../fields.ts'
+import { serialNumber } from '../stores/access.ts'
+import { type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
+import { countOf } from './units.ts'
+
+export const sellersOrder = z.object({ orderId: serialNumber, sellerId: field.sellerId })
+export const buyersOrder = z.object({ orderId: serialNumber, buyerId: field.accountId })
+
+/** For a call of both: it names the seller or the buyer. */
+export const ownOrder = z
+  .object({
+    orderId: serialNumber,
+    sellerId: field.sellerId.optional(),
+    buyerId: field.accountId.optional(),
+  })
+  .refine(({ sellerId, buyerId }) => (sellerId === undefined) !== (buyerId === undefined), {
+    error: 'must name either the seller or the buyer',
+  })
+
+type OwnOrder = z.output<typeof ownOrder>
+
+export function isOwn(
+  order: SellerOrderRow | undefined,
+  { sellerId, buyerId }: OwnOrder,
+): order is SellerOrderRow {
+  if (order === undefined) return false
+  return buyerId === undefined ? order.seller_id === sellerId : order.buyer_id === buyerId
+}
+
+export const noOrder = (id: number) => ({ message: `You have no order ${id}.` })
+
+/** ORDER_NOT_FOUND, also for that of somebody else. */
+export async function findOrder(
+  named: OwnOrder,
+  tables: TableSession,
+): Promise<Outcome<SellerOrderRow>> {
+  const order = await tables.get(sellerOrders, { id: named.orderId })
+  return isOwn(order, named) ? succeed(order) : refuse('ORDER_NOT_FOUND', noOrder(named.orderId))
+}
+
+export const reason = field.textOrNone(orderLimits.reason)
+
+/** Empty: all that are possible. */
+export const wantedLines = z
+  .array(z.object({ itemId: field.itemReference, quantity: field.lineQuantity }))
+  .max(field.LINES_MAX)
+  .refine((lines) => new Set(lines.map((line) => line.itemId.serial)).size === lines.length, {
+    error: 'must name each item once',
+  })
+
+export type WantedLines = z.output<typeof wantedLines>
+
+/** Returns the wanted units, or a sentence about the first line that asks for too many. */
+export function choose(
+  order: SellerOrderRow,
+  wanted: WantedLines,
+  possible: { readonly units: readonly Units[]; readonly verb: string },
+): readonly Units[] | string {
+  if (wanted.length === 0) return possible.units
+  for (const { itemId: item, quantity } of wanted) {
+    const id = itemId(item.category, item.serial)
+    const line = order.lines.find((one) => itemId(one.category, one.serial) === id)
+    if (line === undefined) return `Order ${order.id} has no item ${id}.`
+    const most = countOf(line.serial, possible.units)
+    if (quantity > most) {
+      return `Of ${line.name}, ${most === 0 ? 'nothing' : `only ${most}`} can be ${possible.verb}.`
+    }
+  }
+  return wanted.map(({ itemId: { serial }, quantity }) => ({ serial, quantity }))
+}

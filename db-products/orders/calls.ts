@@ -1,0 +1,101 @@
+/** The commands that ship and cancel the units of an order. */
+import { z } from 'zod'
+import { type Outcome, refuse } from '../../common/errors.ts'
+import { orderLimits } from '../../common/orders/orders.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { choose, findOrder, ownOrder, reason, sellersOrder, wantedLines } from './access.ts'
+import { cancelForBuyer, cancelNow } from './cancel.ts'
+import { orderReply, type OrderView, viewOf } from './messages.ts'
+import { sendable, sendUnits, withParts } from './parts.ts'
+import { openOf, putOrder, withShipment } from './rows.ts'
+import type { SellerOrderRow } from './tables.ts'
+import { minus } from './units.ts'
+
+const shipment = sellersOrder.extend({
+  lines: wantedLines,
+  carrier: field.textOrNone(orderLimits.carrier),
+  trackingNumber: field.textOrNone(orderLimits.trackingNumber),
+})
+
+const cancellation = ownOrder.safeExtend({ lines: wantedLines, reason })
+
+export const orderCalls = {
+  shipOrder: command('shipOrder', {
+    since: 12,
+    callers: ['sellers'],
+    route: 'order',
+    refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
+    shape: shipment,
+    apply: shipOrder,
+    reply: orderReply,
+  }),
+
+  cancelOrder: command('cancelOrder', {
+    since: 12,
+    callers: ['sellers', 'buyers'],
+    route: 'order',
+    refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
+    shape: cancellation,
+    apply: cancelOrder,
+    reply: orderReply,
+  }),
+}
+
+const notOpen = ({ state }: SellerOrderRow, message: string): Outcome<never> =>
+  refuse('ORDER_NOT_OPEN', { message, details: { state } })
+
+async function openOrder(
+  named: z.output<typeof ownOrder>,
+  tables: TableSession,
+): Promise<Outcome<SellerOrderRow>> {
+  const found = await findOrder(named, tables)
+  if (!found.ok || found.value.state === 'open') return found
+  return notOpen(found.value, `Order ${named.orderId} is already ${found.value.state}.`)
+}
+
+async function shipOrder(
+  { lines: wanted, carrier, trackingNumber, ...named }: z.output<typeof shipment>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<OrderView>> {
+  const found = await openOrder(named, tables)
+  if (!found.ok) return found
+  const order = found.value
+  const placed = await withParts(order, tables)
+  const units = await sendable(placed, tables)
+  if (units.length === 0) {
+    return notOpen(order, `What is left of order ${order.id} is for a store to hand over.`)
+  }
+  const lines = choose(order, wanted, { units, verb: 'shipped by you' })
+  if (typeof lines === 'string') return notOpen(order, lines)
+  if (order.shipments.length >= orderLimits.shipments && minus(units, lines).length > 0) {
+    const message = `Order ${order.id} has ${order.shipments.length} shipments. Ship all the rest at once.`
+    return refuse('QUANTITY_LIMIT', { message })
+  }
+  await sendUnits(placed, lines, tables)
+  const sent = { lines, carrier, trackingNumber, store: null, atMs: groupTimeMs }
+  return await viewOf(putOrder(withShipment(order, sent), tables), tables)
+}
+
+async function cancelOrder(
+  { lines: wanted, reason, ...named }: z.output<typeof cancellation>,
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const found = await openOrder(named, tables)
+  if (!found.ok) return found
+  const order = found.value
+  if (order.origin !== null) return notOpen(order, `Only ${order.origin.partner} can cancel this.`)
+  const lines = choose(order, wanted, { units: openOf(order), verb: 'cancelled' })
+  if (typeof lines === 'string') return notOpen(order, lines)
+  if (order.refunds.length >= orderLimits.dueRefunds) {
+    const message = `Too many refunds of order ${order.id} are waiting. Try again in a minute.`
+    return refuse('QUANTITY_LIMIT', { message })
+  }
+  const placed = await withParts(order, tables)
+  const cancelled = await (named.buyerId === undefined
+    ? cancelNow(placed, { lines, reason, by: 'seller' }, tables)
+    : cancelForBuyer(placed, { lines, reason }, tables))
+  return await viewOf(cancelled, tables)
+}

@@ -1,0 +1,59 @@
+/**
+ * Cancels open units of an order. This group decides it before any money moves, so a shipment and
+ * a cancellation cannot both get the same unit. The refund follows (refunds.ts).
+ */
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { updateStore } from '../stores/units.ts'
+import { freeUnits, type Placed, unitsIn, withParts } from './parts.ts'
+import { noteCancellation, openOf, orderAt, putOrder, withRequest } from './rows.ts'
+import { type CancelRequest, type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
+import { atMost, minus, plus } from './units.ts'
+
+/** The units must be open. Even a store that has accepted them loses them. */
+export async function cancelNow(
+  placed: Placed,
+  { lines, reason, by }: CancelRequest & { readonly by: 'buyer' | 'seller' },
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  if (lines.length === 0) return placed.order
+  await freeUnits(placed, { units: lines, why: by }, tables)
+  return noteCancellation(placed.order, { lines, reason, by }, tables)
+}
+
+/** What has surely not left. A till may have handed over offline, and a backup is out of date. */
+function surelyOpen(placed: Placed): Units[] {
+  return placed.order.is_restored ? [] : minus(openOf(placed.order), unitsIn(placed, 'accepted'))
+}
+
+export const restoredOrdersSql =
+  "SELECT * FROM state.seller_orders WHERE state = 'open' ORDER BY id"
+
+/** For the rows of a backup. From now on, only its seller can cancel an order that is open. */
+export async function restoreOrders(tables: TableSession): Promise<void> {
+  const open = (await tables.select(restoredOrdersSql)).rows as SellerOrderRow[]
+  for (const order of open) tables.put(sellerOrders, { ...order, is_restored: true })
+}
+
+/** Cancels what has surely not left. The rest becomes a request. */
+export async function cancelForBuyer(
+  placed: Placed,
+  { lines: wanted, reason }: CancelRequest,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const lines = atMost(wanted, surelyOpen(placed))
+  const order = await cancelNow(placed, { lines, reason, by: 'buyer' }, tables)
+  const asked = plus(placed.order.cancel_request?.lines ?? [], minus(wanted, lines))
+  for (const { state, store_id } of asked.length > 0 ? placed.parts : []) {
+    if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
+  }
+  return putOrder(withRequest(order, asked, reason), tables)
+}
+
+/** For an order of which a store has just given up a part. That is how a till agrees. */
+export async function grantRequest(orderId: number, tables: TableSession): Promise<void> {
+  const order = await orderAt(orderId, tables)
+  if (order.cancel_request === null) return
+  const placed = await withParts(order, tables)
+  const lines = atMost(order.cancel_request.lines, surelyOpen(placed))
+  await cancelNow(placed, { ...order.cancel_request, lines, by: 'buyer' }, tables)
+}

@@ -1,0 +1,121 @@
+/** Orders as commands return them, and as messages of products.proto. */
+import { assert } from '../../common/assert.ts'
+import { type Outcome, succeed } from '../../common/errors.ts'
+import { itemId } from '../../common/ids.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { columnsOf } from '../../replication/state-machine/results.ts'
+import type { Context } from '../declare.ts'
+import type {
+  DueRefund__Output,
+  Order__Output,
+  OrderReply__Output,
+  OrderUnits__Output,
+} from '../gen/index.ts'
+import type { StoreOrderRow } from '../stores/tables.ts'
+import { storeAt } from '../stores/units.ts'
+import { withParts } from './parts.ts'
+import { senderOfOrder } from './rows.ts'
+import type { SellerOrderRow, Units } from './tables.ts'
+
+const shownColumns = [
+  'id',
+  'seller_id',
+  'origin',
+  'purchase_id',
+  'state',
+  'lines',
+  'postage',
+  'postage_state',
+  'address_id',
+  'pickup',
+  'shipments',
+  'cancel_request',
+  'cancellation',
+  'returns',
+  'is_restored',
+  'placed_at_ms',
+] as const
+
+/** A part that a store has, or that waits for one. */
+export type ShownPart = Pick<StoreOrderRow, 'id' | 'state' | 'store_id' | 'lines'> & {
+  readonly store_name: string | null
+}
+
+export type OrderView = Pick<SellerOrderRow, (typeof shownColumns)[number]> & {
+  readonly parts: readonly ShownPart[]
+}
+
+export async function viewOf(
+  order: SellerOrderRow,
+  tables: TableSession,
+): Promise<Outcome<OrderView>> {
+  const parts: ShownPart[] = []
+  for (const { id, state, store_id, lines } of (await withParts(order, tables)).parts) {
+    const store_name = store_id === null ? null : (await storeAt(store_id, tables)).name
+    if (state !== 'warehouse') parts.push({ id, state, store_id, lines, store_name })
+  }
+  return succeed({ ...columnsOf(order, shownColumns), parts })
+}
+
+export function orderReply(
+  order: OrderView,
+  replayed: boolean,
+  { currency }: Pick<Context, 'currency'>,
+): OrderReply__Output {
+  return { order: orderMessage(order, currency), replayed }
+}
+
+function unitsMessage(
+  order: Pick<SellerOrderRow, 'lines'>,
+  units: readonly Units[],
+): OrderUnits__Output[] {
+  return units.map(({ serial, quantity }) => {
+    const line = order.lines.find((one) => one.serial === serial)
+    assert(line !== undefined, 'an order names only units of its lines')
+    return { itemId: itemId(line.category, serial), quantity }
+  })
+}
+
+export function orderMessage(order: OrderView, currency: string): Order__Output {
+  const { cancel_request: request, cancellation } = order
+  const named = (units: readonly Units[]): OrderUnits__Output[] => unitsMessage(order, units)
+  return {
+    id: order.id,
+    sellerId: order.seller_id ?? 0,
+    soldBy: order.origin?.partner ?? '',
+    purchaseId: order.purchase_id,
+    state: order.state,
+    lines: order.lines.map(({ serial, category, price, sale: _, ...line }) => ({
+      ...line,
+      itemId: itemId(category, serial),
+      price: { amount: price, currency },
+    })),
+    postage: { amount: order.postage, currency },
+    isPostageRefunded: order.postage_state === 'refunded',
+    addressId: order.address_id ?? '',
+    pickup: order.pickup,
+    parts: order.parts.map(({ id, state, store_id, store_name, lines }) => {
+      return { id, state, storeId: store_id ?? 0, storeName: store_name ?? '', lines: named(lines) }
+    }),
+    shipments: order.shipments.map(({ lines, store, ...told }) => {
+      return { ...told, lines: named(lines), storeId: store?.id ?? 0, storeName: store?.name ?? '' }
+    }),
+    cancellation: request
+      ? { state: 'requested', by: 'buyer', reason: request.reason, lines: named(request.lines) }
+      : cancellation && { ...cancellation, lines: [] },
+    returns: order.returns.map((one) => ({ ...one, lines: named(one.lines) })),
+    isRestored: order.is_restored && order.state === 'open',
+    placedAtMs: order.placed_at_ms,
+  }
+}
+
+export function dueRefundsOf(order: SellerOrderRow): DueRefund__Output[] {
+  return order.refunds.map(({ id, lines, withPostage, isRestocked, reason }) => ({
+    id,
+    purchaseId: order.purchase_id,
+    lines: unitsMessage(order, lines),
+    postageOf: withPostage ? [senderOfOrder(order)] : [],
+    restock: isRestocked,
+    reason,
+  }))
+}

@@ -1,0 +1,116 @@
+/**
+ * The open units of an order. Those of items that lie in stores are in its *parts*, which the
+ * stores deliver (stores/orders.ts). The others are *loose*: they lie in the seller's warehouse.
+ */
+import { assert } from '../../common/assert.ts'
+import type { StoreOrderState } from '../../common/stores.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { itemAt } from '../items/tables.ts'
+import { restock } from '../sales/restock.ts'
+import {
+  listAtStore,
+  ordersSql,
+  putBackOnSale,
+  selectOrders,
+  setAside,
+  unassigned,
+} from '../stores/orders.ts'
+import { split, unitsOf } from '../stores/routing.ts'
+import { type Setback, type StoreOrderRow, storeOrders } from '../stores/tables.ts'
+import { addToItem, warehouseOf } from '../stores/units.ts'
+import { openOf } from './rows.ts'
+import type { SellerOrderRow, Units } from './tables.ts'
+import { atMost, countOf, minus, plus } from './units.ts'
+
+export type Placed = { readonly order: SellerOrderRow; readonly parts: readonly StoreOrderRow[] }
+
+/** The order with its open parts, oldest first. */
+export async function withParts(order: SellerOrderRow, tables: TableSession): Promise<Placed> {
+  const ofPurchase = await selectOrders(ordersSql.ofPurchase, order.purchase_id, tables)
+  return { order, parts: ofPurchase.filter(({ order_id }) => order_id === order.id).reverse() }
+}
+
+export function unitsIn({ parts }: Placed, ...states: readonly StoreOrderState[]): Units[] {
+  return plus(...parts.map(({ state, lines }) => (states.includes(state) ? lines : [])))
+}
+
+/** The order in which parts give up units: those come last that a cashier has worked on. */
+const givingWay = ['warehouse', 'waiting', 'offered', 'accepted'] as const
+
+const looseOf = (placed: Placed): Units[] =>
+  minus(openOf(placed.order), unitsIn(placed, ...givingWay))
+
+/** The seller can send its own units, and those that no store has accepted if it has them, too. */
+export async function sendable(placed: Placed, tables: TableSession): Promise<Units[]> {
+  const spare: Units[] = []
+  for (const { serial, quantity } of unitsIn(placed, 'waiting', 'offered')) {
+    spare.push({ serial, quantity: Math.min(quantity, warehouseOf(await itemAt(serial, tables))) })
+  }
+  return plus(looseOf(placed), unitsIn(placed, 'warehouse'), spare)
+}
+
+/** These units, which are sendable(), leave the warehouse. */
+export async function sendUnits(
+  placed: Placed,
+  units: readonly Units[],
+  tables: TableSession,
+): Promise<void> {
+  const ending = { state: 'delivered', setback: null } as const
+  for (const { lines } of await endInParts(placed, units, ending, tables)) {
+    for (const { serial, quantity } of lines)
+      await addToItem(serial, { waiting: -quantity }, tables)
+  }
+}
+
+/** These open units are for sale again. */
+export async function freeUnits(
+  placed: Placed,
+  { units, why }: { readonly units: readonly Units[]; readonly why: Setback },
+  tables: TableSession,
+): Promise<void> {
+  const ending = { state: 'cancelled', setback: why } as const
+  for (const { lines } of await endInParts(placed, units, ending, tables)) {
+    await putBackOnSale(lines, tables)
+  }
+  const stillOpen = minus(openOf(placed.order), units)
+  const loose = atMost(units, looseOf(placed))
+  for (const { serial, sale } of placed.order.lines) {
+    if (sale === null) continue
+    const counts = { units: countOf(serial, loose), stillOpen: countOf(serial, stillOpen) }
+    await restock(sale, counts, tables)
+  }
+}
+
+/**
+ * Takes the units that are not loose out of their parts. Returns the parts that have ended with
+ * them, whose lines count as waiting. If a part keeps some units, the others get a new id.
+ */
+async function endInParts(
+  placed: Placed,
+  units: readonly Units[],
+  ending: Pick<StoreOrderRow, 'state' | 'setback'>,
+  tables: TableSession,
+): Promise<StoreOrderRow[]> {
+  const ended: StoreOrderRow[] = []
+  let left = minus(units, looseOf(placed))
+  for (const part of givingWay.flatMap((way) =>
+    placed.parts.filter(({ state }) => state === way),
+  )) {
+    const [lines, kept] = split(part.lines, unitsOf(left))
+    if (lines.length === 0) continue
+    left = minus(left, lines)
+    if (part.store_id !== null) await setAside(part.store_id, lines, -1, tables)
+    for (const { serial, quantity } of part.state === 'warehouse' ? lines : []) {
+      await addToItem(serial, { waiting: quantity }, tables)
+    }
+    await listAtStore({ ...part, lines: kept }, tables)
+    if (kept.length > 0) tables.put(storeOrders, { ...part, lines: kept })
+    const id = kept.length > 0 ? await nextNumber('store_order', tables) : part.id
+    const row = { ...part, ...unassigned, ...ending, id, lines }
+    tables.put(storeOrders, row)
+    ended.push(row)
+  }
+  assert(left.length === 0, 'each open unit of an order is loose or in a part')
+  return ended
+}

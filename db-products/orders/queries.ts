@@ -1,0 +1,166 @@
+/** Queries about orders. Each reads an order and its parts in one statement. */
+import type { Pool } from 'pg'
+import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { orderStates } from '../../common/orders/orders.ts'
+import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { pageLimit } from '../../replication/replica/requests.ts'
+import { decodeCursor, encodeCursor } from '../cursor.ts'
+import { query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { ListOrdersRequest, Order__Output, OrderList__Output } from '../gen/index.ts'
+import type { ProductGroup } from '../groups/route.ts'
+import { addressId } from '../shipping/fields.ts'
+import { jsonList, showOrder } from '../stores/messages.ts'
+import { IS_OPEN, type StoreOrderRow } from '../stores/tables.ts'
+import { isOwn, noOrder, ownOrder } from './access.ts'
+import { dueRefundsOf, orderMessage, orderReply, type OrderView } from './messages.ts'
+import type { SellerOrderRow } from './tables.ts'
+
+const listed = z.object({
+  state: z.enum([...orderStates, '']),
+  hasOpenReturn: z.boolean(),
+  purchaseId: z.string().regex(/^[\w/-]{0,128}$/),
+  addressId,
+  cursor: z.string(),
+  limit: pageLimit,
+})
+
+export const orderQueries = {
+  getOrder: query({
+    callers: ['sellers', 'buyers'],
+    route: 'order',
+    refusals: ['ORDER_NOT_FOUND'],
+    shape: ownOrder,
+    async answer(named, { pool }, context) {
+      const text = `${shownSql} WHERE id = $1`
+      const [order] = await selectRows<Shown>(pool, 'seller order', text, [named.orderId])
+      if (isOwn(order, named)) return orderReply(order, false, context)
+      throw new AppError('ORDER_NOT_FOUND', noOrder(named.orderId))
+    },
+  }),
+
+  listSellerOrders: query({
+    callers: ['sellers'],
+    route: 'seller',
+    shape: listed.extend({ sellerId: field.sellerId }),
+    answer: (asked, { pool }, { currency }) =>
+      listOrders(pool, { ...asked, of: ['seller_id', asked.sellerId], currency }),
+  }),
+
+  listBuyerOrders: query({
+    callers: ['buyers'],
+    route: listInAllGroups,
+    shape: listed.extend({ buyerId: field.accountId }),
+    answer: (asked, { pool }, { currency }) =>
+      listOrders(pool, { ...asked, of: ['buyer_id', asked.buyerId], currency }),
+  }),
+
+  /** Oldest first. `json` has the stores' orders that are not part of an order. */
+  listOrdersToRefund: query({
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: z.object({ limit: pageLimit }),
+    async answer({ limit }, { pool }) {
+      const [found] = await selectRows<Due>(pool, 'orders to refund', dueSql, [limit])
+      const { json } = jsonList({ rows: found?.parts ?? [] }, showOrder)
+      return { json, refunds: (found?.orders ?? []).flatMap(dueRefundsOf).slice(0, limit) }
+    },
+  }),
+}
+
+type Due = { readonly parts: StoreOrderRow[] | null; readonly orders: SellerOrderRow[] | null }
+
+const oldest = (from: string): string =>
+  `(SELECT jsonb_agg(one ORDER BY id) FROM (SELECT * FROM ${from} ORDER BY id LIMIT $1) AS one)`
+
+const dueSql = `
+  SELECT ${oldest("state.store_orders WHERE state = 'refunding'")} AS parts,
+         ${oldest('state.seller_orders WHERE is_due')} AS orders`
+
+type Shown = SellerOrderRow & Pick<OrderView, 'parts'>
+
+const shownSql = `
+  SELECT whole.*, (
+    SELECT coalesce(jsonb_agg(part ORDER BY id), '[]') FROM (
+      SELECT id, state, store_id, lines,
+        (SELECT name FROM state.stores WHERE id = store_id) AS store_name
+      FROM state.store_orders
+      WHERE purchase_id = whole.purchase_id AND ${IS_OPEN}
+        AND order_id = whole.id AND state <> 'warehouse'
+    ) AS part
+  ) AS parts FROM state.seller_orders AS whole`
+
+type Listed = z.output<typeof listed> & {
+  readonly of: readonly ['seller_id' | 'buyer_id', number]
+  readonly currency: string
+}
+
+/** A message may have 4 MiB. */
+const PAGE_MAX_BYTES = 2_000_000
+
+/** Newest first. The place in this order is the same in all groups, and so is the cursor. */
+async function listOrders(pool: Pool, asked: Listed): Promise<OrderList__Output> {
+  const { of, state, hasOpenReturn, purchaseId, addressId, cursor, limit, currency } = asked
+  const last = Number.MAX_SAFE_INTEGER
+  const before = decodeCursor(cursor, filtersOf(asked), z.tuple([z.int(), z.int()])) ?? [last, last]
+  const texts = Object.entries({ purchase_id: purchaseId, address_id: addressId }).filter(
+    ([, value]) => value !== '',
+  )
+  // The state is part of the statement, so that its plan can use the partial index.
+  const conditions = [
+    `${of[0]} = $1`,
+    ...(state === '' ? [] : [`state = '${state}'`]),
+    ...(hasOpenReturn ? ['has_open_return'] : []),
+    ...texts.map(([column], place) => `${column} = $${5 + place}`),
+  ].join(' AND ')
+  const text = `${shownSql} WHERE ${conditions} AND (placed_at_ms, id) < ($2, $3)
+                ORDER BY placed_at_ms DESC, id DESC LIMIT $4`
+  const name = `orders ${of[0]} ${state} ${hasOpenReturn} ${texts.map(([column]) => column)}`
+  const values = [of[1], ...before, limit + 1, ...texts.map(([, value]) => value)]
+  const found = await selectRows<Shown>(pool, name, text, values)
+  let bytes = 0
+  const orders = found.slice(0, limit).flatMap((order) => {
+    const message = orderMessage(order, currency)
+    if (bytes > PAGE_MAX_BYTES) return []
+    bytes += Buffer.byteLength(JSON.stringify(message))
+    return message
+  })
+  return pageOf(orders, found.length > orders.length, asked)
+}
+
+type Filters = Pick<ListOrdersRequest, 'state' | 'hasOpenReturn' | 'purchaseId' | 'addressId'>
+
+function filtersOf({
+  state = '',
+  hasOpenReturn = false,
+  purchaseId = '',
+  addressId = '',
+}: Filters) {
+  return { list: 'seller orders', state, hasOpenReturn, purchaseId, addressId }
+}
+
+function pageOf(orders: Order__Output[], hasMore: boolean, filters: Filters): OrderList__Output {
+  const last = hasMore ? orders.at(-1) : undefined
+  const nextCursor = last ? encodeCursor(filtersOf(filters), [last.placedAtMs, last.id]) : ''
+  return { orders, nextCursor }
+}
+
+const newestFirst = (a: Order__Output, b: Order__Output): number =>
+  b.placedAtMs - a.placedAtMs || b.id - a.id
+
+/** It needs all groups: a list that lacks some orders would look complete. */
+async function listInAllGroups(
+  groups: readonly ProductGroup[],
+  request: ListOrdersRequest,
+  deadline: Deadline,
+): Promise<OrderList__Output> {
+  const pages = await Promise.all(groups.map((one) => one.listBuyerOrders(request, { deadline })))
+  const all = pages.flatMap(({ orders }) => orders).sort(newestFirst)
+  // Beyond the end of a page that has a next one, that group may have orders that come first.
+  const ends = pages.flatMap(({ orders, nextCursor }) => (nextCursor ? orders.slice(-1) : []))
+  const sure = all.filter((order) => ends.every((end) => newestFirst(order, end) <= 0))
+  const orders = sure.slice(0, pageLimit.parse(request.limit ?? 0))
+  return pageOf(orders, ends.length > 0 || all.length > orders.length, request)
+}

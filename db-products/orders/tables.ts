@@ -1,0 +1,125 @@
+/** The table of schema.sql for orders: what one seller owes the buyer of one purchase. */
+import type { Canceller, LineUnits, OrderState, ReturnState } from '../../common/orders/orders.ts'
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import type { PickupPlace } from '../shipping/tables.ts'
+
+export type Units = { readonly serial: number; readonly quantity: number }
+
+export type OrderLine = LineUnits & {
+  readonly serial: number
+  readonly category: number
+  readonly name: string
+  /** As it was at the sale. Empty: none. */
+  readonly sku: string
+  /** Per unit, as paid. */
+  readonly price: number
+  /** The serial of its sale. Null in a copy: the sale is the partner's. */
+  readonly sale: number | null
+  /** Units whose money the buyer has got back. It follows `cancelled` and `returned`. */
+  readonly refunded: number
+}
+
+export type Shipment = {
+  readonly lines: readonly Units[]
+  /** Empty: not told. */
+  readonly carrier: string
+  readonly trackingNumber: string
+  /** The store that has handed it over. Null: the seller has sent it. */
+  readonly store: { readonly id: number; readonly name: string } | null
+  readonly atMs: number
+}
+
+/** The buyer wants these units cancelled, but they may have left without this group knowing. */
+export type CancelRequest = { readonly lines: readonly Units[]; readonly reason: string }
+
+export type Cancellation = {
+  readonly state: 'done' | 'declined'
+  readonly by: Canceller
+  readonly reason: string
+}
+
+export type Return = {
+  readonly state: ReturnState
+  readonly lines: readonly Units[]
+  /** The buyer's words, and the seller's. */
+  readonly reason: string
+  readonly answer: string
+  readonly atMs: number
+}
+
+/** The buyer must get this money back. A buyer server opens it in the customers group. */
+export type OrderRefund = {
+  readonly id: string
+  readonly lines: readonly Units[]
+  readonly withPostage: boolean
+  readonly isRestocked: boolean
+  /** It is in the feed, so it has no words of a buyer or a seller. */
+  readonly reason: string
+}
+
+/** `sender`: as in common/orders/shipping.ts. */
+export type OrderOrigin = { readonly partner: string; readonly sender: string }
+
+export type SellerOrderRow = {
+  /** From the counter of the stores' orders. Its first part at a store has the same id. */
+  id: number
+  /** Null in a copy. */
+  seller_id: number | null
+  /** Null unless it is our copy of an order that a partner owns. */
+  origin: OrderOrigin | null
+  /** That of its reservation. */
+  purchase_id: string
+  /** Null for the buyer of a partner. */
+  buyer_id: number | null
+  /** This follows from the lines, and the next two from `returns` and `refunds`: see putOrder(). */
+  state: OrderState
+  has_open_return: boolean
+  is_due: boolean
+  lines: readonly OrderLine[]
+  postage: number
+  /** `owed`: a refund of it is on its way. */
+  postage_state: 'paid' | 'owed' | 'refunded'
+  /** In the customers group. Null: the buyer has given none, or collects the order. */
+  address_id: string | null
+  pickup: PickupPlace | null
+  shipments: readonly Shipment[]
+  cancel_request: CancelRequest | null
+  /** The latest one that was decided. */
+  cancellation: Cancellation | null
+  returns: readonly Return[]
+  /** Only those that the customers group may not have yet. */
+  refunds: readonly OrderRefund[]
+  /** How many it has made in all. */
+  refund_count: number
+  /** It was open in a backup, so it may have been shipped since. */
+  is_restored: boolean
+  placed_at_ms: number
+}
+
+export const sellerOrders = defineTable<SellerOrderRow>()({
+  name: 'state.seller_orders',
+  key: ['id'],
+  columns: {
+    id: 'bigint',
+    seller_id: 'bigint',
+    origin: 'jsonb',
+    purchase_id: 'text',
+    buyer_id: 'bigint',
+    state: 'text',
+    has_open_return: 'boolean',
+    is_due: 'boolean',
+    lines: 'jsonb',
+    postage: 'bigint',
+    postage_state: 'text',
+    address_id: 'text',
+    pickup: 'jsonb',
+    shipments: 'jsonb',
+    cancel_request: 'jsonb',
+    cancellation: 'jsonb',
+    returns: 'jsonb',
+    refunds: 'jsonb',
+    refund_count: 'bigint',
+    is_restored: 'boolean',
+    placed_at_ms: 'bigint',
+  },
+})

@@ -1,0 +1,31 @@
+/** Puts sold units back on sale, in the seller's warehouse. */
+import { assert } from '../../common/assert.ts'
+import { QUANTITY_MAX } from '../../common/money.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { itemAt, items } from '../items/tables.ts'
+import { withMoreForSale } from '../stores/units.ts'
+import { type SaleRow, sales } from './tables.ts'
+
+export async function saleAt(sale_serial: number, tables: TableSession): Promise<SaleRow> {
+  const sale = await tables.get(sales, { sale_serial })
+  assert(sale !== undefined, 'sales are never deleted')
+  return sale
+}
+
+/** `stillOpen`: units of the sale that have yet to be delivered. */
+export async function restock(
+  saleSerial: number,
+  { units, stillOpen }: { readonly units: number; readonly stillOpen: number },
+  tables: TableSession,
+): Promise<void> {
+  if (units <= 0) return
+  const sale = await saleAt(saleSerial, tables)
+  const item = await itemAt(sale.serial, tables)
+  // A removed item is sold out for good, and no item has more than the limit.
+  const room = item.is_removed ? 0 : QUANTITY_MAX - item.quantity - item.held
+  // Units that the buyer still gets cannot come back.
+  const returned = Math.min(units, room, sale.quantity - sale.returned - stillOpen)
+  if (returned <= 0) return
+  tables.put(items, withMoreForSale(item, returned))
+  tables.put(sales, { ...sale, returned: sale.returned + returned })
+}

@@ -1,0 +1,22 @@
+/** The fields of requests that say where a purchase goes. */
+import { z } from 'zod'
+import { AMOUNT_MAX } from '../../common/money.ts'
+import { senderPattern, shippingLimits } from '../../common/orders/shipping.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { LINES_MAX } from '../fields.ts'
+import { serialNumber } from '../stores/access.ts'
+
+export const postageAmount = integer(0, AMOUNT_MAX)
+export const sender = z.string().regex(senderPattern)
+/** Empty: none. */
+export const addressId = z.string().regex(/^[\w/-]{0,128}$/)
+
+export const destination = z.object({
+  country: z.string().regex(/^([A-Z]{2})?$/),
+  pickup: z.array(serialNumber).max(shippingLimits.pickup),
+})
+
+export const wantedDelivery = destination.extend({
+  addressId,
+  postage: z.array(z.object({ sender, amount: postageAmount })).max(LINES_MAX),
+})
