@@ -7,17 +7,21 @@ import { type ClientOptions, createApiClient } from '../roles/api/http-client.ts
 import type { BuyerBody } from './api/bodies.ts'
 import { cartMethods } from './api/cart.ts'
 import { catalogMethods } from './api/catalog.ts'
+import { buyerOrderMethods } from './api/orders.ts'
 import { purchaseMethods } from './api/purchases.ts'
 import { voteMethods } from './api/votes.ts'
 
 export type { BuyerBody, CartBody, CartLineBody, PurchaseBody, SearchQuery } from './api/bodies.ts'
 export type { SeenCart } from './api/cart.ts'
+export type { DeliveryRequest, RememberedAddressBody } from './api/delivery-bodies.ts'
+export type { ReturnRequest } from './api/orders.ts'
 
 export type BuyerClient = AccountClient<BuyerBody> &
   ReturnType<typeof catalogMethods> &
   ReturnType<typeof voteMethods> &
   ReturnType<typeof cartMethods> &
-  ReturnType<typeof purchaseMethods>
+  ReturnType<typeof purchaseMethods> &
+  ReturnType<typeof buyerOrderMethods>
 
 export function createBuyerClient(options: ClientOptions): BuyerClient {
   const api = createApiClient(options)
@@ -27,5 +31,6 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
     ...voteMethods(api),
     ...cartMethods(api),
     ...purchaseMethods(api),
+    ...buyerOrderMethods(api),
   })
 }

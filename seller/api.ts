@@ -7,6 +7,7 @@ import { type ClientOptions, createApiClient } from '../roles/api/http-client.ts
 import type { SellerBody } from './api/bodies.ts'
 import { changeMethods } from './api/changes.ts'
 import { itemMethods } from './api/items.ts'
+import { sellerOrderMethods } from './api/orders.ts'
 import { saleMethods } from './api/sales.ts'
 import { storeMethods } from './api/stores.ts'
 
@@ -14,11 +15,13 @@ export type { CatalogueItem, SaleBody, SellerBody } from './api/bodies.ts'
 export type { ChangesQuery } from './api/changes.ts'
 export type { BatchEdit, ItemEdit, ItemRequest } from './api/item-requests.ts'
 export type { EditOptions, ItemVersion } from './api/items.ts'
+export type { ReturnDecision, ShipmentRequest, ShippingRequest } from './api/orders.ts'
 export type { RefundRequest } from './api/sales.ts'
 
 export type SellerClient = AccountClient<SellerBody> &
   ReturnType<typeof itemMethods> &
   ReturnType<typeof saleMethods> &
+  ReturnType<typeof sellerOrderMethods> &
   ReturnType<typeof storeMethods> &
   ReturnType<typeof changeMethods>
 
@@ -28,6 +31,7 @@ export function createSellerClient(options: ClientOptions): SellerClient {
   return Object.assign(createAccountClient<SellerBody>(api), {
     ...itemMethods(api),
     ...saleMethods(api),
+    ...sellerOrderMethods(api),
     ...storeMethods(api),
     ...changeMethods(api),
   })

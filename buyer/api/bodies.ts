@@ -18,6 +18,7 @@ import {
   soldBy,
   time,
 } from '../../roles/api/bodies.ts'
+import { cartDelivery, cartSeller } from './delivery-bodies.ts'
 
 const units = fromOne.meta({ examples: [2] })
 const state = z.enum(purchaseStates).meta({ examples: ['completed'] })
@@ -59,6 +60,7 @@ const cartLine = z
   .object({
     itemId,
     name: z.string().meta({ examples: ['Red shoe'] }),
+    sellerId: cartSeller.shape.sellerId,
     soldBy,
     quantity: units,
     price: money.meta({
@@ -72,7 +74,18 @@ const cartLine = z
 const cartProblem = z
   .object({
     itemId,
-    code: z.enum(['SOLD_OUT', 'TOO_FEW', 'PRICE_ROSE', 'PRICE_FELL', 'UNREACHABLE']),
+    code: z.enum([
+      'SOLD_OUT',
+      'TOO_FEW',
+      'PRICE_ROSE',
+      'PRICE_FELL',
+      'UNREACHABLE',
+      'UNDELIVERABLE',
+    ]),
+    delivery: z.literal(true).optional().meta({
+      description:
+        "It is not about the item, but about the delivery or the postage of its seller's lines.",
+    }),
     renamed: z
       .literal(true)
       .optional()
@@ -102,14 +115,18 @@ export const cartVersion = z
 export const cart = z
   .object({
     version: cartVersion.meta({
-      description: 'Changes with the items, units and prices. Send it when you buy the cart.',
+      description:
+        'Changes with the items, units, prices and the delivery. Send it when you buy the cart.',
     }),
     pricesVersion: cartVersion.meta({
       description:
         'Changes with the items, units and current prices. Send it when you accept the prices.',
     }),
     lines: z.array(cartLine),
-    total: money,
+    sellers: z.array(cartSeller).meta({ description: 'The lines of each become one order.' }),
+    delivery: cartDelivery.nullable(),
+    postage: money.meta({ description: 'Of all sellers.' }),
+    total: money.meta({ description: 'With the postage.' }),
     saved: z.boolean().meta({ description: 'True when the cart equals the saved cart.' }),
     problems: z.array(cartProblem),
     purchaseId: z
@@ -159,7 +176,8 @@ export const purchase = z
       examples: [null],
     }),
     lines: z.array(purchaseLine),
-    total: money,
+    postage: money,
+    total: money.meta({ description: 'With the postage.' }),
     card: z.object({
       last4: z
         .string()

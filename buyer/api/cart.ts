@@ -2,6 +2,7 @@
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import { type ApiClient, pathWithQuery } from '../../roles/api/http-client.ts'
 import type { CartBody, OtherPurchaseBody } from './bodies.ts'
+import type { DeliveryRequest } from './delivery-bodies.ts'
 
 /** The cart that the buyer has seen: any answer of the cart's operations. */
 export type SeenCart = Pick<CartBody, 'version' | 'pricesVersion'>
@@ -24,7 +25,12 @@ export function cartMethods(api: ApiClient) {
     /** Saves this session's changes, and takes over those that other sessions have saved. */
     mergeCart: (options?: WriteOptions): Promise<CartBody> =>
       api.call({ method: 'post', path: '/v1/cart/merge', ...options }),
-    /** Accepts the current prices of the seen cart. CART_CHANGED when it has others now. */
+    /** A seller who does not deliver there is named in `problems`. */
+    setDelivery: (body: DeliveryRequest, options?: WriteOptions): Promise<CartBody> =>
+      api.call({ method: 'put', path: '/v1/cart/delivery', body, ...options }),
+    clearDelivery: (options?: WriteOptions): Promise<CartBody> =>
+      api.call({ method: 'delete', path: '/v1/cart/delivery', ...options }),
+    /** Accepts the current prices and postage of the seen cart. CART_CHANGED when it has others now. */
     acceptPrices(seen: SeenCart, options?: WriteOptions): Promise<CartBody> {
       const body = { pricesVersion: seen.pricesVersion }
       return api.call({ method: 'post', path: '/v1/cart/prices', body, ...options })

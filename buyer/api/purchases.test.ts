@@ -11,6 +11,7 @@ const open: PurchaseBody = {
   id: 'p1',
   state: 'reserved',
   lines: [],
+  postage: { amount: 0, currency: 'USD' },
   total: { amount: 1, currency: 'USD' },
   card: { last4: '4242' },
   authorizationId: null,

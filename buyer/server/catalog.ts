@@ -1,11 +1,15 @@
 /** REST operations for finding items, and looking at them and their sellers. They need no account. */
 import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { clientAddressOf } from '../../platform/http/rate-limit.ts'
 import * as bodies from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
+import { shippingTerms } from '../../roles/api/orders.ts'
+import type { Customers } from '../../roles/server/groups.ts'
+import { shippingBody } from '../../roles/server/order-bodies.ts'
 import type { Sessions } from '../../roles/server/sessions.ts'
 import { etagHeader, etagOf, itemBody, ratingBody } from '../../roles/server/wire.ts'
 import type { Call } from '../../roles/server/writes.ts'
@@ -17,6 +21,7 @@ export function addCatalogOperations(api: Api, options: BuyerOptions): void {
   addBoughtTogether(api, options)
   addShowItem(api, options)
   addSellerRating(api, options)
+  addSellerShipping(api, options)
 }
 
 /** Anybody may look around, as account 0. For buyers it counts as activity in their session. */
@@ -129,19 +134,46 @@ function addSellerRating(api: Api, { groups, sessions }: BuyerOptions): void {
       problems: ['ACCOUNT_NOT_FOUND'],
     },
     async ({ request, params, deadline }) => {
-      const seller = { context: {}, role: 'SELLER', id: params.id } as const
       const [holder, rating] = await browse(sessions, { request, deadline }, () =>
         Promise.all([
-          // A seller who does not exist gets 404, not zeros.
-          params.id === HOUSE_SELLER
-            ? undefined
-            : groups.customers.getAccount(seller, { deadline }),
+          findSeller(groups.customers, params.id, deadline),
           groups.products.getSellerRating({ context: {}, sellerId: params.id }, { deadline }),
         ]),
       )
       return { body: { ...ratingBody(rating), name: holder?.account?.name } }
     },
   )
+}
+
+function addSellerShipping(api: Api, { groups, sessions, config }: BuyerOptions): void {
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/sellers/{id}/shipping',
+      id: 'showSellerShipping',
+      tag: 'Orders',
+      summary: 'Show where a seller ships to and for how much, and where buyers can collect',
+      session: 'optional',
+      params: z.strictObject({ id: field.sellerId }),
+      replies: { 200: { description: 'The terms', schema: shippingTerms } },
+      problems: ['ACCOUNT_NOT_FOUND'],
+    },
+    async ({ request, params: { id: sellerId }, deadline }) => {
+      const [, terms] = await browse(sessions, { request, deadline }, () =>
+        Promise.all([
+          findSeller(groups.customers, sellerId, deadline),
+          groups.products.getShipping({ context: {}, sellerId }, { deadline }),
+        ]),
+      )
+      return { body: shippingBody(terms, config.currency) }
+    },
+  )
+}
+
+/** ACCOUNT_NOT_FOUND. The products groups would answer for any seller. The marketplace has none. */
+async function findSeller(customers: Customers, id: number, deadline: Deadline) {
+  if (id === HOUSE_SELLER) return undefined
+  return await customers.getAccount({ context: {}, role: 'SELLER', id }, { deadline })
 }
 
 export function itemNotFound(id: string): AppError {

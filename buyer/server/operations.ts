@@ -6,15 +6,19 @@ import { addCategories } from '../../roles/server/categories.ts'
 import { accountBody } from '../../roles/server/wire.ts'
 import { type BuyerBody, buyer } from '../api/bodies.ts'
 import { tierOf } from '../purchase/services.ts'
+import { addAddresses } from './addresses.ts'
 import { addBookstoreCheckout } from './bookstore/checkout.ts'
-import { addCartOperations } from './cart.ts'
+import { addCartOperations } from './cart/operations.ts'
 import { addCatalogOperations } from './catalog.ts'
 import type { BuyerOptions } from './options.ts'
+import { addBuyerOrders } from './orders.ts'
 import { addPurchaseOperations } from './purchases.ts'
 import { addSearch } from './search.ts'
+import { sellerNames } from './seller-names.ts'
 import { addVoteOperations } from './votes.ts'
 
-export function addBuyerOperations(api: Api, options: BuyerOptions): void {
+export function addBuyerOperations(api: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
+  const options = { ...given, sellerName: sellerNames(given.groups.customers) }
   addAccountOperations(api, options, { body: buyerBody, schema: buyer })
   addSearch(api, options)
   addCatalogOperations(api, options)
@@ -22,6 +26,8 @@ export function addBuyerOperations(api: Api, options: BuyerOptions): void {
   addVoteOperations(api, options)
   addCartOperations(api, options)
   addPurchaseOperations(api, options)
+  addBuyerOrders(api, options)
+  addAddresses(api, options)
   if (options.config.hasBookstoreDoor) addBookstoreCheckout(api, options)
 }
 

@@ -4,8 +4,10 @@ import type { RoleOptions } from '../../roles/server/process.ts'
 import type { BuyerConfig } from '../config.ts'
 import type { Buy } from '../purchase/buy.ts'
 import type { AwaitOutcome } from '../purchase/outcomes.ts'
+import type { SellerName } from './seller-names.ts'
 
 export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
   readonly buy: Buy
   readonly awaitOutcome: AwaitOutcome
+  readonly sellerName: SellerName
 }

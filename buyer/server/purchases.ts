@@ -77,6 +77,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
         'OUT_OF_STOCK',
         'PRICE_CHANGED',
         'PARTNER_UNAVAILABLE',
+        'UNDELIVERABLE',
         'PAYMENT_DECLINED',
         'PURCHASE_REFUSED',
         'PURCHASE_ABANDONED',
@@ -194,6 +195,10 @@ function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: BuyerOpti
 /** It leaves out the screening, which is for the operator. */
 function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
   const { id, state, lines, total, cardLast4, authorizationId, failure, transitions } = purchase
+  const goods = lines.reduce(
+    (sum, { quantity, ceiling, reserved }) => sum + quantity * (reserved?.price ?? ceiling).amount,
+    0,
+  )
   return {
     id,
     state,
@@ -207,6 +212,7 @@ function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
       price: reserved?.price ?? ceiling,
       refunded,
     })),
+    postage: { ...total, amount: total.amount - goods },
     total,
     card: { last4: cardLast4 },
     authorizationId: authorizationId ?? null,

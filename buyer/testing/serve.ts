@@ -9,7 +9,11 @@ import type { Checkout } from '../purchase/checkout.ts'
 import type { AwaitOutcome } from '../purchase/outcomes.ts'
 import { addBuyerOperations } from '../server/operations.ts'
 
-export const session = goodSession(account({ role: 'BUYER' }))
+/** It also knows the name of each seller. */
+export const session = {
+  ...goodSession(account({ role: 'BUYER' })),
+  getAccount: async () => ({ account: account(), replayed: false }),
+}
 
 /** Answers with the purchase as it was opened. */
 export const onlyOpening: Checkout = {

@@ -186,13 +186,14 @@ export const refund = z
       examples: ['completed'],
     }),
     lines: z.array(z.object({ itemId, quantity: count })),
+    postage: money.optional().meta({ description: 'Only if the total includes postage.' }),
     total: money,
     restock: z.boolean().meta({ description: 'Whether the units go back on sale.' }),
     reason: z
       .string()
       .optional()
       .meta({
-        description: 'Only if nobody has asked for it: why these units cannot be delivered.',
+        description: 'Only if an order was cancelled or returned: what has become of these units.',
         examples: ['No store that has these units has answered in time.'],
       }),
     failure: z

@@ -99,8 +99,8 @@ export const category = integer(0, CATEGORY_MAX).meta({ examples: [3] })
 export const condition = z.enum(['new', 'used'], { error: 'must be "new" or "used"' })
 
 /** `currency` is the only one that is accepted. */
-export function price(currency: string) {
-  const amount = integer(1, AMOUNT_MAX).meta({
+export function price(currency: string, amountMin = 1) {
+  const amount = integer(amountMin, AMOUNT_MAX).meta({
     description: 'In minor units: with 2 decimals (see Currency-Decimals), 1999 is 19.99.',
     examples: [1999],
   })
@@ -130,14 +130,15 @@ export const itemId = z
 
 export const itemParams = z.strictObject({ id: itemId })
 
-const idOf = (thing: string, example: string) =>
+const idOf = (aThing: string, example: string) =>
   z
     .string()
-    .refine((value) => parsePurchaseId(value) !== undefined, { error: `must be a ${thing} id` })
+    .refine((value) => parsePurchaseId(value) !== undefined, { error: `must be ${aThing} id` })
     .meta({ pattern: '^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$', examples: [example] })
 
-export const purchaseId = idOf('purchase', 'pJ8s0mYV0mLr1nqXv6bTzQg')
-export const refundId = idOf('refund', 'rQ2mZ7c0aLw9TbVn4xYk1Ds')
+export const purchaseId = idOf('a purchase', 'pJ8s0mYV0mLr1nqXv6bTzQg')
+export const refundId = idOf('a refund', 'rQ2mZ7c0aLw9TbVn4xYk1Ds')
+export const addressId = idOf('an address', 'aQ2mZ7c0aLw9TbVn4xYk1Ds')
 
 /** Without leading zeros: another spelling would give an idempotency key another meaning. */
 const numberOf = (thing: string) =>
@@ -150,6 +151,7 @@ const numberOf = (thing: string) =>
 export const saleId = numberOf('a sale')
 export const storeId = numberOf('a store')
 export const orderId = numberOf('an order')
+export const returnNumber = numberOf('a return')
 
 export const sessionId = z
   .string()

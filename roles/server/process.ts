@@ -51,7 +51,7 @@ const sellersBodies = {
   bodiesAt: (path: string) => (isPicturePath(path) ? 'picture' : 'json'),
   bodyLimitBytesAt(path: string) {
     if (isPicturePath(path)) return 1.5 * PICTURE_MAX_BYTES
-    if (isItemsPath(path)) return batchLimits.bytes
+    if (isItemsPath(path) || path === '/v1/shipping') return batchLimits.bytes
     return isReportsPath(path) ? REPORTS_MAX_BYTES : undefined
   },
 } as const

@@ -5,6 +5,7 @@ import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { detailsIn } from '../../common/item-details.ts'
 import type { Money } from '../../common/money.ts'
+import { sumOfPostage } from '../../common/orders/shipping.ts'
 import { picturePath } from '../../common/pictures.ts'
 import type { RefundState } from '../../common/purchase-states.ts'
 import type {
@@ -103,16 +104,19 @@ export function ratingBody({ sellerId, up, down, itemsSold }: SellerRating__Outp
   return { sellerId, up, down, itemsSold }
 }
 
-type Refund = Omit<Refund__Output, 'lines'> & { lines: Readonly<Refund__Output['lines']> }
+type Refund = { readonly [Field in keyof Refund__Output]: Readonly<Refund__Output[Field]> }
 
 export function refundBody(refund: Refund | null): RefundBody {
   assert(refund !== null, 'a reply about a refund contains it')
+  const total = moneyOf(refund.total)
+  const postage = sumOfPostage(refund.postage)
   return {
     id: refund.id,
     purchaseId: refund.purchaseId,
     state: refund.state as RefundState,
     lines: [...refund.lines],
-    total: moneyOf(refund.total),
+    ...(postage > 0 && { postage: { ...total, amount: postage } }),
+    total,
     restock: refund.restock,
     ...(refund.reason ? { reason: refund.reason } : {}),
     ...(refund.failure ? { failure: refund.failure } : {}),

@@ -13,7 +13,9 @@ import { addCatalogue } from './items/catalogue.ts'
 import { addEdits } from './items/edits.ts'
 import { addItems } from './items/operations.ts'
 import type { SellerOptions } from './options.ts'
+import { addSellerOrders } from './orders.ts'
 import { addRefunds, addSales } from './sales.ts'
+import { addShipping } from './shipping.ts'
 import { addStores } from './stores/operations.ts'
 
 export function addSellerOperations(api: Api, options: SellerOptions): void {
@@ -25,6 +27,8 @@ export function addSellerOperations(api: Api, options: SellerOptions): void {
   addCatalogue(api, options)
   addCategories(api, options.config)
   addRefunds(api, options)
+  addSellerOrders(api, options)
+  addShipping(api, options)
   addStores(api, options)
   addChanges(api, options)
 }

@@ -95,7 +95,8 @@ describe('the refusals', () => {
     // It records these as the reason why a purchase has failed.
     ['db-customers', [customersCalls], ['PAYMENT_DECLINED', 'PURCHASE_REFUSED']],
     // The shape of a price gives the first, and the search index gets the second from the feed.
-    ['db-products', services, ['CURRENCY_MISMATCH', 'CURSOR_EXPIRED']],
+    // The portals' side of an order in several groups gives the third.
+    ['db-products', services, ['CURRENCY_MISMATCH', 'CURSOR_EXPIRED', 'UNAVAILABLE']],
   ])('in the sources of %s are all declared', (folder, tables, others) => {
     const calls = tables.flatMap((table) => Object.values(table))
     const declared = calls.flatMap(({ refusals = [] }) => refusals)

@@ -26,7 +26,7 @@ const outOfReach: Readonly<Record<string, ErrorCode>> = {
   endOtherSessions: 'IDEMPOTENCY_MISMATCH',
 }
 
-export function refusalsOf({ rpc, isKeyed }: CalledRpc): readonly ErrorCode[] {
+export function refusalsOf({ rpc, isKeyed, request }: CalledRpc): readonly ErrorCode[] {
   // The feed is a service of its own, without declarations.
   if (rpc === 'readFeed') return ['CURSOR_EXPIRED']
   const call = calls[rpc]
@@ -34,6 +34,7 @@ export function refusalsOf({ rpc, isKeyed }: CalledRpc): readonly ErrorCode[] {
   const codes = [...(call.refusals ?? [])]
   if (isKeyed) codes.push('IDEMPOTENCY_MISMATCH')
   if ('isCostly' in call) codes.push('OVERLOADED')
+  if (rpc === 'setDelivery' && !('addressId' in request)) codes.splice(codes.indexOf('ADDRESS_NOT_FOUND'), 1)
   return codes.filter((code) => code !== outOfReach[rpc])
 }
 
@@ -43,6 +44,7 @@ export const purchaseFailures: readonly ErrorCode[] = [
   'PRICE_CHANGED',
   'CURRENCY_MISMATCH',
   'PARTNER_UNAVAILABLE',
+  'UNDELIVERABLE',
   'PAYMENT_DECLINED',
   'PURCHASE_REFUSED',
   'PURCHASE_ABANDONED',

@@ -29,7 +29,7 @@ export type Failure = {
 }
 
 /** `isKeyed`: it gets the fingerprint of the request, to tell a repeat from another request. */
-export type CalledRpc = { readonly rpc: string; readonly isKeyed: boolean }
+export type CalledRpc = { readonly rpc: string; readonly isKeyed: boolean; readonly request: object }
 
 type Role = 'seller' | 'buyer'
 
@@ -122,7 +122,7 @@ async function openRole(role: Role) {
 
 function calledRpc({ method, request }: RecordedCall): CalledRpc {
   const { context } = request as { readonly context?: { readonly fingerprint?: string } }
-  return { rpc: method, isKeyed: Boolean(context?.fingerprint) }
+  return { rpc: method, isKeyed: Boolean(context?.fingerprint), request: request as object }
 }
 
 function settled(purchase: Purchase, fails: ErrorCode | undefined): Purchase {
@@ -168,6 +168,23 @@ function replyTo(role: Role, { nothingFound = false, isUnreachable = false }: Fa
     lockedByPurchase: '',
     otherPurchases: [],
     canMerge: true,
+    delivery: null,
+    addresses: [],
+    openPurchaseId: '',
+    zones: [],
+    pickup: nothingFound ? [] : [{ storeId: 3, name: 'Main Street', where: '' }],
+    orders: [],
+    order: {
+      id: 12,
+      state: 'open',
+      lines: [],
+      postage: price,
+      addressId: '',
+      parts: [],
+      shipments: [],
+      returns: [],
+      placedAtMs: 0,
+    },
     purchase: {
       id: 'pAAAAAAAAAAAAAAAAAAAAAA',
       buyerId: 7,
@@ -184,8 +201,9 @@ function replyTo(role: Role, { nothingFound = false, isUnreachable = false }: Fa
       claimExpiresAtMs: 0,
       boughtTogether: [],
       refunds: [],
+      postage: [],
     },
     purchaseId: 'pAAAAAAAAAAAAAAAAAAAAAA',
-    refund: { id: 'r1', state: 'pending', lines: [], total: price, openedAtMs: 0 },
+    refund: { id: 'r1', state: 'pending', lines: [], postage: [], total: price, openedAtMs: 0 },
   }
 }

@@ -186,6 +186,7 @@ function CartLine({
             The price has fallen {prices}.
           </Notice>
         )
+      if (code === 'UNDELIVERABLE') return null
       const { text, way, solve } = renamed ? { text: message, ...accept } : explanations[code]
       return (
         <Notice

@@ -21,7 +21,7 @@ import { moneyOf } from '../../../roles/server/wire.ts'
 import { findOpened, type Open, type Opened, purchaseIdFrom, tagOf } from '../../purchase/buy.ts'
 import type { Purchase } from '../../purchase/ports.ts'
 import { ANSWER_WITHIN_MS } from '../../purchase/timing.ts'
-import { termsOf } from '../cart-view.ts'
+import { termsOf } from '../cart/view.ts'
 import type { BuyerOptions } from '../options.ts'
 import { answer, type BookAnswer, type BookOrder, order } from './bodies.ts'
 

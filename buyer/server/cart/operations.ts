@@ -2,24 +2,19 @@
  * REST operations for the cart. The customers group keeps its lines, the products group the names
  * and current prices of the items. The answers combine both.
  */
+import { isDeepStrictEqual } from 'node:util'
 import { z } from 'zod'
-import type { Deadline } from '../../common/deadline.ts'
-import { AppError } from '../../common/errors.ts'
-import type { CartReply__Output } from '../../db-customers/api.ts'
-import type { Item__Output } from '../../db-products/api.ts'
-import type { Api } from '../../platform/http/api.ts'
-import { idempotencyOf } from '../../platform/http/idempotency.ts'
-import type { RouteReply } from '../../platform/http/route.ts'
-import * as field from '../../roles/api/fields.ts'
-import { writeOnce } from '../../roles/server/groups.ts'
-import type { Call, SessionWrite } from '../../roles/server/writes.ts'
-import { cart, cartVersion } from '../api/bodies.ts'
-import { usedBefore } from '../purchase/same-cart.ts'
-import { cartBody, termsOf, unreachableMessage } from './cart-view.ts'
-import { itemNotFound } from './catalog.ts'
-import type { BuyerOptions } from './options.ts'
-
-type Items = ReadonlyMap<string, Item__Output>
+import { AppError } from '../../../common/errors.ts'
+import type { CartReply__Output } from '../../../db-customers/api.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import * as field from '../../../roles/api/fields.ts'
+import { cart, cartVersion } from '../../api/bodies.ts'
+import { itemNotFound } from '../catalog.ts'
+import type { BuyerOptions } from '../options.ts'
+import { changeCart } from './change.ts'
+import { addDeliveryOperations } from './delivery.ts'
+import { postageToRecord, readFacts } from './parcels.ts'
+import { cartBody, termsOf, unreachableMessage } from './view.ts'
 
 export function addCartOperations(api: Api, options: BuyerOptions): void {
   addShowCart(api, options)
@@ -27,6 +22,7 @@ export function addCartOperations(api: Api, options: BuyerOptions): void {
   addRemoveFromCart(api, options)
   addWholeCartOperations(api, options)
   addMergeCart(api, options)
+  addDeliveryOperations(api, options)
 }
 
 const replies = { 200: { description: 'The cart as it is now', schema: cart } }
@@ -48,7 +44,7 @@ function addShowCart(api: Api, options: BuyerOptions): void {
       const cart = await sessions.query(request, deadline, (tokenHash) =>
         groups.customers.getCart({ context: {}, tokenHash }, { deadline }),
       )
-      return { body: cartBody(cart, await itemsIn(cart, options, deadline), options.config) }
+      return { body: cartBody(cart, await readFacts(cart, options, deadline), options.config) }
     },
   )
 }
@@ -164,20 +160,22 @@ function addWholeCartOperations(api: Api, options: BuyerOptions): void {
       path: '/v1/cart/prices',
       id: 'acceptPrices',
       tag: 'Cart',
-      summary: 'Accept the current prices and names of the items in the cart',
+      summary: 'Accept the current prices and names of the items in the cart, and their postage',
       body: z.strictObject({ pricesVersion }),
     },
     ({ request, body, deadline }) =>
       changeCart({ request, deadline }, options, async (write) => {
         const { tokenHash } = write
         const seen = await customers.getCart({ context: {}, tokenHash }, { deadline })
-        const items = await itemsIn(seen, options, deadline)
+        const { items, parcels } = await readFacts(seen, options, deadline)
         const prices = [...items.values()].map(termsOf)
         const { pricesVersion: cartVersion = '' } = body
-        const accepted = { prices, cartVersion }
+        const postage = postageToRecord(seen, parcels, 'all')
+        const accepted = { prices, postage, cartVersion }
         const cart = await customers.acceptCartPrices({ ...write, ...accepted }, { deadline })
         if (cartVersion !== '') return { cart, items }
-        const isDoneIn = ({ lines }: CartReply__Output): boolean =>
+        const isDoneIn = ({ lines, delivery }: CartReply__Output): boolean =>
+          isDeepStrictEqual(delivery?.postage ?? [], postage) &&
           lines.every(({ itemId, price, renames }) => {
             const item = items.get(itemId)
             return item?.price?.amount === price?.amount && item?.renames === renames
@@ -217,61 +215,4 @@ function addMergeCart(api: Api, options: BuyerOptions): void {
         return { cart, isDoneIn: ({ saved }) => saved === cart.saved }
       }),
   )
-}
-
-type Changed = {
-  readonly cart: CartReply__Output
-  /** Those that were already read, so that the answer need not read them again. */
-  readonly items?: Items
-  /**
-   * For requests that do not name the cart they want: whether this is it. If not, a repeat is
-   * refused, because its first answer would hide that nothing has happened.
-   */
-  readonly isDoneIn?: (now: CartReply__Output) => boolean
-}
-
-/** Changes the cart under the idempotency key of the request, and answers with the new cart. */
-async function changeCart(
-  { request, deadline }: Call,
-  options: BuyerOptions,
-  change: (write: SessionWrite) => Promise<Changed>,
-): Promise<RouteReply> {
-  const { groups, sessions, config } = options
-  const { cart, items } = await sessions.command(request, deadline, async (holder) => {
-    const { accountId, tokenHash } = holder
-    // Each session has a cart of its own, so the same key in another session is another request.
-    const accountScope = tokenHash.toString('base64url')
-    const scope = { role: 'BUYER', accountScope, secret: config.clusterSecret }
-    const idempotency = idempotencyOf(request, { ...scope, formerScope: accountId })
-    const changed = await writeOnce(idempotency, 'cart', (context) =>
-      change({ context, tokenHash }),
-    )
-    const { replayed } = changed.cart
-    if (replayed && changed.isDoneIn !== undefined) {
-      const now = await groups.customers.getCart({ context: {}, tokenHash }, { deadline })
-      if (!changed.isDoneIn(now)) throw usedBefore('before the cart changed')
-    }
-    return { ...changed, replayed }
-  })
-  const shown = await itemsIn(cart, options, deadline, items)
-  return { body: cartBody(cart, shown, config), replayed: cart.replayed }
-}
-
-/**
- * The items in the cart. It reads only those that are not in `known`. Those of a group that is down
- * are missing.
- */
-async function itemsIn(
-  { lines }: CartReply__Output,
-  { groups }: BuyerOptions,
-  deadline: Deadline,
-  known: Items = new Map(),
-): Promise<Items> {
-  const ids = lines.map(({ itemId }) => itemId).filter((itemId) => !known.has(itemId))
-  if (ids.length === 0) return known
-  const { items } = await groups.products.getItems(
-    { context: {}, ids, mayLack: true },
-    { deadline },
-  )
-  return new Map([...known, ...items.map((item) => [item.id, item] as const)])
 }

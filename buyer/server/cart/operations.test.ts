@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { AppError } from '../../common/errors.ts'
-import type { CartReply__Output } from '../../db-customers/api.ts'
-import type { Customers, WriteContext } from '../../roles/server/groups.ts'
-import { fakeGroups, item } from '../../roles/testing/fake-groups.ts'
-import { badFields } from '../../roles/testing/serve.ts'
-import { buyerServer, session } from '../testing/serve.ts'
+import { AppError } from '../../../common/errors.ts'
+import type { CartReply__Output } from '../../../db-customers/api.ts'
+import type { Customers, WriteContext } from '../../../roles/server/groups.ts'
+import { fakeGroups, item } from '../../../roles/testing/fake-groups.ts'
+import { badFields } from '../../../roles/testing/serve.ts'
+import { buyerServer, session } from '../../testing/serve.ts'
 
 describe('the cart', () => {
   const line = (itemId: string, quantity: number, amount: number) => ({
@@ -19,6 +19,7 @@ describe('the cart', () => {
     lockedByPurchase: '',
     otherPurchases: [],
     canMerge: true,
+    delivery: null,
     replayed: false,
     needsTouch: false,
   })
@@ -73,6 +74,9 @@ describe('the cart', () => {
       version: expect.any(String),
       pricesVersion: expect.any(String),
       lines: [],
+      sellers: [],
+      delivery: null,
+      postage: { amount: 0, currency: 'USD' },
       total: { amount: 0, currency: 'USD' },
       saved: false,
       problems: [],

@@ -1,10 +1,14 @@
 /** The cart as a buyer sees it: its lines, and how the items have changed since. */
-import { type Currency, formatMoney, type Money } from '../../common/money.ts'
-import type { CartReply__Output } from '../../db-customers/api.ts'
-import type { Item__Output } from '../../db-products/api.ts'
-import { moneyOf } from '../../roles/server/wire.ts'
-import type { CartBody, CartLineBody, CartProblemCode } from '../api/bodies.ts'
-import { versionOf } from '../purchase/same-cart.ts'
+import { type Currency, formatMoney, type Money } from '../../../common/money.ts'
+import { sumOfPostage } from '../../../common/orders/shipping.ts'
+import type { CartReply__Output } from '../../../db-customers/api.ts'
+import type { Item__Output } from '../../../db-products/api.ts'
+import { recipientFields } from '../../../roles/server/order-bodies.ts'
+import { moneyOf } from '../../../roles/server/wire.ts'
+import type { CartBody, CartLineBody, CartProblemCode } from '../../api/bodies.ts'
+import { versionOf } from '../../purchase/same-cart.ts'
+import { type CartFacts, postageToRecord } from './parcels.ts'
+import { deliveryProblems, sellersBody } from './sellers-view.ts'
 
 type CartLine = CartReply__Output['lines'][number]
 type CartProblem = CartBody['problems'][number]
@@ -14,32 +18,43 @@ export function termsOf({ id, price, renames }: Item__Output) {
   return { itemId: id, price: moneyOf(price), renames }
 }
 
-export function cartBody(
-  cart: CartReply__Output,
-  items: ReadonlyMap<string, Item__Output>,
-  { currency, currencyDecimals }: Currency,
-): CartBody {
+export function cartBody(cart: CartReply__Output, facts: CartFacts, config: Currency): CartBody {
+  const { items, parcels, recipient } = facts
+  const { currency, currencyDecimals } = config
+  const { delivery } = cart
+  const postage = sumOfPostage(delivery?.postage ?? [])
   const lines = cart.lines.map((line) => lineBody(line, items))
   const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
   const accepted = (line: CartLine): CartLine => {
     const item = items.get(line.itemId)
     return item ? { ...line, ...termsOf(item) } : line
   }
+  const lineProblems = (line: CartLine): CartProblem[] => {
+    const item = items.get(line.itemId)
+    const isUnreachable = item?.isUnreachable ?? true
+    return [
+      ...problemsOf(lineBody(line, items), isUnreachable, currencyDecimals),
+      ...renamingOf(line, item),
+    ]
+  }
   const locked = cart.lockedByPurchase
   return {
     version: versionOf(cart),
-    pricesVersion: versionOf({ lines: cart.lines.map(accepted) }),
+    pricesVersion: versionOf({
+      lines: cart.lines.map(accepted),
+      delivery: delivery && { ...delivery, postage: postageToRecord(cart, parcels, 'all') },
+    }),
     lines,
-    total: { amount, currency },
+    sellers: sellersBody(cart, facts, currency),
+    delivery: delivery && {
+      addressId: recipient ? delivery.addressId : null,
+      ...(recipient ? recipientFields(recipient) : { address: null }),
+      pickup: delivery.pickup,
+    },
+    postage: { amount: postage, currency },
+    total: { amount: amount + postage, currency },
     saved: cart.saved,
-    problems: cart.lines.flatMap((line) => [
-      ...problemsOf(
-        lineBody(line, items),
-        items.get(line.itemId)?.isUnreachable ?? true,
-        currencyDecimals,
-      ),
-      ...renamingOf(line, items.get(line.itemId)),
-    ]),
+    problems: [...cart.lines.flatMap(lineProblems), ...deliveryProblems(cart, facts, config)],
     purchaseId: locked === '' ? null : locked,
     ...(cart.otherPurchases.length > 0 && { otherPurchases: cart.otherPurchases }),
   }
@@ -53,6 +68,7 @@ function lineBody(
   return {
     itemId,
     name: item?.name ?? `Item ${itemId}`,
+    sellerId: item?.sellerId ?? null,
     ...(item?.soldBy && { soldBy: item.soldBy }),
     quantity,
     price: moneyOf(price),

@@ -1,0 +1,49 @@
+/** The bodies that say how a cart is delivered. */
+import { z } from 'zod'
+import type { Address } from '../../common/orders/address.ts'
+import { fromOne, fromZero, itemId, money, soldBy } from '../../roles/api/bodies.ts'
+import { address, contact, pickupPlace } from '../../roles/api/orders.ts'
+
+const addressId = z.string().meta({ examples: ['aQ2mZ7c0aLw9TbVn4xYk1Ds'] })
+
+export const rememberedAddress = z
+  .object({ id: addressId, address, contact: contact.optional() })
+  .meta({ id: 'RememberedAddress' })
+
+export const cartDelivery = z
+  .object({
+    addressId: addressId.nullable(),
+    address: address.nullable().meta({ description: 'Null if the buyer only collects.' }),
+    contact: contact.optional(),
+    pickup: z.array(fromOne).meta({ description: 'The stores at which the buyer collects.' }),
+  })
+  .meta({ id: 'CartDelivery' })
+
+export const cartSeller = z
+  .object({
+    sellerId: fromZero.nullable().meta({
+      description: '0: the marketplace, or the partner in `soldBy`. Null: not known at the moment.',
+      examples: [7],
+    }),
+    soldBy,
+    name: z.string().meta({ examples: ['Sole Traders'] }),
+    itemIds: z.array(itemId),
+    subtotal: money.meta({ description: 'Of these lines, without postage.' }),
+    postage: money.nullable().meta({
+      description: 'The buyer never pays more. Null: there is no delivery, or none is possible.',
+    }),
+    freeFrom: money.optional().meta({ description: 'From this subtotal on, shipping is free.' }),
+    pickup: pickupPlace.optional().meta({ description: 'Where the buyer collects these lines.' }),
+  })
+  .meta({ id: 'CartSeller' })
+
+export type RememberedAddressBody = z.infer<typeof rememberedAddress>
+export type CartSellerBody = z.infer<typeof cartSeller>
+
+/** A new address or a remembered one, stores for pickup, or both. */
+export type DeliveryRequest = {
+  readonly address?: Address | undefined
+  readonly contact?: string | undefined
+  readonly addressId?: string | undefined
+  readonly pickup?: readonly number[] | undefined
+}

@@ -1,0 +1,27 @@
+/** The methods of a buyer's client for addresses and orders. */
+import type { WriteOptions } from '../../roles/api/account-client.ts'
+import type { ApiClient } from '../../roles/api/http-client.ts'
+import { orderMethods } from '../../roles/api/order-client.ts'
+import type { OrderBody, OrderUnits, ShippingTermsBody } from '../../roles/api/orders.ts'
+import type { RememberedAddressBody } from './delivery-bodies.ts'
+
+/** Without `lines`: all that was shipped. */
+export type ReturnRequest = { readonly reason: string; readonly lines?: OrderUnits | undefined }
+
+export function buyerOrderMethods(api: ApiClient) {
+  return {
+    ...orderMethods(api),
+    /** ORDER_NOT_FOUND, NOT_RETURNABLE */
+    requestReturn: (id: number, body: ReturnRequest, options?: WriteOptions): Promise<OrderBody> =>
+      api.call({ method: 'post', path: `/v1/orders/${id}/returns`, body, ...options }),
+    /** With the stores at which buyers can collect. */
+    sellerShipping: (sellerId: number): Promise<ShippingTermsBody> =>
+      api.get(`/v1/sellers/${sellerId}/shipping`),
+    /** The one that was chosen last comes first. */
+    addresses: async (): Promise<readonly RememberedAddressBody[]> =>
+      (await api.get<{ items: RememberedAddressBody[] }>('/v1/addresses')).items,
+    /** Also from the orders that have it. ADDRESS_NOT_FOUND, ADDRESS_IN_USE. */
+    eraseAddress: (id: string, options?: WriteOptions): Promise<void> =>
+      api.call({ method: 'delete', path: `/v1/addresses/${encodeURIComponent(id)}`, ...options }),
+  }
+}

@@ -1,0 +1,95 @@
+/** The REST operations for the addresses that a buyer has used. */
+import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import type { Api } from '../../platform/http/api.ts'
+import * as field from '../../roles/api/fields.ts'
+import type { Groups } from '../../roles/server/groups.ts'
+import { recipientFields } from '../../roles/server/order-bodies.ts'
+import { beginWrite } from '../../roles/server/writes.ts'
+import { rememberedAddress } from '../api/delivery-bodies.ts'
+import type { BuyerOptions } from './options.ts'
+
+export function addAddresses(api: Api, options: BuyerOptions): void {
+  addList(api, options)
+  addErase(api, options)
+}
+
+function addList(api: Api, { groups, sessions }: BuyerOptions): void {
+  const schema = z.object({ items: z.array(rememberedAddress) })
+  api.operation(
+    {
+      method: 'get',
+      path: '/v1/addresses',
+      id: 'listAddresses',
+      tag: 'Orders',
+      summary: 'List the addresses that you have chosen for a cart',
+      session: true,
+      replies: { 200: { description: 'Up to 100, the latest first', schema } },
+    },
+    async ({ request, deadline }) => {
+      const { addresses } = await sessions.checkAndRead(request, deadline, (buyerId) =>
+        groups.customers.listAddresses({ context: {}, buyerId }, { deadline }),
+      )
+      const items = addresses.flatMap(({ id, recipient }) =>
+        recipient ? { id, ...recipientFields(recipient) } : [],
+      )
+      return { body: { items } }
+    },
+  )
+}
+
+function addErase(api: Api, options: BuyerOptions): void {
+  api.operation(
+    {
+      method: 'delete',
+      path: '/v1/addresses/{id}',
+      id: 'eraseAddress',
+      tag: 'Orders',
+      summary: 'Erase an address, also from the orders that went there',
+      session: true,
+      idempotent: true,
+      params: z.strictObject({ id: field.addressId }),
+      replies: { 204: { description: 'It is erased' } },
+      problems: ['ADDRESS_NOT_FOUND', 'ADDRESS_IN_USE', 'IDEMPOTENCY_MISMATCH'],
+    },
+    async ({ request, params: { id: addressId }, deadline }) => {
+      const { groups } = options
+      const { accountId: buyerId, context } = await beginWrite(
+        { request, deadline },
+        options,
+        'address',
+      )
+      const purchases = await endedPurchases(groups, { buyerId, addressId }, deadline)
+      const erasure = { context, buyerId, addressId, purchases }
+      return { replayed: (await groups.customers.eraseAddress(erasure, { deadline })).replayed }
+    },
+  )
+}
+
+/**
+ * How many purchases have used the address. ADDRESS_IN_USE unless they and their orders have ended.
+ * Purchases come first, because one that completes meanwhile has its orders by then.
+ */
+async function endedPurchases(
+  { customers, products }: Groups,
+  named: { readonly buyerId: number; readonly addressId: string },
+  deadline: Deadline,
+): Promise<number> {
+  const asked = { context: {}, ...named }
+  const use = await customers.getAddressUse(asked, { deadline }).catch((error: unknown) => {
+    // The command says so, too, unless this is the repeat of a request that has erased it.
+    if (error instanceof AppError && error.code === 'ADDRESS_NOT_FOUND') return undefined
+    throw error
+  })
+  if (!use?.purchases) return 0
+  const inUse = (what: string): AppError =>
+    new AppError('ADDRESS_IN_USE', {
+      message: `${what} still needs this address. Erase it afterwards.`,
+    })
+  if (use.openPurchaseId !== '') throw inUse(`Purchase ${use.openPurchaseId}`)
+  const open = { ...asked, state: 'open', limit: 1 }
+  const [order] = (await products.listBuyerOrders(open, { deadline })).orders
+  if (order !== undefined) throw inUse(`Order ${order.id}`)
+  return use.purchases
+}

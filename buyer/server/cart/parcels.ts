@@ -1,0 +1,147 @@
+/**
+ * The lines of a cart by seller. Each such *parcel* becomes one order. With a delivery, its owner
+ * says what the postage is now, and the cart records what the buyer has seen.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import type { Deadline } from '../../../common/deadline.ts'
+import { groupBy } from '../../../common/group-by.ts'
+import type { Recipient } from '../../../common/orders/address.ts'
+import { type Obstacle, senderOf } from '../../../common/orders/shipping.ts'
+import type { CartReply__Output, SeenPostage__Output } from '../../../db-customers/api.ts'
+import type { Item__Output } from '../../../db-products/api.ts'
+import type { PickupPlaceBody } from '../../../roles/api/orders.ts'
+import { readRecipients } from '../../../roles/server/order-bodies.ts'
+import type { BuyerOptions } from '../options.ts'
+
+export type Items = ReadonlyMap<string, Item__Output>
+
+export type Quote = {
+  readonly postage: number
+  readonly freeFrom?: number | undefined
+  readonly pickup?: PickupPlaceBody | undefined
+  readonly obstacle?: Obstacle | undefined
+}
+
+export type Parcel = {
+  readonly sender: string
+  readonly sellerId: number
+  readonly soldBy?: string
+  readonly name: string
+  readonly lines: SeenPostage__Output['lines']
+  /** Missing without a delivery, and while its owner does not answer. */
+  readonly quote?: Quote | undefined
+}
+
+/** What is known about a cart besides its lines. It lacks the items of a group that is down. */
+export type CartFacts = {
+  readonly items: Items
+  readonly parcels: readonly Parcel[]
+  readonly recipient: Recipient | undefined
+}
+
+type Cart = Pick<CartReply__Output, 'lines' | 'delivery'>
+
+/** It reads only the items that are not in `known`. */
+export async function readFacts(
+  cart: Cart,
+  options: BuyerOptions,
+  deadline: Deadline,
+  known: Items = new Map(),
+): Promise<CartFacts> {
+  const { addressId = '', country = '', pickup = [] } = cart.delivery ?? {}
+  const [items, recipients] = await Promise.all([
+    readItems(cart, options, deadline, known),
+    readRecipients(options.groups.customers, [addressId], deadline),
+  ])
+  const recipient = recipients.get(addressId)
+  const parcels = await parcelsOf(cart, items, options, deadline)
+  if (cart.delivery === null) return { items, parcels, recipient }
+  const to = { country: recipient ? country : '', pickup }
+  return { items, parcels: await withQuotes(parcels, to, options, deadline), recipient }
+}
+
+async function readItems(
+  { lines }: Cart,
+  { groups }: BuyerOptions,
+  deadline: Deadline,
+  known: Items,
+): Promise<Items> {
+  const ids = lines.map(({ itemId }) => itemId).filter((itemId) => !known.has(itemId))
+  if (ids.length === 0) return known
+  const asked = { context: {}, ids, mayLack: true }
+  const { items } = await groups.products.getItems(asked, { deadline })
+  return new Map([...known, ...items.map((item) => [item.id, item] as const)])
+}
+
+function parcelsOf(
+  { lines }: Cart,
+  items: Items,
+  { sellerName }: BuyerOptions,
+  deadline: Deadline,
+): Promise<Parcel[]> {
+  const found = lines.flatMap(({ itemId, quantity }) => {
+    const item = items.get(itemId)
+    return item ? { item, quantity } : []
+  })
+  const bySender = groupBy(found, ({ item }) => senderOf(item.sellerId, item.soldBy))
+  return Promise.all(
+    [...bySender].map(async ([sender, own]) => {
+      const [{ item }] = own
+      return {
+        sender,
+        sellerId: item.sellerId,
+        ...(item.soldBy && { soldBy: item.soldBy }),
+        name: await sellerName(item, deadline),
+        lines: own.map((line) => ({ itemId: line.item.id, quantity: line.quantity })),
+      }
+    }),
+  )
+}
+
+type Destination = { readonly country: string; readonly pickup: number[] }
+
+async function withQuotes(
+  parcels: readonly Parcel[],
+  to: Destination,
+  { groups }: BuyerOptions,
+  deadline: Deadline,
+): Promise<Parcel[]> {
+  const lines = parcels.flatMap((parcel) => (parcel.soldBy ? [] : parcel.lines))
+  const asked = { context: {}, lines, ...to }
+  const { quotes = [] } =
+    lines.length > 0 ? await groups.products.quoteDelivery(asked, { deadline }) : {}
+  return parcels.map((parcel): Parcel => {
+    if (parcel.soldBy) {
+      return { ...parcel, quote: { postage: 0, obstacle: to.country ? undefined : 'address' } }
+    }
+    const found = quotes.find(({ sellerId }) => sellerId === parcel.sellerId)
+    if (found === undefined) return parcel
+    const { postage, freeFrom, pickup, obstacle } = found
+    const terms = { pickup: pickup ?? undefined, obstacle: (obstacle as Obstacle) || undefined }
+    return { ...parcel, quote: { postage, freeFrom, ...terms } }
+  })
+}
+
+/**
+ * The postage that a cart should record. `all`: the current one, because the buyer accepts it.
+ * `changed`: that only for parcels with other lines than the buyer has last seen postage for.
+ */
+export function postageToRecord(
+  { delivery }: Cart,
+  parcels: readonly Parcel[],
+  which: 'all' | 'changed',
+): SeenPostage__Output[] {
+  const seen = delivery?.postage ?? []
+  const quoted = parcels.flatMap(({ sender, lines, quote }) => {
+    if (quote === undefined) return []
+    const same = seen.find((one) => one.sender === sender && isDeepStrictEqual(one.lines, lines))
+    return which === 'changed' && same ? same : { sender, lines, amount: quote.postage }
+  })
+  const itemIds = new Set(quoted.flatMap(({ lines }) => lines.map(({ itemId }) => itemId)))
+  const unquoted = seen.filter(
+    ({ sender, lines }) =>
+      !lines.some(({ itemId }) => itemIds.has(itemId)) &&
+      !quoted.some((one) => one.sender === sender),
+  )
+  return [...quoted, ...unquoted].sort((a, b) => (a.sender < b.sender ? -1 : 1))
+}

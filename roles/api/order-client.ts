@@ -1,0 +1,34 @@
+/** The methods for orders that the clients of sellers and buyers have in common. */
+import type { OrderState } from '../../common/orders/orders.ts'
+import type { WriteOptions } from './account-client.ts'
+import type { PageBody, PageQuery } from './bodies.ts'
+import type { ApiClient } from './http-client.ts'
+import type { OrderBody, OrderUnits } from './orders.ts'
+
+export type OrderQuery = PageQuery & {
+  readonly state?: OrderState | undefined
+  readonly returns?: 'requested' | undefined
+  readonly purchaseId?: string | undefined
+}
+
+/** Without `lines`: all that has not left. */
+export type CancellationRequest = {
+  readonly lines?: OrderUnits | undefined
+  readonly reason?: string | undefined
+}
+
+export function orderMethods(api: ApiClient) {
+  return {
+    /** Newest first. */
+    listOrders: (query?: OrderQuery): Promise<PageBody<OrderBody>> => api.get('/v1/orders', query),
+    /** ORDER_NOT_FOUND */
+    getOrder: (id: number): Promise<OrderBody> => api.get(`/v1/orders/${id}`),
+    /** The refund follows within seconds. A buyer's may only be `requested`. ORDER_NOT_OPEN. */
+    cancelOrder: (
+      id: number,
+      body: CancellationRequest = {},
+      options?: WriteOptions,
+    ): Promise<OrderBody> =>
+      api.call({ method: 'post', path: `/v1/orders/${id}/cancellation`, body, ...options }),
+  }
+}

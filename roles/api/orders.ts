@@ -1,0 +1,153 @@
+/** The bodies of orders, addresses and shipping terms, which sellers and buyers have in common. */
+import { z } from 'zod'
+import { recipientLimits } from '../../common/orders/address.ts'
+import {
+  cancellationStates,
+  cancellers,
+  orderStates,
+  returnStates,
+} from '../../common/orders/orders.ts'
+import { fromOne, fromZero, itemId, money, purchaseId, soldBy, time } from './bodies.ts'
+
+const text = (example: string) => z.string().meta({ examples: [example] })
+const number = fromOne.meta({ examples: [12] })
+const storeId = fromOne.meta({ examples: [3] })
+
+export const address = z
+  .object({
+    name: text('Ada Lovelace'),
+    line1: text('12 Main Street'),
+    line2: text('Flat 3').optional(),
+    city: text('Boulder'),
+    region: text('CO').optional(),
+    postalCode: text('80302').optional(),
+    country: text('US'),
+  })
+  .meta({ id: 'Address' })
+
+export const contact = text('+1 303 555 0100').meta({
+  description: 'A phone number or an e-mail address, for the carrier.',
+  maxLength: recipientLimits.contact,
+})
+
+export const pickupPlace = z
+  .object({ storeId, name: text('Main Street'), where: text('12 Main Street, 9 to 5') })
+  .meta({ id: 'PickupPlace' })
+
+export const shippingTerms = z
+  .object({
+    zones: z.array(
+      z.object({
+        countries: z.array(text('US')).meta({ description: '`*` stands for all others.' }),
+        first: money,
+        further: money,
+        freeFrom: money.optional(),
+      }),
+    ),
+    pickup: z.array(pickupPlace),
+  })
+  .meta({ id: 'ShippingTerms' })
+
+const units = z.array(z.object({ itemId, quantity: fromOne }))
+
+const orderLine = z
+  .object({
+    itemId,
+    name: text('Red shoe'),
+    sku: text('SHOE-42').optional().meta({ description: 'Only its seller sees it.' }),
+    price: money.meta({ description: 'Per unit, as paid.' }),
+    quantity: fromOne.meta({ description: 'The sum of `open`, `shipped` and `cancelled`.' }),
+    open: fromZero,
+    shipped: fromZero,
+    cancelled: fromZero,
+    returned: fromZero.meta({ description: 'Shipped units that the seller has refunded.' }),
+  })
+  .meta({ id: 'OrderLine' })
+
+const atStore = { storeId: storeId.nullable(), storeName: text('Main Street').nullable() }
+
+const orderPart = z
+  .object({
+    id: number.meta({ description: 'As in the list of store orders, and at the till.' }),
+    state: z.enum(['waiting', 'offered', 'accepted']),
+    ...atStore,
+    lines: units,
+  })
+  .meta({ id: 'OrderPart' })
+
+const shipment = z
+  .object({
+    lines: units,
+    carrier: text('USPS').nullable(),
+    trackingNumber: text('9400 1000 0000 0000 0000 00').nullable(),
+    ...atStore,
+    shippedAt: time,
+  })
+  .meta({ id: 'Shipment', description: 'With a store: that store has handed it over.' })
+
+const cancellation = z
+  .object({
+    state: z.enum(cancellationStates).meta({
+      description:
+        '`requested`: a till, a partner or the seller has yet to agree. `declined`: the units had ' +
+        'left already.',
+    }),
+    by: z.enum(cancellers),
+    reason: text('I have ordered the wrong size.').nullable(),
+    lines: units.optional().meta({ description: 'Only while it is requested.' }),
+  })
+  .meta({ id: 'Cancellation' })
+
+const orderReturn = z
+  .object({
+    number: fromOne,
+    state: z.enum(returnStates),
+    lines: units,
+    reason: text('It is too small.'),
+    answer: text('Thank you, it has arrived.').nullable(),
+    requestedAt: time,
+  })
+  .meta({ id: 'Return' })
+
+export const order = z
+  .object({
+    id: number,
+    purchaseId,
+    sellerId: fromZero.meta({ description: '0: the marketplace, or the partner in `soldBy`.' }),
+    sellerName: text('Sole Traders').optional().meta({ description: 'Only for the buyer.' }),
+    soldBy,
+    state: z.enum(orderStates).meta({
+      description: 'It is `open` while a unit is neither shipped nor cancelled.',
+    }),
+    lines: z.array(orderLine),
+    postage: money,
+    total: money.meta({ description: 'What was paid for the lines and the postage.' }),
+    refunded: money.meta({ description: 'What the buyer has got back so far.' }),
+    delivery: z.enum(['shipping', 'pickup', 'none']).meta({
+      description: '`none`: the buyer has given no address, so the seller may want to cancel it.',
+    }),
+    address: address.nullable().meta({
+      description: 'Only for `shipping`, and until the address is erased.',
+    }),
+    contact: contact.optional(),
+    shippingMethod: text('Express').optional().meta({ description: 'A wish of the buyer.' }),
+    pickup: pickupPlace.nullable(),
+    parts: z.array(orderPart).meta({
+      description: 'Open units that a store delivers. The seller ships all other open units.',
+    }),
+    shipments: z.array(shipment),
+    cancellation: cancellation.nullable().meta({ description: 'The latest one.' }),
+    returns: z.array(orderReturn),
+    isRestored: z.literal(true).optional().meta({
+      description:
+        'It is from a backup, and may have been shipped since. Only the seller can tell.',
+    }),
+    placedAt: time,
+  })
+  .meta({ id: 'Order' })
+
+export type AddressBody = z.infer<typeof address>
+export type PickupPlaceBody = z.infer<typeof pickupPlace>
+export type ShippingTermsBody = z.infer<typeof shippingTerms>
+export type OrderBody = z.infer<typeof order>
+export type OrderUnits = readonly { readonly itemId: string; readonly quantity: number }[]
