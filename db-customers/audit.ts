@@ -1,4 +1,5 @@
 /** What the customers group shows to `./agora audit` (replication/audit/views.ts). */
+import type { Delivery } from '../common/orders/shipping.ts'
 import { allRows, oneRow, sumOf, type View } from '../replication/audit/views.ts'
 import type { PurchaseRow } from './purchases/tables.ts'
 import type { RefundRow } from './refunds/tables.ts'
@@ -13,8 +14,11 @@ const purchaseColumns = [
 ] as const
 const refundColumns = ['id', 'state', 'lines', 'total', 'opened_at_ms'] as const
 
-export type AuditedPurchase = Pick<PurchaseRow, (typeof purchaseColumns)[number]>
-export type AuditedRefund = Pick<RefundRow, (typeof refundColumns)[number]>
+/** Versions before 12 lack `postage` and `delivery`. No part of an address is read. */
+export type AuditedPurchase = Pick<PurchaseRow, (typeof purchaseColumns)[number]> &
+  Partial<Pick<PurchaseRow, 'postage'>> & { readonly delivery?: Omit<Delivery, 'country'> | null }
+export type AuditedRefund = Pick<RefundRow, (typeof refundColumns)[number]> &
+  Partial<Pick<RefundRow, 'postage'>>
 
 /** The record of each view. */
 export type CustomersRecords = {
@@ -37,9 +41,13 @@ export const customersViews: Readonly<Record<keyof CustomersRecords, View>> = {
     keyType: 'text',
     keys: ['SELECT id FROM state.purchases', 'SELECT purchase_id FROM state.refunds'],
     fields: {
-      purchase: oneRow(`SELECT ${purchaseColumns} FROM state.purchases WHERE id = asked.key`),
+      purchase: oneRow(
+        `SELECT ${purchaseColumns}, postage, delivery - 'country' AS delivery
+         FROM state.purchases WHERE id = asked.key`,
+      ),
       refunds: allRows(
-        `SELECT ${refundColumns} FROM state.refunds WHERE purchase_id = asked.key ORDER BY serial`,
+        `SELECT ${refundColumns}, postage FROM state.refunds
+         WHERE purchase_id = asked.key ORDER BY serial`,
       ),
     },
   },

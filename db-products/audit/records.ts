@@ -1,6 +1,7 @@
 /** The records of the views that a products group shows to `./agora audit`. */
 import type { TradeRow } from '../consortium/tables.ts'
 import type { ItemRow } from '../items/tables.ts'
+import type { SellerOrderRow, Shipment } from '../orders/tables.ts'
 import type { OrderRow, RevisionRow } from '../portals/tables.ts'
 import type { ReservationRow } from '../reservations/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
@@ -13,6 +14,19 @@ export const audited = {
   trades: ['partner', 'side', 'month', 'state', 'lines', 'amount', 'refunds'],
   storeOrders: ['id', 'state', 'lines'],
   orders: ['id', 'state', 'lines'],
+  sellerOrders: [
+    'id',
+    'seller_id',
+    'origin',
+    'state',
+    'lines',
+    'postage',
+    'postage_state',
+    'address_id',
+    'refunds',
+    'refund_count',
+    'is_due',
+  ],
   items: ['category', 'price', 'quantity', 'held', 'put_up', 'stores'],
   shelves: ['store_id', 'own', 'online', 'promised', 'sold', 'corrected'],
 } as const
@@ -22,17 +36,29 @@ type Audited<Row, Table extends keyof typeof audited> = Pick<
   Extract<(typeof audited)[Table][number], keyof Row>
 >
 
+/** Without the texts of buyers and sellers, which may name people and places. */
+export type AuditedOrder = Audited<SellerOrderRow, 'sellerOrders'> & {
+  readonly shipments: readonly Pick<Shipment, 'lines'>[]
+}
+
 type SellerCounts = { readonly items_sold: number; readonly items: number }
 
 export type ProductsRecords = {
-  /** By the id of a purchase, of a partner's purchase, or of a portal's order. */
+  /**
+   * By the id of a purchase, of a partner's purchase, or of a portal's order. Versions before 12
+   * lack what is optional.
+   */
   readonly reservations: {
-    readonly reservation: Audited<ReservationRow, 'reservations'> | null
+    readonly reservation:
+      | (Audited<ReservationRow, 'reservations'> & Partial<Pick<ReservationRow, 'delivery'>>)
+      | null
     readonly sales: readonly Audited<SaleRow, 'sales'>[]
     readonly trades: readonly Audited<TradeRow, 'trades'>[]
-    readonly storeOrders: readonly Audited<StoreOrderRow, 'storeOrders'>[]
+    readonly storeOrders: readonly (Audited<StoreOrderRow, 'storeOrders'> &
+      Partial<Pick<StoreOrderRow, 'order_id'>>)[]
+    readonly sellerOrders?: readonly AuditedOrder[]
     readonly order: Audited<OrderRow, 'orders'> | null
-    /** While other groups have yet to hear of that order. Versions before 12 lack it. */
+    /** While other groups have yet to hear of that order. */
     readonly revision?: Pick<RevisionRow, 'due_at_ms'> | null
   }
   /** By serial. `sold` and `returned`: the units of its sales. */
@@ -56,9 +82,9 @@ export type ProductsRecords = {
       readonly sold: number
       /** Less voids and returns. */
       readonly on_receipts: number
-      /** What receipts count as returned, and what voids and returns have. Since version 12. */
-      readonly returned?: number
-      readonly taken_back?: number
+      /** What receipts count as returned, and what voids and returns have. Null: none. */
+      readonly returned?: number | null
+      readonly taken_back?: number | null
     }[]
   }
   /** By id. What the seller's row says, and what the rows of sales and items add up to. */

@@ -1,4 +1,7 @@
-/** How the records of records.ts are read (replication/audit/views.ts). */
+/**
+ * How the records of records.ts are read (replication/audit/views.ts). Replicas of two versions are
+ * compared, so a field that the older one lacks must be null or empty for the rows that both have.
+ */
 import { allRows, oneRow, sumOf, type View } from '../../replication/audit/views.ts'
 import { audited, type ProductsRecords } from './records.ts'
 
@@ -8,14 +11,15 @@ const unitsOfLine = "(line ->> 'quantity')::bigint"
 const reservations: View = {
   keyType: 'text',
   keys: [
-    ...['reservations', 'sales', 'store_orders', 'orders'].map(
+    ...['reservations', 'sales', 'store_orders', 'orders', 'seller_orders'].map(
       (table) => `SELECT purchase_id FROM state.${table}`,
     ),
     "SELECT purchase_id FROM state.trades WHERE side = 'buying'",
   ],
   fields: {
     reservation: oneRow(
-      `SELECT ${audited.reservations} FROM state.reservations WHERE purchase_id = asked.key`,
+      `SELECT ${audited.reservations}, delivery FROM state.reservations
+       WHERE purchase_id = asked.key`,
     ),
     sales: allRows(
       `SELECT ${audited.sales} FROM state.sales WHERE purchase_id = asked.key ORDER BY sale_serial`,
@@ -28,8 +32,15 @@ const reservations: View = {
        ORDER BY partner`,
     ),
     storeOrders: allRows(
-      `SELECT ${audited.storeOrders} FROM state.store_orders
+      `SELECT ${audited.storeOrders}, order_id FROM state.store_orders
        WHERE purchase_id = asked.key ORDER BY id`,
+    ),
+    sellerOrders: allRows(
+      `SELECT ${audited.sellerOrders}, ARRAY(
+         SELECT jsonb_build_object('lines', shipment -> 'lines')
+         FROM jsonb_array_elements(shipments) shipment
+       ) AS shipments
+       FROM state.seller_orders WHERE purchase_id = asked.key ORDER BY id`,
     ),
     order: oneRow(
       `SELECT ${audited.orders} FROM state.orders WHERE purchase_id = asked.key ORDER BY id LIMIT 1`,
@@ -81,7 +92,7 @@ const stores: View = {
   fields: {
     shelves: allRows(
       `SELECT category || '-' || serial AS item_id, sold, coalesce(units, 0) AS on_receipts,
-         coalesce(returned, 0) AS returned, coalesce(taken_back, 0) AS taken_back
+         nullif(returned, 0) AS returned, taken_back
        FROM state.shelves JOIN state.items USING (serial) LEFT JOIN (
          SELECT ${serialOfLine} AS serial,
            sum(CASE kind WHEN 'sale' THEN 1 ELSE -1 END * ${unitsOfLine}) AS units,

@@ -7,6 +7,7 @@ import { purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
 import { type TradeRow, trades } from '../../db-products/consortium/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
+import { sellerOrders } from '../../db-products/orders/tables.ts'
 import { reservations } from '../../db-products/reservations/tables.ts'
 import { sales } from '../../db-products/sales/tables.ts'
 import { shelves, storeOrders } from '../../db-products/stores/tables.ts'
@@ -75,6 +76,7 @@ const rowsOfProducts = ({ tables }: Group) => ({
   trades: tables.all(trades),
   shelves: tables.all(shelves),
   storeOrders: tables.all(storeOrders),
+  sellerOrders: tables.all(sellerOrders),
 })
 
 type Stock = ReturnType<typeof rowsOfProducts>
@@ -96,6 +98,7 @@ function groupBooksOf(id: string, stock: Stock): GroupBooks {
     sales: stock.sales.filter(isOwn),
     trades: stock.trades.filter((trade) => idOf(trade) === id),
     storeOrders: stock.storeOrders.filter(isOwn),
+    sellerOrders: stock.sellerOrders.filter(isOwn),
     order: null,
   }
 }

@@ -77,7 +77,8 @@ export function* checkHolds(serial: number, books: ProductsRecords['holds']): Di
 }
 
 export function* checkStore(store: number, { shelves }: ProductsRecords['stores']): Differences {
-  for (const { item_id: id, returned = 0, taken_back: takenBack = 0 } of shelves) {
+  for (const { item_id: id, ...shelf } of shelves) {
+    const [returned, takenBack] = [shelf.returned ?? 0, shelf.taken_back ?? 0]
     if (returned === takenBack) continue
     yield {
       kind: 'shelf-sold',

@@ -37,7 +37,8 @@ export function* storeOrdersFitSales({ id, groups }: PurchaseBooks): Differences
 /** What a store or a partner cannot deliver is refunded. */
 export function* undeliveredIsRefunded(books: PurchaseBooks): Differences {
   const { id, purchase, groups } = books
-  const orders = groups.flatMap(({ storeOrders }) => storeOrders)
+  // The refund of a part is due on its order.
+  const orders = groups.flatMap(({ storeOrders }) => storeOrders.filter((one) => !one.order_id))
   const trades = groups.flatMap((group) => group.trades)
   const cancelled = [
     ...orders.flatMap(({ state, lines }) => (state === 'cancelled' ? lines.map(withItemId) : [])),

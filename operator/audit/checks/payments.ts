@@ -4,6 +4,7 @@
  * Each step is taken before it is recorded. So a record allows what it says, and the next step.
  */
 import type { Money } from '../../../common/money.ts'
+import { sumOfPostage } from '../../../common/orders/shipping.ts'
 import {
   isOpen,
   isRefundOpen,
@@ -77,7 +78,7 @@ export function* paymentHasPurchase(books: PurchaseBooks): Differences {
 export function* paymentFitsPurchase(books: PurchaseBooks): Differences {
   const { id, purchase, payment } = books
   if (purchase === null) return
-  const { state, total, lines } = purchase
+  const { state, total, lines, delivery } = purchase
   const status = payment?.status ?? null
   const facts = { state, total: total.amount, status, amount: payment?.amount ?? null }
   const service = `the payment service ${whatServiceDid(books)}`
@@ -88,7 +89,9 @@ export function* paymentFitsPurchase(books: PurchaseBooks): Differences {
   }
   if (payment === null || status === 'DECLINED' || status === 'VOIDED') return
   // The queue authorizes the prices of the cart, which may fall before the units are reserved.
-  const inCart = sum(lines, ({ ceiling, quantity }) => ceiling.amount * quantity)
+  const inCart =
+    sum(lines, ({ ceiling, quantity }) => ceiling.amount * quantity) +
+    sumOfPostage(delivery?.postage ?? [])
   const isTotal =
     payment.amount === total.amount || (status === 'AUTHORIZED' && payment.amount === inCart)
   if (isTotal && payment.currency === total.currency) return
@@ -96,17 +99,21 @@ export function* paymentFitsPurchase(books: PurchaseBooks): Differences {
   yield { kind: 'payment-amount', subject: id, facts, sentence }
 }
 
+const andPostage = (amount: number): string => (amount === 0 ? '' : ' and postage')
+
 export function* purchaseAddsUp(books: PurchaseBooks): Differences {
   const { id, purchase, refunds } = books
   if (purchase === null) return
   const { total, lines } = purchase
-  const amount = sum(lines, ({ price, ceiling, quantity }) => (price ?? ceiling).amount * quantity)
+  const goods = sum(lines, ({ price, ceiling, quantity }) => (price ?? ceiling).amount * quantity)
+  const postage = sumOfPostage(purchase.postage ?? purchase.delivery?.postage ?? [])
+  const amount = goods + postage
   if (amount !== total.amount) {
     yield {
       kind: 'purchase-total',
       subject: id,
       facts: { total: total.amount, lines: amount },
-      sentence: `Purchase ${id} has a total of ${shown(total, books)}, but its lines add up to ${shown({ ...total, amount }, books)}.`,
+      sentence: `Purchase ${id} has a total of ${shown(total, books)}, but its lines${andPostage(postage)} add up to ${shown({ ...total, amount }, books)}.`,
     }
   }
   const given = refunds.flatMap((refund) => (refund.state === 'failed' ? [] : refund.lines))
@@ -135,9 +142,10 @@ export function* refundsFitPurchase(books: PurchaseBooks): Differences {
       yield { kind: 'refund-without-purchase', ...about, facts, sentence }
       continue
     }
-    const amount = worthOf(refund, purchase)
+    const postage = sumOfPostage(refund.postage ?? [])
+    const amount = worthOf(refund, purchase) + postage
     if (amount === total.amount && total.currency === purchase.total.currency) continue
-    const sentence = `${named}, but its units have cost ${shown({ ...purchase.total, amount }, books)}.`
+    const sentence = `${named}, but its units${andPostage(postage)} have cost ${shown({ ...purchase.total, amount }, books)}.`
     const facts = { total: total.amount, lines: amount }
     yield { kind: 'refund-total', ...about, facts, sentence }
   }
