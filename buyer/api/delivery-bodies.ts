@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import type { Address } from '../../common/orders/address.ts'
 import { fromOne, fromZero, itemId, money, soldBy } from '../../roles/api/bodies.ts'
-import { address, contact, pickupPlace } from '../../roles/api/orders.ts'
+import { address, contact, isUntracked, pickupPlace } from '../../roles/api/orders.ts'
 
 const addressId = z.string().meta({ examples: ['aQ2mZ7c0aLw9TbVn4xYk1Ds'] })
 
@@ -26,6 +26,7 @@ export const cartSeller = z
       examples: [7],
     }),
     soldBy,
+    isUntracked,
     name: z.string().meta({ examples: ['Sole Traders'] }),
     itemIds: z.array(itemId),
     subtotal: money.meta({ description: 'Of these lines, without postage.' }),

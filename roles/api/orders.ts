@@ -109,6 +109,15 @@ const orderReturn = z
   })
   .meta({ id: 'Return' })
 
+export const isUntracked = z
+  .literal(true)
+  .optional()
+  .meta({
+    description:
+      'The partner in `soldBy` runs an older version. It gets no address, charges no postage, tells ' +
+      'nothing of shipments, and takes no cancellations or returns.',
+  })
+
 export const order = z
   .object({
     id: number,
@@ -116,6 +125,10 @@ export const order = z
     sellerId: fromZero.meta({ description: '0: the marketplace, or the partner in `soldBy`.' }),
     sellerName: text('Sole Traders').optional().meta({ description: 'Only for the buyer.' }),
     soldBy,
+    isUntracked,
+    boughtAt: text('sud').optional().meta({
+      description: 'Only for the buyer of a partner: the name of that marketplace.',
+    }),
     state: z.enum(orderStates).meta({
       description: 'It is `open` while a unit is neither shipped nor cancelled.',
     }),
