@@ -17,6 +17,9 @@ export type Canceller = (typeof cancellers)[number]
 export const returnStates = ['requested', 'refunded', 'declined'] as const
 export type ReturnState = (typeof returnStates)[number]
 
+/** The reason of a return's refund. */
+export const RETURN_REASON = 'The seller has accepted a return.'
+
 export const orderLimits = {
   /** Of one order. After that, a shipment must take all that is left. */
   shipments: 100,

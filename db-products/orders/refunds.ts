@@ -19,7 +19,7 @@ import {
   withRefund,
 } from './rows.ts'
 import { type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
-import { atMost, minus } from './units.ts'
+import { atMost, minus, unitsBy } from './units.ts'
 
 export const orderRefundCalls = {
   /** The customers group has this refund now. A repeat changes nothing. */
@@ -48,34 +48,36 @@ export type Repaid = {
   readonly lines: readonly Units[]
   /** The senders whose postage it includes. */
   readonly postageOf: readonly string[]
+  /** Only for the refund of an order that a restore has lost: it was no cancellation. */
+  readonly isReturn?: boolean | undefined
 }
 
-/** Whether the order has made this refund, and so has moved its units already. */
-export function isRefundOf({ id, refund_count }: SellerOrderRow, refundId: string): boolean {
-  const named = parseOrderRefundId(refundId)
-  return named?.orderId === id && named.number <= refund_count
-}
+/** `moved`: the units that the order had cancelled or taken back for this refund already. */
+export type Counted = { readonly order: SellerOrderRow; readonly moved: readonly Units[] }
 
 /** Counts a refund in the orders of its purchase. Returns them all, as they are then. */
-export async function countInOrders(
-  repaid: Repaid,
-  tables: TableSession,
-): Promise<SellerOrderRow[]> {
+export async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Counted[]> {
   const { rows } = await tables.select(ordersOfPurchaseSql, [repaid.purchaseId])
+  const made = parseOrderRefundId(repaid.refundId)
   return (rows as SellerOrderRow[]).map((order) => {
     const lines = atMost(repaid.lines, order.lines)
     const hasPostage = repaid.postageOf.includes(senderOfOrder(order))
-    if (lines.length === 0 && !hasPostage) return order
+    if (lines.length === 0 && !hasPostage) return { order, moved: [] }
     const postage_state = hasPostage ? 'refunded' : order.postage_state
     const counted = counting({ ...order, postage_state }, 'refunded', lines)
-    return putOrder(
-      isRefundOf(order, repaid.refundId) ? counted : following(counted, lines),
-      tables,
-    )
+    if (made === undefined) return { order: putOrder(following(counted, lines), tables), moved: [] }
+    const moved = atMost(lines, owedOf(order))
+    // After a restore, the order may not know its own refund. It must not use that id again.
+    const refund_count = Math.max(order.refund_count, made.orderId === order.id ? made.number : 0)
+    const told = catchingUp({ ...counted, refund_count }, minus(lines, moved), repaid)
+    return { order: putOrder(told, tables), moved }
   })
 }
 
-/** Such a refund is for shipped units first. Beyond those, nobody needs to ship what it repays. */
+const owedOf = ({ lines }: SellerOrderRow): Units[] =>
+  unitsBy(lines, ({ cancelled, returned, refunded }) => cancelled + returned - refunded)
+
+/** The refund of a sale is for shipped units first. Nobody needs to ship the others. */
 function following(order: SellerOrderRow, repaid: readonly Units[]): SellerOrderRow {
   const back = atMost(repaid, keptOf(order))
   const returned = counting(order, 'returned', back)
@@ -83,5 +85,28 @@ function following(order: SellerOrderRow, repaid: readonly Units[]): SellerOrder
   if (lines.length === 0) return returned
   const reason = 'It was refunded before it was delivered.'
   const cancelled = withCancellation(returned, { lines, by: 'marketplace', reason })
+  // A restored order may have been shipped since, and then its postage is spent.
+  if (order.is_restored) return cancelled
   return withRefund(cancelled, { lines: [], isRestocked: false, reason })
+}
+
+/** Repeats the cancellation or the return that a restore has lost. That has settled the postage. */
+function catchingUp(
+  order: SellerOrderRow,
+  repaid: readonly Units[],
+  { isReturn }: Repaid,
+): SellerOrderRow {
+  if (repaid.length === 0) return order
+  const back = atMost(isReturn ? repaid : minus(repaid, openOf(order)), keptOf(order))
+  const granted = order.returns.findIndex(
+    ({ state, lines }) => state === 'requested' && minus(lines, back).length === 0,
+  )
+  const returns = order.returns.map((one, place) =>
+    place === granted ? { ...one, state: 'refunded' as const } : one,
+  )
+  const returned = counting({ ...order, returns }, 'returned', back)
+  const lines = atMost(minus(repaid, back), openOf(order))
+  if (lines.length === 0) return returned
+  const reason = 'It was refunded after the backup from which this order comes.'
+  return withCancellation(returned, { lines, by: 'marketplace', reason })
 }

@@ -1,7 +1,7 @@
 /** Returns: the buyer asks for one, and the seller refunds or declines it. */
 import { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
-import { openUnits, orderLimits } from '../../common/orders/orders.ts'
+import { openUnits, orderLimits, RETURN_REASON } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
@@ -88,7 +88,7 @@ async function decideReturn(
   const lines = refund ? atMost(asked.lines, keptOf(order)) : []
   if (isRestocked) await putBack(order, lines, tables)
   const decided = counting({ ...order, returns }, 'returned', lines)
-  const due = { lines, isRestocked, reason: 'The seller has accepted a return.' }
+  const due = { lines, isRestocked, reason: RETURN_REASON }
   return await viewOf(putOrder(withRefund(decided, due), tables), tables)
 }
 

@@ -9,7 +9,7 @@ import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { itemAt, items } from '../items/tables.ts'
-import { countInOrders, isRefundOf } from '../orders/refunds.ts'
+import { countInOrders } from '../orders/refunds.ts'
 import { openOf } from '../orders/rows.ts'
 import { countOf } from '../orders/units.ts'
 import { countForSeller } from '../sellers/counts.ts'
@@ -29,6 +29,7 @@ const refund = z.object({
     }),
   restock: z.boolean(),
   postageOf: unlessEmpty(z.array(sender).max(field.LINES_MAX)),
+  isReturn: unlessEmpty(z.boolean()),
 })
 
 export const refundCalls = {
@@ -55,6 +56,7 @@ async function countRefund(
     lines: named,
     restock: isRestocked,
     postageOf = [],
+    isReturn,
   }: z.output<typeof refund>,
   tables: TableSession,
 ): Promise<Outcome<object>> {
@@ -69,13 +71,14 @@ async function countRefund(
       return refuse('NOT_REFUNDABLE', { message: `Purchase ${purchaseId} lacks these units` })
     }
   }
-  const orders = await countInOrders({ refundId, purchaseId, lines, postageOf }, tables)
-  for (const { serial, quantity: units } of lines) {
+  const orders = await countInOrders({ refundId, purchaseId, lines, postageOf, isReturn }, tables)
+  for (const { serial, quantity } of lines) {
     const found = sold.find((one) => one.serial === serial)
     if (found === undefined) continue
-    const sale = await countInSale(found.sale_serial, units, tables)
-    const order = orders.find(({ seller_id }) => seller_id === sale.seller_id)
-    if (order && isRefundOf(order, refundId)) continue
+    const sale = await countInSale(found.sale_serial, quantity, tables)
+    const { order, moved = [] } = orders.find((one) => one.order.seller_id === sale.seller_id) ?? {}
+    const units = quantity - countOf(serial, moved)
+    if (units === 0) continue
     const open = order && countOf(serial, openOf(order))
     await moveUnits(sale, { units, open, isRestocked }, tables)
   }
