@@ -33,6 +33,7 @@ export const cartSeller = z
     postage: money.nullable().meta({
       description: 'The buyer never pays more. Null: there is no delivery, or none is possible.',
     }),
+    currentPostage: money.optional().meta({ description: 'Only if it has changed since.' }),
     freeFrom: money.optional().meta({ description: 'From this subtotal on, shipping is free.' }),
     pickup: pickupPlace.optional().meta({ description: 'Where the buyer collects these lines.' }),
   })

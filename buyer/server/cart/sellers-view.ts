@@ -22,10 +22,16 @@ export function sellersBody(
     const amount = own.reduce((sum, line) => sum + moneyOf(line.price).amount * line.quantity, 0)
     return { itemIds, subtotal: money(amount) }
   }
+  const postageOf = (sender: string, quote: Parcel['quote']) => {
+    if (!delivery || quote?.obstacle) return { postage: null }
+    const seen = ceilingFor(sender, delivery.postage)
+    const now = quote?.postage ?? seen
+    return { postage: money(seen), ...(now !== seen && { currentPostage: money(now) }) }
+  }
   const sellers = parcels.map(({ sender, lines: own, quote, ...seller }) => ({
     ...seller,
     ...linesOf(own.map(({ itemId }) => itemId)),
-    postage: delivery && !quote?.obstacle ? money(ceilingFor(sender, delivery.postage)) : null,
+    ...postageOf(sender, quote),
     ...(quote?.freeFrom !== undefined && { freeFrom: money(quote.freeFrom) }),
     ...(quote?.pickup && { pickup: quote.pickup }),
   }))
