@@ -9,7 +9,7 @@ const here = (path: string): string => join(import.meta.dirname, path)
 /** Each is a folder with a main.tsx. The texts go into site.html as they are. */
 const sites = {
   shop: { title: 'Agora', description: 'A marketplace that keeps selling when machines die.' },
-  desk: { title: "Seller's desk · Agora", description: 'Your items and sales on Agora.' },
+  desk: { title: "Seller's desk · Agora", description: 'Your orders, items and sales on Agora.' },
   cluster: { title: 'Cluster · Agora', description: 'Both database groups of Agora at work.' },
   till: { title: 'Till · Agora', description: 'The till of a store.' },
   consortium: {

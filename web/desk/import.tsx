@@ -135,7 +135,8 @@ function Result({ created, existing, updated, invalid, problems, pictures }: Out
         {existing > 0 && ` You had ${existing.toLocaleString()} already.`}
         {updated > 0 && ` ${counted(updated, 'item')} updated.`}
         {pictures && ` ${counted(pictures.added, 'picture')} added.`}
-        {invalid > 0 && ` ${counted(invalid, 'line')} left out.`} <a href="/">See your items.</a>
+        {invalid > 0 && ` ${counted(invalid, 'line')} left out.`}{' '}
+        <a href="/items">See your items.</a>
       </Notice>
       <Problems problems={[...problems, ...(pictures?.problems ?? [])]} />
     </>

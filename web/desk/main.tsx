@@ -1,19 +1,24 @@
 /** The seller's desk. A new page needs a line in `pages`; with `link`, it is in the header, too. */
-import { FileUp, Package, ReceiptText, Store } from 'lucide-preact'
+import { FileUp, Globe, Package, ReceiptText, Store, Truck } from 'lucide-preact'
 import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { ImportPage, useDroppedFiles } from './import.tsx'
 import { EditItemPage } from './item/edit-page.tsx'
 import { NewItemPage } from './item/new-page.tsx'
 import { ItemsPage } from './items.tsx'
+import { waitingCount } from './orders/inbox.ts'
+import { OrdersPage } from './orders/list-page.tsx'
+import { OrderOfPurchasePage, OrderPage } from './orders/order-page.tsx'
+import { AllSlipsPage, SlipPage } from './orders/slip-pages.tsx'
 import { SalesPage } from './sales.tsx'
 import { session } from './seller.ts'
+import { ShippingPage } from './shipping/page.tsx'
 import { StoresPage } from './stores/stores.tsx'
 import './desk.css'
 import './item/item.css'
+import './orders/orders.css'
 
-const reason =
-  'Log in to put items up and to see your sales as they happen. Sellers have accounts of their own.'
+const reason = 'Log in to put items up and to ship your orders. Sellers have accounts of their own.'
 
 const forSellers = (Page: SitePage['page']) => (props: { readonly id: string }) => (
   <NeedsAccount session={session} title="Seller’s desk" reason={reason}>
@@ -22,10 +27,21 @@ const forSellers = (Page: SitePage['page']) => (props: { readonly id: string }) 
 )
 
 const pages: readonly SitePage[] = [
-  { path: '/', page: forSellers(ItemsPage), link: { text: 'Items', icon: Package } },
+  {
+    path: '/',
+    page: forSellers(OrdersPage),
+    link: { text: 'Orders', icon: Truck, count: waitingCount },
+  },
+  { path: '/orders', page: forSellers(OrdersPage) },
+  { path: '/orders/:id', page: forSellers(OrderPage) },
+  { path: '/orders/:id/slip', page: forSellers(SlipPage) },
+  { path: '/slips', page: forSellers(AllSlipsPage) },
+  { path: '/items', page: forSellers(ItemsPage), link: { text: 'Items', icon: Package } },
   { path: '/items/new', page: forSellers(NewItemPage) },
   { path: '/items/:id', page: forSellers(EditItemPage) },
   { path: '/sales', page: forSellers(SalesPage), link: { text: 'Sales', icon: ReceiptText } },
+  { path: '/sales/order', page: forSellers(OrderOfPurchasePage) },
+  { path: '/shipping', page: forSellers(ShippingPage), link: { text: 'Shipping', icon: Globe } },
   { path: '/stores', page: forSellers(StoresPage), link: { text: 'Stores', icon: Store } },
   { path: '/import', page: forSellers(ImportPage), link: { text: 'Import', icon: FileUp } },
 ]

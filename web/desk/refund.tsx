@@ -12,7 +12,7 @@ import { news, seller, session } from './seller.ts'
 
 type Props = { readonly sale: SaleBody; readonly onClose: () => void }
 
-const fates = [
+export const fates = [
   ['restock', 'Sell them again'],
   ['gone', 'Do not sell them again'],
 ] as const

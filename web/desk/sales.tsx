@@ -75,13 +75,16 @@ function Sales({ sales, onRefund }: SalesProps) {
   return (
     <ul class="lines">
       {sales.map((sale) => {
-        const { id, name, quantity, price, soldAt, refunded } = sale
+        const { id, name, quantity, price, soldAt, refunded, purchaseId } = sale
         return (
           <li key={id} class="sale">
             <bdi>{name}</bdi>
             <strong class="figure">{moneyText({ amount: price.amount * quantity })}</strong>
             <div class="row">
               <small class="muted">{timeText(soldAt)}</small>
+              <a href={`/sales/order?${new URLSearchParams({ purchase: purchaseId })}`}>
+                <small>Its order</small>
+              </a>
               {refunded > 0 && (
                 <Badge>{refunded === quantity ? 'Refunded' : `${refunded} refunded`}</Badge>
               )}

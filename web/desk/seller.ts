@@ -16,7 +16,7 @@ export const session = new Session('seller', seller)
 export const changedItems = signal<ReadonlyMap<string, ItemBody | null>>(new Map())
 
 /** Counters that trigger a reload. */
-export const news = { items: signal(0), sales: signal(0), rating: signal(0) }
+export const news = { items: signal(0), sales: signal(0), rating: signal(0), orders: signal(0) }
 
 export const isLive = signal(true)
 

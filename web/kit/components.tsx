@@ -197,7 +197,9 @@ export function Dialog({
   useLayoutEffect(() => {
     const opener = document.activeElement
     dialog.current?.showModal()
-    dialog.current?.querySelector('input')?.focus()
+    const wanted = dialog.current?.querySelector<HTMLElement>('[autofocus]')
+    const first = wanted ?? dialog.current?.querySelector('input')
+    first?.focus()
     return () => queueMicrotask(() => opener instanceof HTMLElement && opener.focus())
   }, [])
   return (

@@ -31,7 +31,8 @@ export function deskTests(visit: () => Visit): void {
     const { cluster, windows } = visit()
     const { page: desk, client } = await openDesk('Weaver & Daughter')
     await see(desk, 'You have no items yet')
-    await look(desk, 'desk-items-empty')
+    await see(desk, 'Until then, you ship anywhere for free.')
+    await look(desk, 'desk-first-steps')
     await follow(desk, 'Put up an item')
     await desk.getByLabel('Name').fill('Woven Rug')
     await desk.getByLabel('Price').fill('129.50')
@@ -83,7 +84,7 @@ export function deskTests(visit: () => Visit): void {
     const { page, client } = await openDesk()
     const stool = { name: 'Oak Stool', category: 3, keywords: [], condition: 'new' } as const
     await client.createItem({ ...stool, price: { amount: 4_000, currency: 'USD' }, quantity: 10 })
-    await page.reload()
+    await follow(page, 'Items')
     const stock = async () => (await client.listItems()).items
     const [price, units] = [page.getByLabel(/Price .* of/), page.getByLabel('Units of')]
     await price.fill('cheap')
@@ -109,7 +110,7 @@ export function deskTests(visit: () => Visit): void {
 
   it('shows a demo seller its items', async () => {
     const { cluster, windows } = visit()
-    const page = await windows.open(cluster.report.sellers[1] ?? '')
+    const page = await windows.open(`${cluster.report.sellers[1]}/items`)
     await page.getByLabel('Username').fill('northlane')
     await page.getByLabel('Password').fill('a wrong one')
     await press(page, 'Log in')

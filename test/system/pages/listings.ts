@@ -105,7 +105,7 @@ export function listingTests(visit: () => Visit): void {
   })
 
   it('the edit page sends what has changed, overwrites nothing, and adds a variant', async () => {
-    const { page, client } = await openDesk('/')
+    const { page, client } = await openDesk('/items')
     const { id } = await putUp(client, { name: 'Wool Scraf', category: 42, sku: 'SCARF' })
     const stored = async () => (await client.getItem(id)).item
     const saved = async () => {
@@ -204,7 +204,7 @@ export function listingTests(visit: () => Visit): void {
     const name = `${hostile} ${'W'.repeat(100)}`
     const description = `${hostile}<script>alert(1)</script>\n\nمصباح طاولة نحاسي. ${'W'.repeat(300)}`
     const keywords = Array.from({ length: 20 }, (_, n) => `${hostile} phrase ${n} of 20`.slice(-40))
-    const { page: desk, client } = await openDesk('/')
+    const { page: desk, client } = await openDesk('/items')
     const options = [{ name: hostile, value: hostile }]
     const item = await putUp(client, { name, description, keywords, handle: 'h', options })
     await putUp(client, { handle: 'h', options: [{ name: hostile, value: 'W'.repeat(40) }] })

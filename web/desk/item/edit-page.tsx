@@ -117,7 +117,7 @@ function Editor({ first }: { readonly first: ItemVersion }) {
           <Button type="submit" look="primary" isBusy={isBusy} isOff={!hasChanges || files.isBusy}>
             Save
           </Button>
-          <a href="/">Back to your items</a>
+          <a href="/items">Back to your items</a>
         </div>
       </Form>
       <Variants item={item} onAdded={refresh} />

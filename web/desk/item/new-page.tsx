@@ -40,7 +40,7 @@ export function NewItemPage() {
       const { length } = attempt.items
       const variants = length > 1 ? `, in ${counted(length, 'variant')}` : ''
       toast(`${isolated(abridged(draft.name))} is put up${variants}.`)
-      route('/')
+      route('/items')
     })
   const form = { draft, error, change }
   const hasOptions = plan.options.length > 0
@@ -78,7 +78,7 @@ export function NewItemPage() {
           <Button type="submit" look="primary" isBusy={isBusy} isOff={files.isBusy}>
             {isInDoubt ? 'Try again' : 'Put it up'}
           </Button>
-          <a href="/">Back to your items</a>
+          <a href="/items">Back to your items</a>
         </div>
       </Form>
     </div>

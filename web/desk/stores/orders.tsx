@@ -1,4 +1,7 @@
-/** Where the online orders are whose units lie in stores. */
+/**
+ * What the stores have to deliver. Most are parts of orders, and link to these. Sales at the portals
+ * and of releases up to 0.2.0 have no order, so they are ended here.
+ */
 import { useState } from 'preact/hooks'
 import {
   openOrderStates,
@@ -49,11 +52,11 @@ export function Orders({ stores, round, onChange }: Props) {
   const [show, setShow] = useState<'all' | 'open'>('all')
   const nameOf = (id: number): string => isolated(stores.find((one) => one.id === id)?.name ?? '')
   return (
-    <section class="card stack" aria-label="Orders">
+    <section class="card stack" aria-label="Deliveries">
       <div class="row spread">
-        <h2>Orders</h2>
+        <h2>Deliveries</h2>
         <Choice
-          label="Which orders"
+          label="Which deliveries"
           value={show}
           options={choices}
           onChange={(value) => setShow(value as typeof show)}
@@ -70,12 +73,19 @@ export function Orders({ stores, round, onChange }: Props) {
       <LiveList<StoreOrderBody>
         version={`${round} ${show}`}
         firstPage={(query) => seller.listStoreOrders({ ...query, show })}
-        whenEmpty="An order shows up here when somebody buys an item that lies in stores."
+        whenEmpty="A delivery shows up here when somebody buys an item that lies in stores."
       >
         {(order) => (
           <li key={order.id} class="stack tight">
             <div class="row spread">
-              <strong>Order {order.id}</strong>
+              {order.orderId === undefined ? (
+                <strong>Order {order.id}</strong>
+              ) : (
+                <a href={`/orders/${order.orderId}`}>
+                  <strong>Order {order.orderId}</strong>
+                  {order.id !== order.orderId && ` (part ${order.id})`}
+                </a>
+              )}
               <Badge tone={tones[order.state]}>{whereIs(order, nameOf)}</Badge>
             </div>
             {listed(order.lines.map(({ quantity, name }) => `${quantity} × ${isolated(name)}`))}
@@ -84,24 +94,42 @@ export function Orders({ stores, round, onChange }: Props) {
               {order.passedBy.length > 0 && `Passed on by ${listed(order.passedBy.map(nameOf))}. `}
               {order.reason}
             </small>
-            {openOrderStates.some((state) => state === order.state) && (
-              <div class="row">
-                {(order.state === 'warehouse' || order.isRestored) && (
-                  <Button onClick={() => end(order.id, 'delivered')}>
-                    {order.state === 'warehouse' ? 'I have delivered it' : 'It is delivered'}
-                  </Button>
-                )}
-                {order.isRestored && (
-                  <Button onClick={() => end(order.id, 'waiting')}>Not delivered: go on</Button>
-                )}
-                <Button look="quiet" onClick={() => setCancelling(order.id)}>
-                  Cancel order {order.id}
-                </Button>
-              </div>
-            )}
+            <Endings
+              order={order}
+              onEnd={(state) =>
+                state === 'cancelled' ? setCancelling(order.id) : end(order.id, state)
+              }
+            />
           </li>
         )}
       </LiveList>
     </section>
+  )
+}
+
+type EndingsProps = {
+  readonly order: StoreOrderBody
+  readonly onEnd: (state: OrderEnding) => void
+}
+
+/** A part of an order is shipped or cancelled on that order's page, where the address is. */
+function Endings({ order: { id, orderId, state, isRestored }, onEnd }: EndingsProps) {
+  const isAlone = orderId === undefined && openOrderStates.some((open) => open === state)
+  if (!isAlone && !isRestored) return null
+  const isOwn = state === 'warehouse'
+  return (
+    <div class="row">
+      {(isOwn ? isAlone : isRestored) && (
+        <Button onClick={() => onEnd('delivered')}>
+          {isOwn ? 'I have delivered it' : 'It is delivered'}
+        </Button>
+      )}
+      {isRestored && <Button onClick={() => onEnd('waiting')}>Not delivered: go on</Button>}
+      {isAlone && (
+        <Button look="quiet" onClick={() => onEnd('cancelled')}>
+          Cancel order {id}
+        </Button>
+      )}
+    </div>
   )
 }

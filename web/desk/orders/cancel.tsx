@@ -1,0 +1,65 @@
+/** The dialog in which a seller cancels open units. It says what the buyer gets back. */
+import { orderLimits } from '../../../common/orders/orders.ts'
+import { Button, Field, Form, Notice } from '../../kit/components.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { unitsText } from '../../kit/orders.tsx'
+import { seller } from '../seller.ts'
+import { UnitFields, useChosenUnits } from './chosen-units.tsx'
+import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
+import { openOf, refundOf, takenFromStores } from './units.ts'
+
+export function CancelDialog(props: DecisionProps) {
+  const decision = useDecision(props)
+  const { order, isBusy, isFixed } = decision
+  const most = openOf(order)
+  const chosen = useChosenUnits(order, { usual: order.cancellation?.lines ?? most, most })
+  const lines = chosen.units
+  const { goods, postage } = refundOf(order, lines)
+  const total = moneyText({ amount: goods + postage })
+  const accepted = takenFromStores(order, lines)
+  const cancel = (reason: string) =>
+    decision.send(
+      (options) => seller.cancelOrder(order.id, { lines, reason }, options),
+      `${total} for order ${order.id} is on its way back to the buyer.`,
+    )
+  const title = `Cancel order ${order.id}?`
+  return (
+    <DecisionDialog title={title} decision={decision} isPossible={most.length > 0}>
+      <Form onSubmit={(text) => lines.length > 0 && cancel(text('reason'))}>
+        <UnitFields legend="To cancel" chosen={chosen} isFixed={isFixed} />
+        <Field
+          label="Reason"
+          name="reason"
+          dir="auto"
+          autofocus
+          maxLength={orderLimits.reason}
+          readOnly={isFixed}
+          hint="Optional. The buyer sees it."
+        />
+        {accepted.length > 0 && (
+          <Notice tone="warning">
+            A store has accepted {unitsText(order, accepted)}, and may have handed that over while
+            offline. Ask the store first: the buyer is refunded either way.
+          </Notice>
+        )}
+        {order.isRestored && (
+          <Notice tone="warning">
+            This order is from a backup. Make sure that it has not been shipped since.
+          </Notice>
+        )}
+        {lines.length > 0 && (
+          <p>
+            The buyer gets <strong>{total}</strong> back
+            {postage > 0 && `, including ${moneyText({ amount: postage })} of postage`}.{' '}
+            {postage < order.postage.amount && 'You keep the postage. '}
+            The units are for sale again.
+          </p>
+        )}
+        <DecisionProblem decision={decision} />
+        <Button type="submit" look="danger" isBusy={isBusy} isOff={lines.length === 0}>
+          Cancel and refund {lines.length > 0 && total}
+        </Button>
+      </Form>
+    </DecisionDialog>
+  )
+}

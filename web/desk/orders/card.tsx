@@ -1,0 +1,135 @@
+/** An order with all that a seller needs to pack it, and the buttons that decide about it. */
+import { Check, Printer, Truck } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import { Badge, Button, Notice } from '../../kit/components.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { OrderBadges, unitsText } from '../../kit/orders.tsx'
+import { timeText } from '../../kit/words.ts'
+import { CancelDialog } from './cancel.tsx'
+import { Destination, Lines, Wishes, Words } from './facts.tsx'
+import { type ReturnAnswer, ReturnDialog } from './return.tsx'
+import { ShipDialog } from './ship.tsx'
+import { shippable, toPack } from './units.ts'
+import { ageText } from './words.ts'
+
+/** A pressed button. The page holds it, because its dialog must outlast the order's card. */
+export type Task = { readonly seen: OrderBody; readonly to: 'ship' | 'cancel' | ReturnAnswer }
+
+export function TaskDialog(props: { readonly task: Task; readonly onClose: () => void }) {
+  const { to, seen } = props.task
+  if (to === 'ship') return <ShipDialog seen={seen} onClose={props.onClose} />
+  if (to === 'cancel') return <CancelDialog seen={seen} onClose={props.onClose} />
+  return <ReturnDialog seen={seen} onClose={props.onClose} {...to} />
+}
+
+type Props = { readonly order: OrderBody; readonly onTask: (task: Task) => void }
+
+export function OrderCard({ order, onTask, title }: Props & { readonly title: ComponentChildren }) {
+  const { id, placedAt, total, state } = order
+  return (
+    <article class="card stack" aria-label={`Order ${id}`}>
+      <div class="row spread">
+        <div class="row">
+          {title}
+          <OrderBadges order={order} />
+          {order.boughtAt && <Badge>Bought at {order.boughtAt}</Badge>}
+          {order.delivery === 'pickup' && <Badge>Pickup</Badge>}
+          {order.delivery === 'none' && state === 'open' && (
+            <Badge tone="warning">No address</Badge>
+          )}
+        </div>
+        <small class="muted">
+          <time dateTime={placedAt} title={timeText(placedAt)}>
+            {ageText(placedAt)}
+          </time>{' '}
+          · {moneyText(total)}
+        </small>
+      </div>
+      <Requests order={order} onTask={onTask} />
+      <div class="order-body">
+        <div class="stack tight">
+          <Destination order={order} />
+          <Wishes order={order} />
+        </div>
+        <Lines order={order} />
+        {state === 'open' && <Actions order={order} onTask={onTask} />}
+      </div>
+    </article>
+  )
+}
+
+function Actions({ order, onTask }: Props) {
+  const isOwn = toPack(order).length > 0
+  const isPickup = order.delivery === 'pickup'
+  const verb = isPickup ? 'Hand over' : 'Ship'
+  return (
+    <div class="order-actions">
+      {shippable(order).length > 0 && (
+        <Button
+          look={isOwn ? 'primary' : 'plain'}
+          icon={isPickup ? Check : Truck}
+          onClick={() => onTask({ seen: order, to: 'ship' })}
+        >
+          {isOwn ? verb : `${verb} yourself`}
+        </Button>
+      )}
+      {isOwn && (
+        <a class="button" href={`/orders/${order.id}/slip`}>
+          <Printer size={18} /> Slip
+        </a>
+      )}
+      <Button look="quiet" onClick={() => onTask({ seen: order, to: 'cancel' })}>
+        Cancel
+      </Button>
+    </div>
+  )
+}
+
+/** What waits for an answer, or must be known before packing. */
+function Requests({ order, onTask }: Props) {
+  const { cancellation, isRestored, returns, parts, pickup } = order
+  const button = (text: string, to: Task['to']) => (
+    <Button onClick={() => onTask({ seen: order, to })}>{text}</Button>
+  )
+  return (
+    <>
+      {isRestored && (
+        <Notice tone="warning">
+          This order is from a backup, and may have been shipped since. If so, only mark it as
+          shipped.{' '}
+          {parts.length > 0 && <a href="/stores">Say what has become of the stores’ parts.</a>}
+        </Notice>
+      )}
+      {cancellation?.lines && (
+        <Notice tone="warning" action={isRestored && button('Agree', 'cancel')}>
+          The buyer asks to cancel {unitsText(order, cancellation.lines)}.{' '}
+          <Words text={cancellation.reason} />{' '}
+          {!isRestored && 'The till agrees when it is online, unless it has handed that over.'}
+        </Notice>
+      )}
+      {pickup && toPack(order).length > 0 && (
+        <p class="muted">
+          Bring {unitsText(order, toPack(order))} to <bdi>{pickup.name}</bdi>. Press “Hand over”
+          when the buyer collects it.
+        </p>
+      )}
+      {returns
+        .filter(({ state }) => state === 'requested')
+        .map((asked) => (
+          <Notice
+            key={asked.number}
+            tone="warning"
+            action={
+              <div class="row">
+                {button('Refund', { asked, state: 'refunded' })}
+                {button('Decline', { asked, state: 'declined' })}
+              </div>
+            }
+          >
+            The buyer wants to return {unitsText(order, asked.lines)}. <Words text={asked.reason} />
+          </Notice>
+        ))}
+    </>
+  )
+}

@@ -1,0 +1,74 @@
+/** The fields in which a seller chooses some of the units of an order. */
+import { useState } from 'preact/hooks'
+import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
+import { isolated } from '../../kit/words.ts'
+import { countOf, type OrderLine, unitsBy } from './units.ts'
+
+type Row = { readonly line: OrderLine; readonly text: string; readonly most: number }
+
+export type ChosenUnits = {
+  readonly rows: readonly Row[]
+  /** Empty while a field is wrong. */
+  readonly units: OrderUnits
+  type(itemId: string, text: string): void
+}
+
+const isRight = ({ text, most }: Row): boolean => /^\d*$/.test(text.trim()) && Number(text) <= most
+
+/** A field shows its part of `usual` until the seller types into it. */
+export function useChosenUnits(
+  order: OrderBody,
+  { usual, most }: { readonly usual: OrderUnits; readonly most: OrderUnits },
+): ChosenUnits {
+  const [typed, setTyped] = useState<Readonly<Record<string, string>>>({})
+  const rows = order.lines
+    .map((line) => ({
+      line,
+      text: typed[line.itemId] ?? String(countOf(line.itemId, usual)),
+      most: countOf(line.itemId, most),
+    }))
+    .filter((row) => row.most > 0)
+  const quantityOf = (line: OrderLine) => Number(rows.find((row) => row.line === line)?.text ?? 0)
+  return {
+    rows,
+    units: rows.every(isRight) ? unitsBy(order, quantityOf) : [],
+    type: (itemId, text) => setTyped((before) => ({ ...before, [itemId]: text })),
+  }
+}
+
+type Props = { readonly legend: string; readonly chosen: ChosenUnits; readonly isFixed?: boolean }
+
+export function UnitFields({ legend, chosen, isFixed = false }: Props) {
+  const { rows, units } = chosen
+  return (
+    <fieldset class="chosen-units">
+      <legend>{legend}</legend>
+      {rows.map((row) => (
+        <div key={row.line.itemId}>
+          <span>
+            <bdi>{row.line.name}</bdi>
+            {!isRight(row) && (
+              <small class="bad-text" role="alert">
+                Write a number from 0 to {row.most}.
+              </small>
+            )}
+          </span>
+          <input
+            aria-label={`Units of ${isolated(row.line.name)}`}
+            aria-invalid={!isRight(row)}
+            inputMode="numeric"
+            autocomplete="off"
+            value={row.text}
+            readOnly={isFixed}
+            onFocus={(event) => event.currentTarget.select()}
+            onInput={(event) => chosen.type(row.line.itemId, event.currentTarget.value)}
+          />
+          <span class="muted figure">of {row.most}</span>
+        </div>
+      ))}
+      {units.length === 0 && rows.every(isRight) && (
+        <small class="muted">Choose at least one unit.</small>
+      )}
+    </fieldset>
+  )
+}

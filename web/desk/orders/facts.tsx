@@ -1,0 +1,168 @@
+/** What an order says: where it goes, what is in it, and what has happened to it. */
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import { Badge } from '../../kit/components.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { Address, unitsText } from '../../kit/orders.tsx'
+import { isolated, timeText } from '../../kit/words.ts'
+import { countOf, type OrderLine } from './units.ts'
+import { cancellerTexts, partText } from './words.ts'
+
+type Props = { readonly order: OrderBody }
+
+export function Destination({ order }: Props) {
+  const { address, pickup, delivery, state } = order
+  if (address !== null) return <Address address={address} />
+  if (pickup !== null) {
+    return (
+      <div class="address">
+        <div>
+          Pickup at <bdi>{pickup.name}</bdi>
+        </div>
+        <bdi>{pickup.where}</bdi>
+      </div>
+    )
+  }
+  if (delivery === 'shipping') return <p class="muted">The address has been erased.</p>
+  return (
+    <div class="address">
+      <div>No address</div>
+      The buyer has given none.{state === 'open' && ' You may cancel this order.'}
+    </div>
+  )
+}
+
+/** What the buyer has said for the carrier. */
+export function Wishes({ order: { contact, shippingMethod } }: Props) {
+  return (
+    <>
+      {contact && (
+        <small class="muted">
+          Contact: <bdi>{contact}</bdi>
+        </small>
+      )}
+      {shippingMethod && (
+        <small class="muted">
+          Asks for: <bdi>{shippingMethod}</bdi>
+        </small>
+      )}
+    </>
+  )
+}
+
+/** In an open order, the large number is what is still open. */
+export function Lines({ order }: Props) {
+  return (
+    <ul class="order-lines">
+      {order.lines.map((line) => {
+        const { itemId, name, sku, quantity, open, price } = line
+        const isDone = order.state === 'open' && open === 0
+        return (
+          <li key={itemId} class={isDone ? 'muted' : ''}>
+            <strong class="figure">{open || quantity} ×</strong>
+            <div>
+              <bdi>{name}</bdi>
+              <div class="row">
+                <small class="muted">
+                  {sku ? `SKU ${isolated(sku)}` : `Item ${itemId}`} · {moneyText(price)}
+                </small>
+                <Whereabouts order={order} line={line} />
+              </div>
+            </div>
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+function Whereabouts({ order, line }: Props & { readonly line: OrderLine }) {
+  const { itemId, quantity, open } = line
+  const ends = (['shipped', 'cancelled', 'returned'] as const).filter(
+    // The badge of the order says it for whole lines.
+    (end) => line[end] > 0 && !(end === order.state && line[end] === quantity),
+  )
+  return (
+    <>
+      {ends.map((end) => (
+        <Badge key={end}>
+          {line[end]} of {quantity} {end}
+        </Badge>
+      ))}
+      {order.parts.map((part) => {
+        const units = countOf(itemId, part.lines)
+        if (units === 0) return null
+        return (
+          <Badge key={part.id} tone={part.state === 'accepted' ? 'good' : 'warning'}>
+            {partText(part)}
+            {units < open && `: ${units} of ${open}`}
+          </Badge>
+        )
+      })}
+    </>
+  )
+}
+
+export function shipmentText(order: OrderBody, shipment: OrderBody['shipments'][number]): string {
+  const { storeName, carrier, trackingNumber } = shipment
+  if (storeName !== null) return `Handed over by ${isolated(storeName)}`
+  if (order.delivery === 'pickup') return 'Collected'
+  const by = carrier === null ? 'Shipped' : `Shipped with ${isolated(carrier)}`
+  return trackingNumber === null ? by : `${by}, ${isolated(trackingNumber)}`
+}
+
+export function History({ order }: Props) {
+  const { id, placedAt, purchaseId, shipments, cancellation, returns } = order
+  return (
+    <ul class="lines">
+      <li class="stack tight">
+        <strong>Ordered</strong>
+        <small class="muted">
+          {timeText(placedAt)} · purchase {purchaseId}
+        </small>
+      </li>
+      {shipments.map((shipment, place) => (
+        <li key={`shipment ${place}`} class="stack tight">
+          <strong>{shipmentText(order, shipment)}</strong>
+          {unitsText(order, shipment.lines)}
+          <small class="muted">
+            {timeText(shipment.shippedAt)} ·{' '}
+            <a href={`/orders/${id}/slip?shipment=${place + 1}`}>Slip of parcel {place + 1}</a>
+          </small>
+        </li>
+      ))}
+      {cancellation !== null && cancellation.state !== 'requested' && (
+        <li class="stack tight">
+          <strong>
+            {cancellation.state === 'declined'
+              ? 'The buyer wanted to cancel, but the units had left'
+              : `${cancellerTexts[cancellation.by]} cancelled ${order.state === 'cancelled' ? 'it' : 'a part'}`}
+          </strong>
+          <Words text={cancellation.reason} />
+        </li>
+      )}
+      {returns.map(({ number, state, lines, reason, answer, requestedAt }) => (
+        <li key={`return ${number}`} class="stack tight">
+          <strong>Return {state}</strong>
+          <span>
+            {unitsText(order, lines)}: <Words text={reason} />
+          </span>
+          {answer && (
+            <span>
+              Your answer: <Words text={answer} />
+            </span>
+          )}
+          <small class="muted">Requested {timeText(requestedAt)}</small>
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+/** Those of the buyer or the seller. */
+export function Words({ text }: { readonly text: string | null }) {
+  return text ? (
+    <q>
+      <bdi>{text}</bdi>
+    </q>
+  ) : null
+}

@@ -1,0 +1,82 @@
+/** Stands in place of the open orders when there are none. A new seller learns what to do first. */
+import { Circle, CircleCheck, PackageCheck } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import { Empty } from '../../kit/components.tsx'
+import { Loaded, useLoad } from '../../kit/loading.tsx'
+import { news, seller, session } from '../seller.ts'
+import { isAnywhereForFree } from '../shipping/draft.ts'
+
+async function progress() {
+  const [items, orders, terms] = await Promise.all([
+    seller.listItems({ availability: 'all', limit: 1 }),
+    seller.listOrders({ limit: 1 }),
+    seller.shipping(),
+  ])
+  return {
+    hasItems: items.items.length > 0,
+    hasOrders: orders.items.length > 0,
+    hasTerms: !isAnywhereForFree(terms),
+  }
+}
+
+export function NothingToShip() {
+  const steps = useLoad(String(news.items.value), () => session.call(progress))
+  return (
+    <Loaded from={steps}>
+      {({ hasItems, hasOrders, hasTerms }) =>
+        hasOrders || (hasItems && hasTerms) ? (
+          <Empty icon={PackageCheck} title="Nothing to ship">
+            <p>A new order shows up here the moment it is paid.</p>
+          </Empty>
+        ) : (
+          <section class="card stack" aria-label="First steps">
+            <h2>No orders yet</h2>
+            <ol class="lines">
+              <Step isDone={hasItems} title="Add your items">
+                <p class="muted">{hasItems ? 'Buyers can find them.' : 'You have no items yet.'}</p>
+                <div class="row">
+                  <a class={`button ${hasItems ? '' : 'primary'}`} href="/items/new">
+                    Put up an item
+                  </a>
+                  <a class="button" href="/import">
+                    Import a catalogue
+                  </a>
+                </div>
+              </Step>
+              <Step isDone={hasTerms} title="Say where you ship, and for how much">
+                {!hasTerms && <p class="muted">Until then, you ship anywhere for free.</p>}
+                <div class="row">
+                  <a class={`button ${hasItems ? 'primary' : ''}`} href="/shipping">
+                    Set shipping terms
+                  </a>
+                </div>
+              </Step>
+              <Step isDone={false} title="Ship your first order">
+                <p class="muted">It shows up here the moment it is paid.</p>
+              </Step>
+            </ol>
+          </section>
+        )
+      }
+    </Loaded>
+  )
+}
+
+type StepProps = {
+  readonly isDone: boolean
+  readonly title: string
+  readonly children: ComponentChildren
+}
+
+function Step({ isDone, title, children }: StepProps) {
+  return (
+    <li class={`first-step ${isDone ? 'done' : ''}`}>
+      {isDone ? <CircleCheck size={24} /> : <Circle size={24} />}
+      <h3>
+        {title}
+        {isDone && <span class="unseen"> (done)</span>}
+      </h3>
+      {children}
+    </li>
+  )
+}

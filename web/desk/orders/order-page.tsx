@@ -1,0 +1,105 @@
+/** The page of one order, and the way to it from a sale. */
+import { ReceiptText } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import { Empty } from '../../kit/components.tsx'
+import { Heading, NotFound } from '../../kit/frame.tsx'
+import { Loaded, useLoad } from '../../kit/loading.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { hasCode } from '../../kit/words.ts'
+import { news, seller, session } from '../seller.ts'
+import { OrderCard, type Task, TaskDialog } from './card.tsx'
+import { History } from './facts.tsx'
+
+type IdProps = { readonly id: string }
+
+/** Loads the order again whenever the desk has looked for changes. Give it `id` as its key. */
+export function LiveOrder(
+  props: IdProps & { readonly children: (order: OrderBody) => ComponentChildren },
+) {
+  const order = useLoad(String(news.orders.value), () => findOrder(props.id))
+  return <Loaded from={order}>{(found) => (found ? props.children(found) : <NotFound />)}</Loaded>
+}
+
+async function findOrder(id: string): Promise<OrderBody | null> {
+  if (!/^[1-9]\d{0,14}$/.test(id)) return null
+  return await session
+    .call(() => seller.getOrder(Number(id)))
+    .catch((error) => (hasCode(error, 'ORDER_NOT_FOUND') ? null : Promise.reject(error)))
+}
+
+export function OrderPage({ id }: IdProps) {
+  const [task, setTask] = useState<Task>()
+  return (
+    <>
+      {task && <TaskDialog task={task} onClose={() => setTask(undefined)} />}
+      <LiveOrder key={id} id={id}>
+        {(order) => (
+          <>
+            <Heading title={`Order ${order.id}`}>
+              <a href="/">Back to your orders</a>
+            </Heading>
+            <OrderCard order={order} onTask={setTask} title={null} />
+            <div class="with-side">
+              <section class="card stack" aria-label="History">
+                <h2>History</h2>
+                <History order={order} />
+              </section>
+              <Amounts order={order} />
+            </div>
+          </>
+        )}
+      </LiveOrder>
+    </>
+  )
+}
+
+function Amounts({ order: { total, postage, refunded } }: { readonly order: OrderBody }) {
+  const amounts = [
+    ['Goods', total.amount - postage.amount],
+    ['Postage', postage.amount],
+    ['Paid', total.amount],
+    ...(refunded.amount > 0 ? [['Refunded', refunded.amount] as const] : []),
+  ] as const
+  return (
+    <section class="card stack" aria-label="Payment">
+      <h2>Payment</h2>
+      <dl class="stack tight">
+        {amounts.map(([name, amount]) => (
+          <div key={name} class="row spread">
+            <dt>{name}</dt>
+            <dd class="figure">{moneyText({ amount })}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  )
+}
+
+/** A sale knows only its purchase, of which a seller has at most one order. */
+export function OrderOfPurchasePage() {
+  const { query, route } = useLocation()
+  const purchaseId = query.purchase ?? ''
+  const found = useLoad(purchaseId, () => session.call(() => seller.listOrders({ purchaseId })))
+  const id = found.value?.items[0]?.id
+  useEffect(() => void (id && route(`/orders/${id}`, true)), [id])
+  return (
+    <Loaded from={found}>
+      {() =>
+        id === undefined && (
+          <>
+            <Heading title="A sale without an order" />
+            <Empty icon={ReceiptText} title="This sale has no order">
+              <p>
+                It was made at a portal, or before the marketplace had orders. If a store delivers
+                it, you find it with <a href="/stores">your stores</a>.
+              </p>
+            </Empty>
+          </>
+        )
+      }
+    </Loaded>
+  )
+}

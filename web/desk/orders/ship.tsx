@@ -1,0 +1,88 @@
+/** The dialog in which a seller says that a parcel has left, or that the buyer has collected it. */
+import { orderLimits } from '../../../common/orders/orders.ts'
+import { Button, Field, Form, Notice } from '../../kit/components.tsx'
+import { unitsText } from '../../kit/orders.tsx'
+import { stored } from '../../kit/settings.ts'
+import { seller } from '../seller.ts'
+import { UnitFields, useChosenUnits } from './chosen-units.tsx'
+import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
+import { Destination } from './facts.tsx'
+import { countOf, shippable, toPack, unitsBy } from './units.ts'
+
+const lastCarrier = stored<string>('carrier')
+
+export function ShipDialog(props: DecisionProps) {
+  const decision = useDecision(props)
+  const { order, isBusy, isFixed } = decision
+  const [own, most] = [toPack(order), shippable(order)]
+  const chosen = useChosenUnits(order, { usual: toPack(props.seen).length > 0 ? own : most, most })
+  const lines = chosen.units
+  const later = unitsBy(order, ({ itemId, open }) => open - countOf(itemId, lines))
+  const isPickup = order.delivery === 'pickup'
+  const ship = (text: (name: string) => string) => {
+    const parcel = { lines, carrier: text('carrier'), trackingNumber: text('trackingNumber') }
+    if (!isPickup) lastCarrier.write(parcel.carrier)
+    const what = later.length > 0 ? 'A part of order' : 'Order'
+    return decision.send(
+      (options) => seller.shipOrder(order.id, parcel, options),
+      `${what} ${order.id} is ${isPickup ? 'collected' : 'shipped'}.`,
+    )
+  }
+  const title = `${isPickup ? 'Hand over' : 'Ship'} order ${order.id}`
+  return (
+    <DecisionDialog title={title} decision={decision} isPossible={most.length > 0}>
+      <Form onSubmit={(text) => lines.length > 0 && ship(text)}>
+        <Destination order={order} />
+        <UnitFields
+          legend={isPickup ? 'Collected by the buyer' : 'In this parcel'}
+          chosen={chosen}
+          isFixed={isFixed}
+        />
+        {lines.length > 0 && later.length > 0 && (
+          <small class="muted">Stays open: {unitsText(order, later)}.</small>
+        )}
+        {lines.some(({ itemId, quantity }) => quantity > countOf(itemId, own)) && (
+          <Notice tone="plain">
+            Some of these units are meant for a store. They will come from your warehouse instead.
+          </Notice>
+        )}
+        {order.cancellation?.lines && (
+          <Notice tone="warning">
+            The buyer asks to cancel {unitsText(order, order.cancellation.lines)}.
+          </Notice>
+        )}
+        {!isPickup && <CarrierFields isFixed={isFixed} />}
+        <DecisionProblem decision={decision} />
+        <Button type="submit" look="primary" isBusy={isBusy} isOff={lines.length === 0}>
+          Mark as {isPickup ? 'collected' : 'shipped'}
+        </Button>
+      </Form>
+    </DecisionDialog>
+  )
+}
+
+/** The tracking number has the focus, so one scan of the label ships the parcel. */
+function CarrierFields({ isFixed }: { readonly isFixed: boolean }) {
+  return (
+    <div class="carrier">
+      <Field
+        label="Carrier"
+        name="carrier"
+        dir="auto"
+        defaultValue={lastCarrier.read() ?? ''}
+        maxLength={orderLimits.carrier}
+        readOnly={isFixed}
+        hint="Optional."
+      />
+      <Field
+        label="Tracking number"
+        name="trackingNumber"
+        autocomplete="off"
+        autofocus
+        maxLength={orderLimits.trackingNumber}
+        readOnly={isFixed}
+        hint="Optional. Type or scan it."
+      />
+    </div>
+  )
+}
