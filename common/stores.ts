@@ -1,5 +1,6 @@
 /** What the products group, the seller servers and the tills say to each other about stores. */
 import type { Money } from './money.ts'
+import type { Address, Recipient } from './orders/address.ts'
 
 export const storeLimits = {
   /** Of one seller. */
@@ -107,8 +108,18 @@ export const mustCount = (shelf: ShelfUnits & { readonly countRound: number }, r
 
 export type OrderLine = Units & { readonly name: string }
 
-export type TillOrder = {
+/** What a store delivers is a *part* of an order. Only its first part has the order's number. */
+export type Part = {
   readonly id: number
+  /** The number that seller and buyer know. Missing for the portals, and for sales up to 0.2.0. */
+  readonly orderId?: number | undefined
+}
+
+/** `12`, or `12 (part 15)`. */
+export const orderNumber = ({ id, orderId = id }: Part): string =>
+  orderId === id ? `${id}` : `${orderId} (part ${id})`
+
+export type TillOrder = Part & {
   /** Numbers all offers. An answer counts only for the offer that the cashier has seen. */
   readonly offer: number
   readonly state: 'offered' | 'accepted'
@@ -118,7 +129,15 @@ export type TillOrder = {
   readonly answerBy: string | null
   /** As in StoreOrderBody. Its offer does not end. */
   readonly isRestored?: true | undefined
+  /** Missing: as `none`. */
+  readonly delivery?: 'shipping' | 'pickup' | 'none' | undefined
+  /** The buyer wants to cancel its units. The till agrees by giving it up. */
+  readonly cancelRequest?: 'all' | 'some' | undefined
 }
+
+/** Where an accepted order goes. It is never part of the news, which tills keep for long. */
+export type TillAddress = Pick<TillOrder, 'id' | 'offer'> &
+  Pick<Recipient, 'contact' | 'shippingMethod'> & { readonly address: Address }
 
 /** A store at one moment, for its till. */
 export type TillNews = {
@@ -189,8 +208,7 @@ export type StoreOrderState = (typeof storeOrderStates)[number]
 /** Somebody has yet to deliver it. */
 export const openOrderStates = ['waiting', 'offered', 'accepted', 'warehouse'] as const
 
-export type StoreOrderBody = {
-  readonly id: number
+export type StoreOrderBody = Part & {
   readonly purchaseId: string
   readonly state: StoreOrderState
   readonly storeId: number | null

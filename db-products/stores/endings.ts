@@ -1,7 +1,7 @@
 /** The commands that end an order other than at a till: for its seller, or after its refund. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { orderEndings } from '../../common/stores.ts'
+import { orderEndings, orderNumber } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -45,6 +45,9 @@ export const endingCalls = {
   }),
 }
 
+const nameOf = ({ id, order_id }: StoreOrderRow): string =>
+  `Order ${orderNumber({ id, orderId: order_id ?? id })}`
+
 async function endOrder(
   { sellerId, id, state }: z.output<typeof ending>,
   tables: TableSession,
@@ -69,7 +72,7 @@ async function noteDelivery(
 ): Promise<Outcome<object>> {
   if (order.state === 'warehouse') await putDelivered(order, tables, groupTimeMs)
   else if (!isRestored(order)) {
-    const message = `Order ${order.id} is for a store to deliver, not for your warehouse`
+    const message = `${nameOf(order)} is for a store to deliver, not for your warehouse`
     return refuse('ORDER_NOT_FOUND', { message })
   } else if (order.store_id !== null) await deliver(order, tables, groupTimeMs)
   else {
@@ -86,7 +89,7 @@ async function resume(
   groupTimeMs: number,
 ): Promise<Outcome<object>> {
   if (!isRestored(order)) {
-    const message = `Order ${order.id} is not held up by a restore, and goes on by itself`
+    const message = `${nameOf(order)} is not held up by a restore, and goes on by itself`
     return refuse('ORDER_NOT_FOUND', { message })
   }
   const usual = { ...order, setback: null, placed_at_ms: groupTimeMs }

@@ -3,6 +3,7 @@
  * as JSON in a string, which older servers expect. New calls use typed messages.
  */
 import { itemId } from '../../common/ids.ts'
+import { unitsIn } from '../../common/money.ts'
 import type {
   OrderLine,
   ReceiptBody,
@@ -14,6 +15,8 @@ import type {
 } from '../../common/stores.ts'
 import type { JsonList__Output, JsonReply__Output } from '../gen/index.ts'
 import type { ItemRow } from '../items/tables.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
+import { atMost } from '../orders/units.ts'
 import { isOnline } from './routing.ts'
 import {
   isRestored,
@@ -111,6 +114,7 @@ export function showOrder(order: StoreOrderRow): StoreOrderBody {
   const hasReason = state === 'refunding' || state === 'cancelled' || isRestored(order)
   return {
     id,
+    ...(order.order_id !== null && { orderId: order.order_id }),
     purchaseId: order.purchase_id,
     state,
     storeId: order.store_id,
@@ -125,7 +129,24 @@ export function showOrder(order: StoreOrderRow): StoreOrderBody {
 /** Tills take an order without a time for accepted, so an offer that does not end has this one. */
 const NEVER_MS = Date.UTC(9999, 11, 31)
 
-export function showOffer(order: StoreOrderRow): TillOrder {
+/** What a till needs of the order that it has a part of. */
+export type Whole = Pick<
+  SellerOrderRow,
+  'id' | 'address_id' | 'pickup' | 'cancel_request' | 'is_restored'
+>
+
+function showWhole({ state, lines }: StoreOrderRow, whole: Whole): Partial<TillOrder> {
+  // After a restore, giving it up would grant nothing (orders/cancel.ts), and it would come back.
+  const wanted = state === 'accepted' && !whole.is_restored ? whole.cancel_request?.lines : []
+  const units = unitsIn(atMost(lines, wanted ?? []))
+  return {
+    orderId: whole.id,
+    delivery: whole.pickup ? 'pickup' : whole.address_id ? 'shipping' : 'none',
+    ...(units > 0 && { cancelRequest: units < unitsIn(lines) ? 'some' : 'all' }),
+  }
+}
+
+export function showOffer(order: StoreOrderRow, whole: Whole | undefined): TillOrder {
   const { id, offer, due_at_ms } = order
   return {
     id,
@@ -135,6 +156,7 @@ export function showOffer(order: StoreOrderRow): TillOrder {
     lines: order.lines.map(showLine),
     answerBy: order.state === 'accepted' ? null : timeOf(due_at_ms ?? NEVER_MS),
     ...(isRestored(order) && { isRestored: true }),
+    ...(whole && showWhole(order, whole)),
   }
 }
 

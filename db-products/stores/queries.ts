@@ -26,6 +26,7 @@ import {
   showStock,
   showStore,
   timeOf,
+  type Whole,
 } from './messages.ts'
 import {
   IS_OPEN,
@@ -55,6 +56,22 @@ export const storeQueries = {
       const news = await readNews(source, store, { ...asked, currency })
       const needsTouch = groupTimeMs() - (store.heard_at_ms ?? 0) >= TOUCH_AFTER_MS
       return { json: JSON.stringify(news), needsTouch }
+    },
+  }),
+
+  listTillAddresses: query({
+    callers: ['sellers'],
+    route: 'store',
+    refusals: ['UNAUTHENTICATED'],
+    shape: tillsStore,
+    async answer(asked, source) {
+      const { id: storeId, position } = await findTill(source, asked)
+      const [now] = await selectRows<NewsRow>(source.pool, 'news', newsSql, [storeId, position])
+      const parts = (now?.open ?? []).flatMap((part) => {
+        const addressId = part.state === 'accepted' && now && wholeOf(part, now)?.address_id
+        return addressId ? { id: part.id, offer: part.offer, addressId } : []
+      })
+      return { parts }
     },
   }),
 
@@ -103,7 +120,10 @@ async function findTill(
   throw new AppError('UNAUTHENTICATED', wrongKey(id))
 }
 
-type NewsRow = StoreRow & { changed: ShelfWithItem[]; open: StoreOrderRow[] }
+type NewsRow = StoreRow & { changed: ShelfWithItem[]; open: StoreOrderRow[]; wholes: Whole[] }
+
+const wholeOf = ({ order_id }: StoreOrderRow, { wholes }: NewsRow): Whole | undefined =>
+  wholes.find(({ id }) => id === order_id)
 
 const newsSql = `
   SELECT store.*,
@@ -115,11 +135,18 @@ const newsSql = `
      ) AS item
      WHERE shelf.store_id = store.id AND shelf.position > $2
        AND ($2 > 0 OR NOT item.is_removed OR own + online + promised > 0)) AS changed,
-    (SELECT coalesce(jsonb_agg(one ORDER BY one.id), '[]')
-     FROM state.store_orders AS one
-     WHERE one.id = ANY (ARRAY(SELECT (jsonb_array_elements(store.orders) ->> 'id')::bigint))
-    ) AS open
-  FROM state.stores AS store WHERE store.id = $1`
+    parts.open,
+    (SELECT coalesce(jsonb_agg(whole), '[]') FROM (
+       SELECT id, address_id, pickup, cancel_request, is_restored
+       FROM state.seller_orders WHERE id = ANY (parts.order_ids)
+     ) AS whole) AS wholes
+  FROM state.stores AS store
+  CROSS JOIN LATERAL (
+    SELECT coalesce(jsonb_agg(one ORDER BY one.id), '[]') AS open, array_agg(order_id) AS order_ids
+    FROM state.store_orders AS one
+    WHERE one.id = ANY (ARRAY(SELECT (jsonb_array_elements(store.orders) ->> 'id')::bigint))
+  ) AS parts
+  WHERE store.id = $1`
 
 /** What has changed since the till's `position`. Null: nothing. */
 async function readNews(
@@ -141,7 +168,7 @@ async function readNews(
     countRound: now.count_round,
     isWhole: since === 0,
     shelves: now.changed.map((shelf) => showShelf(shelf, currency)),
-    orders: now.open.map(showOffer),
+    orders: now.open.map((part) => showOffer(part, wholeOf(part, now))),
   }
 }
 

@@ -11,11 +11,13 @@ import {
   storeLimits,
   storeOrderStates,
   takesBack,
+  type TillAddress,
   type TillAnswer,
   type TillRequest,
 } from '../../common/stores.ts'
 import { fromZero, item, itemId, money, purchaseId, time } from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
+import { address, order } from '../../roles/api/orders.ts'
 
 const count = (description: string) => fromZero.meta({ description, examples: [3] })
 const flag = (description: string) => z.boolean().meta({ description })
@@ -26,6 +28,11 @@ const ifTrue = (description: string) => z.literal(true).meta({ description }).op
 const isRestored = ifTrue(
   'It is from a backup, and may be delivered already. No time limit ends it.',
 )
+const partId = count('The number of this part of an order.')
+const orderId = count(
+  'The number of the order, as seller and buyer know it. Sales at the portals have none.',
+).optional()
+const offer = count('An answer must name it.')
 const orderLine = z.object({ ...named, quantity: count('Units.') })
 
 const seconds = (limits: { min: number; usual: number; max: number }, description: string) =>
@@ -95,7 +102,8 @@ export const stock = z
 
 export const storeOrder = z
   .object({
-    id: count('The number of the order.'),
+    id: partId,
+    orderId,
     purchaseId,
     state: z.enum(storeOrderStates).meta({
       description:
@@ -209,16 +217,29 @@ export const tillAnswer = z.object({
       ),
       orders: z.array(
         z.object({
-          id: count('The number of the order.'),
-          offer: count('An answer must name it.'),
+          id: partId,
+          orderId,
+          offer,
           state: z.enum(['offered', 'accepted']),
           purchaseId,
           lines: z.array(orderLine),
           answerBy: time.nullable(),
           isRestored,
+          delivery: order.shape.delivery
+            .meta({ description: 'For `pickup`, the buyer names `orderId`. Missing: `none`.' })
+            .optional(),
+          cancelRequest: z
+            .enum(['all', 'some'])
+            .meta({ description: 'The buyer wants to cancel its units. `give-up` agrees.' })
+            .optional(),
         }),
       ),
     })
     .nullable()
     .meta({ description: 'The store after these reports. Null if nothing has changed.' }),
 }) satisfies z.ZodType<TillAnswer>
+
+export const tillAddress = z
+  .object({ id: partId, offer, address })
+  .extend(order.pick({ contact: true, shippingMethod: true }).shape)
+  .meta({ id: 'TillAddress' }) satisfies z.ZodType<TillAddress>

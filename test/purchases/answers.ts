@@ -115,6 +115,7 @@ export const productsAnswers: Answers = {
       {
         ...store,
         changed,
+        wholes: tables.all(sellerOrders),
         open: ordersIn(tables, (one) => !!store?.orders.some((at) => at.id === one.id)),
       },
     ]

@@ -1,4 +1,4 @@
-/** The REST operations of sellers for their stores. That of the tills is in reports.ts. */
+/** The REST operations of sellers for their stores. Those of tills have their own files. */
 import { type ZodType, z } from 'zod'
 import { orderEndings, storeLimits } from '../../../common/stores.ts'
 import type { JsonList__Output } from '../../../db-products/api.ts'
@@ -10,6 +10,7 @@ import { given, pageBody } from '../../../roles/server/wire.ts'
 import { beginWrite, type Call } from '../../../roles/server/writes.ts'
 import * as bodies from '../../api/store-bodies.ts'
 import type { SellerOptions } from '../options.ts'
+import { addAddresses } from './addresses.ts'
 import { addReports } from './reports.ts'
 
 export function addStores(api: Api, options: SellerOptions): void {
@@ -18,6 +19,7 @@ export function addStores(api: Api, options: SellerOptions): void {
   addEnding(api, options)
   addLists(api, options)
   addReports(api, options)
+  addAddresses(api, options)
 }
 
 const write = { tag: 'Stores', session: true, idempotent: true } as const
@@ -139,6 +141,7 @@ function addEnding(api: Api, options: SellerOptions): void {
       id: 'endOrder',
       summary: 'Cancel an open order, or say that you have delivered it from your warehouse',
       description:
+        'It concerns only this part of its order. ' +
         'The buyer of a cancelled order is refunded, and its units are for sale again. An order ' +
         'that `isRestored` can be `delivered` wherever it is, and `waiting` lets it go on as usual.',
       params: z.strictObject({ id: field.orderId }),

@@ -84,6 +84,7 @@ export async function openMarket(cluster: TestCluster) {
     setStock: () => ({ params, body: { itemId: '1-999999', own: 1 } }),
     endOrder: () => ({ params: { id: '999999' }, body: { state: 'cancelled' } }),
     listReceipts: () => ({ params }),
+    listTillAddresses: () => ({ params, token: tillKey }),
     sendReports: () => ({ params, token: tillKey, body: { epoch: 0, position: 0, reports: [] } }),
     showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
   }

@@ -46,7 +46,7 @@ export function outageContract(market: () => Market): void {
     market()
       .operations()
       .filter(({ id }) => !needNoGroup.includes(id))
-      .filter(({ id }) => (id === 'sendReports') === (who === 'tills'))
+      .filter(({ id }) => ['sendReports', 'listTillAddresses'].includes(id) === (who === 'tills'))
   /** A purchase that begins in the first test, and is answered while the next ones wait. */
   let accepted: Promise<Answer> | undefined
   /** They expire while a test waits for its time-out, and are then kept for 30 s. */

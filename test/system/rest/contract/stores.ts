@@ -46,7 +46,10 @@ export function storeContract(market: () => Market): void {
     expect(outcomeOf(await sell('removeItems', { body: { ids: [itemId] } }))).toBe(
       '409 STILL_IN_STORES',
     )
+    const addresses = () => sell('listTillAddresses', { params, token: key })
+    expect((await addresses()).body).toEqual({ items: [] })
     expect(outcomeOf(await sell('replaceStoreKey', { params }))).toBe('200')
+    expect(outcomeOf(await addresses())).toBe('401 UNAUTHENTICATED')
     expect(outcomeOf(await report())).toBe('401 UNAUTHENTICATED')
   })
 
