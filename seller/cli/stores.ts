@@ -3,6 +3,7 @@ import type { Command } from 'commander'
 import { formatMoney } from '../../common/money.ts'
 import {
   keptOf,
+  orderNumber,
   type ReceiptBody,
   returnsText,
   type StockBody,
@@ -28,6 +29,7 @@ import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { StoreKeyBody } from '../api/store-bodies.ts'
 import { connectCommand, stateOf, whereIs } from '../api/store-words.ts'
 import type { SellerClient } from '../api.ts'
+import { addEndings, linesText } from './store-endings.ts'
 
 type Context = CliContext<SellerClient>
 
@@ -161,11 +163,8 @@ function addStock(stores: Command, context: () => Context): void {
   )
 }
 
-const linesText = ({ lines }: Pick<StoreOrderBody, 'lines'>): string =>
-  lines.map(({ quantity, name }) => `${quantity} × ${name}`).join('; ')
-
 const orderColumns: readonly ShownColumn<StoreOrderBody>[] = [
-  figure('order', ({ id }) => id),
+  { title: 'order', value: orderNumber, align: 'right' },
   { title: 'placed at', value: ({ placedAt }) => shownTime(placedAt), mayDrop: true },
   { title: 'units', value: linesText, mayCut: true, fit: wrap },
   { title: 'where', value: (order) => whereIs(order, (id) => `store ${id}`) },
@@ -194,8 +193,8 @@ function addLists(stores: Command, context: () => Context): void {
         context().client.listStoreOrders({ ...query, show: open ? 'open' : 'all' })
       await showUpTo(limit, ask, context(), (all) => {
         printTable(context(), all, all, orderColumns, `There are no ${open ? 'open ' : ''}orders.`)
-        for (const { id, reason } of context().json ? [] : all) {
-          if (reason !== null) say(`Order ${id}: ${reason}`)
+        for (const part of context().json ? [] : all) {
+          if (part.reason !== null) say(`Order ${orderNumber(part)}: ${part.reason}`)
         }
         if (!context().json && all.some(({ isRestored }) => isRestored)) {
           const [yes, no] = ['delivered', 'resume'].map((one) =>
@@ -205,30 +204,7 @@ function addLists(stores: Command, context: () => Context): void {
         }
       })
     })
-  stores
-    .command('delivered')
-    .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
-    .description('say that an order of your warehouse, or a restored one, is delivered')
-    .action(async (id: number) => {
-      await context().client.endOrder(id, 'delivered')
-      printResult(context(), { id }, `Order ${id} is delivered.`)
-    })
-  stores
-    .command('resume')
-    .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
-    .description('let an order go on that is held up since a restore; nobody has delivered it')
-    .action(async (id: number) => {
-      await context().client.endOrder(id, 'waiting')
-      printResult(context(), { id }, `Order ${id} goes on.`)
-    })
-  stores
-    .command('cancel')
-    .argument('<order>', 'the number that "stores orders" shows', wholeNumber(1))
-    .description('cancel an order that is not delivered yet, and refund its buyer')
-    .action(async (id: number) => {
-      await context().client.endOrder(id, 'cancelled')
-      printResult(context(), { id }, `Order ${id} is cancelled. Its units are for sale again.`)
-    })
+  addEndings(stores, context)
   withLimit(stores.command('receipts').description('list its sales at the counter, newest first'))
     .argument(...storeOperand)
     .action(async (id: number, { limit }) => {

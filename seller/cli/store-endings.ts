@@ -1,0 +1,64 @@
+/** `stores delivered`, `resume` and `cancel`. Each concerns one part of an order. */
+import type { Command } from 'commander'
+import { type OrderEnding, orderNumber, type StoreOrderBody } from '../../common/stores.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
+import { withNextPages } from '../../roles/api/account-client.ts'
+import type { CliContext } from '../../roles/cli/context.ts'
+import { printResult, say } from '../../roles/cli/output.ts'
+import { wholeNumber } from '../../roles/cli/program.ts'
+import type { SellerClient } from '../api.ts'
+
+export const linesText = ({ lines }: Pick<StoreOrderBody, 'lines'>): string =>
+  lines.map(({ quantity, name }) => `${quantity} × ${name}`).join('; ')
+
+type Ending = { readonly state: OrderEnding; readonly description: string; readonly done: string }
+
+const endings: Readonly<Record<string, Ending>> = {
+  delivered: {
+    state: 'delivered',
+    description: 'say that an order of your warehouse, or a restored one, is delivered',
+    done: 'is delivered.',
+  },
+  resume: {
+    state: 'waiting',
+    description: 'let an order go on that is held up since a restore; nobody has delivered it',
+    done: 'goes on.',
+  },
+  cancel: {
+    state: 'cancelled',
+    description: 'cancel an order that is not delivered yet, and refund its buyer',
+    done: 'is cancelled. Its units are for sale again.',
+  },
+}
+
+/** A part that is older than so many open ones is named only by its own number. */
+const PARTS_READ = 1_000
+
+export function addEndings(stores: Command, context: () => CliContext<SellerClient>): void {
+  for (const [name, { state, description, done }] of Object.entries(endings)) {
+    stores
+      .command(name)
+      .argument('<order>', 'as in "stores orders"; for "12 (part 15)", give 15', wholeNumber(1))
+      .description(description)
+      .action(async (id: number) => {
+        const { client } = context()
+        const first = await client.listStoreOrders({ show: 'open', limit: 100 })
+        const { items: open } = await withNextPages(client, first, PARTS_READ)
+        const part = open.find((one) => one.id === id) ?? { id, orderId: undefined, lines: [] }
+        const { orderId } = part
+        const others = open.filter((one) => one.orderId === (orderId ?? id) && one !== part)
+        const subject =
+          orderId === undefined
+            ? `Order ${id}`
+            : `Order ${orderNumber(part)}: the part with ${oneLine(linesText(part))}`
+        try {
+          await client.endOrder(id, state)
+          printResult(context(), { id, orderId }, `${subject} ${done}`)
+        } finally {
+          for (const other of context().json ? [] : others) {
+            say(`Order ${orderNumber(other)} is still open: ${oneLine(linesText(other))}.`)
+          }
+        }
+      })
+  }
+}
