@@ -14,6 +14,7 @@ import {
 import { Answered, type AnsweredSummary } from './answered.ts'
 import { type Booked, type FileRun, isOnReceipt } from './booked.ts'
 import { Floor } from './floor.ts'
+import type { Notice } from './notices.ts'
 
 export type Connection = {
   readonly storeId: number
@@ -40,6 +41,8 @@ type Facts = Pick<TillNews, 'name' | 'epoch' | 'position' | 'lastReport' | 'coun
   /** How many answers it has stored. */
   readonly answers: number
   readonly orders: readonly TillOrder[]
+  /** Oldest first. */
+  readonly notices: readonly Notice[]
   /** The latest sales, voids and returns that are taken, oldest first. */
   readonly receipts: readonly Booked[]
   /** Voids and returns of which the marketplace has only a count so far (booked.ts). */
@@ -58,7 +61,7 @@ type Facts = Pick<TillNews, 'name' | 'epoch' | 'position' | 'lastReport' | 'coun
 
 /**
  * Journals of version 2 have no `atMs`, no `answered` and no `forgotten`. Those of version 3 have
- * no codes, voids, returns and notes.
+ * no codes, voids, returns, notes and notices.
  */
 export type Entry =
   | { readonly type: 'report'; readonly report: Booked }
@@ -96,6 +99,7 @@ export class Books {
     lastNumber: 0,
     answers: 0,
     orders: [],
+    notices: [],
     receipts: [],
     owed: [],
     unsureUpTo: 0,

@@ -1,16 +1,19 @@
 /** Opens the till that a folder holds, and connects a folder to a store. */
 import { assert } from '../common/assert.ts'
 import { makePrivateFolder } from '../platform/private-folder.ts'
+import { AddressLink } from './address-link.ts'
 import type { Connection } from './books.ts'
 import { Journal } from './journal.ts'
 import { clientFor, Link, send } from './link.ts'
 import { Till } from './till.ts'
-import type { Warning } from './view.ts'
+import type { ShownOrder, Warning } from './view.ts'
 import { clockWarnings, diskWarnings } from './warnings.ts'
 
 export type OpenTill = {
   readonly till: Till
   readonly link: Link
+  /** With the addresses that the till has. */
+  orders(): ShownOrder[]
   warnings(): Warning[]
   close(): void
 }
@@ -18,7 +21,7 @@ export type OpenTill = {
 export function openTill(folder: string): OpenTill {
   const journal = new Journal(folder)
   const till = new Till(journal)
-  const link = new Link(till)
+  const link = new Link(till, new AddressLink(journal))
   const close = (): void => {
     link.close()
     journal.close()
@@ -27,7 +30,11 @@ export function openTill(folder: string): OpenTill {
     ...diskWarnings(folder),
     ...clockWarnings(till.books, Date.now()),
   ]
-  return { till, link, warnings, close }
+  const orders = (): ShownOrder[] =>
+    [...till.books.floor.orders.values()].map((order) => {
+      return { address: null, ...journal.addresses.of(order), ...order }
+    })
+  return { till, link, orders, warnings, close }
 }
 
 /**

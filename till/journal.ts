@@ -28,6 +28,7 @@ import { refuseNewer } from '../common/newer-data.ts'
 import { writeFileAtomically } from '../platform/atomic-file.ts'
 import { fileLines } from '../platform/file-lines.ts'
 import { RefusedFile } from '../platform/text-file.ts'
+import { Addresses } from './addresses.ts'
 import { Books, type Entry } from './books.ts'
 import { withLock } from './lock.ts'
 import type { Disk } from './till.ts'
@@ -53,6 +54,8 @@ export const hasJournal = (folder: string): boolean => existsSync(join(folder, '
 
 /** Reading and writing throw NewerData or RefusedFile. */
 export class Journal implements Disk {
+  /** Each write drops those that the books no longer need. */
+  readonly addresses: Addresses
   readonly #path: string
   #books = new Books()
   /** It stays open, so that no new file can get its inode. */
@@ -66,6 +69,7 @@ export class Journal implements Disk {
 
   /** The folder must exist. */
   constructor(folder: string) {
+    this.addresses = new Addresses(folder)
     this.#path = join(folder, 'journal')
   }
 
@@ -82,6 +86,7 @@ export class Journal implements Disk {
       const file = this.#catchUp()
       const entries = decide(this.#books)
       if (entries.length > 0) this.#append(file, entries)
+      this.addresses.dropEnded(this.#books)
       const isLong = this.#readBytes - this.#startBytes > COMPACT_AFTER_BYTES
       if (isLong && this.#books.pending.length === 0) this.#compact()
       return this.#books

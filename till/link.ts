@@ -4,6 +4,7 @@ import { type TillAnswer, type TillRequest, takesBack } from '../common/stores.t
 import { AWAITS_UPGRADE } from '../platform/http/problem.ts'
 import { ApiProblem } from '../roles/api/api-problem.ts'
 import { type ApiClient, createApiClient } from '../roles/api/http-client.ts'
+import type { AddressLink } from './address-link.ts'
 import type { Connection } from './books.ts'
 import type { Till, Wish } from './till.ts'
 
@@ -44,6 +45,7 @@ export class Link {
   /** Why the last exchange has failed. */
   problem: string | undefined
   readonly #till: Till
+  readonly #addresses: AddressLink | undefined
   readonly #closing = new AbortController()
   #client: { readonly api: ApiClient; readonly of: Connection } | undefined
   #last: Promise<unknown> = Promise.resolve()
@@ -53,8 +55,9 @@ export class Link {
   #upgradeDueMs = 0
   #allShelvesDueMs = performance.now() + ALL_SHELVES_INTERVAL_MS
 
-  constructor(till: Till) {
+  constructor(till: Till, addresses?: AddressLink) {
     this.#till = till
+    this.#addresses = addresses
   }
 
   /**
@@ -69,9 +72,11 @@ export class Link {
       if (outcome === 'silent') this.#fail(sinceMs, 'No server answers in time')
       if (outcome !== true) return false
       const { pending, facts } = this.#till.books
-      if (pending.length === 0 && facts.position > 0) return true
+      if (pending.length === 0 && facts.position > 0) break
       onProgress?.(pending.length)
     }
+    await this.#addresses?.arrival()
+    return true
   }
 
   /** Until close(). */
@@ -122,6 +127,7 @@ export class Link {
     try {
       if (!(await ask())) await ask('before the upgrade')
       if (this.#till.books.pending.length === 0) for (const wish of this.#wishes()) await ask(wish)
+      this.#addresses?.fetch(connection.storeId, () => clientFor(connection, signal), signal)
       this.problem = undefined
       return true
     } catch (error) {

@@ -2,6 +2,7 @@
  * Serves the page of a till from the till's own process. So the page needs no network, and the
  * browser keeps no sales that it could lose.
  */
+import { createHash } from 'node:crypto'
 import type { Express } from 'express'
 import { z } from 'zod'
 import type { HostPort } from '../common/host-port.ts'
@@ -36,7 +37,7 @@ export async function serveTillPage(opened: OpenTill, address: HostPort) {
   return { url: `${server.url}/#key=${key}`, close: () => server.close(0) }
 }
 
-function serveView(routes: Express, { till, warnings }: OpenTill): void {
+function serveView(routes: Express, { till, orders: ordersNow, warnings }: OpenTill): void {
   routes.get(
     '/v1/receipts/:number',
     route({ params: z.object({ number: z.coerce.number().int() }) }, async ({ params }) => ({
@@ -49,13 +50,16 @@ function serveView(routes: Express, { till, warnings }: OpenTill): void {
     route({ query }, async (input) => {
       const { books } = till
       const status = statusOf(books, Date.now(), warnings())
-      const version = JSON.stringify([books.facts.answers, books.facts.lastNumber, status])
+      const orders = ordersNow()
+      // It comes back in a URL, so it is short and has no address.
+      const state = JSON.stringify([books.facts.answers, books.facts.lastNumber, status, orders])
+      const version = createHash('sha256').update(state).digest('base64url')
       if (input.query.seen === version) return {}
       const view: TillView = {
         version,
         status,
         shelves: shelvesOf(books),
-        orders: [...books.floor.orders.values()],
+        orders,
         receipts: receiptsOf(books, RECEIPTS_SHOWN),
       }
       return { body: view }
@@ -95,5 +99,6 @@ function serveActions(routes: Express, { till, link }: OpenTill): void {
   post('/v1/answers', z.object({ action, id: z.int(), offer: z.int() }), (answer) =>
     till.answer(answer.action, answer),
   )
+  post('/v1/dismissals', z.object({ ids: z.array(z.string()) }), ({ ids }) => till.dismiss(ids))
   post('/v1/network', z.object({ isOn: z.boolean() }), (wish) => till.switchNetwork(wish))
 }

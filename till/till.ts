@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto'
 import { AppError } from '../common/errors.ts'
 import { QUANTITY_MAX, totalOf } from '../common/money.ts'
 import {
+  orderNumber,
   storeLimits,
   type TillAnswer,
   type TillRequest,
@@ -16,6 +17,7 @@ import {
 import { asSent, asSentBeforeUpgrade, type Booked, type FileRun } from './booked.ts'
 import type { Books, Connection, Entry } from './books.ts'
 import type { FloorOrder } from './floor.ts'
+import { lossesOf, type Notice, noticeAbout, withNotices } from './notices.ts'
 import { returnOf } from './returns.ts'
 import { type Receipt, receiptOf } from './view.ts'
 import { CLOCK_OFF_MS } from './warnings.ts'
@@ -142,8 +144,7 @@ export class Till {
     this.#disk.write((books) => {
       order = books.floor.orders.get(id)
       if (order === undefined || order.offer !== (offer ?? order.offer)) {
-        const message = `This store has no order ${id}. It may be handed over, refunded or passed on.`
-        throw new AppError('ORDER_NOT_FOUND', { message })
+        throw noOrder(id, books)
       }
       if (action === 'hand-over') requireAccepted(order)
       const handed = action === 'hand-over' ? order.lines : []
@@ -151,6 +152,14 @@ export class Till {
       return this.#reports(books, { kind: action, lines, order: { id, offer: order.offer } })
     })
     return order as FloorOrder
+  }
+
+  /** The cashier has seen these notices. */
+  dismiss(ids: readonly string[]): void {
+    this.#disk.write(({ facts }) => {
+      const notices = facts.notices.filter(({ id }) => !ids.includes(id))
+      return notices.length < facts.notices.length ? [{ type: 'facts', facts: { notices } }] : []
+    })
   }
 
   switchNetwork({ isOn }: { readonly isOn: boolean }): void {
@@ -181,6 +190,7 @@ export class Till {
     const isNothing = answer.news === null && answer.taken.length === 0
     if (!isNothing || this.books.facts.outage !== null) this.#noteAnswer(asked, answer)
     if (recalledIn(this.books).length > 0) this.#giveBack()
+    if (requestedIn(this.books).length > 0) this.#agreeToCancel()
   }
 
   #noteAnswer({ answers, wish }: Asked, answer: TillAnswer): void {
@@ -201,8 +211,11 @@ export class Till {
           : []
       const atMs = Math.round(this.#nowMs())
       const how = wish === 'before the upgrade' && { isBeforeUpgrade: true as const }
+      const { orders = facts.orders, epoch = facts.epoch } = answer.news ?? {}
+      const isRestored = isOutOfStep || epoch !== facts.epoch
+      const lost = noting(lossesOf(books.floor.orders.values(), { orders, isRestored }), books)
       // In this order, because a power cut may leave only the first entries.
-      return [...unsure, ...forgotten, ...start, { type: 'answer', answer, atMs, ...how }]
+      return [...lost, ...unsure, ...forgotten, ...start, { type: 'answer', answer, atMs, ...how }]
     })
   }
 
@@ -244,6 +257,15 @@ export class Till {
     })
   }
 
+  /** An order that was handed over meanwhile is not on the floor any more, so the hand-over wins. */
+  #agreeToCancel(): void {
+    this.#disk.write((books) => {
+      const orders = requestedIn(books)
+      const notices = orders.map((order) => noticeAbout(order, 'buyer'))
+      return [...noting(notices, books), ...this.#reports(books, ...orders.map(givingUp))]
+    })
+  }
+
   #reports({ facts }: Books, ...drafts: readonly Draft[]): Entry[] {
     const atMs = Math.max(0, Math.round(this.#nowMs()))
     return drafts.map(({ id = this.#newId(), ...draft }, index) => {
@@ -258,10 +280,30 @@ export class Till {
 const recalledIn = ({ floor }: Books): TillShelf[] =>
   [...floor.shelves.values()].filter(({ recall }) => recall > 0)
 
+const requestedIn = ({ floor }: Books): FloorOrder[] =>
+  [...floor.orders.values()].filter(({ cancelRequest }) => cancelRequest !== undefined)
+
+function noting(added: readonly Notice[], { facts }: Books): Entry[] {
+  if (added.length === 0) return []
+  return [{ type: 'facts', facts: { notices: withNotices(facts.notices, added) } }]
+}
+
+function noOrder(id: number, { facts }: Books): AppError {
+  const lost = facts.notices.findLast(({ order }) => order.id === id || order.orderId === id)
+  const message = lost
+    ? `This store no longer has order ${orderNumber(lost.order)} as you have seen it.`
+    : `This store has no order ${id}. It may be handed over, refunded or passed on.`
+  return new AppError('ORDER_NOT_FOUND', { message })
+}
+
+function givingUp({ id, offer }: FloorOrder): Draft {
+  return { kind: 'give-up', lines: [], order: { id, offer } }
+}
+
 /** Gives up the orders that lose units if these leave the store. */
 function givenUp(leaving: readonly Units[], { floor }: Books): Draft[] {
   const losers = new Set(leaving.flatMap((line) => floor.losersOf(line)))
-  return [...losers].map(({ id, offer }) => ({ kind: 'give-up', lines: [], order: { id, offer } }))
+  return [...losers].map(givingUp)
 }
 
 /** One line for each item. */
@@ -290,7 +332,7 @@ function checked(lines: readonly Units[], { floor }: Books): (Units & { shelf: T
 function warningAbout(line: Units, { floor }: Books): string[] {
   const { name, own, online } = floor.shelves.get(line.itemId) as TillShelf
   if (line.quantity <= own) return []
-  const losers = floor.losersOf(line).map(({ id }) => `order ${id}`)
+  const losers = floor.losersOf(line).map((order) => `order ${orderNumber(order)}`)
   const others = online > 0 ? 'The others are for sale online.' : 'The books show no others.'
   const follows =
     losers.length > 0 ? `Selling more takes units from ${losers.join(' and ')}.` : others
@@ -298,9 +340,10 @@ function warningAbout(line: Units, { floor }: Books): string[] {
 }
 
 /** Until the marketplace has confirmed it, another store may have the order by now. */
-function requireAccepted({ id, state, isAccepting }: FloorOrder): void {
-  if (state === 'accepted') return
-  const message = isAccepting
+function requireAccepted(order: FloorOrder): void {
+  if (order.state === 'accepted') return
+  const id = orderNumber(order)
+  const message = order.isAccepting
     ? `The marketplace has not confirmed order ${id} yet. Hand it over when the till is online.`
     : `Accept order ${id} first.`
   throw new AppError('ILLEGAL_TRANSITION', { message })

@@ -1,15 +1,18 @@
 /** The books of a till as people see them, at the prompt and on the page. */
 import { type Money, unitsIn } from '../common/money.ts'
+import { type Address, addressLines } from '../common/orders/address.ts'
 import {
   mustCount,
   type OrderLine,
   type Report,
+  type TillAddress,
   type TillShelf,
   takesBack,
   unitsOn,
 } from '../common/stores.ts'
 import type { Books } from './books.ts'
 import type { FloorOrder } from './floor.ts'
+import type { Notice } from './notices.ts'
 
 export type Receipt = Pick<Report, 'number' | 'id' | 'atMs'> & {
   readonly lines: readonly (OrderLine & {
@@ -44,6 +47,28 @@ export type Warning = {
 
 export type Shelf = Omit<TillShelf, 'countRound'> & { readonly mustCount: boolean }
 
+export type ShownOrder = FloorOrder &
+  Pick<TillAddress, 'contact' | 'shippingMethod'> & { readonly address: Address | null }
+
+/** The cashier has yet to answer it. */
+export const isNew = ({ state, isAccepting }: FloorOrder): boolean =>
+  state === 'offered' && !isAccepting
+
+/** To whom an order goes: a heading, and the lines below it. */
+export function destinationOf(order: ShownOrder): readonly [string, ...string[]] {
+  const { id, orderId = id, state, delivery, address, contact, shippingMethod } = order
+  if (delivery === 'pickup') return [`The buyer collects it, and asks for order ${orderId}.`]
+  if (delivery !== 'shipping') return ['It has no address. Ask the seller where it goes.']
+  if (state === 'offered') return ['To be shipped. The address follows once it is accepted.']
+  if (address === null) return ['To be shipped. The marketplace has not sent the address yet.']
+  return [
+    'Ship to:',
+    ...addressLines(address),
+    ...(contact ? [`Contact: ${contact}`] : []),
+    ...(shippingMethod ? [`Shipping method: ${shippingMethod}`] : []),
+  ]
+}
+
 export type Status = {
   readonly storeId: number
   readonly name: string
@@ -56,6 +81,7 @@ export type Status = {
   /** Voids and returns. During an upgrade, they may have to wait although the till is online. */
   readonly returnsToReport: number
   readonly offers: number
+  readonly notices: readonly Notice[]
   readonly itemsToCount: number
   /** Undefined: the marketplace has not told them. */
   readonly currencyDecimals: number | undefined
@@ -67,7 +93,7 @@ export type TillView = {
   readonly version: string
   readonly status: Status
   readonly shelves: readonly Shelf[]
-  readonly orders: readonly FloorOrder[]
+  readonly orders: readonly ShownOrder[]
   readonly receipts: readonly Receipt[]
 }
 
@@ -91,7 +117,6 @@ export function statusOf(
     ...(salesToReport > 0 ? [counted(salesToReport, 'sale')] : []),
     ...(returnsToReport > 0 ? [counted(returnsToReport, 'return')] : []),
   ].join(' and ')
-  const isNew = ({ state, isAccepting }: FloorOrder): boolean => state === 'offered' && !isAccepting
   return {
     storeId: connection?.storeId ?? 0,
     name,
@@ -102,6 +127,7 @@ export function statusOf(
     salesToReport,
     returnsToReport,
     offers: [...floor.orders.values()].filter(isNew).length,
+    notices: facts.notices,
     itemsToCount: [...floor.shelves.values()].filter((one) => mustCount(one, countRound)).length,
     currencyDecimals: facts.currencyDecimals,
     warnings,

@@ -47,6 +47,11 @@ export function writeFileContent(text: string): void {
   process.stdout.write(process.stdout.isTTY ? shown(text.replace(/^\ufeff|\r/g, '')) : text)
 }
 
+/** Only at a terminal. */
+export function ringBell(): void {
+  if (process.stderr.isTTY) process.stderr.write('\u0007')
+}
+
 /** What write() writes. */
 export function shown(text: string): string {
   return text.split('\n').map(oneLine).join('\n').replaceAll(mark, '\u001b[')

@@ -1,13 +1,15 @@
 /** Reads the lines of a prompt from a terminal, with editing, history and completion. */
-import { createInterface } from 'node:readline'
+import { clearScreenDown, createInterface, type Interface, moveCursor } from 'node:readline'
 import { Readable } from 'node:stream'
 import type { ReadStream } from 'node:tty'
 import { historyMax } from '../../platform/terminal/history-file.ts'
-import { write } from '../../platform/terminal/style.ts'
+import { canRedraw, ringBell, styled, write } from '../../platform/terminal/style.ts'
 
 export type PromptOptions = {
   readonly text: () => string | Promise<string>
   readonly redrawsEveryMs?: number | undefined
+  /** Asked at each redraw. What it returns appears above the line that is being typed. */
+  readonly alerts?: (() => readonly string[]) | undefined
   /** Newest first. */
   readonly history: readonly string[]
   /** Returns the possible words, and the part of the line that they replace. */
@@ -33,7 +35,7 @@ type Line = { readonly text: string } | 'discarded' | 'end'
 function askLine(
   prompt: string,
   history: readonly string[],
-  { complete, text, redrawsEveryMs }: PromptOptions,
+  { complete, text, redrawsEveryMs, alerts }: PromptOptions,
 ): Promise<Line> {
   return new Promise((resolve) => {
     const input = new OneLineInput(process.stdin)
@@ -49,7 +51,9 @@ function askLine(
     })
     const redraw = async (): Promise<void> => {
       const now = await text()
-      if (now === terminal.getPrompt()) return
+      const news = alerts?.() ?? []
+      if (now === terminal.getPrompt() && news.length === 0) return
+      if (news.length > 0) alertAbove(terminal, news)
       terminal.setPrompt(now)
       terminal.prompt(true)
     }
@@ -73,6 +77,24 @@ function askLine(
     })
     terminal.prompt()
   })
+}
+
+/** Writes lines that must not be missed. At a terminal, it also rings the bell. */
+export function alertUser(lines: readonly string[]): void {
+  for (const line of lines) write('stderr', `${styled('stderr', 'bold', line)}\n`)
+  if (lines.length > 0) ringBell()
+}
+
+/** The lines take the place of the prompt, which must then be drawn again. */
+function alertAbove(terminal: Interface, lines: readonly string[]): void {
+  const { rows, cols } = terminal.getCursorPos()
+  if (canRedraw(process.stderr)) {
+    moveCursor(process.stderr, -cols, -rows)
+    clearScreenDown(process.stderr)
+  } else write('stderr', '\n')
+  alertUser(lines)
+  // node:readline goes up by as many rows before it draws.
+  write('stderr', '\n'.repeat(rows))
 }
 
 /**

@@ -46,6 +46,8 @@ export type CommandReader = Commands & {
   readonly text: () => string | Promise<string>
   /** For a text that changes by itself. Default: never. */
   readonly redrawsEveryMs?: number
+  /** See PromptOptions. */
+  readonly alerts?: () => readonly string[]
   /** The ids that Tab offers for an operand of this name. */
   readonly valuesOf: ValuesOf
   /** Gets each line first, as it was typed. Undefined: it is left to the commands. */
@@ -96,11 +98,12 @@ function keep(history: HistoryFile, line: string): void {
   }
 }
 
-function typedLines({ history, program, text, redrawsEveryMs, valuesOf }: CommandReader) {
+function typedLines({ history, program, text, redrawsEveryMs, alerts, valuesOf }: CommandReader) {
   const tree = withExit(commandTree(program(), { flagsPassDown: true }))
   return promptLines({
     text: async () => shown(await text()),
     redrawsEveryMs,
+    alerts,
     history: history.read(),
     complete: (line) =>
       completeLine(tree, line, (name, partial) =>

@@ -97,6 +97,7 @@ export function promptText({
   text,
   isOnline,
   offers,
+  notices,
   itemsToCount,
   warnings,
 }: Status) {
@@ -105,6 +106,7 @@ export function promptText({
     `${styled('stderr', 'bold', `till ${storeId}`)} ${name}`,
     styled('stderr', isOnline ? 'green' : 'red', text),
     ...(offers > 0 ? [styled('stderr', 'bold', counted(offers, 'offer'))] : []),
+    ...(notices.length > 0 ? [styled('stderr', 'red', `${notices.length} to put back`)] : []),
     ...(itemsToCount > 0 ? [`${itemsToCount} to count`] : []),
     ...(troubles === '' ? [] : [styled('stderr', 'red', `check the ${troubles}`)]),
   ]

@@ -1,35 +1,16 @@
-/** The commands for the work at the counter: counting and online orders, besides selling.ts. */
+/** The commands for the work at the counter: counting, besides selling.ts and orders.ts. */
 import type { Command } from 'commander'
-import { AppError } from '../../common/errors.ts'
 import { type Units, unitsOn } from '../../common/stores.ts'
-import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import type { Column } from '../../platform/terminal/table.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { nameColumn } from '../../roles/cli/items.ts'
-import {
-  figure,
-  moneyColumn,
-  printResult,
-  printTable,
-  say,
-  type ShownColumn,
-  shownTime,
-} from '../../roles/cli/output.ts'
-import { examples, wholeNumber } from '../../roles/cli/program.ts'
-import type { FloorOrder } from '../floor.ts'
-import type { OrderAction } from '../till.ts'
+import { figure, moneyColumn, printTable, say, type ShownColumn } from '../../roles/cli/output.ts'
+import { examples } from '../../roles/cli/program.ts'
 import { unitsInWords } from '../typed-units.ts'
-import { counted, restoredWarning, type Shelf, shelvesOf } from '../view.ts'
-import {
-  type Context,
-  catchUp,
-  itemsNow,
-  linesText,
-  refresh,
-  sayNeeds,
-  withFreshNews,
-} from './context.ts'
+import { counted, type Shelf, shelvesOf } from '../view.ts'
+import { type Context, itemsNow, refresh, sayNeeds, withFreshNews } from './context.ts'
+import { addOrders } from './orders.ts'
 import { addSelling } from './selling.ts'
 
 export function addCounterCommands(program: Command, context: () => Context): void {
@@ -114,73 +95,4 @@ async function askForCounts(all: readonly Shelf[], context: Context): Promise<Un
     lines.push(line)
   }
   return lines
-}
-
-function orderState({ isAccepting, answerBy, isRestored }: FloorOrder): string {
-  if (isAccepting) return 'accepted, not confirmed yet'
-  if (answerBy === null) return 'accepted'
-  return isRestored ? 'offered' : `offered until ${shownTime(answerBy).slice(11)}`
-}
-
-const orderColumns: readonly Column<FloorOrder>[] = [
-  figure('order', ({ id }) => id),
-  { title: 'state', value: orderState },
-  { title: 'units', value: linesText, mayCut: true, fit: wrap },
-  { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
-]
-
-const actions: Readonly<Record<OrderAction, string>> = {
-  accept: 'say that this store will deliver an order',
-  refuse: 'pass an order on to the next store',
-  'hand-over': 'say that the units of an accepted order have left the store',
-}
-
-function addOrders(program: Command, context: () => Context): void {
-  program
-    .command('orders')
-    .description('list the orders that this store is offered or has accepted')
-    .action(async () => {
-      await refresh(context())
-      const orders = [...context().open().till.books.floor.orders.values()]
-      printTable(context(), orders, orders, orderColumns, 'There are no orders.')
-      for (const { id, isRestored } of context().json ? [] : orders) {
-        if (isRestored) say(`Order ${id}: ${restoredWarning}`)
-      }
-      sayNeeds(context())
-    })
-  for (const [action, description] of Object.entries(actions) as [OrderAction, string][]) {
-    program
-      .command(action)
-      .argument('<order>', 'the number that "orders" shows', wholeNumber(1))
-      .description(description)
-      .action(async (id: number) => {
-        // A newer offer of the same order may have other lines.
-        const seen = context().open().till.books.floor.orders.get(id)
-        await refresh(context())
-        const order = context()
-          .open()
-          .till.answer(action, seen ?? { id })
-        await (action === 'accept' ? catchUp : refresh)(context())
-        printResult(context(), order, outcomeOf(action, order, context()))
-        if (!context().inPrompt) sayNeeds(context())
-      })
-  }
-}
-
-/** Throws ORDER_NOT_FOUND if it was too late to accept. */
-function outcomeOf(action: OrderAction, order: FloorOrder, context: Context): string {
-  const { id, offer } = order
-  if (action === 'refuse') return `Order ${id} is refused.`
-  if (action === 'hand-over') return `Order ${id} is handed over: ${linesText(order)}.`
-  const now = context.open().till.books.floor.orders.get(id)
-  if (now?.offer !== offer) {
-    throw new AppError('ORDER_NOT_FOUND', {
-      message: `Too late: this offer of order ${id} is over.`,
-    })
-  }
-  if (now.state === 'offered') {
-    return `The till is offline. Order ${id} is yours only if it gets online before the offer ends.`
-  }
-  const next = `When it leaves the store: ${context.typed(`hand-over ${id}`)}`
-  return `Order ${id} is accepted: ${linesText(now)}. ${next}`
 }

@@ -8,6 +8,7 @@ import { progress } from '../../platform/terminal/progress.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { asTyped } from '../../roles/cli/context.ts'
 import { reportFailure, UsageError } from '../../roles/cli/failures.ts'
+import { alertUser } from '../../roles/cli/lines.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import { commandsOf, createProgram } from '../../roles/cli/program.ts'
 import { readCommands } from '../../roles/cli/prompt.ts'
@@ -19,6 +20,7 @@ import type { Warning } from '../view.ts'
 import { diskWarnings } from '../warnings.ts'
 import { addCounterCommands } from './counter.ts'
 import { type Context, catchUp, itemsNow, promptText, sayNeeds, statusNow } from './context.ts'
+import { newAlerts } from './orders.ts'
 import { addRunningCommands } from './running.ts'
 import { sellScanned } from './selling.ts'
 
@@ -60,6 +62,7 @@ class Runner {
   readonly #commandNames = ['help', 'exit', 'quit', ...commands().commands.map(({ name }) => name)]
   /** The warnings that still hold, and have been said. */
   #said: readonly Warning['code'][] = []
+  readonly #alerted = new Set<string>()
 
   constructor(storeId: number | undefined, environment: CliEnvironment) {
     this.#storeId = storeId
@@ -88,9 +91,11 @@ class Runner {
     if (process.stdin.isTTY) say('Scan a code to sell one unit, or type help for all commands.')
     sayNeeds(this.#context())
     this.#sayWarnings()
+    alertUser(this.#alerts())
     const code = await readCommands({
       text: () => promptText(statusNow(this.#context())),
-      redrawsEveryMs: 1_000,
+      redrawsEveryMs: 500,
+      alerts: () => this.#alerts(),
       history: new HistoryFile(join(this.#folder(), 'history')),
       valuesOf: (name) => {
         const { orders, shelves } = till.books.floor
@@ -116,6 +121,7 @@ class Runner {
     )
     progress.stop()
     if (code !== exitCodes.error) this.#sayWarnings()
+    if (code !== exitCodes.error) alertUser(this.#alerts())
     return { code, understood: understood || code === exitCodes.ok }
   }
 
@@ -130,12 +136,20 @@ class Runner {
       if (!isKnown && (line !== first || !/^(?=\w).*[\dA-Z]/.test(line))) return undefined
       await sellScanned(line, this.#context())
       this.#sayWarnings()
+      alertUser(this.#alerts())
       return exitCodes.ok
     } catch (error) {
       return this.#report(error)
     } finally {
       progress.stop()
     }
+  }
+
+  #alerts(): string[] {
+    const storeId = this.#opened?.till.books.facts.connection?.storeId
+    return this.#opened && storeId === this.#storeId
+      ? newAlerts(this.#context(), this.#alerted)
+      : []
   }
 
   /** A prompt says each one once, and then reminds of it in its text. */

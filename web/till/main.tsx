@@ -6,6 +6,7 @@ import { Badge, Button, Notice } from '../kit/components.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { counted } from '../kit/words.ts'
+import { Banner, SoundSwitch } from './alerts.tsx'
 import { OrdersPage } from './orders.tsx'
 import { ReceiptsPage } from './receipts.tsx'
 import { Scanner } from './scanner.tsx'
@@ -24,6 +25,7 @@ const withNotices = (Page: ComponentType<{ readonly view: TillView }>) => () => 
   )
   return (
     <>
+      {view.value && <Banner view={view.value} />}
       {trouble.value && <Notice tone="bad">{trouble.value}</Notice>}
       {warnings.map(({ code, text }) => (
         <Notice key={code} tone="warning">
@@ -84,5 +86,12 @@ function Network() {
   )
 }
 
-startSite({ name: 'Till', pages, middle: <Scanner />, end: <Network /> })
+const end = (
+  <>
+    <Network />
+    <SoundSwitch />
+  </>
+)
+
+startSite({ name: 'Till', pages, middle: <Scanner />, end })
 void watchTill()

@@ -1,9 +1,16 @@
 /** The online orders that this store is offered or has accepted. */
 import { PackageCheck } from 'lucide-preact'
 import { useState } from 'preact/hooks'
+import { orderNumber } from '../../common/stores.ts'
 import type { FloorOrder } from '../../till/floor.ts'
 import type { OrderAction } from '../../till/till.ts'
-import { restoredWarning, type TillView } from '../../till/view.ts'
+import {
+  destinationOf,
+  isNew,
+  restoredWarning,
+  type ShownOrder,
+  type TillView,
+} from '../../till/view.ts'
 import { Badge, Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading, toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
@@ -39,21 +46,41 @@ function State({ order: { answerBy, isAccepting, isRestored } }: { readonly orde
   return <Badge tone="warning">Answer by {clockText(answerBy)}</Badge>
 }
 
-function Order({ order }: { readonly order: FloorOrder }) {
-  const { id, offer, state, lines, purchaseId, isAccepting } = order
+function afterRefusal({ isRestored, delivery }: FloorOrder): string {
+  if (isRestored) return 'Its seller then decides what becomes of it.'
+  return delivery === 'pickup'
+    ? 'Its seller brings the units from the warehouse. If it has none, its buyer is refunded.'
+    : 'It goes to another store. If nobody else can deliver it, its buyer is refunded.'
+}
+
+function Destination({ order }: { readonly order: ShownOrder }) {
+  const [heading, ...lines] = destinationOf(order)
+  return (
+    <p class="destination">
+      <strong>{heading}</strong>
+      {lines.map((line) => (
+        <bdi key={line}>{line}</bdi>
+      ))}
+    </p>
+  )
+}
+
+function Order({ order }: { readonly order: ShownOrder }) {
+  const { id, offer, lines, purchaseId, isAccepting } = order
+  const number = orderNumber(order)
   // Neither can be undone, and the second tap on Accept would hit Hand over.
   const [asking, setAsking] = useState<'refuse' | 'hand-over'>()
   const { isBusy, run } = useAction(toastTrouble)
   const answer = (action: OrderAction, done?: string) =>
     run(async () => {
       await act('/v1/answers', { action, id, offer })
-      if (done) toast(`Order ${id} is ${done}.`)
+      if (done) toast(`Order ${number} is ${done}.`)
     })
-  const isOffer = state === 'offered' && !isAccepting
+  const isOffer = isNew(order)
   return (
-    <article class="card stack" aria-label={`Order ${id}`}>
+    <article class="card stack" aria-label={`Order ${number}`}>
       <div class="row spread">
-        <h2>Order {id}</h2>
+        <h2>Order {number}</h2>
         <State order={order} />
       </div>
       {lines.map(({ itemId, name, quantity }) => (
@@ -61,6 +88,7 @@ function Order({ order }: { readonly order: FloorOrder }) {
           {quantity} × <bdi>{name}</bdi>
         </p>
       ))}
+      <Destination order={order} />
       <small class="muted">Purchase {purchaseId}</small>
       {order.isRestored && <Notice tone="warning">{restoredWarning}</Notice>}
       <div class="pair">
@@ -76,19 +104,16 @@ function Order({ order }: { readonly order: FloorOrder }) {
         </Button>
       </div>
       {asking === 'refuse' && (
-        <Dialog title={`Refuse order ${id}?`} onClose={() => setAsking(undefined)}>
-          <p>
-            {order.isRestored
-              ? 'Its seller then decides what becomes of it.'
-              : 'It goes to another store. If nobody else can deliver it, its buyer is refunded.'}
-          </p>
+        <Dialog title={`Refuse order ${number}?`} onClose={() => setAsking(undefined)}>
+          <p>{afterRefusal(order)}</p>
           <Button look="danger" isBusy={isBusy} onClick={() => answer('refuse', 'refused')}>
             Refuse it
           </Button>
         </Dialog>
       )}
       {asking === 'hand-over' && (
-        <Dialog title={`Hand over order ${id}?`} onClose={() => setAsking(undefined)}>
+        <Dialog title={`Hand over order ${number}?`} onClose={() => setAsking(undefined)}>
+          <Destination order={order} />
           <p>It belongs to purchase {purchaseId}.</p>
           <Button look="primary" isBusy={isBusy} onClick={() => answer('hand-over', 'handed over')}>
             It has left the store

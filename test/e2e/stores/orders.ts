@@ -6,7 +6,7 @@ import type { OrderAction } from '../../../till/till.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
 import type { Town } from './town.ts'
 
-async function answer({ till, link }: RunningStore, ...actions: readonly OrderAction[]) {
+export async function answer({ till, link }: RunningStore, ...actions: readonly OrderAction[]) {
   for (const action of actions) {
     await link.catchUp()
     for (const order of [...till.books.floor.orders.values()]) till.answer(action, order)

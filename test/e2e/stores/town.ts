@@ -1,10 +1,17 @@
 /** What the tests of stores share: a cluster, and for each test a seller with one item. */
 import { Street } from '../../../bench/stores/street.ts'
+import type { DeliveryRequest } from '../../../buyer/api/delivery-bodies.ts'
 import type { StoreOrderBody } from '../../../common/stores.ts'
 import { seldom, until } from '../../../platform/until.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
 import { startCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp } from '../../../demo/people.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
+
+export const toAda = {
+  address: { name: 'Ada Lovelace', line1: '12 Pearl Street', city: 'Boulder', country: 'US' },
+  contact: '+1 303 555 0100',
+} as const
 
 export type Town = Awaited<ReturnType<typeof openTown>>
 
@@ -34,6 +41,12 @@ export async function openTown(settings: Readonly<Record<string, string>> = {}) 
       },
       buy: async (units: number) =>
         (await buyer.buy(await buyer.addToCart(itemId, units), goodCard)).id,
+      /** Resolves with the order. */
+      async order(units: number, delivery: DeliveryRequest) {
+        await buyer.addToCart(itemId, units)
+        const { id: purchaseId } = await buyer.buy(await buyer.setDelivery(delivery), goodCard)
+        return (await buyer.listOrders({ purchaseId })).items[0] as OrderBody
+      },
       /** Such as `offered 3`, for each order of a purchase. */
       placesOf: async (purchaseId: string) => (await ordersOf(purchaseId)).map(placeOf),
       stock: async () => (await seller.listStock({ item: itemId })).items[0],

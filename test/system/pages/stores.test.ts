@@ -7,7 +7,7 @@ import { follow, logIn, look, press, see, seeLater, useWindows } from './browser
 import { browser } from './chromium.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { lamp, usd } from '../../../demo/people.ts'
-import { openTown, type Town } from '../../e2e/stores/town.ts'
+import { openTown, type Town, toAda } from '../../e2e/stores/town.ts'
 
 /** No process of a cluster with so few has this port. */
 const address = { host: '127.0.0.1', port: firstPort + 15 }
@@ -84,6 +84,44 @@ describe('in a browser', needs(browser), () => {
       await see(await windows.open(served.url.replace(/#.*/, '')), 'Open the whole address')
     } finally {
       signalServers('SIGCONT')
+      await served.close()
+    }
+  })
+
+  it('a cashier notices a new order and its cancellation while scanning [T20, T21, T23]', async () => {
+    const { open, order, seller, buyer, itemId } = await town.newTrade(5)
+    await seller.editItem(itemId, { sku: 'LAMP-1' })
+    const store = await open({ own: 2, online: 3 }, { name: 'Main Street' })
+    const served = await serveTillPage(store, address)
+    try {
+      const page = await windows.open(served.url)
+      await page.evaluate('tones = 0; OscillatorNode.prototype.start = () => (tones += 1); 0')
+      await page.evaluate('OscillatorNode.prototype.stop = () => {}; 0')
+      await page.getByLabel('Find an item').click()
+      await page.keyboard.type('LAMP')
+      const { id } = await order(2, toAda)
+      await see(page, `New order ${id}.`)
+      await page.keyboard.type('-1\n')
+      await see(page, 'Sell $44.90')
+      await expect.poll(() => page.evaluate('tones')).toBeGreaterThan(0)
+      await look(page, 'till-new-order')
+      await press(page, 'Switch the sound off')
+      await page.evaluate('tones = 0')
+      await follow(page, 'Answer')
+      await expect.poll(() => page.title()).toBe('● 1 new order · Online orders · Agora')
+      await press(page, 'Accept')
+      await see(page, '12 Pearl Street')
+      await expect.poll(() => page.title()).toBe('Online orders · Agora')
+      await order(1, toAda)
+      await buyer.cancelOrder(id, { lines: [{ itemId, quantity: 1 }] })
+      await see(page, '2 new orders.')
+      await press(page, 'Accept')
+      await see(page, '12 Pearl Street')
+      await look(page, 'till-cancelled')
+      await press(page, 'It is put back')
+      await expect.poll(() => store.till.books.facts.notices).toEqual([])
+      expect(await page.evaluate('tones')).toBe(0)
+    } finally {
       await served.close()
     }
   })

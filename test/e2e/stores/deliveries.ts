@@ -1,0 +1,143 @@
+/** What a till knows of the orders that it delivers: where they go, and who cancels them. */
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import type { RunningStore } from '../../../bench/stores/street.ts'
+import { usd } from '../../../demo/people.ts'
+import { until } from '../../../platform/until.ts'
+import { clientFor } from '../../../till/link.ts'
+import { command } from '../commands.ts'
+import { answer } from './orders.ts'
+import { type Town, toAda } from './town.ts'
+
+const causesAt = ({ till }: RunningStore): string[] =>
+  till.books.facts.notices.map(({ cause }) => cause)
+
+const addressArrives = (store: RunningStore): Promise<unknown> =>
+  until(() => store.orders()[0]?.address?.name === toAda.address.name, 'the till has the address')
+
+export function deliveryTests(town: () => Town): void {
+  const at = ({ id, folder }: RunningStore, words: string) =>
+    command(town().cluster, 'till', `${id}`, '--dir', folder, ...words.split(' '))
+
+  async function addressesFor({ id, key }: RunningStore): Promise<unknown> {
+    const servers = town().cluster.report.sellers
+    const api = clientFor({ storeId: id, key, servers }, new AbortController().signal)
+    return await api.get(`/v1/stores/${id}/addresses`).finally(api.close)
+  }
+
+  it('shows its address only at the store that has accepted it, until it leaves [T20, T23]', async () => {
+    const { open, order } = await town().newTrade(2)
+    const [a, b] = [await open({ online: 1 }), await open({ online: 1 })]
+    const { id } = await order(1, toAda)
+    await a.link.catchUp()
+    expect((await at(a, 'stock')).stderr).toContain(`New order ${id}: 1 × Desk Lamp.`)
+    expect(await addressesFor(a)).toEqual({ items: [] })
+    await answer(a, 'accept')
+    expect(await addressesFor(a)).toMatchObject({ items: [{ id, ...toAda }] })
+    expect(await addressesFor(b)).toEqual({ items: [] })
+    await expect(addressesFor({ ...a, key: b.key })).rejects.toMatchObject({ status: 401 })
+    await answer(a, 'refuse')
+    await answer(b, 'accept')
+    expect(await addressesFor(a)).toEqual({ items: [] })
+    await addressArrives(b)
+    await at(b, 'offline')
+    expect((await at(b, 'orders')).stdout).toMatch(/Ada Lovelace\n +12 Pearl Street\n.*0100/s)
+    expect(JSON.parse((await at(b, 'orders --json')).stdout)).toMatchObject([toAda])
+    await at(b, `hand-over ${id}`)
+    expect(readdirSync(join(b.folder, 'addresses'))).toEqual([])
+    expect(readFileSync(join(b.folder, 'journal'), 'utf8')).not.toContain('Lovelace')
+    await at(b, 'online')
+    expect(await addressesFor(b)).toEqual({ items: [] })
+  })
+
+  it('is cancelled for its buyer when the till agrees, unless it has handed over [T21]', async () => {
+    const { open, order, buyer, refundOf, stock } = await town().newTrade(2)
+    const store = await open({ online: 2 })
+    const cancelOffline = async (act: () => Promise<unknown>) => {
+      const { id } = await order(1, toAda)
+      await answer(store, 'accept')
+      store.till.switchNetwork({ isOn: false })
+      expect((await buyer.cancelOrder(id)).cancellation?.state).toBe('requested')
+      await act()
+      store.till.switchNetwork({ isOn: true })
+      await until(() => store.link.catchUp(), 'the till is online')
+      await store.link.catchUp()
+      return await buyer.getOrder(id)
+    }
+    const handed = await cancelOffline(() => answer(store, 'hand-over'))
+    expect(handed).toMatchObject({ state: 'shipped', cancellation: { state: 'declined' } })
+    const kept = await cancelOffline(async () => {})
+    expect(kept).toMatchObject({ state: 'cancelled', cancellation: { state: 'done', by: 'buyer' } })
+    expect(await refundOf(kept.purchaseId)).toMatchObject({ total: { amount: 4_490 } })
+    expect((await stock())?.shelves).toMatchObject([{ online: 1, promised: 0, corrected: 0 }])
+    expect((await at(store, 'stock')).stderr).toContain('put back: 1 × Desk Lamp.')
+    await at(store, 'dismiss')
+    expect(causesAt(store)).toEqual([])
+  })
+
+  it('is offered once more if its buyer cancels only some units [T21]', async () => {
+    const { open, order, buyer, itemId } = await town().newTrade(3)
+    const store = await open({ online: 3 })
+    const { id } = await order(3, toAda)
+    await answer(store, 'accept')
+    await buyer.cancelOrder(id, { lines: [{ itemId, quantity: 1 }] })
+    await until(() => store.orders()[0]?.state === 'offered', 'the rest is offered')
+    await answer(store, 'accept', 'hand-over')
+    expect((await buyer.getOrder(id)).lines).toMatchObject([{ shipped: 2, cancelled: 1 }])
+    expect(store.till.books.facts.notices).toMatchObject([{ cause: 'buyer', isPartial: true }])
+  })
+
+  it('tells the cashier what its seller ships or cancels [T23]', async () => {
+    const { open, order, seller, itemId } = await town().newTrade(3)
+    const store = await open({ online: 2 })
+    const { id } = await order(2, toAda)
+    await store.link.catchUp()
+    await seller.shipOrder(id, { lines: [{ itemId, quantity: 1 }] })
+    await answer(store, 'accept')
+    await seller.cancelOrder(id)
+    await store.link.catchUp()
+    expect(causesAt(store)).toEqual(['withdrawn', 'seller'])
+  })
+
+  it('goes only to the store at which it is collected, under one number [T22]', async () => {
+    const { open, order, seller, placesOf } = await town().newTrade(5)
+    const [, chosen] = [await open({ online: 3 }), await open({ online: 1 })]
+    const zones = [{ countries: ['US'], first: usd(500), further: usd(0) }]
+    await seller.setShipping({ zones, pickup: [{ storeId: chosen.id }] })
+    const { id, purchaseId } = await order(2, { pickup: [chosen.id] })
+    expect(await placesOf(purchaseId)).toEqual([`offered ${chosen.id}`, 'warehouse'])
+    expect((await seller.listStoreOrders()).items).toMatchObject([{ orderId: id }, { orderId: id }])
+    expect((await at(chosen, `accept ${id}`)).stdout).toContain(`asks for order ${id}.`)
+    await answer(chosen, 'hand-over')
+    expect((await seller.shipOrder(id)).state).toBe('shipped')
+  })
+
+  it('is found by its number at a store that has a later part of it [T22]', async () => {
+    const { open, order, placesOf } = await town().newTrade(3)
+    const [first, second] = [await open({ online: 2 }), await open({ online: 1 })]
+    const { id, purchaseId } = await order(3, toAda)
+    expect((await at(second, `accept ${id}`)).stdout).toContain(`Order ${id} (part `)
+    expect(await placesOf(purchaseId)).toEqual([`offered ${first.id}`, `accepted ${second.id}`])
+  })
+}
+
+/** It stops a process that all other tests need. */
+export function customersOutageTest(town: () => Town): void {
+  it('a till gets news while the customers group is down, and the address later [T20]', async () => {
+    const { open, order, itemId, stock } = await town().newTrade(2)
+    const store = await open({ own: 1, online: 1 })
+    await order(1, toAda)
+    town().cluster.signal('customers-0', 'SIGSTOP')
+    try {
+      await answer(store, 'accept')
+      store.till.sell([{ itemId, quantity: 1 }])
+      expect(await store.link.catchUp()).toBe(true)
+      expect(store.orders()).toMatchObject([{ state: 'accepted', address: null }])
+    } finally {
+      town().cluster.signal('customers-0', 'SIGCONT')
+    }
+    await addressArrives(store)
+    expect((await stock())?.shelves).toMatchObject([{ sold: 1 }])
+  })
+}
