@@ -86,12 +86,12 @@ export function reservations(
     },
     async reserve(asked, deadline) {
       const { purchaseId, buyerId, lines, delivery } = asked
+      const call = delivery ? 'reserveForDelivery' : 'reserve'
       const request = {
-        context: contextOf('reserve', purchaseId),
+        context: contextOf(call, purchaseId),
         ...{ purchaseId, buyerId },
         delivery: delivery ? wantedDelivery(delivery) : null,
       }
-      const call = delivery ? 'reserveForDelivery' : 'reserve'
       let othersMayHold = groupsOf(lines).length > 1
       // The first refusal ends it. It does not wait for owners that are slow, or down.
       const reserved = await atEach(lines, async (group, own) => {

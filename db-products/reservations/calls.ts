@@ -173,6 +173,10 @@ async function reserve(
 ): Promise<Outcome<ReservationView>> {
   const earlier = await tables.get(reservations, { purchase_id: command.purchaseId })
   if (earlier?.state === 'released') return refuse('PURCHASE_ABANDONED')
+  if (earlier?.state === 'held' && command.delivery && earlier.delivery === null) {
+    const message = 'A server of an older version has left out the delivery. Please try again.'
+    return refuse('UNDELIVERABLE', { message })
+  }
   if (earlier !== undefined) return succeed(viewOf(earlier))
 
   const wanted: Wanted[] = []
