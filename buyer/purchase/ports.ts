@@ -205,7 +205,7 @@ export type Reservations = {
   countRefund(refund: Refund, deadline: Deadline): Promise<void>
   /** Those of the oldest orders. It may name some that are closed by now. */
   listDueRefunds(limit: number, deadline: Deadline): Promise<readonly ListedRefund[]>
-  /** The customers group has it now, so its order need not list it any more. */
+  /** It has ended, so its order need not list it any more. */
   closeDueRefund(due: ListedRefund, deadline: Deadline): Promise<void>
 }
 

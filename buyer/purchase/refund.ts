@@ -53,8 +53,8 @@ async function open(units: DueRefund, ports: Ports, deadline: Deadline) {
 }
 
 /**
- * Pays what an order owes its buyer. The order lists the refund until it has a record, from which
- * any server can go on. False: it is too early.
+ * Pays what an order owes its buyer. The order lists the refund until it has ended, and so knows
+ * which of its debts nobody is paying. False: it is too early.
  */
 export async function refundOrder(
   due: ListedRefund,
@@ -63,8 +63,8 @@ export async function refundOrder(
 ): Promise<boolean> {
   const refund = await open(due, ports, deadline)
   if (refund === 'too early') return false
-  await withRetry((attempt) => ports.reservations.closeDueRefund(due, attempt), ports, deadline)
   if (refund) await driveRefund(refund, ports, deadline)
+  await withRetry((attempt) => ports.reservations.closeDueRefund(due, attempt), ports, deadline)
   return true
 }
 

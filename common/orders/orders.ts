@@ -24,7 +24,7 @@ export const orderLimits = {
   /** Of one order. After that, a shipment must take all that is left. */
   shipments: 100,
   returns: 20,
-  /** Refunds of one order that no buyer server has taken up yet. */
+  /** Refunds of one order that have not ended yet. */
   dueRefunds: 100,
   /** Lengths of texts. */
   carrier: 60,

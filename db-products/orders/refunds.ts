@@ -22,7 +22,7 @@ import { type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
 import { atMost, minus, unitsBy } from './units.ts'
 
 export const orderRefundCalls = {
-  /** The customers group has this refund now. A repeat changes nothing. */
+  /** This refund has ended. A repeat changes nothing. */
   closeOrderRefund: command('closeOrderRefund', {
     since: 12,
     callers: ['buyers'],
@@ -65,8 +65,8 @@ export async function countInOrders(repaid: Repaid, tables: TableSession): Promi
     if (lines.length === 0 && !hasPostage) return { order, moved: [] }
     const postage_state = hasPostage ? 'refunded' : order.postage_state
     const counted = counting({ ...order, postage_state }, 'refunded', lines)
-    if (made === undefined) return { order: putOrder(following(counted, lines), tables), moved: [] }
-    const moved = atMost(lines, owedOf(order))
+    const moved = atMost(lines, made ? owedOf(order) : unpaidOf(order))
+    if (!made) return { order: putOrder(following(counted, minus(lines, moved)), tables), moved }
     // After a restore, the order may not know its own refund. It must not use that id again.
     const refund_count = Math.max(order.refund_count, made.orderId === order.id ? made.number : 0)
     const told = catchingUp({ ...counted, refund_count }, minus(lines, moved), repaid)
@@ -76,6 +76,12 @@ export async function countInOrders(repaid: Repaid, tables: TableSession): Promi
 
 const owedOf = ({ lines }: SellerOrderRow): Units[] =>
   unitsBy(lines, ({ cancelled, returned, refunded }) => cancelled + returned - refunded)
+
+/** Those whose refund has failed. Any other refund makes up for that first. */
+function unpaidOf(order: SellerOrderRow): Units[] {
+  const underWay = order.refunds.flatMap(({ lines }) => lines)
+  return minus(owedOf(order), underWay)
+}
 
 /** The refund of a sale is for shipped units first. Nobody needs to ship the others. */
 function following(order: SellerOrderRow, repaid: readonly Units[]): SellerOrderRow {

@@ -87,7 +87,7 @@ export type SellerOrderRow = {
   /** The latest one that was decided. */
   cancellation: Cancellation | null
   returns: readonly Return[]
-  /** Only those that the customers group may not have yet. */
+  /** Only those that may not have ended yet. */
   refunds: readonly OrderRefund[]
   /** How many it has made in all. */
   refund_count: number

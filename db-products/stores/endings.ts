@@ -30,7 +30,7 @@ export const endingCalls = {
     reply: jsonReply,
   }),
 
-  /** The customers group has the refund of this order now. A repeat changes nothing. */
+  /** The refund of this order has ended. A repeat changes nothing. */
   closeStoreOrder: command('closeStoreOrder', {
     since: 8,
     callers: ['buyers'],

@@ -7,7 +7,7 @@
  *        ├─▶ warehouse ─▶ delivered                     the seller delivers it
  *        └─▶ cancelled                                  nobody can, or somebody has cancelled it
  *
- * A row that is part of no order is `refunding` before it is cancelled, until its refund is opened.
+ * A row that is part of no order is `refunding` before it is cancelled, until its refund has ended.
  */
 import { assert } from '../../common/assert.ts'
 import { itemId, parsePurchaseId } from '../../common/ids.ts'
