@@ -45,6 +45,9 @@ export function decodeError(encoded: Buffer): AppError | undefined {
   }
 }
 
+/** The start of the message for an unknown rpc. Callers of all versions must find it unchanged. */
+export const NOT_SERVED = 'This replica does not serve'
+
 function errorFromTransport(error: ServiceError): AppError {
   const options = { message: reasonIn(error.details), cause: error }
   switch (error.code) {

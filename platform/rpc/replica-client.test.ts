@@ -220,6 +220,21 @@ describe('a call that fails at one replica', () => {
     expect(asked).toBe(1)
   })
 
+  it.each([
+    { message: 'This replica does not serve /agora.products.v1.Products/ListSellerOrders' },
+    { details: { awaitsUpgrade: true } },
+  ])('stays with a replica that refuses one call until an upgrade: %j', async (refusal) => {
+    const older = await serve(async ({ text }) => {
+      if (text === 'new') throw new AppError('UNAVAILABLE', refusal)
+      return { heardBy: 'the older one' }
+    })
+    // No health check would bring it back.
+    older.setServing(false)
+    const client = connect([older.port, (await serve(heardBy('the newer one'))).port])
+    const ask = async (text: string) => (await client.call('Say', { text }, within(60_000))).heardBy
+    expect([await ask('new'), await ask('old')]).toEqual(['the newer one', 'the older one'])
+  })
+
   it('stays with one replica while it is healthy, and returns to it later', async () => {
     const home = await serve(heardBy('a'))
     const other = await serve(heardBy('b'))

@@ -15,6 +15,7 @@ import { startSpan } from '../observability/traces.ts'
 import { type CallOutcome, CallStream } from './call-stream.ts'
 import { createClient, type RpcClientOptions } from './channel.ts'
 import { isServing } from './client.ts'
+import { NOT_SERVED } from './errors.ts'
 import { type Replica, Replicas } from './replicas.ts'
 import { shortName } from './unary.ts'
 
@@ -148,11 +149,12 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
         replicas.succeeded(replica, requestId)
         return { kind: 'reply', reply: outcome.reply }
       case 'refused': {
-        // A replica that is overloaded, for example, is still healthy.
-        const { code, message } = outcome.error
-        if (code === 'UNAVAILABLE') replicas.failed(replica, message, requestId)
+        // A replica that is overloaded, or too old for this one call, is still healthy.
+        const error = withUpgradeNote(outcome.error)
+        const isDown = error.code === 'UNAVAILABLE' && error.details.awaitsUpgrade !== true
+        if (isDown) replicas.failed(replica, error.message, requestId)
         else replicas.succeeded(replica, requestId)
-        return { kind: 'failed', error: outcome.error, weight: weights.ownReason }
+        return { kind: 'failed', error, weight: weights.ownReason }
       }
       case 'failed':
         return { kind: 'failed', error: outcome.error, weight: weights.noConnection }
@@ -212,6 +214,13 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
       }
     },
   }
+}
+
+/** Only the message says that a replica lacks the rpc. Released versions have the same words. */
+function withUpgradeNote(error: AppError): AppError {
+  const { code, message } = error
+  if (code !== 'UNAVAILABLE' || !message.startsWith(NOT_SERVED)) return error
+  return new AppError(code, { message, details: { awaitsUpgrade: true } })
 }
 
 function codeOf(outcome: CallOutcome): ErrorCode | undefined {

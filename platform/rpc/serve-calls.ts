@@ -8,7 +8,7 @@ import { type Role, roles } from '../secrets/cluster-secret.ts'
 import type { RequestLog } from '../observability/request-log.ts'
 import { callerOf, type MayCall, refusalOf, type RpcService } from './authorization.ts'
 import { MESSAGE_MAX_BYTES } from './channel.ts'
-import { encodeError } from './errors.ts'
+import { encodeError, NOT_SERVED } from './errors.ts'
 import type { Answer, Call__Output, CallsHandlers } from './gen/index.ts'
 import { Packer } from './packing.ts'
 import { callsDefinition } from './proto.ts'
@@ -149,7 +149,7 @@ class OpenStream {
     const { methods, mayCall } = this.#served
     const served = methods.get(call.method)
     if (served === undefined) {
-      const message = `This replica does not serve ${call.method}`
+      const message = `${NOT_SERVED} ${call.method}`
       return { ok: false, error: new AppError('UNAVAILABLE', { message }) }
     }
     if (!mayCall(this.#caller, call.method)) {
