@@ -12,6 +12,8 @@ export type Context = {
   readonly currency: string
   /** Group time at this replica, Unix ms. */
   groupTimeMs(): number
+  /** The data version in which the group writes commands. */
+  groupVersion(): number
   readonly follower: IndexFollower
 }
 

@@ -15,7 +15,12 @@ export function productsService(
   group = 1,
 ): ReplicaService {
   const follower = new IndexFollower(replica.reads, slotStart(group))
-  const context: Context = { currency, follower, groupTimeMs: () => replica.groupTimeMs() }
+  const context: Context = {
+    currency,
+    follower,
+    groupTimeMs: () => replica.groupTimeMs(),
+    groupVersion: () => replica.groupVersion(),
+  }
   const serving = { replica, context, costlyReads: new CostlyReads() }
   return {
     ...serviceOf(productsDefinition(), productsCalls, serving),

@@ -18,8 +18,9 @@ export function withPostage(
 ): Outcome<Pick<PurchaseRow, 'total' | 'postage'>> {
   if (delivery === null) return succeed({ total: goods, postage: null })
   // A server of an older version would charge no postage, and leave the order without its address.
+  // After this code, and no other, it gives the purchase up at once and asks to try again.
   if (reserved === undefined) {
-    return refuse('INVALID_ARGUMENT', { message: 'A purchase with a delivery needs its postage' })
+    return refuse('QUANTITY_LIMIT', { message: 'A purchase with a delivery needs its postage' })
   }
   if (reserved.some(({ sender, amount }) => amount > ceilingFor(sender, delivery.postage))) {
     return refuse('PRICE_CHANGED', { message: 'The postage is above what was seen in the cart' })

@@ -5,7 +5,7 @@
  */
 import { z } from 'zod'
 import { succeed } from '../../common/errors.ts'
-import { parseOrderRefundId } from '../../common/orders/orders.ts'
+import { orderRefundId, parseOrderRefundId } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -55,13 +55,19 @@ export type Repaid = {
 /** `moved`: the units that the order had cancelled or taken back for this refund already. */
 export type Counted = { readonly order: SellerOrderRow; readonly moved: readonly Units[] }
 
+/** Older servers do not name the postage of a refund. Owed postage is in the order's last one. */
+function owesPostageIn(order: SellerOrderRow, refundId: string): boolean {
+  return order.postage_state === 'owed' && refundId === orderRefundId(order.id, order.refund_count)
+}
+
 /** Counts a refund in the orders of its purchase. Returns them all, as they are then. */
 export async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Counted[]> {
   const { rows } = await tables.select(ordersOfPurchaseSql, [repaid.purchaseId])
   const made = parseOrderRefundId(repaid.refundId)
   return (rows as SellerOrderRow[]).map((order) => {
     const lines = atMost(repaid.lines, order.lines)
-    const hasPostage = repaid.postageOf.includes(senderOfOrder(order))
+    const hasPostage =
+      repaid.postageOf.includes(senderOfOrder(order)) || owesPostageIn(order, repaid.refundId)
     if (lines.length === 0 && !hasPostage) return { order, moved: [] }
     const postage_state = hasPostage ? 'refunded' : order.postage_state
     const counted = counting({ ...order, postage_state }, 'refunded', lines)

@@ -13,6 +13,7 @@ import {
 } from '../../common/orders/shipping.ts'
 import { findRows, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { awaitsUpgrade } from '../../replication/state-machine/versions.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type {
@@ -86,7 +87,9 @@ export const shippingCalls = {
     callers: ['buyers'],
     route: quoteInGroups,
     shape: wanted,
-    async answer({ lines, ...to }, source) {
+    async answer({ lines, ...to }, source, { groupVersion }) {
+      // It would refuse to reserve what it has quoted.
+      if (groupVersion() < 12) throw awaitsUpgrade()
       const keys = lines.map(({ itemId: { serial } }) => ({ serial }))
       const found = await findRows(source, items, keys)
       const goods = lines.flatMap(({ itemId: { category }, quantity }, place): Goods[] => {

@@ -112,6 +112,8 @@ export type ServiceContext<Body extends { readonly type: string }> = Omit<
   readonly databaseWatch: Pick<DatabaseWatch, 'answer'>
   /** Group time at this replica, Unix ms. 0 while the group has none. */
   groupTimeMs(): number
+  /** The data version in which the group writes commands. It is lower during an upgrade. */
+  groupVersion(): number
   readonly metrics: Metrics
   /** The latest comparison of the replicas' rows. Undefined: none since this process started. */
   lastCheck(): CheckStatus | undefined

@@ -95,6 +95,7 @@ async function serve<Body extends { readonly type: string }, M>(
     reads: engine.reads,
     databaseWatch: engine.databaseWatch,
     groupTimeMs: () => stateMachine.groupTime().unixMs,
+    groupVersion: () => stateMachine.versions().group,
     metrics: engine.metrics,
     lastCheck: () => engine.lastCheck(),
   }

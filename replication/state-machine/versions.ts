@@ -52,7 +52,11 @@ export function inGroupVersion<Body extends { readonly type: string }>(
     .toSorted((a, b) => b.from - a.from)
     .reduce<Body | undefined>((newer, step) => newer && step.back(newer), command.body)
   if (body !== undefined) return { ...command, body }
-  throw new AppError('UNAVAILABLE', {
+  throw awaitsUpgrade()
+}
+
+export function awaitsUpgrade(): AppError {
+  return new AppError('UNAVAILABLE', {
     message: 'This works as soon as all replicas run the new version. Try again later',
     details: { awaitsUpgrade: true },
   })

@@ -18,6 +18,7 @@ import { withDeclaredRefusals } from '../../replication/replica/declarations.fix
 import type { ReplicaService, ServiceContext } from '../../replication/replica/plan.ts'
 import type { AppliedResult, Command } from '../../replication/state-machine/application.ts'
 import { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
+import { stateVersion } from '../../replication/state-machine/versions.ts'
 
 export type Apply<Body> = (
   body: Body,
@@ -71,6 +72,7 @@ export class Group<Body extends { readonly type: string }> {
         barrier: async () => undefined,
       },
       groupTimeMs,
+      groupVersion: () => stateVersion,
       databaseWatch: { answer: (work: () => Promise<unknown>) => work() },
       requestLog: {
         writes: () => false,

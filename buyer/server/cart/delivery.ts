@@ -4,6 +4,7 @@ import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { recipientLimits } from '../../../common/orders/address.ts'
 import { shippingLimits } from '../../../common/orders/shipping.ts'
+import type { CartReply__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import type { Idempotency } from '../../../platform/http/idempotency.ts'
 import * as field from '../../../roles/api/fields.ts'
@@ -43,7 +44,7 @@ const chosen = z
   .meta({ examples: [{ address: example, pickup: [3] }] })
 
 export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
-  const { customers } = options.groups
+  const { customers, products } = options.groups
   const shared = {
     path: '/v1/cart/delivery',
     tag: 'Cart',
@@ -67,7 +68,11 @@ export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
     },
     ({ request, body: { address, contact, addressId = '', pickup }, deadline }) =>
       changeCart({ request, deadline }, options, async (write, idempotency) => {
-        await requireOffered(pickup, write.tokenHash, options, deadline)
+        const asked = { context: {}, tokenHash: write.tokenHash }
+        const { lines } = await customers.getCart(asked, { deadline })
+        // During an upgrade this fails, and the cart can still be bought without a delivery.
+        await products.quoteDelivery({ context: {}, lines }, { deadline })
+        await requireOffered(pickup, lines, options, deadline)
         const to = address
           ? { addressId: newAddressId(idempotency), recipient: { ...address, contact } }
           : { addressId }
@@ -91,13 +96,12 @@ export function newAddressId(idempotency: Idempotency): string {
 /** STORE_NOT_FOUND. Otherwise a wrong id would have the goods shipped without a word. */
 async function requireOffered(
   pickup: readonly number[],
-  tokenHash: Buffer,
+  lines: CartReply__Output['lines'],
   options: BuyerOptions,
   deadline: Deadline,
 ): Promise<void> {
   if (pickup.length === 0) return
-  const { customers, products } = options.groups
-  const { lines } = await customers.getCart({ context: {}, tokenHash }, { deadline })
+  const { products } = options.groups
   const { parcels } = await readFacts({ lines, delivery: null }, options, deadline)
   const terms = await Promise.all(
     parcels.map(({ sellerId }) => products.getShipping({ context: {}, sellerId }, { deadline })),
