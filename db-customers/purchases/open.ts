@@ -13,6 +13,7 @@ import { addresses } from '../addresses/tables.ts'
 import { MARKS_MAX, markCopies, otherPurchases, refuseAgain } from '../carts/copies.ts'
 import { totalOfLines } from '../carts/lines.ts'
 import { putCart, unlockedCart } from '../carts/rows.ts'
+import { carts } from '../carts/tables.ts'
 import { cartVersion } from '../carts/version.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -65,6 +66,8 @@ export const openCalls = {
       if (session === undefined) return
       prefetchAccount(session.role, session.account_id, keys)
       keys.add(activity, accountKey(session.account_id))
+      const { addressId } = (await tables.get(carts, { token_hash: tokenHash }))?.delivery ?? {}
+      if (addressId) keys.add(addresses, { id: addressId })
     },
     apply: openPurchase,
     reply: purchaseReply,

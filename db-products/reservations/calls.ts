@@ -16,6 +16,7 @@ import { items } from '../items/tables.ts'
 import { sellers } from '../sellers/tables.ts'
 import { wantedDelivery } from '../shipping/fields.ts'
 import { reserveDelivery } from '../shipping/quote.ts'
+import { shipping } from '../shipping/tables.ts'
 import { beforeRestore } from '../stores/tables.ts'
 import { bought } from '../votes/tables.ts'
 import {
@@ -87,6 +88,12 @@ const reserving = command('reserve', {
   prefetch({ purchaseId, lines }, keys) {
     keys.add(reservations, { purchase_id: purchaseId })
     for (const one of lines) prefetchItem(one, keys)
+  },
+  async prefetchFound({ lines, delivery }, keys, tables) {
+    for (const { item } of delivery ? lines : []) {
+      const found = await findItem(item, tables)
+      if (found !== undefined) keys.add(shipping, { seller_id: found.seller_id })
+    }
   },
   apply: reserve,
   reply: reservationReply,
