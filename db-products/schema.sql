@@ -154,8 +154,8 @@ CREATE INDEX IF NOT EXISTS seller_orders_by_buyer
 CREATE INDEX IF NOT EXISTS seller_orders_by_purchase ON state.seller_orders (purchase_id);
 CREATE INDEX IF NOT EXISTS seller_orders_open
   ON state.seller_orders (seller_id, placed_at_ms, id) WHERE state = 'open';
-CREATE INDEX IF NOT EXISTS seller_orders_cancelled
-  ON state.seller_orders (seller_id, placed_at_ms, id) WHERE state = 'cancelled';
+CREATE INDEX IF NOT EXISTS seller_orders_ended
+  ON state.seller_orders (seller_id, state, placed_at_ms, id) WHERE state <> 'open';
 CREATE INDEX IF NOT EXISTS seller_orders_returning
   ON state.seller_orders (seller_id, placed_at_ms, id) WHERE has_open_return;
 CREATE INDEX IF NOT EXISTS seller_orders_due ON state.seller_orders (id) WHERE is_due;

@@ -64,8 +64,8 @@ export const orderQueries = {
     shape: z.object({ limit: pageLimit }),
     async answer({ limit }, { pool }) {
       const [found] = await selectRows<Due>(pool, 'orders to refund', dueSql, [limit])
-      const { json } = jsonList({ rows: found?.parts ?? [] }, showOrder)
-      return { json, refunds: (found?.orders ?? []).flatMap(dueRefundsOf).slice(0, limit) }
+      const refunds = (found?.orders ?? []).flatMap(dueRefundsOf).slice(0, limit)
+      return { ...jsonList({ rows: found?.parts ?? [] }, showOrder), refunds }
     },
   }),
 }
@@ -110,7 +110,8 @@ async function listOrders(pool: Pool, asked: Listed): Promise<OrderList__Output>
   )
   // The state is part of the statement, so that its plan can use the partial index.
   const conditions = [
-    `${of[0]} = $1`,
+    // A purchase has few orders. Without statistics, the planner would take the owner's index.
+    purchaseId === '' ? `${of[0]} = $1` : `${of[0]} + 0 = $1`,
     ...(state === '' ? [] : [`state = '${state}'`]),
     ...(hasOpenReturn ? ['has_open_return'] : []),
     ...texts.map(([column], place) => `${column} = $${5 + place}`),

@@ -37,7 +37,7 @@ export function jsonList<Row>(
   { rows, nextCursor = '' }: { readonly rows: readonly Row[]; readonly nextCursor?: string },
   show: (row: Row) => object,
 ): JsonList__Output {
-  return { json: rows.map((row) => JSON.stringify(show(row))), nextCursor }
+  return { json: rows.map((row) => JSON.stringify(show(row))), nextCursor, refunds: [] }
 }
 
 export const timeOf = (unixMs: number): string => new Date(unixMs).toISOString()
