@@ -1,9 +1,11 @@
-/** Refunds, screening, "bought together" and the bookstore's checkout, on a small cluster. */
+/** Orders, refunds, screening, "bought together" and the bookstore's checkout, on a small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { bookstoreRules, pendingOrderRules, sessionsMax } from './bookstore.ts'
 import { thiefRules, withoutFailureLimit } from './card-testing.ts'
+import { addressRules, deliveryRules } from './deliveries.ts'
 import { type Market, openMarket } from './market.ts'
+import { orderRules } from './orders.ts'
 import { interruptedRefundRules, refundRules } from './refunds.ts'
 import { screeningRules } from './screening.ts'
 import { togetherRules } from './together.ts'
@@ -29,6 +31,9 @@ describe('POST /checkout', () => bookstoreRules(here))
 // These mostly wait, so they run at the same time.
 describe.concurrent('POST /checkout', () => pendingOrderRules(here))
 describe.concurrent('refunds', () => refundRules(here))
+describe.concurrent('deliveries', () => deliveryRules(here))
+describe.concurrent('addresses', () => addressRules(here))
+describe.concurrent('orders', () => orderRules(here))
 describe.concurrent('bought together', () => togetherRules(here))
 describe('refunds', () => interruptedRefundRules(here))
 describe('screening', () => screeningRules(here))

@@ -1,0 +1,94 @@
+/** What the tests of orders share. They send plain REST requests, as another program would. */
+import type { CartBody, PurchaseBody } from '../../../buyer/api.ts'
+import { goodCard, usd } from '../../../demo/people.ts'
+import type { PageBody } from '../../../roles/api/bodies.ts'
+import type { ApiRequest } from '../../../roles/api/http-client.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import { newBuyer, newSeller, uniqueName } from '../people.ts'
+import { type Asked, ask } from '../rules/asking.ts'
+import { type Market, offer, paymentOf } from './market.ts'
+
+export const inUs = {
+  name: 'Ada Lovelace',
+  line1: '12 Main Street',
+  city: 'Boston',
+  region: 'MA',
+  postalCode: '02108',
+  country: 'US',
+}
+
+export const termsOf = (first: number, further: number, countries = ['US']) => ({
+  zones: [{ countries, first: usd(first), further: usd(further) }],
+})
+
+/** `request`: as in `PUT /v1/shipping`. */
+type Send = <Body = OrderBody>(
+  request: string,
+  body?: object,
+  idempotencyKey?: string,
+) => Promise<Asked & { readonly body: Body }>
+
+function sendTo([server = '']: readonly string[], token: string | undefined): Send {
+  return (request, body, idempotencyKey) => {
+    const [verb = '', path = ''] = request.split(' ')
+    const method = verb.toLowerCase() as ApiRequest['method']
+    return ask(server, token, { method, path, body, idempotencyKey }) as never
+  }
+}
+
+async function ordersOf(send: Send, query = ''): Promise<readonly OrderBody[]> {
+  return (await send<PageBody<OrderBody>>(`GET /v1/orders${query}`)).body.items
+}
+
+export type Shop = Awaited<ReturnType<typeof newShop>>
+
+/** A seller with ten units of one item, at 10.00. */
+export async function newShop({ report }: Market, terms?: object) {
+  const name = uniqueName('s')
+  const client = await newSeller(report, name)
+  const send = sendTo(report.sellers, client.token)
+  const { id: itemId } = await offer(client, { price: usd(1_000), quantity: 10 })
+  if (terms !== undefined) await send('PUT /v1/shipping', terms)
+  return {
+    name,
+    client,
+    send,
+    itemId,
+    orders: (query?: string) => ordersOf(send, query),
+    units: (quantity: number) => ({ lines: [{ itemId, quantity }] }),
+    forSale: async () => (await client.getItem(itemId)).item.quantity,
+  }
+}
+
+export async function newShopper(market: Market) {
+  const { report } = market
+  const client = await newBuyer(report)
+  const send = sendTo(report.buyers, client.token)
+  return {
+    client,
+    send,
+    orders: (query?: string) => ordersOf(send, query),
+    add: ({ itemId }: Shop, quantity: number) => client.addToCart(itemId, quantity),
+    deliverTo: (address: object) => send<CartBody>('PUT /v1/cart/delivery', { address }),
+    buy: (cartVersion?: string) =>
+      send<PurchaseBody>('POST /v1/purchases', { card: goodCard, cartVersion }),
+  }
+}
+
+/** An order of three units at 10.00, with 7.00 of postage. */
+export async function placed(market: Market, address: object = inUs) {
+  const [shop, shopper] = await Promise.all([
+    newShop(market, termsOf(500, 100)),
+    newShopper(market),
+  ])
+  await shopper.add(shop, 3)
+  await shopper.deliverTo(address)
+  const { id: purchaseId } = await shopper.client.buy(await shopper.client.cart(), goodCard)
+  const path = `/v1/orders/${(await shop.orders())[0]?.id}`
+  /** What the payment service has given back, and what the order says about that. */
+  const repaid = async (): Promise<number[]> => [
+    (await paymentOf(market, purchaseId))?.refunded ?? 0,
+    (await shopper.send(`GET ${path}`)).body.refunded.amount,
+  ]
+  return { shop, shopper, purchaseId, path, repaid }
+}
