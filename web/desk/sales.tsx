@@ -7,6 +7,7 @@ import { Heading } from '../kit/frame.tsx'
 import { Loaded, Paged, useLoad } from '../kit/loading.tsx'
 import { moneyText } from '../kit/market.ts'
 import { isolated, timeText } from '../kit/words.ts'
+import { canHaveOrder } from './orders/order-page.tsx'
 import { LiveBadge, Rating } from './overview.tsx'
 import { RefundDialog } from './refund.tsx'
 import { news, seller, session } from './seller.ts'
@@ -82,9 +83,11 @@ function Sales({ sales, onRefund }: SalesProps) {
             <strong class="figure">{moneyText({ amount: price.amount * quantity })}</strong>
             <div class="row">
               <small class="muted">{timeText(soldAt)}</small>
-              <a href={`/sales/order?${new URLSearchParams({ purchase: purchaseId })}`}>
-                <small>Its order</small>
-              </a>
+              {canHaveOrder(purchaseId) && (
+                <a href={`/sales/order?${new URLSearchParams({ purchase: purchaseId })}`}>
+                  <small>Its order</small>
+                </a>
+              )}
               {refunded > 0 && (
                 <Badge>{refunded === quantity ? 'Refunded' : `${refunded} refunded`}</Badge>
               )}

@@ -5,6 +5,7 @@ import { needs } from '../../../platform/testing/needs.ts'
 import { useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { deskTests } from './desk.ts'
+import { deskOrderTests } from './desk-orders.ts'
 import { failoverTests } from './failover.ts'
 import { importTests } from './import.ts'
 import { listingTests } from './listings.ts'
@@ -24,6 +25,7 @@ describe('in a browser', needs(browser), () => {
 
   describe('the shop', () => shopTests(visit))
   describe('the desk', () => deskTests(visit))
+  describe('orders at the desk', () => deskOrderTests(visit))
   describe('listings', () => listingTests(visit))
   describe('the import', () => importTests(visit))
   describe('a first load', () => loadingTests(visit))

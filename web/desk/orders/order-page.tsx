@@ -78,12 +78,19 @@ function Amounts({ order: { total, postage, refunded } }: { readonly order: Orde
   )
 }
 
+/** Not the sales at the portals, whose purchases are named `order:7`. */
+export const canHaveOrder = (purchaseId: string): boolean => /^[\w/-]+$/.test(purchaseId)
+
 /** A sale knows only its purchase, of which a seller has at most one order. */
 export function OrderOfPurchasePage() {
   const { query, route } = useLocation()
   const purchaseId = query.purchase ?? ''
-  const found = useLoad(purchaseId, () => session.call(() => seller.listOrders({ purchaseId })))
-  const id = found.value?.items[0]?.id
+  const found = useLoad(purchaseId, async () =>
+    canHaveOrder(purchaseId)
+      ? (await session.call(() => seller.listOrders({ purchaseId }))).items
+      : [],
+  )
+  const id = found.value?.[0]?.id
   useEffect(() => void (id && route(`/orders/${id}`, true)), [id])
   return (
     <Loaded from={found}>
