@@ -12,13 +12,17 @@ import { staleOffersSql } from '../../db-products/consortium/catalogue.ts'
 import { heldTradesSql } from '../../db-products/consortium/selling.ts'
 import { offers, type TradeRow, trades } from '../../db-products/consortium/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
+import { versionsSql } from '../../db-products/numbers.ts'
 import { restoredOrdersSql } from '../../db-products/orders/cancel.ts'
 import { ordersOfPurchaseSql } from '../../db-products/orders/refunds.ts'
 import { type SellerOrderRow, sellerOrders } from '../../db-products/orders/tables.ts'
+import { reservations } from '../../db-products/reservations/tables.ts'
 import { salesOfPurchaseSql } from '../../db-products/sales/refunds.ts'
 import { sales } from '../../db-products/sales/tables.ts'
 import { ordersSql } from '../../db-products/stores/orders.ts'
+import { restoredSql } from '../../db-products/stores/restored.ts'
 import {
+  isOpen as isPartOpen,
   shelves,
   type StoreOrderRow,
   storeOrders,
@@ -96,6 +100,13 @@ export const productsAnswers: Answers = {
     ).reverse(),
   [ordersOfPurchaseSql]: (tables, [id]) => wholeOrders(tables, (one) => one.purchase_id === id),
   [restoredOrdersSql]: (tables) => wholeOrders(tables, ({ state }) => state === 'open'),
+  [versionsSql]: () => [],
+  [restoredSql.stores]: (tables) => tables.all(stores),
+  [restoredSql.orders]: (tables) => ordersIn(tables, isPartOpen),
+  [restoredSql.holds]: (tables) => {
+    const held = tables.all(reservations).filter(({ state }) => state === 'held')
+    return [{ latest: Math.max(1, ...held.map((one) => one.changed_at_ms)) }]
+  },
   'orders to refund': (tables) => [
     {
       parts: ordersIn(tables, ({ state }) => state === 'refunding'),

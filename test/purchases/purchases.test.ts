@@ -6,42 +6,15 @@ import { expectRulesKept, expectSameRuns, fixedUnlessAsked } from './property.ts
 import { run } from './run.ts'
 import {
   alive,
-  type Cart,
+  calm,
+  calmCart as cart,
   copyScenarios,
   type Request,
-  type Scenario,
   scenarios,
 } from './scenario.ts'
 import { waitingBugs } from './waiting-bugs.ts'
 
 const request: Request = { afterMs: 0, key: 0, diesAfter: alive }
-const cart: Cart = {
-  buyer: 0,
-  lines: [{ item: 0, quantity: 2 }],
-  filledAtMs: 0,
-  isSaved: true,
-  boughtAfterMs: 10,
-  isCardGood: true,
-  requests: [request],
-  changedAfterMs: undefined,
-  rules: ['none', 'none'],
-  approvesAtLimit: false,
-  decision: undefined,
-  refunds: [],
-}
-const calm: Scenario = {
-  seed: 1,
-  mishapRate: 0,
-  outages: [],
-  groupTime: { stepMs: 5_000, firstStepAtMs: 5_000 },
-  forgets: true,
-  items: [{ quantity: 5, price: 10 }],
-  edits: [],
-  carts: [cart],
-  recovering: [alive],
-  tiers: ['standard'],
-  queueMax: 100,
-}
 const within30s = { untilMs: 30_000 }
 
 describe('purchases, whatever dies and however late messages arrive', () => {

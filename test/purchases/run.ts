@@ -12,15 +12,20 @@ import { purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
 import type { AccountView } from '../../db-customers/accounts/outcomes.ts'
 import { items } from '../../db-products/items/tables.ts'
+import { sellerOrders } from '../../db-products/orders/tables.ts'
 import type { PlantedBug } from './bugs.ts'
 import { LATEST_MS, ModelServer } from './network.ts'
+import { People } from './orders/people.ts'
 import {
   type Cart,
   type Edit,
+  groupOfSeller,
   type Refund,
   type Request,
   reviewSeconds,
   type Scenario,
+  serialOf,
+  tokenOf,
 } from './scenario.ts'
 import { closingTimeMs } from './stores/plan.ts'
 import { type Told, verdict } from './verdict.ts'
@@ -38,25 +43,31 @@ export type Run = {
   readonly endings: readonly string[]
   /** All states that purchases and refunds have been in. */
   readonly reached: readonly string[]
+  /** What the buyers have paid, and what they have got back. */
+  readonly paid: readonly number[]
+  readonly repaid: readonly number[]
 }
 
 export type RunOptions = { readonly bug?: PlantedBug; readonly untilMs?: number }
 
 export async function run(scenario: Scenario, options: RunOptions = {}): Promise<Run> {
-  const world = createWorld(scenario, options.bug)
+  const world = createWorld(scenario, { bug: options.bug, onSold: () => people?.noticeOrders() })
+  const people: People | undefined = scenario.orders && new People(world, scenario.orders)
   const { time } = world.network
   const told: Told[] = []
   const complain = (problem: unknown) => world.watch.complain(String(problem))
   const accountIds = await populate(world, scenario)
   await world.stores.start(options.bug)
+  await people?.start()
   for (const edit of scenario.edits) time.after(edit.atMs, () => void applyEdit(world, edit))
   for (const [index, cart] of scenario.carts.entries()) {
     const buyerId = accountIds[cart.buyer % buyers] ?? 1
     const isCopy = scenario.hasOneSavedCart && index > 0
     if (!isCopy) await logIn(world, index, buyerId)
+    const look = () => people?.chooseDelivery(index).catch(complain)
     time.after(
       cart.filledAtMs,
-      () => void (isCopy ? logIn(world, index, buyerId) : fill(world, index, cart)),
+      () => void (isCopy ? logIn(world, index, buyerId) : fill(world, index, cart).then(look)),
     )
     const openedAtMs = cart.filledAtMs + cart.boughtAfterMs
     for (const [n, request] of cart.requests.entries()) {
@@ -64,7 +75,7 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
       time.after(openedAtMs + request.afterMs, () => void begin().catch(complain))
     }
     if (cart.changedAfterMs !== undefined) {
-      time.after(openedAtMs + cart.changedAfterMs, () => void putIn(world, index, 1, 1))
+      time.after(openedAtMs + cart.changedAfterMs, () => void putIn(world, index, 1, 1).then(look))
     }
     const { decision } = cart
     if (decision)
@@ -77,7 +88,13 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   const hasReviews = scenario.carts.some(({ rules }) => rules.includes('review'))
   const reviewMs = hasReviews ? reviewSeconds * 1_000 + 10_000 : 0
   const storesMs = scenario.stores ? 2 * closingTimeMs : 0
-  await untilSettled(world, scenario, options.untilMs ?? allSettledByMs + reviewMs + storesMs)
+  const ordersMs = people ? 90_000 : 0
+  const untilMs = options.untilMs ?? allSettledByMs + reviewMs + storesMs + ordersMs
+  await untilSettled(world, people, untilMs)
+  return resultOf(world, told)
+}
+
+function resultOf(world: World, told: readonly Told[]): Run {
   const endings = world.customers.tables
     .all(purchases)
     .map(({ state, failure_code }) => failure_code ?? state)
@@ -86,8 +103,14 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
     ...tables.all(purchases).flatMap(({ transitions }) => transitions.map(({ state }) => state)),
     ...tables.all(refunds).map(({ state }) => `refund ${state}`),
     ...world.stores.reached,
+    ...(world.scenario.orders ? world.ledger.reached : []),
   ]
-  return { problems: [...world.watch.problems, ...verdict(world, told)], endings, reached }
+  const paid = [...world.payments.ledger.values()].flatMap(({ payment, amount }) =>
+    payment.status === 'APPROVED' ? amount : [],
+  )
+  const repaid = world.payments.repaid.map(({ amount }) => amount.amount)
+  const problems = [...world.watch.problems, ...verdict(world, told)]
+  return { problems, endings, reached, paid, repaid }
 }
 
 function turnsOf(server: ModelServer, { scenario, watch, portsFrom }: World): Turns {
@@ -154,7 +177,8 @@ function recoverUntil(diesAfter: number, world: World): void {
 }
 
 /** Runs up to `untilMs`, or until all purchases have ended and no message can change anything. */
-async function untilSettled(world: World, scenario: Scenario, untilMs: number): Promise<void> {
+async function untilSettled(world: World, people: People | undefined, untilMs: number) {
+  const { scenario, owners } = world
   const { time } = world.network
   const isCalm = scenario.mishapRate === 0 && scenario.outages.length === 0
   const begunByMs = Math.max(
@@ -168,6 +192,8 @@ async function untilSettled(world: World, scenario: Scenario, untilMs: number): 
     const { tables } = world.customers
     const isOver =
       world.stores.areSettled &&
+      people?.areDone !== false &&
+      owners.all(sellerOrders).every(({ is_due }) => !is_due) &&
       tables.all(purchases).every(({ state }) => !isOpen(state)) &&
       tables.all(refunds).every(({ state }) => !isRefundOpen(state))
     if (isOver || atMs === untilMs) return
@@ -175,9 +201,9 @@ async function untilSettled(world: World, scenario: Scenario, untilMs: number): 
 }
 
 /** Creates items and accounts. Returns the ids of the accounts. */
-async function populate(world: World, { items: stock, tiers }: Scenario): Promise<number[]> {
-  for (const { quantity, price } of stock) {
-    await world.products.apply({
+async function populate(world: World, scenario: Scenario): Promise<number[]> {
+  for (const { quantity, price, sellerId = 1 } of scenario.items) {
+    await world.groups[groupOfSeller(scenario, sellerId) - 1]?.apply({
       type: 'createItem',
       sellerId,
       name: 'thing',
@@ -201,16 +227,13 @@ async function populate(world: World, { items: stock, tiers }: Scenario): Promis
       address: '',
       limit: 0,
       windowSeconds: 60,
-      tier: tiers[n],
+      tier: scenario.tiers[n],
     })
     assert(outcome.ok, 'an account is created')
     ids.push((outcome.value as AccountView).id)
   }
   return ids
 }
-
-/** The token of the session that has this cart. */
-const tokenOf = (index: number): Buffer => Buffer.alloc(32, index + 1)
 
 async function logIn({ customers }: World, index: number, accountId: number): Promise<void> {
   const tokenHash = tokenOf(index).toString('hex')
@@ -219,14 +242,15 @@ async function logIn({ customers }: World, index: number, accountId: number): Pr
 }
 
 async function fill(world: World, index: number, { lines, isSaved }: Cart): Promise<void> {
-  for (const { item, quantity } of lines) await putIn(world, index, item + 1, quantity)
+  for (const { item, quantity } of lines)
+    await putIn(world, index, serialOf(world.scenario, item), quantity)
   const tokenHash = tokenOf(index).toString('hex')
   if (isSaved) await world.customers.apply({ type: 'saveCart', tokenHash })
 }
 
 /** Adds an item at its current price. May be refused. */
 async function putIn(world: World, index: number, serial: number, quantity: number) {
-  const item = world.products.tables.all(items).find((row) => row.serial === serial)
+  const item = world.owners.all(items).find((row) => row.serial === serial)
   if (item === undefined) return
   await world.customers.apply({
     type: 'addToCart',

@@ -3,7 +3,9 @@
  */
 import fc from 'fast-check'
 import { type Tier, tiers } from '../../common/fair-queue.ts'
+import { slotStart } from '../../common/product-groups.ts'
 import type { Faults } from './network.ts'
+import type { OrderPlan } from './orders/plan.ts'
 import { type Store, storePlans } from './stores/plan.ts'
 
 export type Request = {
@@ -65,7 +67,12 @@ export type Scenario = {
   readonly groupTime: { readonly stepMs: number; readonly firstStepAtMs: number }
   /** The groups do not keep the outcomes of steps: see GroupOptions. */
   readonly forgets: boolean
-  readonly items: readonly { readonly quantity: number; readonly price: number }[]
+  /** They are those of seller 1. Only the last one may be another's. */
+  readonly items: readonly {
+    readonly quantity: number
+    readonly price: number
+    readonly sellerId?: 2
+  }[]
   readonly edits: readonly Edit[]
   readonly carts: readonly Cart[]
   /** For each server that runs recovery, the point at which it dies. */
@@ -76,7 +83,22 @@ export type Scenario = {
   readonly stores?: readonly Store[]
   /** The first cart is saved. The other sessions begin at `filledAtMs`, with only its copy. */
   readonly hasOneSavedCart?: true
+  readonly orders?: OrderPlan
+  /** Until then the products group has replicas of an older version, and makes no orders. */
+  readonly ordersFromMs?: number
 }
+
+export const groupOfSeller = ({ orders }: Scenario, sellerId: number): number =>
+  Math.min(sellerId, orders?.groups ?? 1)
+
+/** Of the item at this place in `items`. */
+export function serialOf(scenario: Scenario, item: number): number {
+  const group = groupOfSeller(scenario, scenario.items[item]?.sellerId ?? 1)
+  return group === 1 ? item + 1 : slotStart(group) + 1
+}
+
+/** The token of the session that has this cart. */
+export const tokenOf = (index: number): Buffer => Buffer.alloc(32, index + 1)
 
 /** Ids of purchases are `p-CART-KEY`, and those of refunds `r-CART-NUMBER`. */
 export function cartOf({ carts }: Scenario, id: string): Cart {
@@ -88,6 +110,36 @@ export function cartOf({ carts }: Scenario, id: string): Cart {
 export const reviewSeconds = 15
 
 export const alive = 1_000_000
+
+export const calmCart: Cart = {
+  buyer: 0,
+  lines: [{ item: 0, quantity: 2 }],
+  filledAtMs: 0,
+  isSaved: true,
+  boughtAfterMs: 10,
+  isCardGood: true,
+  requests: [{ afterMs: 0, key: 0, diesAfter: alive }],
+  changedAfterMs: undefined,
+  rules: ['none', 'none'],
+  approvesAtLimit: false,
+  decision: undefined,
+  refunds: [],
+}
+
+/** One purchase without any fault. */
+export const calm: Scenario = {
+  seed: 1,
+  mishapRate: 0,
+  outages: [],
+  groupTime: { stepMs: 5_000, firstStepAtMs: 5_000 },
+  forgets: true,
+  items: [{ quantity: 5, price: 10 }],
+  edits: [],
+  carts: [calmCart],
+  recovering: [alive],
+  tiers: ['standard'],
+  queueMax: 100,
+}
 
 const diesAfter = fc.oneof(
   { weight: 2, arbitrary: fc.integer({ min: 1, max: 24 }) },
@@ -206,5 +258,5 @@ export const storeScenarios: fc.Arbitrary<Scenario> = fc
       price: 5 + item,
       quantity: unitsOf(item) + inWarehouse,
     }))
-    return { ...scenario, items, stores: all }
+    return { ...scenario, items, stores: all, ordersFromMs: 10_000 * (scenario.seed % 3) }
   })

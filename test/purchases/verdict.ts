@@ -5,13 +5,13 @@ import { accounts } from '../../db-customers/accounts/tables.ts'
 import { type PurchaseRow, purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
-import { reservations } from '../../db-products/reservations/tables.ts'
 import { sales } from '../../db-products/sales/tables.ts'
 import { sellers } from '../../db-products/sellers/tables.ts'
 import { bought } from '../../db-products/votes/tables.ts'
+import { checkOrders } from './orders/verdict.ts'
 import { cartOf, reviewSeconds } from './scenario.ts'
 import { checkStores } from './stores/verdict.ts'
-import { idOf, unitsOf } from './watch.ts'
+import { idOf, statesOfUnits, unitsOf } from './watch.ts'
 import type { World } from './world.ts'
 
 /** What a client was told about a purchase. */
@@ -21,6 +21,7 @@ export type Told = { readonly purchaseId: string; readonly code: ErrorCode | 'co
 const failures: ReadonlySet<string> = new Set([
   'OUT_OF_STOCK',
   'PRICE_CHANGED',
+  'UNDELIVERABLE',
   'PAYMENT_DECLINED',
   'PURCHASE_REFUSED',
   'PURCHASE_ABANDONED',
@@ -38,6 +39,7 @@ export function verdict(world: World, told: readonly Told[]): readonly string[] 
   checkCounts(world, rows, expect)
   checkTold(rows, told, expect)
   checkStores(world, expect)
+  checkOrders(world, expect)
   const paid = rows.filter(({ state }) => state === 'completed').map(({ id }) => id)
   expect(
     !world.scenario.hasOneSavedCart || paid.length <= 1,
@@ -53,7 +55,11 @@ export function verdict(world: World, told: readonly Told[]): readonly string[] 
 
 type Expect = (holds: boolean, problem: string) => void
 
-function checkPurchase({ payments, products, watch }: World, row: PurchaseRow, expect: Expect) {
+function checkPurchase(
+  { payments, owners, watch, ledger }: World,
+  row: PurchaseRow,
+  expect: Expect,
+) {
   const { id, state, lines, total, transitions } = row
   expect(!isOpen(state), `P12: ${id} is still ${state}`)
   const textOf = (some: readonly { readonly itemId: string; readonly quantity: number }[]) =>
@@ -66,27 +72,31 @@ function checkPurchase({ payments, products, watch }: World, row: PurchaseRow, e
 
   const charged = payments.ledger.get(id)
   const status = charged?.payment.status ?? 'UNKNOWN'
-  const reservation = products.tables.all(reservations).find((one) => one.purchase_id === id)
+  const units = statesOfUnits(owners, id)
   const isPaid = status === 'APPROVED'
-  const sold = products.tables.all(sales).filter((sale) => sale.purchase_id === id)
+  const sold = owners.all(sales).filter((sale) => sale.purchase_id === id)
   if (state === 'completed') {
-    const sum = lines.reduce((all, { price, quantity }) => all + (price?.amount ?? 0) * quantity, 0)
+    const sum = lines.reduce(
+      (all, { price, quantity }) => all + (price?.amount ?? 0) * quantity,
+      ledger.postageOf(id),
+    )
     expect(isPaid, `P3: ${id} is completed, its payment is ${status}`)
     expect(charged?.amount === total.amount, `P3: ${id} paid ${charged?.amount} of ${total.amount}`)
     expect(sum === total.amount, `P14: ${id} shows a total of ${total.amount}, its lines ${sum}`)
-    expect(reservation?.state === 'confirmed', `P2: ${id} completed, ${reservation?.state}`)
+    expect(units === 'confirmed', `P2: ${id} completed, ${units}`)
     const inSales = sold.map((sale) => `${sale.quantity} ${idOf(sale.serial)} ${sale.price}`).sort()
     const inLines = lines.map((line) => `${line.quantity} ${line.itemId} ${line.price?.amount}`)
     const agree = inSales.join() === inLines.sort().join()
     expect(agree, `I7: ${id} bought ${inLines}, sold ${inSales}`)
   } else {
     expect(!isPaid, `P3: ${id} is ${state}, and paid`)
-    expect(reservation?.state !== 'held', `P8: ${id} is ${state}, its units are still reserved`)
+    expect(!units.includes('held'), `P8: ${id} is ${state}, its units are still reserved`)
     expect(sold.length === 0, `P2: ${id} is ${state}, its units are sold`)
     const { failure_code: code } = row
     expect(code !== null && failures.has(code), `${id} is ${state} because of ${code}`)
     expect(status !== 'AUTHORIZED', `P18: ${id} is ${state}, and money is still held on its card`)
-    const isRefused = code === 'OUT_OF_STOCK' || code === 'PRICE_CHANGED'
+    const isRefused =
+      code === 'OUT_OF_STOCK' || code === 'PRICE_CHANGED' || code === 'UNDELIVERABLE'
     const isUntouched = charged === undefined || states.includes('releasing')
     expect(!isRefused || isUntouched, `P9: ${id} failed with ${code}, and was charged`)
   }
@@ -117,7 +127,7 @@ const sumOf = (amounts: readonly number[]): number => amounts.reduce((sum, one) 
 
 /** R2, R3: payments = purchases − refunds, and the sales count what the refunds say. */
 function checkRefunds(world: World, rows: readonly PurchaseRow[], expect: Expect) {
-  const { customers, products, payments } = world
+  const { customers, owners, payments } = world
   const all = customers.tables.all(refunds)
   for (const { id, state } of all) expect(!isRefundOpen(state), `R3: ${id} is still ${state}`)
   const made = all.filter(({ state }) => state === 'completed')
@@ -129,7 +139,7 @@ function checkRefunds(world: World, rows: readonly PurchaseRow[], expect: Expect
   const owed = totalOf(rows.filter(({ state }) => state === 'completed')) - totalOf(made)
   expect(paid === owed, `R3: ${paid} was paid, purchases less refunds are ${owed}`)
 
-  for (const sale of products.tables.all(sales)) {
+  for (const sale of owners.all(sales)) {
     const { purchase_id: id, serial, quantity, refunded, returned } = sale
     const isOfItem = ({ itemId }: { readonly itemId: string }) => itemId === idOf(serial)
     const own = made.filter(({ purchase_id }) => purchase_id === id)
@@ -140,14 +150,17 @@ function checkRefunds(world: World, rows: readonly PurchaseRow[], expect: Expect
     const wanted = [
       unitsIn(own),
       unitsIn(own),
-      // Units that have not left their store come back in any case. watch.ts counts them.
-      world.scenario.stores ? returned : unitsIn(own.filter(({ restock }) => restock)),
+      // Units that have not left their store come back in any case. orders/ counts them.
+      world.scenario.stores || world.scenario.orders
+        ? returned
+        : unitsIn(own.filter(({ restock }) => restock)),
     ].join()
     expect(counts === wanted, `R3: item ${serial} of ${id} counts ${counts}, not ${wanted}`)
     expect(refunded <= quantity, `R2: ${refunded} of ${quantity} units of ${id} are refunded`)
   }
-  const worth = sumOf(products.tables.all(sales).map(({ refunded, price }) => refunded * price))
-  expect(worth === repaid, `R1: units for ${worth} are refunded with ${repaid}`)
+  const worth = sumOf(owners.all(sales).map(({ refunded, price }) => refunded * price))
+  const postage = sumOf(made.flatMap((refund) => refund.postage ?? []).map(({ amount }) => amount))
+  expect(worth + postage === repaid, `R1: units for ${worth} are refunded with ${repaid}`)
 }
 
 const keptOf = (rows: readonly PurchaseRow[]): number =>
@@ -155,22 +168,22 @@ const keptOf = (rows: readonly PurchaseRow[]): number =>
 
 /** P15, F1. */
 function checkCounts(world: World, rows: readonly PurchaseRow[], expect: Expect) {
-  const { customers, products, payments } = world
+  const { customers, owners, payments } = world
   const completed = rows.filter(({ state }) => state === 'completed')
   for (const { id, items_purchased } of customers.tables.all(accounts)) {
     const own = keptOf(completed.filter((row) => row.buyer_id === id))
     expect(items_purchased === own, `P15: buyer ${id} bought ${own}, counted ${items_purchased}`)
   }
   const all = keptOf(completed)
-  const counted = products.tables.all(sellers)[0]?.items_sold ?? 0
+  const counted = sumOf(owners.all(sellers).map(({ items_sold }) => items_sold))
   expect(counted === all, `P15: ${all} units sold, counted ${counted}`)
-  for (const { serial, held } of products.tables.all(items)) {
+  for (const { serial, held } of owners.all(items)) {
     expect(held === 0, `P8: ${held} units of item ${serial} are still reserved`)
   }
   const pairs = new Set(
     completed.flatMap((row) => row.lines.map(({ itemId }) => `${row.buyer_id} ${itemId}`)),
   )
-  const known = products.tables.all(bought).map((row) => `${row.buyer_id} ${idOf(row.serial)}`)
+  const known = owners.all(bought).map((row) => `${row.buyer_id} ${idOf(row.serial)}`)
   expect(
     known.sort().join() === [...pairs].sort().join(),
     `F1: bought were ${[...pairs]}, known ${known}`,

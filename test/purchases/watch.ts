@@ -13,7 +13,10 @@ import { items } from '../../db-products/items/tables.ts'
 import { reservations } from '../../db-products/reservations/tables.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 
-type Tables = { readonly customers: MemoryTables; readonly products: MemoryTables }
+/** Those of all products groups. */
+export type Owners = Pick<MemoryTables, 'all'>
+
+type Tables = { readonly customers: MemoryTables; readonly products: Owners }
 
 export class Watch {
   readonly #tables: () => Tables
@@ -55,19 +58,20 @@ export class Watch {
   }
 
   /** P3, P9: checked at the moment of approval. */
-  charged(reference: string, amount: number): void {
-    const held = this.#tables()
-      .products.all(reservations)
-      .find(({ purchase_id }) => purchase_id === reference)
-    this.#expect(held?.state === 'held', `P9: ${reference} charged, its units ${held?.state}`)
-    const total = held?.lines.reduce((sum, line) => sum + line.price * line.quantity, 0)
+  charged(reference: string, { amount, postage }: Record<'amount' | 'postage', number>): void {
+    const { products } = this.#tables()
+    const states = statesOfUnits(products, reference)
+    this.#expect(states === 'held', `P9: ${reference} charged, its units ${states}`)
+    const total = products
+      .all(reservations)
+      .flatMap(({ purchase_id, lines }) => (purchase_id === reference ? lines : []))
+      .reduce((sum, line) => sum + line.price * line.quantity, postage)
     this.#expect(total === amount, `P3: ${reference} charged ${amount} for units of ${total}`)
   }
 
   productsApplied(body: ProductsCommand, outcome: Outcome<unknown>): void {
-    const rows = this.#tables().products.all(items)
     if (outcome.ok && body.type === 'createItem') {
-      const serial = rows.length
+      const { serial } = outcome.value as { serial: number }
       this.#putUp.set(serial, body.quantity)
     }
     if (outcome.ok && body.type === 'changeUnits') {
@@ -80,12 +84,15 @@ export class Watch {
 
   /** P1, P6, P7: all lines are reserved, at the current price, which is at most the ceiling. */
   #checkReservation({ purchaseId, lines }: CommandNamed<'reserve'>): void {
-    if (this.#reserved.has(purchaseId)) return
-    this.#reserved.add(purchaseId)
+    const inItsGroup = `${purchaseId} ${lines[0]?.item.serial}`
+    if (this.#reserved.has(inItsGroup)) return
+    this.#reserved.add(inItsGroup)
     const { products } = this.#tables()
-    const found = products.all(reservations).find((row) => row.purchase_id === purchaseId)
+    const found = products
+      .all(reservations)
+      .flatMap((row) => (row.purchase_id === purchaseId ? row.lines : []))
     for (const { item, quantity, ceiling } of lines) {
-      const line = found?.lines.find(({ serial }) => serial === item.serial)
+      const line = found.find(({ serial }) => serial === item.serial)
       this.#expect(line?.quantity === quantity, `P1: ${purchaseId} lacks units of ${item.serial}`)
       if (line === undefined) continue
       const costs = products.all(items).find(({ serial }) => serial === item.serial)?.price
@@ -169,6 +176,12 @@ export class Watch {
   #expect(holds: boolean, problem: string): void {
     if (!holds) this.complain(problem)
   }
+}
+
+/** Such as `held`, or `confirmed,held` if its groups differ. */
+export function statesOfUnits(owners: Owners, purchaseId: string): string {
+  const own = owners.all(reservations).filter(({ purchase_id }) => purchase_id === purchaseId)
+  return [...new Set(own.map(({ state }) => state))].join()
 }
 
 export function unitsOf(lines: readonly { readonly quantity: number }[]): number {

@@ -6,6 +6,7 @@ import type { Ports } from '../../buyer/purchase/ports.ts'
 import { reservations } from '../../buyer/purchase/owners.ts'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
 import type { Deadline } from '../../common/deadline.ts'
+import { groupNumbers } from '../../common/product-groups.ts'
 import { seededRandom } from '../../common/random.ts'
 import type { CustomersCommand } from '../../db-customers/calls.ts'
 import { customersService } from '../../db-customers/service.ts'
@@ -15,13 +16,14 @@ import type { Customers, ProductGroup } from '../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from './answers.ts'
 import { auditAfter } from './audit.ts'
 import type { PlantedBug } from './bugs.ts'
-import { applyToCustomers, applyToProducts, Group } from './group.ts'
+import { applyInGroup, applyToCustomers, Group } from './group.ts'
 import { call, type Faults, type ModelServer, type Network, type Service } from './network.ts'
+import { Ledger } from './orders/ledger.ts'
 import { createPaymentsModel, type PaymentsModel } from './payments.ts'
 import { cartOf, reviewSeconds, type Scenario } from './scenario.ts'
 import { Stores } from './stores/stores.ts'
 import { VirtualTime } from './virtual-time.ts'
-import { Watch } from './watch.ts'
+import { type Owners, Watch } from './watch.ts'
 
 /** Group time is Unix time; any moment will do. */
 const epochMs = 1_700_000_000_000
@@ -32,18 +34,25 @@ export type World = {
   readonly scenario: Scenario
   readonly network: Network
   readonly customers: Group<CustomersCommand>
+  readonly groups: readonly Group<ProductsCommand>[]
+  /** The first of them. It has the stores. */
   readonly products: Group<ProductsCommand>
+  readonly owners: Owners
   readonly payments: PaymentsModel
   readonly watch: Watch
   readonly stores: Stores
+  readonly ledger: Ledger
   groupTimeMs(): number
   /** The customers group, as `server` reaches it. */
   customersFrom(server: ModelServer): Customers
+  groupsFrom(server: ModelServer): ProductGroup[]
   /** What purchases need, as `server` reaches it. */
   portsFrom(server: ModelServer): Ports
 }
 
-export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): World {
+type WorldOptions = { readonly bug: PlantedBug | undefined; readonly onSold: () => void }
+
+export function createWorld(scenario: Scenario, { bug, onSold }: WorldOptions): World {
   const random = seededRandom(scenario.seed)
   const time = new VirtualTime(random)
   const { mishapRate, outages, forgets } = scenario
@@ -51,16 +60,18 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
   const network = { time, random, faults }
   const { stepMs, firstStepAtMs } = scenario.groupTime
   const groupTimeMs = () => epochMs + Math.floor((time.nowMs() - firstStepAtMs) / stepMs) * stepMs
+  const owners: Owners = { all: (table) => groups.flatMap(({ tables }) => tables.all(table)) }
   const watch: Watch = new Watch(
-    () => ({ customers: customers.tables, products: products.tables }),
+    () => ({ customers: customers.tables, products: owners }),
     scenario.queueMax,
   )
   const stores: Stores = new Stores(() => world)
   const complain = (problem: string): void => watch.complain(problem)
+  const ledger = new Ledger(complain)
   const audit = (body: CustomersCommand | ProductsCommand): void =>
-    auditAfter(body, { customers, groups: [products], payments }).forEach(complain)
+    auditAfter(body, { customers, groups, payments }).forEach(complain)
 
-  const customers = new Group<CustomersCommand>({
+  const customers: Group<CustomersCommand> = new Group<CustomersCommand>({
     apply: bug?.customers?.(applyToCustomers) ?? applyToCustomers,
     answers: customersAnswers,
     groupTimeMs,
@@ -68,29 +79,41 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
     service: customersService,
     applied(body, outcome) {
       watch.customersApplied(body, outcome)
+      ledger.customersApplied(body, outcome, customers.tables)
       audit(body)
     },
     complain,
   })
-  const products = new Group<ProductsCommand>({
-    apply: bug?.products?.(applyToProducts) ?? applyToProducts,
-    answers: productsAnswers,
-    groupTimeMs,
-    forgets,
-    service: (parts) => productsService(parts, 'USD'),
-    applied(body, outcome) {
-      watch.productsApplied(body, outcome)
-      stores.check(body)
-      audit(body)
-    },
-    complain,
+  const groups = groupNumbers(scenario.orders?.groups ?? 1).map((number) => {
+    const apply = bug?.products?.(applyInGroup(number)) ?? applyInGroup(number)
+    const group: Group<ProductsCommand> = new Group<ProductsCommand>({
+      apply(newest, tables, atMs) {
+        const isOld = newest.type === 'confirm' && time.nowMs() < (scenario.ordersFromMs ?? 0)
+        const body = isOld ? { ...newest, makesOrders: undefined } : newest
+        return ledger.watch(body, group.tables, () => apply(body, tables, atMs))
+      },
+      answers: productsAnswers,
+      groupTimeMs,
+      forgets,
+      service: (parts) => productsService(parts, 'USD', number),
+      applied(body, outcome) {
+        watch.productsApplied(body, outcome)
+        stores.check(body)
+        audit(body)
+        if (body.type === 'confirm') onSold()
+      },
+      complain,
+    })
+    return group
   })
   const payments = createPaymentsModel({
     isCardGood: (id) => cartOf(scenario, id).isCardGood,
-    isRefundGood: (id) =>
-      id.startsWith('store-order') ||
-      cartOf(scenario, id).refunds[Number(id.split('-')[2])]?.isGood === true,
-    onApproved: (reference, { amount }) => watch.charged(reference, amount),
+    isRefundGood(id) {
+      const number = Number(id.split('-').at(-1))
+      if (!id.startsWith('r-')) return number !== scenario.orders?.declined
+      return cartOf(scenario, id).refunds[number]?.isGood === true
+    },
+    onApproved: (id, { amount }) => watch.charged(id, { amount, postage: ledger.postageOf(id) }),
     bug: bug?.payments,
   })
 
@@ -100,6 +123,10 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
       call(network, { from, to, deadline, effect })
   const customersFrom = (server: ModelServer) =>
     customers.clientOver<Customers>(carrier(server, 'customers'))
+  const groupsFrom = (server: ModelServer) =>
+    groups.map((group, place) =>
+      group.clientOver<ProductGroup>(carrier(server, place === 0 ? 'products' : 'second products')),
+    )
 
   const world: World = {
     scenario,
@@ -107,7 +134,11 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
     groupTimeMs,
     network,
     customers,
-    products,
+    groups,
+    products: groups[0] as Group<ProductsCommand>,
+    owners,
+    ledger,
+    groupsFrom,
     payments,
     watch,
     customersFrom,
@@ -116,9 +147,7 @@ export function createWorld(scenario: Scenario, bug: PlantedBug | undefined): Wo
       const client = payments.clientOver((by, effect) => pay(by ?? { atUnixMs: Infinity }, effect))
       const ports: Ports = {
         records: purchaseRecords(customersFrom(server)),
-        reservations: reservations([
-          products.clientOver<ProductGroup>(carrier(server, 'products')),
-        ]),
+        reservations: reservations(groupsFrom(server)),
         payments: {
           ...client,
           processPayment: (request, deadline) => {

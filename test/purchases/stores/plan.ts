@@ -29,7 +29,16 @@ export type Store = {
   /** Its till has no network then. It may have been offline since long before the run. */
   readonly offline: { readonly fromMs: number; readonly forMs: number } | undefined
   readonly deeds: readonly Deed[]
+  readonly cashier?: Cashier
 }
+
+/** Accepts every offer at once. When that is confirmed, the till has no network for a while. */
+export type Cashier = { readonly offlineForMs: number; readonly handsOverMeanwhile: boolean }
+
+export const cashiers: fc.Arbitrary<Cashier> = fc.record({
+  offlineForMs: fc.constantFrom(0, 8_000, 20_000),
+  handsOverMeanwhile: fc.boolean(),
+})
 
 export const isOrderly = ({ what }: Deed): boolean => orderly.some((one) => one === what)
 

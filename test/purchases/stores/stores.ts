@@ -56,11 +56,13 @@ export class Stores {
     const tick = async (): Promise<void> => {
       await (bug?.groupTimeMoved ?? routeDueOrders)(products.tables, groupTimeMs())
       this.check()
-      for (const { id, offer, state } of products.tables.all(storeOrders)) {
-        const isOver = (this.#offers.get(offer)?.endsAtMs ?? 0) <= groupTimeMs()
+      for (const { id, offer, state, setback } of products.tables.all(storeOrders)) {
+        const isOver =
+          setback !== 'restored' && (this.#offers.get(offer)?.endsAtMs ?? 0) <= groupTimeMs()
         this.#expect(state !== 'offered' || !isOver, `T8: the offer of order ${id} has not ended`)
       }
-      network.time.after(scenario.groupTime.stepMs, () => void tick())
+      const complain = (error: unknown): void => world.watch.complain(String(error))
+      network.time.after(scenario.groupTime.stepMs, () => void tick().catch(complain))
     }
     if (this.all.length > 0) await tick()
   }
@@ -116,7 +118,11 @@ export class Stores {
       if (store_id === null) continue
       if (!this.#offers.has(offer)) {
         const silentMs = groupTimeMs() - (this.#heardAtMs.get(store_id) ?? 0)
-        this.#expect(silentMs <= 30_000, `T7: order ${id} went to a store that is offline`)
+        const mayBeOffline = setback === 'restored'
+        this.#expect(
+          silentMs <= 30_000 || mayBeOffline,
+          `T7: order ${id} went to a store that is offline`,
+        )
         const hasRefused = this.#refusals.has(`${store_id} ${id}`)
         this.#expect(!hasRefused, `T8: order ${id} went to a store that has refused it`)
         const withinMs = 1_000 * (scenario.stores?.[store_id - 1]?.answerWithinSeconds ?? 0)
@@ -160,7 +166,7 @@ export class Stores {
       this.#expect(quantity === 0 || spread.short === 0, `T10: ${serial} is short, and for sale`)
       // Otherwise a till may hand over what was refunded.
       const hasRefunds = scenario.carts.some(({ refunds }) => refunds.length > 0)
-      if (!isOrderlyRun || hasRefunds) continue
+      if (!isOrderlyRun || hasRefunds || scenario.orders) continue
       const isExact = spread.short === 0 && own.every(({ corrected }) => corrected === 0)
       const hasLost = tables.all(storeOrders).some(({ setback }) => setback === 'gone')
       this.#expect(isExact && !hasLost, `T2: a unit of item ${serial} was promised twice`)

@@ -12,14 +12,11 @@ import type {
 import { productsApplication } from '../../../db-products/application.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { items } from '../../../db-products/items/tables.ts'
-import { versionsSql } from '../../../db-products/numbers.ts'
-import { reservations } from '../../../db-products/reservations/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import { productsService } from '../../../db-products/service.ts'
 import { showOrder } from '../../../db-products/stores/messages.ts'
 import { routeDueOrders } from '../../../db-products/stores/orders.ts'
-import { restoredSql } from '../../../db-products/stores/restored.ts'
-import { isOpen, shelves, storeOrders, stores } from '../../../db-products/stores/tables.ts'
+import { shelves, storeOrders } from '../../../db-products/stores/tables.ts'
 import { warehouseOf } from '../../../db-products/stores/units.ts'
 import { extent, theOne } from '../../../replication/feed/feed.ts'
 import { inGroupVersion, stateVersion } from '../../../replication/state-machine/versions.ts'
@@ -27,7 +24,7 @@ import type { Products } from '../../../roles/server/groups.ts'
 import { answerTill } from '../../../seller/server/stores/reports.ts'
 import { Till } from '../../../till/till.ts'
 import { productsAnswers } from '../answers.ts'
-import { type Answers, applyToProducts, Group } from '../group.ts'
+import { applyToProducts, Group } from '../group.ts'
 import { MemoryDisk } from './tills.ts'
 
 const keyHash = 'a'.repeat(64)
@@ -36,17 +33,6 @@ const sellerId = 1
 const UNITS = 10
 
 const anyRequest = { requestId: '', fingerprint: '', retention: 'day', submittedAtMs: 0 } as const
-
-const answers: Answers = {
-  ...productsAnswers,
-  [versionsSql]: () => [],
-  [restoredSql.stores]: (tables) => tables.all(stores),
-  [restoredSql.orders]: (tables) => tables.all(storeOrders).filter(isOpen),
-  [restoredSql.holds]: (tables) => {
-    const held = tables.all(reservations).filter(({ state }) => state === 'held')
-    return [{ latest: Math.max(1, ...held.map((one) => one.changed_at_ms)) }]
-  },
-}
 
 type Item = { readonly category: number; readonly serial: number }
 /** What has happened to a group. Done again, it gives the same rows. */
@@ -205,7 +191,7 @@ export class Street {
         this.#history.push(() => applyToProducts(body, this.tables, atMs))
         return applyToProducts(body, tables, atMs)
       },
-      answers,
+      answers: productsAnswers,
       groupTimeMs: () => this.#nowMs,
       service: (parts) => productsService(parts, 'USD'),
       complain: (problem) => expect.fail(problem),

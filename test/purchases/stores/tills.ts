@@ -132,12 +132,27 @@ export class ModelStore {
       await from.sleep(network.random.integer(100, ASK_EVERY_MS))
       const nowMs = from.nowMs()
       if (nowMs >= fromMs && nowMs < Math.max(0, fromMs) + forMs) continue
-      for (const order of nowMs < closingTimeMs ? [] : [...this.books.floor.orders.values()]) {
-        if (order.isAccepting) continue
-        this.#till.answer(order.state === 'offered' ? 'accept' : 'hand-over', order)
-      }
+      if (nowMs < closingTimeMs) await this.#serveEagerly(from)
+      else this.#answerAll(['accept', 'hand-over'])
       await this.#exchange(send).catch(unlessRefused)
     }
+  }
+
+  #answerAll(actions: readonly OrderAction[]): void {
+    for (const order of [...this.books.floor.orders.values()]) {
+      const action = order.state === 'offered' ? 'accept' : 'hand-over'
+      if (!order.isAccepting && actions.includes(action)) this.#till.answer(action, order)
+    }
+  }
+
+  async #serveEagerly(clock: ModelServer): Promise<void> {
+    const { cashier } = this.#plan
+    if (cashier === undefined) return
+    if ([...this.books.floor.orders.values()].some(({ state }) => state === 'accepted')) {
+      await clock.sleep(cashier.offlineForMs)
+      if (cashier.handsOverMeanwhile) this.#answerAll(['hand-over'])
+    }
+    this.#answerAll(['accept'])
   }
 
   async #do({ what, item, numbers }: Deed): Promise<void> {

@@ -1,4 +1,5 @@
 /** Checks the rules about stores at the end of a run. */
+import { parseOrderRefundId } from '../../../common/orders/orders.ts'
 import { type Report, refundIdOf, takesBack, type Units } from '../../../common/stores.ts'
 import { refunds } from '../../../db-customers/refunds/tables.ts'
 import { items } from '../../../db-products/items/tables.ts'
@@ -56,20 +57,22 @@ function keptLines(sale: Report, returns: readonly Report[]): Units[] {
   })
 }
 
-/** Each sold unit is delivered or refunded, once. */
-function checkOrders({ products: { tables }, customers }: World, expect: Expect): void {
+/** Each sold unit is delivered or refunded, once. With returns, ../orders/ checks this. */
+function checkOrders({ products: { tables }, customers, scenario }: World, expect: Expect): void {
   const orders = tables.all(storeOrders)
   for (const { id, state } of orders) {
     expect(!isOrderOpen(state) && state !== 'refunding', `T9: order ${id} is still ${state}`)
   }
-  for (const { purchase_id, serial, quantity } of tables.all(sales)) {
+  for (const { purchase_id, serial, quantity } of scenario.orders ? [] : tables.all(sales)) {
     if (!tables.all(items).find((item) => item.serial === serial)?.stores) continue
     const own = orders.filter((order) => order.purchase_id === purchase_id)
     const served = own.filter(({ state }) => state === 'delivered' || state === 'warehouse')
     const all = customers.tables.all(refunds).filter((one) => one.purchase_id === purchase_id)
     const inRefunds = (some: typeof all): number =>
       unitsOf(some.flatMap(({ lines }) => lines.filter(({ itemId }) => itemId === idOf(serial))))
-    const unasked = all.filter(({ id }) => own.some((order) => refundIdOf(order.id) === id))
+    const unasked = all.filter(
+      ({ id }) => parseOrderRefundId(id) || own.some((order) => refundIdOf(order.id) === id),
+    )
     const [delivered, about] = [unitsIn(served, serial), `item ${serial} of ${purchase_id}`]
     expect(delivered + inRefunds(all) >= quantity, `T9: ${about} is neither delivered nor refunded`)
     expect(delivered + inRefunds(unasked) <= quantity, `T9: ${about} is delivered, and refunded`)

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest'
 import { purchaseStates } from '../../../common/purchase-states.ts'
 import { storeOrderStates } from '../../../common/stores.ts'
+import { orderScenarios } from '../../purchases/orders/scenario.ts'
 import { expectRulesKept } from '../../purchases/property.ts'
 import { run } from '../../purchases/run.ts'
 import { scenarios, storeScenarios } from '../../purchases/scenario.ts'
@@ -17,4 +18,16 @@ it('stores keep the rules in 100 runs, in which orders reach every state', async
   const reached = await expectRulesKept(storeScenarios, run, runs)
   const all = [...storeOrderStates, 'refused', 'unanswered', 'gone', 'seller']
   expect(reached).toEqual(expect.arrayContaining(all.map((one) => `order ${one}`)))
+})
+
+it('orders keep the rules in 60 runs, which have all that can happen to one', async () => {
+  const runs = { seed: 2, numRuns: 60, endOnFailure: true }
+  expect(await expectRulesKept(orderScenarios, run, runs)).toEqual(
+    expect.arrayContaining([
+      ...['queued', 'review', 'pickup', 'several parcels', 'restored', 'refund failed'],
+      ...['whole shipped', 'whole cancelled', 'postage refunded', 'cancellation requested'],
+      ...['buyer', 'seller', 'marketplace'].map((by) => `cancellation done ${by}`),
+      ...['return refunded', 'return declined'],
+    ]),
+  )
 })
