@@ -58,6 +58,9 @@ export function RefundDialog({ sale, onClose }: Props) {
           options={fates}
           onChange={(chosen) => isFixed || setFate(chosen)}
         />
+        <small class="muted">
+          Shipped units are refunded first. Any others are cancelled in their order.
+        </small>
         {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
         <Button type="submit" look="primary" isBusy={isBusy} isOff={!isValid}>
           Refund {isValid && moneyText({ amount: sale.price.amount * quantity })}

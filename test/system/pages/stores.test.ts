@@ -204,11 +204,25 @@ describe('in a browser', needs(browser), () => {
     await seeLater(desk, /Offered to .Main Street/)
     await seeLater(desk, /^Cancelled$/)
     await look(desk, 'desk-stores')
+
+    // Without its order, a part looks like a sale at a portal, or one of an older release.
+    await desk.route('**/v1/store-orders?*', async (route) => {
+      const text = await (await route.fetch()).text()
+      await route.fulfill({ json: JSON.parse(text.replace(/"orderId":\d+,/g, '')) })
+    })
+    await seeLater(desk, 'I have delivered it')
     await press(desk, 'I have delivered it')
     await see(desk, 'Delivered by you')
-    await press(desk, /^Cancel order/)
-    await press(desk, 'Cancel and refund')
-    await see(desk, 'The seller has cancelled this order.')
+    await desk.unrouteAll({ behavior: 'wait' })
+
+    till.answer('accept', { id: Math.max(...till.books.floor.orders.keys()) })
+    await seeLater(desk, /Accepted by .Main Street/)
+    await follow(desk, /^Order \d/)
+    await see(desk, '1 of 3 shipped')
+    await press(desk, 'Cancel')
+    await see(desk, /A store has accepted 2 × .Desk Lamp/)
+    await press(desk, 'Cancel and refund $89.80')
+    await see(desk, 'You have cancelled a part')
 
     await refundOf(refused)
     const shop = await windows.open(`${buyers[0]}/purchases`)

@@ -104,8 +104,8 @@ function Requests({ order, onTask }: Props) {
       {cancellation?.lines && (
         <Notice tone="warning" action={isRestored && button('Agree', 'cancel')}>
           The buyer asks to cancel {unitsText(order, cancellation.lines)}.{' '}
-          <Words text={cancellation.reason} />{' '}
-          {!isRestored && 'The till agrees when it is online, unless it has handed that over.'}
+          <Words text={cancellation.reason} />
+          {!isRestored && <p>The till agrees when it is online, unless it has handed that over.</p>}
         </Notice>
       )}
       {pickup && toPack(order).length > 0 && (
@@ -121,10 +121,10 @@ function Requests({ order, onTask }: Props) {
             key={asked.number}
             tone="warning"
             action={
-              <div class="row">
+              <span class="row">
                 {button('Refund', { asked, state: 'refunded' })}
                 {button('Decline', { asked, state: 'declined' })}
-              </div>
+              </span>
             }
           >
             The buyer wants to return {unitsText(order, asked.lines)}. <Words text={asked.reason} />

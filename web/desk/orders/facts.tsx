@@ -4,7 +4,7 @@ import { Badge } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Address, unitsText } from '../../kit/orders.tsx'
 import { isolated, timeText } from '../../kit/words.ts'
-import { countOf, type OrderLine } from './units.ts'
+import { countOf, type OrderLine, toPack } from './units.ts'
 import { cancellerTexts, partText } from './words.ts'
 
 type Props = { readonly order: OrderBody }
@@ -49,23 +49,24 @@ export function Wishes({ order: { contact, shippingMethod } }: Props) {
   )
 }
 
-/** In an open order, the large number is what is still open. */
+/** The large number is what to pack. A line of which there is nothing to pack is grey. */
 export function Lines({ order }: Props) {
+  const own = toPack(order)
   return (
     <ul class="order-lines">
       {order.lines.map((line) => {
         const { itemId, name, sku, quantity, open, price } = line
-        const isDone = order.state === 'open' && open === 0
+        const units = countOf(itemId, own)
         return (
-          <li key={itemId} class={isDone ? 'muted' : ''}>
-            <strong class="figure">{open || quantity} ×</strong>
+          <li key={itemId} class={order.state === 'open' && units === 0 ? 'muted' : ''}>
+            <strong class="figure">{units || open || quantity} ×</strong>
             <div>
               <bdi>{name}</bdi>
               <div class="row">
                 <small class="muted">
                   {sku ? `SKU ${isolated(sku)}` : `Item ${itemId}`} · {moneyText(price)}
                 </small>
-                <Whereabouts order={order} line={line} />
+                <Whereabouts order={order} line={line} isPacked={units > 0} />
               </div>
             </div>
           </li>
@@ -75,7 +76,9 @@ export function Lines({ order }: Props) {
   )
 }
 
-function Whereabouts({ order, line }: Props & { readonly line: OrderLine }) {
+type LineProps = Props & { readonly line: OrderLine; readonly isPacked: boolean }
+
+function Whereabouts({ order, line, isPacked }: LineProps) {
   const { itemId, quantity, open } = line
   const ends = (['shipped', 'cancelled', 'returned'] as const).filter(
     // The badge of the order says it for whole lines.
@@ -94,7 +97,7 @@ function Whereabouts({ order, line }: Props & { readonly line: OrderLine }) {
         return (
           <Badge key={part.id} tone={part.state === 'accepted' ? 'good' : 'warning'}>
             {partText(part)}
-            {units < open && `: ${units} of ${open}`}
+            {units < open && `: ${units} ${isPacked ? 'more' : `of ${open}`}`}
           </Badge>
         )
       })}

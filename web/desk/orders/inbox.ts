@@ -60,8 +60,12 @@ function show(all: readonly OrderBody[], hasOlder: boolean): void {
   const orders = [...byId.values()]
     .filter((order) => order.state === 'open' || needsSeller(order))
     .sort((a, b) => Date.parse(a.placedAt) - Date.parse(b.placedAt) || a.id - b.id)
+  // The warning of a whole order replaces those of its parts.
+  const kept = warnings.value.filter(
+    ({ id }) => byId.get(id)?.state !== 'cancelled' || !added.some((one) => one.id === id),
+  )
   batch(() => {
-    if (added.length > 0) warnings.value = [...warnings.value, ...added].slice(-WARNINGS_MAX)
+    if (added.length > 0) warnings.value = [...kept, ...added].slice(-WARNINGS_MAX)
     loaded.value = { orders, hasOlder }
     failure.value = undefined
     news.orders.value += 1

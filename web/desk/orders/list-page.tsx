@@ -165,11 +165,11 @@ function EndedOrder({ order }: { readonly order: OrderBody }) {
             <strong>Order {id}</strong>
           </a>
           <OrderBadges order={order} />
-          {address && `${isolated(address.name)}, ${isolated(address.city)}`}
         </div>
         <strong class="figure">{moneyText(total)}</strong>
       </div>
       {unitsText(order, order.lines)}
+      {address && ` for ${isolated(address.name)}, ${isolated(address.city)}`}
       <small class="muted">{facts.join(' · ')}</small>
     </li>
   )

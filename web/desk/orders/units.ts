@@ -34,7 +34,7 @@ export function takenFromStores(order: OrderBody, units: OrderUnits): OrderUnits
   return unitsBy(order, ({ itemId }) => countOf(itemId, units) - countOf(itemId, shippable(order)))
 }
 
-/** After a restore, no till answers a buyer who wants to cancel. */
+/** A restored order counts even if stores have it: only its seller can say how it goes on. */
 export const needsSeller = (order: OrderBody): boolean =>
   toPack(order).length > 0 ||
   order.isRestored === true ||

@@ -7,6 +7,7 @@ import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
 import { Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
+import { settings } from '../../kit/market.ts'
 import { fieldProblem, isolated, problemText } from '../../kit/words.ts'
 import { seller, session } from '../seller.ts'
 import { CountriesDialog } from './countries.tsx'
@@ -68,7 +69,7 @@ function Terms({ terms, stores }: Props) {
         />
       )}
       <Form onSubmit={save}>
-        <h2>Where you ship</h2>
+        <h2>Where you ship, and the postage in {settings.currency}</h2>
         {zones.map((zone, place) => (
           <Zone
             key={place}

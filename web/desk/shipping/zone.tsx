@@ -2,7 +2,7 @@
 import { Trash2 } from 'lucide-preact'
 import { postageIn } from '../../../common/orders/shipping.ts'
 import { Button, Field } from '../../kit/components.tsx'
-import { moneyText, settings } from '../../kit/market.ts'
+import { moneyText } from '../../kit/market.ts'
 import { countriesText } from './countries.tsx'
 import { type AmountName, amountProblem, type ZoneDraft, zoneFrom } from './draft.ts'
 
@@ -45,7 +45,7 @@ export function Zone(props: Props) {
         {labels.map(([name, label]) => (
           <Field
             key={name}
-            label={`${label} (${settings.currency})`}
+            label={label}
             inputMode="decimal"
             autocomplete="off"
             placeholder={name === 'freeFrom' ? 'never' : undefined}

@@ -6,6 +6,7 @@ import { useState } from 'preact/hooks'
 import {
   openOrderStates,
   type OrderEnding,
+  orderNumber,
   type StoreBody,
   type StoreOrderBody,
   type StoreOrderState,
@@ -78,14 +79,13 @@ export function Orders({ stores, round, onChange }: Props) {
         {(order) => (
           <li key={order.id} class="stack tight">
             <div class="row spread">
-              {order.orderId === undefined ? (
-                <strong>Order {order.id}</strong>
-              ) : (
-                <a href={`/orders/${order.orderId}`}>
-                  <strong>Order {order.orderId}</strong>
-                  {order.id !== order.orderId && ` (part ${order.id})`}
-                </a>
-              )}
+              <strong>
+                {order.orderId === undefined ? (
+                  `Order ${order.id}`
+                ) : (
+                  <a href={`/orders/${order.orderId}`}>Order {orderNumber(order)}</a>
+                )}
+              </strong>
               <Badge tone={tones[order.state]}>{whereIs(order, nameOf)}</Badge>
             </div>
             {listed(order.lines.map(({ quantity, name }) => `${quantity} × ${isolated(name)}`))}
