@@ -12,6 +12,8 @@ import { MemoryTables } from '../replication/state-machine/memory-tables.fixture
 import * as application from './application.ts'
 import { customersCalls, type CustomersCommand } from './calls.ts'
 import type { Role } from './accounts/tables.ts'
+import { addressesOfBuyerSql } from './addresses/rows.ts'
+import { type AddressRow, addresses } from './addresses/tables.ts'
 import { openPurchasesSql } from './carts/copies.ts'
 import { type PurchaseRow, purchases } from './purchases/tables.ts'
 import { type SessionRow, sessions } from './sessions/tables.ts'
@@ -27,11 +29,17 @@ export const usd = (amount: number): Money => ({ amount, currency: 'USD' })
 export const idleTimeoutSeconds = 300
 
 export class World {
-  /** The SQL of commands finds the open purchases of a buyer, or the sessions of an account. */
-  readonly tables: MemoryTables = new MemoryTables((sql, values) => ({
-    rows: sql === openPurchasesSql ? this.#openPurchases(values) : this.#sessions(values),
-  }))
+  /** The SQL of commands finds a buyer's addresses or open purchases, or an account's sessions. */
+  readonly tables: MemoryTables = new MemoryTables((sql, values) => {
+    if (sql === addressesOfBuyerSql) return { rows: this.#addresses(values) }
+    return { rows: sql === openPurchasesSql ? this.#openPurchases(values) : this.#sessions(values) }
+  })
   nowMs = 1_700_000_000_000
+
+  #addresses([buyerId]: readonly unknown[]): AddressRow[] {
+    const own = this.tables.all(addresses).filter(({ buyer_id }) => buyer_id === buyerId)
+    return own.sort((a, b) => b.place - a.place)
+  }
 
   #openPurchases([buyerId]: readonly unknown[]): PurchaseRow[] {
     return this.tables.all(purchases).filter((one) => one.buyer_id === buyerId && isOpen(one.state))

@@ -61,6 +61,12 @@ export function reset(): void {
   clockMs = noon
 }
 
+/** For commands that use SQL. `answer` gives the rows that it finds. */
+export function resetWith(answer: (sql: string) => Record<string, unknown>[]): void {
+  tables = new MemoryTables((sql) => ({ rows: answer(sql) }))
+  clockMs = noon
+}
+
 /** Applies at the next millisecond. A refusal must leave the tables as they were. */
 export async function run<Command extends ProductsCommand>(
   command: Command,

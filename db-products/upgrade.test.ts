@@ -1,4 +1,4 @@
-/** What a group of data version 9 gets of the commands of this version. */
+/** What a group of an older data version gets of the commands of this version. */
 import { expect, it } from 'vitest'
 import { inGroupVersion } from '../replication/state-machine/versions.ts'
 import { productsApplication } from './application.ts'
@@ -8,10 +8,12 @@ import { type ProductsCommand, productsCalls } from './calls.ts'
 const application = productsApplication('USD')
 const { createItem, createItems, editItem } = productsCalls
 
-function inVersion9(body: ProductsCommand): unknown {
+function inVersion(version: number, body: ProductsCommand): unknown {
   const request = { requestId: 'a', fingerprint: '', retention: 'day', submittedAtMs: 1 } as const
-  return JSON.parse(JSON.stringify(inGroupVersion({ request, body }, 9, application).body))
+  return JSON.parse(JSON.stringify(inGroupVersion({ request, body }, version, application).body))
 }
+
+const inVersion9 = (body: ProductsCommand): unknown => inVersion(9, body)
 
 const fields = { name: 'Lamp', category: 4, keywords: ['desk'], quantity: 5 }
 const stored = { ...fields, condition: 'new', price: 900 }
@@ -46,3 +48,25 @@ it('so does an edit', () => {
   const command = parse(editItem, { ...seller, picturesMaxBytes: 0, ifVersion: 0, edit })
   expect(() => inVersion9(command)).toThrow('as soon as all replicas run the new version')
 })
+
+it.each([9, 11])(
+  'version %i sells without orders, and a delivery waits for the upgrade',
+  (version) => {
+    const { confirm, countRefund, reserveForDelivery } = productsCalls
+    const purchaseId = 'p'
+    const confirmation = parse(confirm, { purchaseId })
+    expect(inVersion(version, confirmation)).toEqual({ type: 'confirm', purchaseId })
+    expect(inVersion(12, confirmation)).toMatchObject({ makesOrders: true })
+
+    const refund = { refundId: 'r', purchaseId, lines: [], restock: true }
+    const counted = parse(countRefund, { ...refund, postageOf: [], isReturn: false })
+    expect(inVersion(version, counted)).toEqual({ type: 'countRefund', ...refund })
+
+    const lines = [{ itemId: '4-1', quantity: 1, ceiling: message.price, renames: 0 }]
+    const reserving = (delivery: object | null) =>
+      inVersion(version, parse(reserveForDelivery, { purchaseId, buyerId: 1, lines, delivery }))
+    expect(reserving(null)).not.toHaveProperty('delivery')
+    const delivery = { addressId: 'a', country: 'US', pickup: [], postage: [] }
+    expect(() => reserving(delivery)).toThrow('as soon as all replicas run the new version')
+  },
+)
