@@ -2,7 +2,7 @@
  * Postal addresses. They are taken as people write them: only the country has a form, because no
  * rule for the other fields holds in all countries.
  */
-import { countryName } from './countries.ts'
+import { countryName, UNKNOWN_COUNTRY } from './countries.ts'
 
 export type Address = {
   readonly name: string
@@ -58,7 +58,8 @@ const codeComesLast: ReadonlySet<string> = new Set(
 export function addressLines(address: Address): string[] {
   const { name, line1, line2, city, region, postalCode, country } = address
   const place = codeComesLast.has(country) ? [city, region, postalCode] : [postalCode, city, region]
-  return [name, line1, line2 ?? '', place.filter(Boolean).join(' '), countryName(country)].filter(
+  const last = country === UNKNOWN_COUNTRY ? '' : countryName(country)
+  return [name, line1, line2 ?? '', place.filter(Boolean).join(' '), last].filter(
     (line) => line !== '',
   )
 }

@@ -13,6 +13,9 @@ export const countryCodes: readonly string[] = `
   .trim()
   .split(/\s+/)
 
+/** Of an address whose country was a text that nobody could recognise. Its `region` has that text. */
+export const UNKNOWN_COUNTRY = 'ZZ'
+
 const known: ReadonlySet<string> = new Set(countryCodes)
 
 export const isCountry = (code: string): boolean => known.has(code)

@@ -1,5 +1,6 @@
 /** A seller's shipping terms, the postage that follows from them, and a buyer's choice of delivery. */
 import { AMOUNT_MAX } from '../money.ts'
+import { UNKNOWN_COUNTRY } from './countries.ts'
 
 /** In the countries of a zone: all those that no other zone names. */
 export const OTHER_COUNTRIES = '*'
@@ -28,6 +29,9 @@ export const anywhereForFree: readonly Zone[] = [
 ]
 
 export function zoneOf(zones: readonly Zone[], country: string): Zone | undefined {
+  // It may be any country, so its postage is known only if there is none.
+  if (country === UNKNOWN_COUNTRY && zones.some(({ first, further }) => first + further > 0))
+    return undefined
   const naming = (code: string) => zones.find(({ countries }) => countries.includes(code))
   return naming(country) ?? naming(OTHER_COUNTRIES)
 }
