@@ -20,6 +20,7 @@ export function buyerConfig(read: ConfigReader) {
     queueMax: read.integer('PURCHASE_QUEUE_MAX', 10_000, [1, 1_000_000]),
     screeningRules: resolve(read.optional('SCREENING_RULES') ?? usualRules),
     hasBookstoreDoor: read.oneOf('BOOKSTORE_CHECKOUT', ['yes', 'no'], 'no') === 'yes',
+    trustsClientCard: read.oneOf('BOOKSTORE_CLIENT_CARD', ['yes', 'no'], 'no') === 'yes',
     ...consortiumConfig(read),
     ...paymentConfig(read),
     ...shopConfig(read),

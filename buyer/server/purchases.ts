@@ -192,13 +192,18 @@ function addShowPurchase(api: Api, { groups, sessions, awaitOutcome }: BuyerOpti
   )
 }
 
-/** It leaves out the screening, which is for the operator. */
-function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
-  const { id, state, lines, total, cardLast4, authorizationId, failure, transitions } = purchase
+/** All of it: the ceiling at first, and from `reserved` on what is paid. */
+export function postageOf({ lines, total }: Purchase): Purchase['total'] {
   const goods = lines.reduce(
     (sum, { quantity, ceiling, reserved }) => sum + quantity * (reserved?.price ?? ceiling).amount,
     0,
   )
+  return { ...total, amount: total.amount - goods }
+}
+
+/** It leaves out the screening, which is for the operator. */
+function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
+  const { id, state, lines, total, cardLast4, authorizationId, failure, transitions } = purchase
   return {
     id,
     state,
@@ -212,7 +217,7 @@ function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
       price: reserved?.price ?? ceiling,
       refunded,
     })),
-    postage: { ...total, amount: total.amount - goods },
+    postage: postageOf(purchase),
     total,
     card: { last4: cardLast4 },
     authorizationId: authorizationId ?? null,

@@ -21,6 +21,7 @@ type ResponseParts = {
   readonly replies: Readonly<Record<number, ApiReply>>
   readonly problems?: readonly ErrorCode[]
   readonly session?: SessionNeed
+  readonly lenient?: boolean
 }
 
 /** The fields that problems have in common. Some problems have more. */
@@ -152,20 +153,29 @@ function sessionProblems(session: SessionNeed): readonly ErrorCode[] {
 
 /** One response for each status; its schema and its description list the codes that share it. */
 function problems(
-  { problems: own = [], session = false }: ResponseParts,
+  { problems: own = [], session = false, lenient = false }: ResponseParts,
   shared: readonly SharedHeader[],
 ): Record<string, ResponseConfig> {
   const codes = new Set<ErrorCode>([...common, ...sessionProblems(session), ...own])
   const byStatus = groupBy(codes, (code) => errorTable[code].http)
   return Object.fromEntries(
-    [...byStatus].map(([status, codes]) => [String(status), problem(status, codes, shared)]),
+    [...byStatus].map(([status, codes]) => [
+      String(status),
+      problem(status, codes, { shared, lenient }),
+    ]),
   )
 }
+
+const repeatedError = {
+  type: 'object',
+  description: 'The `code` and the `detail` once more.',
+  properties: { code: { type: 'string' }, message: { type: 'string' } },
+} as const
 
 function problem(
   status: number,
   codes: readonly ErrorCode[],
-  shared: readonly SharedHeader[],
+  { shared, lenient }: { readonly shared: readonly SharedHeader[]; readonly lenient: boolean },
 ): ResponseConfig {
   const headers = refer([
     ...shared,
@@ -175,7 +185,10 @@ function problem(
   const schema = {
     allOf: [
       { $ref: '#/components/schemas/Problem' },
-      { type: 'object' as const, properties: { code: { enum: [...codes] } } },
+      {
+        type: 'object' as const,
+        properties: { code: { enum: [...codes] }, ...(lenient && { error: repeatedError }) },
+      },
     ],
   }
   const description = codes.map((code) => `\`${code}\` ${errorTable[code].title}`).join('. ')

@@ -21,6 +21,7 @@ import {
 } from './api-responses.ts'
 import { serveDocs } from './docs.ts'
 import { IDEMPOTENCY_HEADER } from './idempotency.ts'
+import { beLenientAt } from './lenient.ts'
 import { REQUEST_ID_HEADER } from './request-id.ts'
 import { type RouteInput, type RouteReply, type RouteSchemas, route } from './route.ts'
 
@@ -83,13 +84,14 @@ export function createApi(app: Express, info: ApiTitle): Api {
 
   return {
     operation(operation, work) {
-      const { method, path, params, query, body } = operation
+      const { method, path, params, query, body, lenient = false } = operation
       const expressPath = path.replace(/\{(\w+)\}/g, ':$1')
       const parameters = {
         ...(params === undefined ? {} : { params }),
         ...(query === undefined ? {} : { query }),
       }
-      const schemas: RouteSchemas = { ...parameters, ...(body === undefined ? {} : { body }) }
+      const schemas: RouteSchemas = { ...parameters, ...(body && { body }), lenient }
+      if (lenient) beLenientAt(app, path)
       // `schemas` come from `operation`, so the input has the type that `work` expects.
       const untyped = work as unknown as (input: RouteInput<RouteSchemas>) => Promise<RouteReply>
       app[method](expressPath, route(schemas, untyped))

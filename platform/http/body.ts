@@ -7,6 +7,7 @@ import { brotliDecompress, gunzip, inflate } from 'node:zlib'
 import type { Request, RequestHandler } from 'express'
 import { AppError } from '../../common/errors.ts'
 import { jsonIn } from '../../common/json.ts'
+import { isLenient, requireAllowedOrigin } from './lenient.ts'
 
 /**
  * `picture`: JSON, or the file itself, which the route gets as `{ base64 }`. `signed`: JSON, which
@@ -23,7 +24,7 @@ const mediaTypes = {
 
 /** An empty body is undefined, whatever the headers say about it. */
 export function readBodies(kind: BodyKind, limitBytes: number): RequestHandler {
-  return async (request, _response, next) => {
+  return async (request, response, next) => {
     // Only these headers announce a body (RFC 9112, section 6.3).
     const { 'content-length': length, 'transfer-encoding': transfer } = request.headers
     if (transfer === undefined && Number(length ?? 0) === 0) return next()
@@ -32,7 +33,8 @@ export function readBodies(kind: BodyKind, limitBytes: number): RequestHandler {
     if (kind === 'picture' && request.is('image/*')) {
       request.body = { base64: bytes.toString('base64') }
     } else if (bytes.length > 0) {
-      requireMediaType(request, kind)
+      if (isLenient(request) && request.is('text/plain')) requireAllowedOrigin(request, response)
+      else requireMediaType(request, kind)
       const text = decode(bytes, charsetOf(request), kind)
       request.body = kind === 'xml' || kind === 'signed' ? text : parseJson(text)
     }

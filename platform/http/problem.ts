@@ -7,6 +7,7 @@ import {
   type FieldProblem,
   isRetryable,
 } from '../../common/errors.ts'
+import { isLenient } from './lenient.ts'
 
 export type Problem = {
   /** One for each code: `urn:agora:problem:out-of-stock`. */
@@ -84,7 +85,9 @@ export function sendProblem(response: Response, error: AppError, requestId: stri
     response.setHeader('Retry-After', String(retryAfterSeconds(error)))
   }
   response.setHeader('Cache-Control', 'no-store')
-  response.status(problem.status).type('application/problem+json').send(JSON.stringify(problem))
+  const { code, detail: message } = problem
+  const body = isLenient(response.req) ? { ...problem, error: { code, message } } : problem
+  response.status(problem.status).type('application/problem+json').send(JSON.stringify(body))
 }
 
 function retryAfterSeconds(error: AppError): number {

@@ -12,6 +12,8 @@ export type RouteSchemas = {
   readonly params?: ZodType
   readonly query?: ZodType
   readonly body?: ZodType
+  /** For pages that were written for another server: see lenient.ts. */
+  readonly lenient?: boolean
 }
 
 type Parsed<Schema> = Schema extends ZodType ? z.output<Schema> : undefined
@@ -46,7 +48,7 @@ export function route<const Schemas extends RouteSchemas>(
     params: strictly(schemas.params),
     // A misspelt filter must not be ignored: the request would read or change more than was meant.
     query: strictly(schemas.query ?? z.object({})),
-    body: strictly(schemas.body),
+    body: schemas.lenient ? schemas.body : strictly(schemas.body),
   }
   return async (request, response) => {
     const fields: FieldProblem[] = []

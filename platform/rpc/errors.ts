@@ -67,6 +67,7 @@ function errorFromTransport(error: ServiceError): AppError {
     case status.UNIMPLEMENTED:
       return new AppError('UNAVAILABLE', {
         message: `a replica has to be upgraded first: ${error.details}`,
+        details: { awaitsUpgrade: true },
         definite: true,
         cause: error,
       })

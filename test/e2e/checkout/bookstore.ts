@@ -32,7 +32,79 @@ async function scene({ report }: Market) {
   return { checkOut, seller: await newSeller(report), name: uniqueName('Book') }
 }
 
+const zone = (countries: string[], first: number) => ({
+  countries,
+  first: usd(first),
+  further: usd(100),
+})
+
+const billedIn = (country: string) => ({
+  billingAddress: { street: '1 Main St', city: 'Springfield', state: 'IL', zip: 62701, country },
+})
+
+function deliveryRules(market: () => Market): void {
+  it('gives the seller the address, the contact and the method, and charges postage [D5]', async () => {
+    const { checkOut, seller, name } = await scene(market())
+    const [local, dear] = [await newSeller(market().report), await newSeller(market().report)]
+    await seller.setShipping({ zones: [zone(['US', 'EE'], 500)] })
+    await local.setShipping({ zones: [zone(['FI'], 0)] })
+    await dear.setShipping({ zones: [zone(['*'], 9_000)] })
+    await offer(seller, { name, price: usd(1_000) })
+    for (const other of [local, dear]) await offer(other, { name, price: usd(100) })
+    const { body } = await checkOut(orderOf({ [name]: 2 }, billedIn('USA')))
+    expect(body).toMatchObject({ status: 'Order Approved', total: usd(2_600), postage: usd(600) })
+    expect((await paymentOf(market(), body.orderId))?.amount).toBe(2_600)
+    const shippingAddress = { street: 'Narva mnt 1', city: 'Tartu', zip: null, country: 'Eesti' }
+    await checkOut(orderOf({ [name]: 1 }, { ...billedIn('USA'), shippingAddress }))
+    const [shipped, billed] = (await seller.listOrders()).items
+    const to = { name: 'Ada Lovelace', line1: 'Narva mnt 1', city: 'Tartu', country: 'EE' }
+    expect(shipped?.address).toEqual(to)
+    expect(billed).toMatchObject({
+      address: { line1: '1 Main St', region: 'IL', postalCode: '62701', country: 'US' },
+      contact: 'ada@example.com',
+      shippingMethod: 'Standard',
+    })
+  })
+
+  it('ships to a country that it does not know only if there is no postage [D5]', async () => {
+    const { checkOut, seller, name } = await scene(market())
+    await offer(seller, { name })
+    const orderTo = async (country: string) =>
+      (await checkOut(orderOf({ [name]: 1 }, billedIn(country)))).body
+    expect((await orderTo('Narnia')).status).toBe('Order Approved')
+    expect((await seller.listOrders()).items[0]?.address).toMatchObject({
+      region: 'IL, Narnia',
+      country: 'ZZ',
+    })
+    await seller.setShipping({ zones: [zone(['*'], 500)] })
+    expect((await orderTo('Narnia')).reason).toContain('We do not know the country "Narnia"')
+    await seller.setShipping({ zones: [zone(['US'], 500)] })
+    expect((await orderTo('Estonia')).reason).toBe(`No seller of "${name}" ships to Estonia.`)
+  })
+
+  it("takes the order of a bookstore's page, and the tier of its card [D4] [D6]", async () => {
+    const { checkOut, seller, name } = await scene(market())
+    await offer(seller, { name })
+    const tiers = { Premium: 'premium', Basic: 'standard', None: 'guest' }
+    for (const [clientCard, tier] of Object.entries(tiers)) {
+      const more = {
+        termsAndConditionsAccepted: undefined,
+        termsAccepted: true,
+        clientCard,
+        theme: 1,
+      }
+      const headers = { 'Content-Type': 'text/plain;charset=UTF-8' }
+      const { body } = await checkOut(orderOf({ [name]: 1 }, more), { headers, from: '127.4.0.2' })
+      expect(body.status).toBe('Order Approved')
+      const { stdout } = await command(market(), 'screening', 'show', body.orderId)
+      expect(stdout).toContain(`tier = "${tier}"`)
+    }
+  })
+}
+
 export function bookstoreRules(market: () => Market): void {
+  deliveryRules(market)
+
   it('buys the cheapest items of these names in one call, as a guest [D1]', async () => {
     const { checkOut, seller, name } = await scene(market())
     const other = await offer(seller, { price: usd(700) })
@@ -74,6 +146,7 @@ export function bookstoreRules(market: () => Market): void {
     expect((await seller.getItem(id)).item.quantity).toBe(2)
     const { status, body } = await checkOut(orderOf({ [name]: 1 }, { billingAddress: {} }))
     expect([status, body.errors[0].path]).toEqual([400, 'billingAddress.street'])
+    expect(body.error).toEqual({ code: 'INVALID_ARGUMENT', message: body.detail })
   })
 
   it('buys once when it is repeated with its key, even the last unit [D3]', async () => {

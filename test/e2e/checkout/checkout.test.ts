@@ -16,6 +16,7 @@ beforeAll(async () => {
   const flags = ['--customers', '3', '--products', '1', '--sellers', '1', '--buyers', '2']
   market = await openMarket(flags, {
     BOOKSTORE_CHECKOUT: 'yes',
+    BOOKSTORE_CLIENT_CARD: 'yes',
     SESSIONS_MAX: String(sessionsMax),
     ...withoutFailureLimit,
   })
