@@ -14,6 +14,7 @@ import { reportFailure } from '../roles/cli/failures.ts'
 import { say } from '../roles/cli/output.ts'
 import { generatedItem } from './generated.ts'
 import { demoPassword, type DemoSeller, demoSellers } from './items.ts'
+import { setTerms } from './shipping.ts'
 import { stock } from './stock.ts'
 
 const itemsPerWarehouse = 10_000
@@ -49,6 +50,7 @@ export async function seed(
       const currency = await logIn(client, { username: seller.username, name: seller.name })
       const currencyDecimals = client.currencyDecimals ?? standardDecimals(currency)
       const added = await stock(client, seller.offers, { currency, currencyDecimals, withPictures })
+      await setTerms(client, seller.username, { currency, currencyDecimals })
       await client.logout()
       return added
     } finally {

@@ -1,0 +1,45 @@
+/** The shipping terms of the demo sellers. `attic` has none, so it ships anywhere for free. */
+import { type Currency, fromHundredths, type Money } from '../common/money.ts'
+import { isAnywhereForFree } from '../seller/api/orders.ts'
+import type { SellerClient } from '../seller/api.ts'
+
+/** Amounts are hundredths. */
+type Zone = readonly [countries: string, first: number, further: number, freeFrom?: number]
+
+/** The first purchase of a newcomer is at `northlane`, so it ships to every country. */
+const zonesOf: Readonly<Record<string, readonly Zone[]>> = {
+  northlane: [
+    ['US CA', 600, 100, 20_000],
+    ['*', 1_500, 300],
+  ],
+  paperboat: [['*', 350, 100, 5_000]],
+  kettle: [
+    ['US', 500, 200, 7_500],
+    ['*', 1_800, 400],
+  ],
+  sparkbay: [['*', 790, 0]],
+  greenfoot: [['US', 900, 250]],
+}
+
+/** Terms that somebody has set stay. */
+export async function setTerms(
+  client: SellerClient,
+  username: string,
+  { currency, currencyDecimals }: Currency,
+): Promise<void> {
+  const wanted = zonesOf[username]
+  if (wanted === undefined) return
+  const present = await client.shipping()
+  if (!isAnywhereForFree(present.zones)) return
+  const money = (hundredths: number): Money => ({
+    amount: hundredths && fromHundredths(hundredths, currencyDecimals),
+    currency,
+  })
+  const zones = wanted.map(([countries, first, further, freeFrom]) => ({
+    countries: countries.split(' '),
+    first: money(first),
+    further: money(further),
+    freeFrom: freeFrom === undefined ? undefined : money(freeFrom),
+  }))
+  await client.setShipping({ zones, pickup: present.pickup })
+}
