@@ -11,6 +11,8 @@ import { type CliDefinition, type CliEnvironment, runCommandLine } from '../role
 import { type BuyerClient, createBuyerClient } from './api.ts'
 import { addCartCommands } from './cli/cart.ts'
 import { addCatalogCommands } from './cli/catalog.ts'
+import { addDeliveryCommands } from './cli/delivery.ts'
+import { addOrdersCommand } from './cli/orders.ts'
 import { addPurchaseCommands, printPurchases } from './cli/purchases.ts'
 import { addSearchCommand, printOffers } from './cli/search.ts'
 import { addVoteCommands } from './cli/votes.ts'
@@ -28,6 +30,7 @@ const definition: CliDefinition<BuyerClient> = {
     'add 2-1 2',
     'cart',
     'buy',
+    'orders',
     'feedback 2-1 up',
   ],
   async beforePrompt(context) {
@@ -56,7 +59,9 @@ function addCommands(program: Command, context: () => CliContext<BuyerClient>): 
   program.commandsGroup('Cart:')
   addCartCommands(program, context)
   program.commandsGroup('Buying:')
+  addDeliveryCommands(program, context)
   addPurchaseCommands(program, context)
+  addOrdersCommand(program, context)
 }
 
 /** Counts the units in the cart if the number is not known, for example after a login. */

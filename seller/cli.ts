@@ -3,6 +3,7 @@ import type { Command } from 'commander'
 import { addAccountCommands } from '../roles/cli/accounts.ts'
 import { addCategoriesCommand, learnCategories } from '../roles/cli/categories.ts'
 import { addNextCommand } from '../roles/cli/lists.ts'
+import { inSession } from '../roles/cli/orders/commands.ts'
 import { commandsOf } from '../roles/cli/program.ts'
 import { type CliDefinition, type CliEnvironment, runCommandLine } from '../roles/cli/run.ts'
 import { createSellerClient, type SellerClient } from './api.ts'
@@ -15,7 +16,9 @@ import { addPictureCommands } from './cli/items/pictures.ts'
 import { addPutCommand, addVariantCommand } from './cli/items/put.ts'
 import { addShowCommands, printItems } from './cli/items/show.ts'
 import { addStockCommands } from './cli/items/stock.ts'
+import { addOrdersCommand } from './cli/orders.ts'
 import { addRefundCommand, addSalesCommands, printSales } from './cli/sales.ts'
+import { addShippingCommand } from './cli/shipping.ts'
 import { addStoresCommand } from './cli/stores.ts'
 
 const definition: CliDefinition<SellerClient> = {
@@ -26,7 +29,8 @@ const definition: CliDefinition<SellerClient> = {
     'create-account ann',
     "put 'Trail Shoe' --category clothing --price 90 --quantity 5 --keyword shoe trail",
     'items',
-    'sales',
+    'shipping set US --first 5 --further 1',
+    'orders',
   ],
   beforePrompt: learnCategories,
 }
@@ -50,6 +54,9 @@ function addCommands(program: Command, context: () => Context): void {
   addExportCommand(program, context)
   program.commandsGroup('Pictures:')
   addPictureCommands(program, context)
+  program.commandsGroup('Orders:')
+  addOrdersCommand(program, inSession(context))
+  addShippingCommand(program, context)
   program.commandsGroup('Your shop:')
   addShowCommands(program, context)
   addCategoriesCommand(program, context)

@@ -1,9 +1,11 @@
 /** The commands that show and change the cart. */
 import type { Command } from 'commander'
-import { formatMoney, unitsIn } from '../../common/money.ts'
+import { formatMoney, type Money, unitsIn } from '../../common/money.ts'
+import { type Address, addressLines } from '../../common/orders/address.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { asTyped, type CliContext } from '../../roles/cli/context.ts'
+import { placeText } from '../../roles/cli/orders/show.ts'
 import { moneyColumn, printTable, say, type ShownColumn } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { BuyerClient, CartBody, CartLineBody, SeenCart } from '../api.ts'
@@ -11,17 +13,20 @@ import { alreadyBoughtText } from '../api/cart.ts'
 
 type Context = CliContext<BuyerClient>
 
-const cartColumns: readonly ShownColumn<CartLineBody>[] = [
-  { title: 'item', value: ({ itemId }) => itemId, idOf: 'item' },
+/** A line of the cart, the name of a seller, or a postage. */
+type Row = Pick<CartLineBody, 'name'> & Partial<CartLineBody> & { readonly sum?: Money }
+
+const cartColumns: readonly ShownColumn<Row>[] = [
+  { title: 'item', value: ({ itemId }) => itemId ?? '', idOf: 'item' },
   {
     title: 'name',
     value: ({ name, soldBy }) => (soldBy ? `${name} (sold by ${soldBy})` : name),
     mayCut: true,
     fit: wrap,
   },
-  { title: 'units', value: ({ quantity }) => String(quantity), align: 'right' },
+  { title: 'units', value: ({ quantity }) => String(quantity ?? ''), align: 'right' },
   moneyColumn('price', ({ price }) => price),
-  moneyColumn('sum', ({ price, quantity }) => ({ ...price, amount: price.amount * quantity })),
+  moneyColumn('sum', ({ sum }) => sum),
 ]
 
 export function addCartCommands(program: Command, context: () => Context): void {
@@ -69,7 +74,7 @@ export function addCartCommands(program: Command, context: () => Context): void 
     .action(() => changed((client) => client.mergeCart()))
   program
     .command('accept-prices')
-    .description('accept the current prices and names of the items')
+    .description('accept the current prices and names of the items, and the current postage')
     .action(() => changed(async (client) => client.acceptPrices(await shownPrices(context()))))
 }
 
@@ -93,7 +98,7 @@ export function sayOtherPurchases(context: Context, cart: CartBody): void {
   }
 }
 
-/** Whether a price has risen, or an item has another name or condition. */
+/** Whether a price or a postage has risen, or an item has another name or condition. */
 export function needsAccepting({ problems }: CartBody): boolean {
   return problems.some(({ code }) => code === 'PRICE_ROSE')
 }
@@ -120,13 +125,48 @@ export async function lookUpBoughtTogether(context: Context, itemIds: string[]):
   )
 }
 
-function printCart(context: Context, cart: CartBody): void {
+export const addressText = (address: Address): string => addressLines(address).join(', ')
+
+/** By seller. A script that chooses no delivery gets only the lines, as from an older server. */
+function rowsOf({ lines, sellers, delivery }: CartBody, decimals: number | undefined): Row[] {
+  const rows = lines.map((line) => ({
+    ...line,
+    sum: { ...line.price, amount: line.price.amount * line.quantity },
+  }))
+  if (sellers === undefined || !(delivery || process.stdout.isTTY)) return rows
+  return sellers.flatMap(({ name, itemIds, postage, freeFrom, pickup }) => {
+    const own = rows.filter(({ itemId }) => itemIds.includes(itemId))
+    const free = freeFrom && postage?.amount ? `, free from ${formatMoney(freeFrom, decimals)}` : ''
+    const how = pickup ? `Pickup at ${placeText(pickup)}` : `Postage${free}`
+    return [{ name: `From ${name}:` }, ...own, ...(postage ? [{ name: how, sum: postage }] : [])]
+  })
+}
+
+/** ` with 5.00 USD of postage`, or nothing. Older servers name none. */
+export function postageText(postage: Money | undefined, decimals: number | undefined): string {
+  return postage?.amount ? ` with ${formatMoney(postage, decimals)} of postage` : ''
+}
+
+export function sayAddress({ delivery, sellers }: CartBody): void {
+  if (!delivery?.address) return
+  say(`To ${oneLine(addressText(delivery.address))}`)
+  for (const { name } of sellers.filter(({ isUntracked }) => isUntracked)) {
+    say(`! ${oneLine(name)} runs an older version, so it will not get your address.`)
+  }
+}
+
+export function printCart(context: Context, cart: CartBody): void {
+  const { currencyDecimals: decimals } = context
   context.unitsInCart = unitsIn(cart.lines)
   context.shownCart = cart
-  printTable(context, cart, cart.lines, cartColumns, 'The cart is empty.')
+  printTable(context, cart, rowsOf(cart, decimals), cartColumns, 'The cart is empty.')
   if (context.json) return
-  const total = formatMoney(cart.total, context.currencyDecimals)
+  const total = formatMoney(cart.total, decimals) + postageText(cart.postage, decimals)
   if (cart.lines.length > 0) say(`Total ${total}${cart.saved ? ', saved' : ''}`)
+  sayAddress(cart)
+  if (cart.delivery === null && cart.lines.length > 0 && process.stdout.isTTY) {
+    say(`To see the postage, say where it goes: ${asTyped(context, 'deliver')}`)
+  }
   sayProblems(cart)
   if (needsAccepting(cart)) {
     say(`To buy this cart, first accept what has changed: ${asTyped(context, 'accept-prices')}`)

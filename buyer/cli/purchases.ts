@@ -1,12 +1,7 @@
 /** The commands that buy the cart and show purchases. */
 import type { Command } from 'commander'
-import type { ZodType } from 'zod'
-import type { Card } from '../../common/card.ts'
-import { shallowJsonIn } from '../../common/json.ts'
 import { formatMoney, unitsIn } from '../../common/money.ts'
 import { isOpen } from '../../common/purchase-states.ts'
-import { readSecret, validateWith } from '../../platform/terminal/secrets.ts'
-import { readTextOrInput } from '../../platform/text-file.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { CliContext } from '../../roles/cli/context.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -15,6 +10,7 @@ import {
   describeFields,
   moneyColumn,
   pagePrinter,
+  type PrintPage,
   printResult,
   say,
   type ShownColumn,
@@ -22,7 +18,16 @@ import {
 } from '../../roles/cli/output.ts'
 import { examples } from '../../roles/cli/program.ts'
 import type { BuyerClient, CartBody, PurchaseBody, SeenCart } from '../api.ts'
-import { needsAccepting, sayBoughtTogether, sayOtherPurchases, sayProblems } from './cart.ts'
+import { readCard } from './card.ts'
+import {
+  needsAccepting,
+  postageText,
+  sayAddress,
+  sayBoughtTogether,
+  sayOtherPurchases,
+  sayProblems,
+} from './cart.ts'
+import { withDelivery } from './delivery-questions.ts'
 import { buyWithProgress, waitingFor } from './waiting.ts'
 
 type Context = CliContext<BuyerClient>
@@ -37,10 +42,26 @@ const purchaseColumns: readonly ShownColumn<PurchaseBody>[] = [
   { title: 'card', value: ({ card }) => `…${card.last4}` },
 ]
 
-export const printPurchases = pagePrinter(purchaseColumns)
+const postageColumn = {
+  ...moneyColumn<PurchaseBody>('postage', ({ postage }) => postage),
+  mayDrop: true,
+}
 
-function refundedText({ lines, total }: PurchaseBody, decimals: number | undefined): string {
-  const amount = lines.reduce((sum, { price, refunded }) => sum + price.amount * refunded, 0)
+/** The postage takes the place of the number of lines, so scripts that pay none keep theirs. */
+export const printPurchases: PrintPage<PurchaseBody> = (context, page, whenEmpty) => {
+  const hasPostage = page.items.some(({ postage }) => postage?.amount > 0)
+  const columns = hasPostage ? purchaseColumns.with(3, postageColumn) : purchaseColumns
+  pagePrinter(columns)(context, page, whenEmpty)
+}
+
+function refundedText(
+  { lines, refunds = [], total }: PurchaseBody,
+  decimals: number | undefined,
+): string {
+  const goods = lines.reduce((sum, { price, refunded }) => sum + price.amount * refunded, 0)
+  const amount = refunds
+    .filter(({ state }) => state !== 'failed')
+    .reduce((sum, { postage }) => sum + (postage?.amount ?? 0), goods)
   return amount > 0 ? formatMoney({ ...total, amount }, decimals) : ''
 }
 
@@ -49,7 +70,7 @@ const cardFileHelp = 'JSON {name, number, expiration, securityCode}; - is standa
 export function addPurchaseCommands(program: Command, context: () => Context): void {
   program
     .command('buy')
-    .description('buy everything in the cart; asks for a card')
+    .description('buy everything in the cart; asks where it goes, and for a card')
     .option('--card-file <file>', cardFileHelp)
     .option('--again', 'also buy what another session is buying, or has bought, of the saved cart')
     .addHelpText('after', examples('buy', 'buy --card-file card.json'))
@@ -58,18 +79,18 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
         throw new UsageError('The prompt reads standard input, so the card must be in a file.')
       }
       const { shownCart } = context()
+      const asks = cardFile === undefined && process.stdin.isTTY === true
       // With a card file nobody is asked, so only what was shown before counts.
       const seen: SeenCart & Pick<CartBody, 'otherPurchases'> =
         cardFile !== undefined && shownCart !== undefined && !again
           ? shownCart
-          : await showWhatIsBought(context(), again)
+          : await showWhatIsBought(context(), { again, asks })
       const inAdditionTo = again ? seen.otherPurchases?.map(({ purchaseId }) => purchaseId) : []
       const card = await readCard(cardFile)
       const order = { seen: await atShownPrices(context(), seen), card, inAdditionTo }
       const purchase = await buyWithProgress(context(), order)
       context().seen.add('purchase', purchase.id)
-      const total = formatMoney(purchase.total, context().currencyDecimals)
-      const text = `Bought for ${total}; purchase ${purchase.id}.`
+      const text = `Bought for ${totalText(purchase, context())}; purchase ${purchase.id}.`
       printResult(context(), purchase, text)
       sayBoughtTogether(context(), purchase.boughtTogether)
     })
@@ -93,15 +114,25 @@ export function addPurchaseCommands(program: Command, context: () => Context): v
     })
 }
 
+function totalText(
+  { total, postage }: Pick<CartBody, 'total' | 'postage'>,
+  { currencyDecimals }: Context,
+): string {
+  return formatMoney(total, currencyDecimals) + postageText(postage, currencyDecimals)
+}
+
 /**
  * Shows what the buyer is about to pay for, before asking for the card. Throws CART_EMPTY;
  * CART_CHANGED when another cart was shown before, because people do not compare totals; and
- * PRICE_CHANGED for an item that was renamed, because no card could buy it. Unless it is meant
- * `again`, it also throws what the server would for a cart that has other purchases.
+ * what no card could change. Unless it is meant `again`, it also throws what the server would for a
+ * cart that has other purchases. `asks`: somebody at a terminal can say where the cart goes.
  */
-async function showWhatIsBought(context: Context, again: boolean): Promise<CartBody> {
+async function showWhatIsBought(
+  context: Context,
+  { again, asks }: { readonly again: boolean; readonly asks: boolean },
+): Promise<CartBody> {
   const { client, shownCart } = context
-  const cart = await client.cart()
+  let cart = await client.cart()
   if (cart.lines.length === 0) {
     throw new ApiProblem(409, { code: 'CART_EMPTY', detail: 'The cart is empty.' })
   }
@@ -115,15 +146,37 @@ async function showWhatIsBought(context: Context, again: boolean): Promise<CartB
     const detail = 'Nothing was bought a second time.'
     throw new ApiProblem(409, { code, detail, purchaseId, itemIds })
   }
-  const units = unitsIn(cart.lines)
-  const total = formatMoney(cart.total, context.currencyDecimals)
-  say(`Buying ${units} ${units === 1 ? 'unit' : 'units'} for ${total}.`)
-  sayProblems(cart)
-  if (cart.problems.some(({ renamed }) => renamed)) {
-    const detail = 'An item has changed since it went into the cart. Nothing was bought.'
-    throw new ApiProblem(409, { code: 'PRICE_CHANGED', detail })
+  // The cart of an older server lacks the field, and one that is being bought cannot change.
+  if (asks && cart.delivery === null && cart.purchaseId === null) {
+    const before = cart
+    cart = await withDelivery(client, cart)
+    if (linesText(cart) !== linesText(before)) throw cartChanged()
+    context.shownCart = cart
   }
+  const units = unitsIn(cart.lines)
+  say(`Buying ${units} ${units === 1 ? 'unit' : 'units'} for ${totalText(cart, context)}.`)
+  sayAddress(cart)
+  sayProblems(cart)
+  requireBuyable(cart, asks)
   return cart
+}
+
+const linesText = ({ lines }: CartBody): string =>
+  lines.map(({ itemId, quantity, price }) => `${quantity} ${itemId} ${price.amount}`).join()
+
+/** Nobody should type a card in vain. A script gets the server's own refusal of a higher price. */
+function requireBuyable(cart: CartBody, asks: boolean): void {
+  const refuse = (code: string, what: string): never => {
+    throw new ApiProblem(409, { code, detail: `${what} Nothing was bought.` })
+  }
+  if (cart.problems.some(({ code }) => code === 'UNDELIVERABLE')) {
+    refuse('UNDELIVERABLE', 'Not all of the cart can be delivered.')
+  }
+  if (cart.problems.some(({ renamed }) => renamed)) {
+    refuse('PRICE_CHANGED', 'An item has changed since it went into the cart.')
+  }
+  if (asks && needsAccepting(cart))
+    refuse('PRICE_CHANGED', 'The cart costs more than you have seen.')
 }
 
 /**
@@ -152,8 +205,12 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
       (soldBy ? `, sold by ${soldBy}` : ''),
   )
   const refunds = purchase.refunds.flatMap(
-    ({ createdAt, total, lines, state, reason, failure }) => {
-      const units = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`).join(', ')
+    ({ createdAt, total, lines, postage, state, reason, failure }) => {
+      const goods = lines.map(({ quantity, itemId }) => `${quantity} × ${itemId}`)
+      const units = [
+        ...goods,
+        ...(postage ? [`${formatMoney(postage, decimals)} of postage`] : []),
+      ].join(', ')
       const what = `${shownTime(createdAt)} ${formatMoney(total, decimals)} for ${units}: ${state}`
       return [what, reason, failure].filter((text) => text !== undefined)
     },
@@ -163,47 +220,10 @@ function describePurchase(purchase: PurchaseBody, decimals: number | undefined):
     state: isOpen(purchase.state) ? `${purchase.state}: ${waitingFor(purchase)}` : purchase.state,
     ...(purchase.failure === null ? {} : { failure: purchase.failure.message }),
     lines,
+    ...(purchase.postage?.amount > 0 && { postage: formatMoney(purchase.postage, decimals) }),
     total: formatMoney(purchase.total, decimals),
     ...(refunds.length === 0 ? {} : { refunds }),
     card: `…${purchase.card.last4}`,
     steps: purchase.transitions.map(({ state, at }) => `${shownTime(at)} ${state}`),
   })
-}
-
-const cardFields = ['name', 'number', 'expiration', 'securityCode'] as const
-
-/**
- * Reads a card from a file or from standard input (`-`), or asks for it on a terminal. Throws
- * UsageError when there is none. The server validates it, and understands fields as people write
- * them.
- */
-async function readCard(file: string | undefined): Promise<Card> {
-  if (file !== undefined) return parseCard(await readTextOrInput(file))
-  const source = { file: undefined, flag: '--card-file FILE' }
-  if (process.stdin.isTTY !== true) {
-    throw new UsageError('A card is needed: --card-file FILE (- is standard input).')
-  }
-  const { input } = await import('@inquirer/prompts')
-  const { name, number, expiration, securityCode } = (await import('../api/payment-card.ts'))
-    .paymentCard.shape
-  const ask = (message: string, rule: ZodType): Promise<string> =>
-    input({ message, validate: validateWith(rule) }, { output: process.stderr })
-  return {
-    name: await ask('Name on the card', name),
-    number: await readSecret('Card number', { ...source, rule: number }),
-    expiration: await ask('Expiration (MM/YY)', expiration),
-    securityCode: await readSecret('Security code', { ...source, rule: securityCode }),
-  }
-}
-
-function parseCard(text: string): Card {
-  const card = shallowJsonIn(text)
-  // The error must not repeat the text, which may contain a card number.
-  if (card === undefined) throw new UsageError('The card is not JSON.')
-  const given = (card ?? {}) as Partial<Record<(typeof cardFields)[number], unknown>>
-  const missing = cardFields.filter((field) => typeof given[field] !== 'string')
-  if (missing.length > 0)
-    throw new UsageError(`The card needs these fields, as strings: ${missing.join(', ')}.`)
-  const { name, number, expiration, securityCode } = given as Card
-  return { name, number, expiration, securityCode }
 }

@@ -1,8 +1,9 @@
-/** The operator's commands about purchases: `./agora screening`, `refund` and `tier`. */
+/** The operator's commands about purchases: `./agora screening`, `orders`, `refund` and `tier`. */
 import { Argument, type Command } from 'commander'
-import { addClusterCommand } from '../../cluster/flags.ts'
+import { addClusterCommand, dataDirOption } from '../../cluster/flags.ts'
 import { tiers } from '../../common/fair-queue.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
+import { addOrdersCommand } from '../../seller/cli/orders.ts'
 import type { Desk } from './desk.ts'
 
 type Flags = { readonly dataDir?: string; readonly json?: boolean }
@@ -49,7 +50,12 @@ export function addPurchaseCommands(program: Command): void {
       atDesk(flags, async (desk) => (await import('./replay.ts')).replay(desk, file, flags.limit)),
     )
 
-  add(program, 'refund <purchase>', 'give the buyer back all that is left of a purchase')
+  addHouseOrders(program)
+  add(
+    program,
+    'refund <purchase>',
+    'give the buyer back all that is left of a purchase, with its postage',
+  )
     .option('--restock', 'put the units back on sale')
     .action((purchaseId: string, { restock = false, ...flags }) =>
       atDesk(flags, async (desk) => (await buyers()).refund(desk, { purchaseId, restock })),
@@ -59,6 +65,20 @@ export function addPurchaseCommands(program: Command): void {
     .action((username: string, tier: string | undefined, flags) =>
       atDesk(flags, async (desk) => (await buyers()).tier(desk, { username, tier })),
     )
+}
+
+function addHouseOrders(program: Command): void {
+  let flags: Flags = {}
+  const orders = addOrdersCommand(program, (work) =>
+    atDesk(flags, async (desk) => work((await import('./house-orders.ts')).houseOrders(desk))),
+  )
+    .description("ship or cancel orders of the marketplace's own items, and answer their returns")
+    .hook('preAction', (_, command) => {
+      flags = command.opts()
+    })
+  for (const command of orders.commands) {
+    command.addOption(dataDirOption()).option('--json', 'print the result as JSON')
+  }
 }
 
 const reviews = () => import('./reviews.ts')

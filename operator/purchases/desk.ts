@@ -9,6 +9,7 @@ import { connectToProductGroups } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Groups } from '../../roles/server/groups.ts'
 import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
@@ -38,9 +39,14 @@ export async function withDesk(
     await work({ customers, products: products.all, json, cluster, currency, currencyDecimals })
     return exitCodes.ok
   } catch (error) {
+    if (error instanceof UsageError) {
+      say(error.message)
+      return exitCodes.usage
+    }
     if (!(error instanceof AppError || error instanceof ApiProblem)) throw error
     say(error.message)
     if (error instanceof ApiProblem) return exitCodeOfStatus(error.status)
+    if (!error.definite) say('It may still take effect, so look before you repeat it.')
     if (isRetryable(error)) say('Check the cluster: ./agora status')
     return exitCodeOfStatus(errorTable[error.code].http)
   } finally {

@@ -6,6 +6,8 @@ import type { ApiClient } from './http-client.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
 
 export type OrderQuery = PageQuery & {
+  /** From the `next` of the page before. */
+  readonly cursor?: string | undefined
   readonly state?: OrderState | undefined
   readonly returns?: 'requested' | undefined
   readonly purchaseId?: string | undefined

@@ -35,11 +35,13 @@ export function refundFailure({ failure }: Pick<RefundBody, 'failure'>): string 
 }
 
 export function refundText(
-  { id, state, total, lines, restock }: RefundBody,
+  { id, state, total, lines, postage, restock }: RefundBody,
   decimals: number | undefined,
 ): string {
   const units = unitsIn(lines)
-  const what = `${formatMoney(total, decimals)} for ${units} ${units === 1 ? 'unit' : 'units'}`
+  const goods = units > 0 ? [`${units} ${units === 1 ? 'unit' : 'units'}`] : []
+  const parts = [...goods, ...(postage ? [`${formatMoney(postage, decimals)} of postage`] : [])]
+  const what = `${formatMoney(total, decimals)} for ${parts.join(' and ')}`
   if (state === 'completed')
     return `Refunded ${what}${restock ? ', to be sold again' : ', without restocking'}; refund ${id}.`
   return `Refund ${id} of ${what} has begun. It goes on without you, so do not repeat it.`

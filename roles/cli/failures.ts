@@ -71,7 +71,7 @@ function reportProblem(problem: ApiProblem, context: ReportContext): ExitCode {
 
 /** What to do next, in terms of commands, which the servers do not know. */
 export function hintFor(
-  { code, body, retryAfterSeconds }: ApiProblem,
+  { code, body, detail, retryAfterSeconds }: ApiProblem,
   context: TypedContext,
 ): string | undefined {
   const typed = (words: string): string => asTyped(context, words)
@@ -104,7 +104,20 @@ export function hintFor(
     case 'SALE_NOT_FOUND':
       return `The numbers of your sales: ${typed('sales')}`
     case 'STORE_NOT_FOUND':
-      return `The numbers of your stores: ${typed('stores')}`
+      return context.role === 'buyer'
+        ? `Where you can collect: ${typed('shipping')}`
+        : `The numbers of your stores: ${typed('stores')}`
+    case 'UNDELIVERABLE':
+      return `See where they deliver: ${typed('shipping')}   Then: ${typed('deliver')}   Or: ${typed('remove ITEM')}`
+    case 'ORDER_NOT_FOUND':
+      return context.role === 'portal' ? undefined : `Your orders: ${typed('orders --all')}`
+    case 'ORDER_NOT_OPEN':
+    case 'NOT_RETURNABLE':
+      return `See where its units are: ${typed('orders show ORDER')}`
+    case 'ADDRESS_NOT_FOUND':
+      return `Your addresses: ${typed('addresses')}`
+    case 'ADDRESS_IN_USE':
+      return `What is on its way: ${typed('orders --open')}`
     case 'STILL_IN_STORES':
       return `See where: ${typed('stores stock')}   Then: ${typed('stores set STORE ITEM --own 0 --online 0')}`
     case 'CURSOR_EXPIRED':
@@ -119,6 +132,9 @@ export function hintFor(
       return `See its state: ${typed(`purchase ${body.purchaseId}`)}${again}`
     }
     case 'ROUTE_NOT_FOUND':
+      if (/\/(orders|shipping|addresses|delivery)\b/.test(detail)) {
+        return `This server has no orders yet, or it is not one for ${context.role}s. Try again after its upgrade.`
+      }
       return `Is this a server for ${context.role}s? Sellers and buyers have different ones.`
     case 'UNAVAILABLE':
       return context.server === undefined

@@ -6,7 +6,7 @@ import { readOrEmpty } from '../../platform/missing-files.ts'
 import { removeState, writeState } from '../../platform/terminal/state-folder.ts'
 
 /** The names of operands in the help. */
-const kinds = ['item', 'purchase', 'seller', 'session', 'category'] as const
+const kinds = ['item', 'purchase', 'seller', 'session', 'category', 'order', 'address'] as const
 export type IdKind = (typeof kinds)[number]
 const publicKinds: readonly IdKind[] = ['item', 'seller', 'category']
 

@@ -1,5 +1,6 @@
 /** The methods of a seller's client for shipping terms and orders. */
 import type { Money } from '../../common/money.ts'
+import { OTHER_COUNTRIES } from '../../common/orders/shipping.ts'
 import type { WriteOptions } from '../../roles/api/account-client.ts'
 import type { ApiClient } from '../../roles/api/http-client.ts'
 import { orderMethods } from '../../roles/api/order-client.ts'
@@ -29,6 +30,13 @@ export type ReturnDecision = {
   readonly restock?: boolean | undefined
   /** For the buyer. */
   readonly answer?: string | undefined
+}
+
+/** Whether these are the zones of a seller who has set none. */
+export function isAnywhereForFree(zones: ShippingRequest['zones']): boolean {
+  const isFree = ({ countries, first, further }: ShippingRequest['zones'][number]): boolean =>
+    countries.join() === OTHER_COUNTRIES && first.amount + further.amount === 0
+  return zones.length === 1 && zones.every(isFree)
 }
 
 export function sellerOrderMethods(api: ApiClient) {

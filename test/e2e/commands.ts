@@ -22,7 +22,7 @@ const prompts = {
 }
 
 type PromptName = keyof typeof prompts
-type Name = PromptName | 'screening' | 'refund' | 'tier' | 'consortium' | 'audit'
+type Name = PromptName | 'screening' | 'orders' | 'refund' | 'tier' | 'consortium' | 'audit'
 
 const isPrompt = (name: Name): name is PromptName => name in prompts
 

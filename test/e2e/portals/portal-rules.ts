@@ -4,6 +4,7 @@ import { expect, it } from 'vitest'
 import { adminPortal, IDEMPOTENCY_METADATA, KEY_METADATA } from '../../../portals/protos.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp } from '../../../demo/people.ts'
+import { command } from '../commands.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import { clientOf, codeOf, keys, lines, partnerAt } from './portal.ts'
 
@@ -69,6 +70,33 @@ export function portalRules(cluster: () => TestCluster): void {
     expect((await buyer.sellerRating(0)).itemsSold).toBeGreaterThanOrEqual(2)
     await partner.remove('Product', id)
     expect(await found('xylophone')).toEqual([])
+  })
+
+  it("the operator ships and cancels the marketplace's own orders, and answers returns [O8]", async () => {
+    const [partner, buyer] = [partnerAt(cluster()), await newBuyer(cluster().report)]
+    await partner.newProduct(3, 'Bassoon')
+    const itemId = (await buyer.search({ keywords: ['bassoon'] })).items[0]?.id ?? ''
+    await buyer.addToCart(itemId, 3)
+    await buyer.setDelivery({
+      address: { name: 'Bo', line1: '1 Quay', city: 'Cork', country: 'IE' },
+    })
+    await buyCart(buyer)
+    const id = (await buyer.listOrders()).items[0]?.id ?? 0
+    const orders = (line: string) => command(cluster(), 'orders', ...line.split(' '))
+    expect((await orders('list')).stdout).toMatch(/3 × Bassoon +Bo, Cork, Ireland/)
+    expect((await orders(`slip ${id}`)).stdout).toContain('From The marketplace\n\nBo\n1 Quay\n')
+    expect((await orders(`ship ${id} --carrier \u202eDHL\u0007`)).stderr).toContain('carrier: must')
+    expect((await orders(`ship ${id} ${itemId}=2 --carrier DHL`)).stdout).toContain(
+      'Still open: 1 ×',
+    )
+    expect(JSON.parse((await orders(`cancel ${id} --json`)).stdout).state).toBe('shipped')
+    expect((await orders(`ship ${id}`)).status).toBe(5)
+    await buyer.requestReturn(id, { reason: 'Too loud' })
+    expect((await orders(`refund-return ${id} --restock`)).status).toBe(0)
+    expect(await buyer.getOrder(id)).toMatchObject({
+      lines: [{ shipped: 2, cancelled: 1, returned: 2 }],
+      shipments: [{ carrier: 'DHL' }],
+    })
   })
 
   it('a buyer and a partner never both get the last unit [O8]', async () => {

@@ -1,0 +1,70 @@
+/** `./agora buyer orders`, and the commands below it. */
+import type { Command } from 'commander'
+import { wrap } from '../../platform/terminal/fit.ts'
+import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
+import type { CliContext } from '../../roles/cli/context.ts'
+import {
+  addCancel,
+  addListAndShow,
+  changeOrder,
+  inSession,
+  namedUnits,
+  orderColumn,
+  type OrderList,
+  orderOperand,
+  unitsOperand,
+} from '../../roles/cli/orders/commands.ts'
+import { parcelsOf, unitsText } from '../../roles/cli/orders/show.ts'
+import { moneyColumn } from '../../roles/cli/output.ts'
+import { examples } from '../../roles/cli/program.ts'
+import type { BuyerClient } from '../api.ts'
+
+const whereText = (order: OrderBody): string =>
+  [...new Set(parcelsOf(order).map(({ where }) => where))].join('; ')
+
+const list: OrderList = {
+  description: 'list your orders, newest first (the default)',
+  columns: [
+    ...[orderColumn.number, orderColumn.placedAt],
+    { title: 'seller', value: ({ sellerName }) => sellerName ?? '', mayDrop: true },
+    orderColumn.units,
+    { ...moneyColumn<OrderBody>('total', ({ total }) => total), mayDrop: true },
+    orderColumn.state,
+    { title: 'where', value: whereText, mayCut: true, fit: wrap },
+  ],
+  usual: [{}],
+  none: 'You have no orders yet.',
+}
+
+export function addOrdersCommand(program: Command, context: () => CliContext<BuyerClient>): void {
+  const run = inSession(context)
+  const orders = program
+    .command('orders')
+    .description('see where your parcels are, cancel an order, or ask for a return')
+    .addHelpText(
+      'after',
+      examples(
+        'orders --open',
+        'orders show 12',
+        'orders cancel 12 2-1=1',
+        "orders return 12 --reason 'It is too small.'",
+      ),
+    )
+  addListAndShow(orders, run, list)
+  addCancel(orders, run, 'buyer')
+  orders
+    .command('return')
+    .argument(...orderOperand)
+    .addArgument(unitsOperand('all that was shipped'))
+    .description('ask the seller to take back units that were shipped')
+    .requiredOption('--reason <text>', 'why; the seller sees it')
+    .action((id: number, units: OrderUnits, { reason }) =>
+      run((context) => {
+        const change = context.client.requestReturn(id, { lines: namedUnits(units), reason })
+        return changeOrder(context, { id, change }, (order) => {
+          const asked = unitsText(order, order.returns.at(-1)?.lines ?? [])
+          return `You have asked to return ${asked}. Order ${id} will show the seller's answer.`
+        })
+      }),
+    )
+}

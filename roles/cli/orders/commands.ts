@@ -1,0 +1,207 @@
+/** The commands below `orders` that sellers, buyers and the operator share: list, show and cancel. */
+import { Argument, type Command, InvalidArgumentError, Option } from 'commander'
+import { parseItemId } from '../../../common/ids.ts'
+import { type OrderState, orderStates } from '../../../common/orders/orders.ts'
+import { wrap } from '../../../platform/terminal/fit.ts'
+import { oneLine } from '../../../platform/terminal/style.ts'
+import type { OrderQuery, orderMethods } from '../../api/order-client.ts'
+import type { OrderBody, OrderUnits } from '../../api/orders.ts'
+import { asTyped, type CliContext } from '../context.ts'
+import { ifInDoubt } from '../failures.ts'
+import { limitOption } from '../lists.ts'
+import { printResult, printTable, type ShownColumn, say, shownTime } from '../output.ts'
+import { wholeNumber } from '../program.ts'
+import type { SeenIds } from '../seen-ids.ts'
+import { describeOrder, openUnitsOf, stateText, unitsText } from './show.ts'
+
+export type OrderClient = ReturnType<typeof orderMethods>
+
+export type OrderContext<Client extends OrderClient = OrderClient> = {
+  readonly client: Client
+  readonly json: boolean
+  readonly currencyDecimals: number | undefined
+  readonly seen?: SeenIds
+  /** A command as it has to be typed here. */
+  typed(words: string): string
+}
+
+/** Runs the work of a command. The operator connects for it, and disconnects afterwards. */
+export type WithOrders<Client extends OrderClient = OrderClient> = (
+  work: (context: OrderContext<Client>) => Promise<void>,
+) => Promise<void>
+
+/** For a seller or a buyer who is logged in. */
+export function inSession<Client extends OrderClient & CliContext['client']>(
+  opened: () => CliContext<Client>,
+): WithOrders<Client> {
+  return (work) => {
+    const context = opened()
+    const { client, json, seen } = context
+    return work({
+      ...{ client, json, seen },
+      get currencyDecimals() {
+        return context.currencyDecimals
+      },
+      typed: (words) => asTyped(context, words),
+    })
+  }
+}
+
+export const orderOperand = ['<order>', 'the number that "orders" shows', wholeNumber(1)] as const
+
+/** Without any, the command gets undefined. */
+export function unitsOperand(otherwise: string): Argument {
+  const add = (text: string, before: OrderUnits = []): OrderUnits => {
+    const [, itemId = '', units = ''] = /^(.*)=(.*)$/.exec(text) ?? []
+    if (parseItemId(itemId) === undefined) {
+      throw new InvalidArgumentError('Expected an item and its units, as in 2-1=3.')
+    }
+    return [...before, { itemId, quantity: wholeNumber(1)(units) }]
+  }
+  return new Argument('[units...]', `ITEM=UNITS, as in 2-1=3 (default: ${otherwise})`).argParser(
+    add,
+  )
+}
+
+export const namedUnits = (units: OrderUnits | undefined): OrderUnits | undefined =>
+  units?.length ? units : undefined
+
+export const orderColumn = {
+  number: { title: 'order', value: ({ id }) => String(id), align: 'right', idOf: 'order' },
+  placedAt: { title: 'placed at', value: ({ placedAt }) => shownTime(placedAt), mayDrop: true },
+  units: {
+    title: 'units',
+    value: (order) => unitsText(order, order.lines),
+    mayCut: true,
+    fit: wrap,
+  },
+  state: { title: 'state', value: stateText, mayCut: true, fit: wrap },
+} satisfies Record<string, ShownColumn<OrderBody>>
+
+/** Newest first. It has more than `limit` if there are more. */
+export async function readOrders(
+  client: OrderClient,
+  query: OrderQuery,
+  limit: number,
+): Promise<OrderBody[]> {
+  const orders: OrderBody[] = []
+  let cursor: string | undefined
+  do {
+    const page = await client.listOrders({ ...query, cursor, limit: Math.min(limit + 1, 100) })
+    orders.push(...page.items)
+    cursor = new URLSearchParams(page.next?.split('?')[1]).get('cursor') ?? undefined
+  } while (cursor !== undefined && orders.length <= limit)
+  return orders
+}
+
+export type OrderList = {
+  readonly description: string
+  readonly columns: readonly ShownColumn<OrderBody>[]
+  /** What it lists without a flag. */
+  readonly usual: readonly OrderQuery[]
+  /** Said if that is nothing. */
+  readonly none: string
+  readonly sayMore?: (context: OrderContext, orders: readonly OrderBody[]) => void
+}
+
+type ListFlags = Partial<Record<OrderState | 'all' | 'returns', true>> & {
+  readonly purchase?: string
+  readonly limit: number
+}
+
+export function addListAndShow(orders: Command, run: WithOrders, list: OrderList): void {
+  const filters = {
+    open: 'only those with units that have not left',
+    shipped: 'only those that have left',
+    cancelled: 'only those of which nothing has left',
+    returns: 'only those with a return that waits for the seller',
+    all: 'all of them',
+  }
+  const command = orders.command('list', { isDefault: true }).description(list.description)
+  for (const [name, description] of Object.entries(filters)) {
+    const others = Object.keys(filters).filter((other) => other !== name)
+    command.addOption(new Option(`--${name}`, description).conflicts(others))
+  }
+  command
+    .option('--purchase <purchase>', 'only those of this purchase')
+    .addOption(limitOption())
+    .action((flags: ListFlags) => run((context) => printList(context, list, flags)))
+  orders
+    .command('show')
+    .argument(...orderOperand)
+    .description('show an order, with its address and its parcels')
+    .action((id: number) =>
+      run(async (context) => {
+        const order = await context.client.getOrder(id)
+        context.seen?.add('order', String(id))
+        printResult(context, order, describeOrder(order, context.currencyDecimals))
+      }),
+    )
+}
+
+async function printList(context: OrderContext, list: OrderList, flags: ListFlags): Promise<void> {
+  const { all, returns, purchase: purchaseId, limit } = flags
+  const state = orderStates.find((name) => flags[name])
+  const isChosen = (state ?? all ?? returns ?? purchaseId) !== undefined
+  const chosen: OrderQuery = { state, purchaseId, returns: returns && 'requested' }
+  const queries = isChosen ? [chosen] : list.usual
+  const lists = await Promise.all(queries.map((query) => readOrders(context.client, query, limit)))
+  const byId = new Map(lists.flatMap((one) => one.slice(0, limit)).map((one) => [one.id, one]))
+  const orders = [...byId.values()]
+  printTable(
+    context,
+    orders,
+    orders,
+    list.columns,
+    isChosen ? 'There is no such order.' : list.none,
+  )
+  if (context.json) return
+  list.sayMore?.(context, orders)
+  if (lists.some(({ length }) => length > limit)) say(`For more: --limit ${5 * limit}`)
+}
+
+/** Prints the order that `change` resolves with, or for people what `news` says about it. */
+export async function changeOrder(
+  context: OrderContext,
+  { id, change }: { readonly id: number; readonly change: Promise<OrderBody> },
+  news: (order: OrderBody) => string,
+): Promise<void> {
+  const order = await change.catch((error: unknown) => {
+    const advice = `It may have been done. Check first: ${context.typed(`orders show ${id}`)}`
+    throw ifInDoubt(error, advice)
+  })
+  context.seen?.add('order', String(id))
+  printResult(context, order, oneLine(news(order)))
+}
+
+/** Empty if nothing is. */
+export function stillOpenText(order: OrderBody): string {
+  const left = openUnitsOf(order, 'all')
+  return left.length > 0 ? ` Still open: ${unitsText(order, left)}.` : ''
+}
+
+export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'buyer'): void {
+  const news = (order: OrderBody): string => {
+    const { id, state, cancellation } = order
+    if (role === 'buyer' && cancellation?.state === 'requested') {
+      return (
+        `You have asked to cancel ${unitsText(order, cancellation.lines ?? [])}. These units may ` +
+        `have left, so a store or the seller must agree. Order ${id} will show the answer.`
+      )
+    }
+    const what = state === 'cancelled' ? `Order ${id} is` : `These units of order ${id} are`
+    return `${what} cancelled, and the refund follows.${stillOpenText(order)}`
+  }
+  orders
+    .command('cancel')
+    .argument(...orderOperand)
+    .addArgument(unitsOperand('all that has not left'))
+    .description('cancel units that have not left; they are refunded, and for sale again')
+    .option('--reason <text>', `why; the ${role === 'buyer' ? 'seller' : 'buyer'} sees it`)
+    .action((id: number, units: OrderUnits, { reason }) =>
+      run((context) => {
+        const change = context.client.cancelOrder(id, { lines: namedUnits(units), reason })
+        return changeOrder(context, { id, change }, news)
+      }),
+    )
+}

@@ -1,0 +1,153 @@
+/** Orders and shipping terms in words and tables, for sellers, buyers and the operator. */
+import { formatMoney } from '../../../common/money.ts'
+import { addressLines } from '../../../common/orders/address.ts'
+import { OTHER_COUNTRIES } from '../../../common/orders/shipping.ts'
+import { wrap } from '../../../platform/terminal/fit.ts'
+import type { OrderBody, OrderUnits, PickupPlaceBody, ShippingTermsBody } from '../../api/orders.ts'
+import { describeFields, moneyColumn, type ShownColumn, shownTime } from '../output.ts'
+
+/** `2 × Shirt; 1 × Cap`. Names may have commas. */
+export function unitsText({ lines }: OrderBody, units: OrderUnits): string {
+  const nameOf = (id: string): string => lines.find(({ itemId }) => itemId === id)?.name ?? id
+  return units.map(({ itemId, quantity }) => `${quantity} × ${nameOf(itemId)}`).join('; ')
+}
+
+/** The open units that no store has been asked for, or with `all`, every open unit. */
+export function openUnitsOf({ lines, parts }: OrderBody, which: 'all' | 'sellers'): OrderUnits {
+  const atStores = which === 'all' ? [] : parts.flatMap((part) => part.lines)
+  return lines.flatMap(({ itemId, open }) => {
+    const taken = atStores.filter((line) => line.itemId === itemId)
+    const quantity = taken.reduce((left, line) => left - line.quantity, open)
+    return quantity > 0 ? { itemId, quantity } : []
+  })
+}
+
+export function placeText({ storeId, name, where }: PickupPlaceBody): string {
+  return `${name} (store ${storeId})${where && `, ${where}`}`
+}
+
+export const waitingReturns = ({ returns }: OrderBody): OrderBody['returns'] =>
+  returns.filter(({ state }) => state === 'requested')
+
+/** With what waits for a decision. */
+export function stateText(order: OrderBody): string {
+  const { state, shipments, cancellation, delivery } = order
+  if (order.isUntracked && state === 'open') return 'not tracked'
+  const left = delivery === 'pickup' ? 'collected' : 'shipped'
+  const open = shipments.length > 0 ? `partly ${left}` : 'open'
+  return [
+    { open, shipped: left, cancelled: 'cancelled' }[state],
+    ...(cancellation?.state === 'requested' ? ['cancellation requested'] : []),
+    ...(waitingReturns(order).length > 0 ? ['return requested'] : []),
+  ].join(', ')
+}
+
+function shipmentText(order: OrderBody, shipment: OrderBody['shipments'][number]): string {
+  const { carrier, trackingNumber, storeName } = shipment
+  if (storeName !== null) return `handed over by ${storeName}`
+  const how = [carrier, trackingNumber].filter(Boolean).join(' ')
+  if (how !== '') return `shipped with ${how}`
+  return order.delivery === 'pickup' ? 'collected' : 'shipped'
+}
+
+function partText(order: OrderBody, { state, storeName }: OrderBody['parts'][number]): string {
+  if (state === 'waiting') return 'waits for a store'
+  if (state === 'offered') return `offered to ${storeName}`
+  return `${order.delivery === 'pickup' ? 'ready at' : 'accepted by'} ${storeName}`
+}
+
+type Parcel = { readonly lines: OrderUnits; readonly where: string; readonly note?: string }
+
+/** Where each unit is that was not cancelled. */
+export function parcelsOf(order: OrderBody): Parcel[] {
+  const left = openUnitsOf(order, 'sellers')
+  if (order.isUntracked)
+    return left.length > 0 ? [{ lines: left, where: `ask ${order.soldBy}` }] : []
+  const notYet = order.pickup ? `to be collected at ${order.pickup.name}` : 'not shipped yet'
+  return [
+    ...order.shipments.map((one) => ({
+      lines: one.lines,
+      where: shipmentText(order, one),
+      note: shownTime(one.shippedAt),
+    })),
+    ...order.parts.map((one) => ({
+      lines: one.lines,
+      where: partText(order, one),
+      note: `part ${one.id}`,
+    })),
+    ...(left.length > 0 ? [{ lines: left, where: notYet }] : []),
+  ]
+}
+
+export function deliveryLines({ delivery, pickup, address }: OrderBody): string[] {
+  if (pickup) return [`pickup at ${placeText(pickup)}`]
+  if (address) return addressLines(address)
+  return [delivery === 'none' ? 'no address' : 'address erased']
+}
+
+export function describeOrder(order: OrderBody, decimals: number | undefined): string {
+  const { contact, shippingMethod, sellerName, refunded, cancellation } = order
+  const parcels = parcelsOf(order).map(
+    ({ lines, where, note }) => `${unitsText(order, lines)}: ${where}${note ? ` (${note})` : ''}`,
+  )
+  const returns = order.returns.flatMap(({ number, lines, state, reason, answer }) => [
+    `${number}. ${unitsText(order, lines)}: ${state}`,
+    `reason: ${reason}`,
+    ...(answer === null ? [] : [`answer: ${answer}`]),
+  ])
+  return describeFields({
+    order: String(order.id),
+    state: stateText(order),
+    ...(sellerName && { seller: sellerName }),
+    ...(order.boughtAt && { 'bought at': order.boughtAt }),
+    'placed at': shownTime(order.placedAt),
+    to: deliveryLines(order),
+    ...(contact && { contact }),
+    ...(shippingMethod && { 'wished method': shippingMethod }),
+    lines: order.lines.map((line) => lineText(line, decimals)),
+    postage: formatMoney(order.postage, decimals),
+    total: formatMoney(order.total, decimals),
+    ...(refunded.amount > 0 && { refunded: formatMoney(refunded, decimals) }),
+    ...(parcels.length > 0 && { parcels }),
+    ...(cancellation && { cancellation: cancellationLines(order, cancellation) }),
+    ...(returns.length > 0 && { returns }),
+    ...(order.isRestored && { restored: 'from a backup, so it may have been shipped since' }),
+    purchase: order.purchaseId,
+  })
+}
+
+function lineText(line: OrderBody['lines'][number], decimals: number | undefined): string {
+  const { quantity, itemId, name, sku, price, cancelled, returned } = line
+  return [
+    `${quantity} × ${itemId} ${name}${sku ? ` (${sku})` : ''} at ${formatMoney(price, decimals)}`,
+    ...(cancelled > 0 ? [`${cancelled} cancelled`] : []),
+    ...(returned > 0 ? [`${returned} returned`] : []),
+  ].join(', ')
+}
+
+function cancellationLines(
+  order: OrderBody,
+  { state, by, reason, lines = [] }: NonNullable<OrderBody['cancellation']>,
+): string[] {
+  const what = {
+    requested: `requested by the ${by}: ${unitsText(order, lines)}`,
+    done: `by the ${by}`,
+    declined: 'declined, because the units had left',
+  }
+  return [what[state], ...(reason === null ? [] : [`reason: ${reason}`])]
+}
+
+type Zone = ShippingTermsBody['zones'][number]
+
+export const zoneColumns: readonly ShownColumn<Zone>[] = [
+  {
+    title: 'countries',
+    value: ({ countries }) =>
+      countries.map((code) => (code === OTHER_COUNTRIES ? '* (all others)' : code)).join(' '),
+    mayCut: true,
+    fit: wrap,
+  },
+  moneyColumn('first unit', ({ first }) => first),
+  moneyColumn('further', ({ further }) => further),
+  moneyColumn('free from', ({ freeFrom }) => freeFrom),
+]

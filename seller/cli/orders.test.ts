@@ -1,0 +1,127 @@
+/** What the seller's commands for orders and shipping send and say. */
+import { describe, expect, it } from 'vitest'
+import { type Answers, commandLine, order, usd } from '../../roles/testing/command-line.ts'
+import { runCli } from '../cli.ts'
+
+const seller = (answers: Answers) => commandLine('seller', runCli, answers)
+const oneMug = [{ itemId: '2-1', quantity: 1 }]
+const asked = (number: number, reason = 'Too small') => {
+  return { number, state: 'requested', lines: oneMug, reason, answer: null }
+}
+
+describe('orders', () => {
+  it('lists what is open and what waits for a decision, each once', async () => {
+    const items = [{ ...order, returns: [asked(1, 'Bad\n\u001b[2J')] }]
+    const { run, sent } = await seller({ 'GET /v1/orders': { items, next: null } })
+    const { said } = await run('orders')
+    expect(sent.map(({ request }) => request).sort()).toEqual([
+      'GET /v1/orders?returns=requested&limit=21',
+      'GET /v1/orders?state=open&limit=21',
+    ])
+    expect(said.match(/^ +12 +3 × Mug +Ada, Boston/gm)).toHaveLength(1)
+    expect(said).toMatch(/1 × Mug \("Bad.+\\u001b\[2J"\)\. To agree: .*orders refund-return 12 1\n/)
+  })
+
+  it('follows the pages up to the limit', async () => {
+    const page = { items: [order], next: '/v1/orders?state=shipped&cursor=a%2Bb' }
+    const { run, sent } = await seller({ 'GET /v1/orders': page })
+    expect((await run('orders --shipped --limit 1')).said).toContain('For more: --limit 5')
+    expect(sent[1]?.request).toBe('GET /v1/orders?state=shipped&cursor=a%2Bb&limit=2')
+  })
+
+  it.each([
+    ['ship 12', 'POST /v1/orders/12/shipments', {}],
+    [
+      'ship 12 2-1=1 --carrier USPS --tracking 007',
+      'POST /v1/orders/12/shipments',
+      { lines: oneMug, carrier: 'USPS', trackingNumber: '007' },
+    ],
+    ['cancel 12 --reason Broken', 'POST /v1/orders/12/cancellation', { reason: 'Broken' }],
+    [
+      'refund-return 12 --restock',
+      'PATCH /v1/orders/12/returns/2',
+      { state: 'refunded', restock: true },
+    ],
+    [
+      'decline-return 12 1 --answer No',
+      'PATCH /v1/orders/12/returns/1',
+      { state: 'declined', answer: 'No' },
+    ],
+  ])('%s', async (words, request, body) => {
+    const returns = [{ ...asked(1), state: 'declined' }, asked(2)]
+    const { run, sent } = await seller({
+      'GET /v1/orders/12': { ...order, returns },
+      [request]: order,
+    })
+    expect(JSON.parse((await run(`orders ${words} --json`)).said)).toEqual(order)
+    expect(sent.at(-1)).toEqual({ request, body })
+  })
+
+  it('changes nothing if it would have to guess', async () => {
+    const { run, sent } = await seller({
+      'GET /v1/orders/12': { ...order, returns: [asked(1), asked(2)] },
+    })
+    for (const words of ['refund-return 12', 'ship 12 2-1', 'cancel 12 2-1=0', '--all --shipped']) {
+      expect([words, (await run(`orders ${words}`)).code]).toEqual([words, 2])
+    }
+    expect(sent.filter(({ body }) => body)).toEqual([])
+  })
+
+  it('does not invite a second shipment when the outcome is unknown', async () => {
+    const { run } = await seller({
+      'POST /v1/orders/12/shipments': { status: 500, code: 'INTERNAL' },
+    })
+    expect((await run('orders ship 12 2-1=1')).said).toMatch(/Check first: .*orders show 12/)
+  })
+
+  it('prints a slip of the open units, on which a buyer cannot begin a line', async () => {
+    const address = { ...order.address, name: 'Ada\nFrom Eve' }
+    const { run } = await seller({
+      'GET /v1/orders/12': { ...order, address },
+      'GET /v1/me': { name: 'Ann' },
+    })
+    const { said } = await run('orders slip 12')
+    expect(said).toMatch(/From Ann\n\nAda.+From Eve\n1 Main St\nBoston 02108\nUnited States\n/)
+    expect(said).toMatch(/\n +2 +2-1 +Mug +M1\n$/)
+  })
+})
+
+describe('shipping', () => {
+  const zone = (countries: string[], first: number, further = 0) => {
+    return { countries, first: usd(first), further: usd(further) }
+  }
+  const withTerms = (...zones: object[]) => {
+    const terms = { zones, pickup: [] }
+    return seller({ 'GET /v1/shipping': terms, 'PUT /v1/shipping': terms })
+  }
+  const [free, america] = [zone(['*'], 0), zone(['US', 'CA'], 500)]
+
+  it.each([
+    ['set us,Canada --first 5', free, { zones: [america] }],
+    [
+      'set CA --first 7 --further 1.50 --free-from 50',
+      america,
+      { zones: [zone(['US'], 500), { ...zone(['CA'], 700, 150), freeFrom: usd(5_000) }] },
+    ],
+    ['remove CA', america, { zones: [zone(['US'], 500)] }],
+    ['reset', america, { zones: [free] }],
+    ['pickup 3 --where Here', free, { zones: [free], pickup: [{ storeId: 3, where: 'Here' }] }],
+  ])('%s', async (words, before, after) => {
+    const { run, sent } = await withTerms(before)
+    await run(`shipping ${words}`)
+    expect(sent.at(-1)?.body).toEqual({ pickup: [], ...after })
+  })
+
+  it.each([
+    ['set README.md --first 5', "'*' in quotes"],
+    ['remove FR', 'None of your zones names FR'],
+    ['remove US CA', 'shipping reset'],
+    ['pickup 3 --remove', 'no pickup at store 3'],
+  ])('refuses %s', async (words, message) => {
+    const { run } = await withTerms(america)
+    expect(await run(`shipping ${words}`)).toEqual({
+      code: 2,
+      said: expect.stringContaining(message),
+    })
+  })
+})

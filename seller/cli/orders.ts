@@ -1,0 +1,216 @@
+/** The commands below `orders` for those who ship: sellers, and the operator for the marketplace. */
+import type { Command } from 'commander'
+import { countryName, UNKNOWN_COUNTRY } from '../../common/orders/countries.ts'
+import { wrap } from '../../platform/terminal/fit.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
+import { formatTable } from '../../platform/terminal/table.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
+import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
+import { UsageError } from '../../roles/cli/failures.ts'
+import {
+  addCancel,
+  addListAndShow,
+  changeOrder,
+  namedUnits,
+  type OrderClient,
+  orderColumn,
+  type OrderContext,
+  type OrderList,
+  orderOperand,
+  stillOpenText,
+  unitsOperand,
+  type WithOrders,
+} from '../../roles/cli/orders/commands.ts'
+import {
+  deliveryLines,
+  openUnitsOf,
+  unitsText,
+  waitingReturns,
+} from '../../roles/cli/orders/show.ts'
+import { figure, moneyColumn, printResult, say, shownTime } from '../../roles/cli/output.ts'
+import { examples, wholeNumber } from '../../roles/cli/program.ts'
+import type { ReturnDecision, SellerClient } from '../api.ts'
+
+export type Shipper = OrderClient &
+  Pick<SellerClient, 'shipOrder' | 'decideReturn'> & {
+    /** The sender, for a packing slip. */
+    me(): Promise<{ readonly name: string }>
+  }
+
+export function addOrdersCommand(program: Command, run: WithOrders<Shipper>): Command {
+  const orders = program
+    .command('orders')
+    .description('list what you have to ship, ship or cancel it, and answer returns')
+    .addHelpText(
+      'after',
+      examples(
+        'orders',
+        'orders --shipped',
+        'orders ship 12 --carrier USPS --tracking 94001000',
+        'orders ship 12 2-1=1',
+        'orders refund-return 12 --restock',
+      ),
+    )
+  addListAndShow(orders, run, list)
+  addSlip(orders, run)
+  addShip(orders, run)
+  addCancel(orders, run, 'seller')
+  addDecisions(orders, run)
+  return orders
+}
+
+function destinationText(order: OrderBody): string {
+  const { address, pickup } = order
+  if (pickup) return `pickup at ${pickup.name}`
+  if (address === null) return deliveryLines(order).join()
+  const { name, city, region, country } = address
+  return [name, city, country === UNKNOWN_COUNTRY ? region : countryName(country)].join(', ')
+}
+
+const list: OrderList = {
+  description: 'list the open orders, and the returns that wait for you (the default)',
+  columns: [
+    ...[orderColumn.number, orderColumn.placedAt, orderColumn.units],
+    { title: 'to', value: destinationText, mayCut: true, fit: wrap },
+    { ...moneyColumn<OrderBody>('total', ({ total }) => total), mayDrop: true },
+    orderColumn.state,
+  ],
+  usual: [{ state: 'open' }, { returns: 'requested' }],
+  none: 'Nothing waits for you. For earlier orders, add --all.',
+  sayMore(context, orders) {
+    for (const note of orders.flatMap((order) => notesAbout(order, context))) say(oneLine(note))
+  },
+}
+
+/** What the table has no room for: who has to act, and how. */
+function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
+  const { id, parts, cancellation } = order
+  const atStores = parts.flatMap(({ state, lines, storeName }) =>
+    state === 'accepted' ? `${storeName} hands over ${unitsText(order, lines)}.` : [],
+  )
+  const asked =
+    cancellation?.state === 'requested'
+      ? [`The buyer asks to cancel. If it has not left: ${typed(`orders cancel ${id}`)}`]
+      : []
+  const returns = waitingReturns(order).map(
+    ({ number, lines, reason }) =>
+      `The buyer wants to return ${unitsText(order, lines)} ("${reason}"). ` +
+      `To agree: ${typed(`orders refund-return ${id} ${number}`)}`,
+  )
+  return [...atStores, ...asked, ...returns].map((note) => `Order ${id}: ${note}`)
+}
+
+function addShip(orders: Command, run: WithOrders<Shipper>): void {
+  const news = (order: OrderBody): string => {
+    const sent = unitsText(order, order.shipments.at(-1)?.lines ?? [])
+    const verb = order.delivery === 'pickup' ? 'Handed over' : 'Shipped'
+    return `${verb} ${sent} of order ${order.id}.${stillOpenText(order)}`
+  }
+  orders
+    .command('ship')
+    .argument(...orderOperand)
+    .addArgument(unitsOperand('all that you can ship'))
+    .description('say that units have left, or that the buyer has collected them from you')
+    .option('--carrier <name>', 'who carries the parcel')
+    .option('--tracking <number>', "the carrier's number for it")
+    .action((id: number, units: OrderUnits, { carrier, tracking: trackingNumber }) =>
+      run((context) => {
+        const shipment = { lines: namedUnits(units), carrier, trackingNumber }
+        return changeOrder(context, { id, change: context.client.shipOrder(id, shipment) }, news)
+      }),
+    )
+}
+
+function addDecisions(orders: Command, run: WithOrders<Shipper>): void {
+  const add = (name: string, state: ReturnDecision['state']): Command =>
+    orders
+      .command(name)
+      .argument(...orderOperand)
+      .argument('[return]', 'its number in the order, if several wait', wholeNumber(1))
+      .option('--answer <text>', 'for the buyer')
+      .action((id: number, given: number | undefined, { restock, answer }) =>
+        run(async (context) => {
+          const { client } = context
+          const number = given ?? onlyReturnOf(await client.getOrder(id))
+          const change = client.decideReturn({ orderId: id, number }, { state, restock, answer })
+          await changeOrder(context, { id, change }, (order) => {
+            const units = unitsText(order, order.returns[number - 1]?.lines ?? [])
+            if (state === 'declined') return `Declined the return of ${units}.`
+            return `Accepted the return of ${units}, ${restock ? 'to be sold again' : 'without restocking'}. The refund follows.`
+          })
+        }),
+      )
+  add('refund-return', 'refunded')
+    .description('accept a return, and refund its units without the postage')
+    .option('--restock', 'put the units back on sale')
+  add('decline-return', 'declined').description('decline a return')
+}
+
+function onlyReturnOf(order: OrderBody): number {
+  const numbers = waitingReturns(order).map(({ number }) => number)
+  const [only, another] = numbers
+  if (only === undefined) {
+    const detail = `No return of order ${order.id} waits for an answer.`
+    throw new ApiProblem(409, { code: 'NOT_RETURNABLE', detail })
+  }
+  if (another === undefined) return only
+  throw new UsageError(`Several returns wait: ${numbers.join(', ')}. Add the number of one.`)
+}
+
+function addSlip(orders: Command, run: WithOrders<Shipper>): void {
+  orders
+    .command('slip')
+    .argument(...orderOperand)
+    .addArgument(unitsOperand('what you have to ship, or else the last shipment'))
+    .description('print a packing slip, without prices')
+    .action((id: number, units: OrderUnits) =>
+      run(async (context) => {
+        const [order, { name }] = await Promise.all([
+          context.client.getOrder(id),
+          context.client.me(),
+        ])
+        const slip = slipOf(order, name, namedUnits(units) ?? usualUnits(order))
+        printResult(context, slip, slipText(slip))
+      }),
+    )
+}
+
+/** As `ship` does, it leaves out only what a store has accepted. */
+function usualUnits(order: OrderBody): OrderUnits {
+  const parts = order.parts.filter(({ state }) => state === 'accepted')
+  const open = openUnitsOf({ ...order, parts }, 'sellers')
+  const units = namedUnits(open) ?? order.shipments.at(-1)?.lines
+  if (units !== undefined) return units
+  const detail = `You have nothing to pack for order ${order.id}.`
+  throw new ApiProblem(409, { code: 'ORDER_NOT_OPEN', detail })
+}
+
+function slipOf(order: OrderBody, from: string, units: OrderUnits) {
+  const lines = units.map(({ itemId, quantity }) => {
+    const line = order.lines.find((one) => one.itemId === itemId)
+    const most = line ? line.quantity - line.cancelled : 0
+    if (line && quantity <= most) return { itemId, name: line.name, sku: line.sku, quantity }
+    throw new UsageError(`Order ${order.id} has ${most || 'no'} units of ${itemId}.`)
+  })
+  const { id: orderId, placedAt, contact, shippingMethod } = order
+  return { orderId, placedAt, from, to: deliveryLines(order), contact, shippingMethod, lines }
+}
+
+function slipText(slip: ReturnType<typeof slipOf>): string {
+  const { orderId, placedAt, from, to, contact, shippingMethod, lines } = slip
+  const head = [
+    `Packing slip for order ${orderId} of ${shownTime(placedAt).slice(0, 10)}`,
+    `From ${from}`,
+    '',
+    ...to,
+    ...(contact ? [contact] : []),
+    ...(shippingMethod ? ['', `Wished method: ${shippingMethod}`] : []),
+  ]
+  const table = formatTable(lines, [
+    figure('units', ({ quantity }) => quantity),
+    { title: 'item', value: ({ itemId }) => itemId },
+    { title: 'name', value: ({ name }) => name },
+    { title: 'sku', value: ({ sku }) => sku ?? '' },
+  ])
+  return [...head.map(oneLine), '', table].join('\n')
+}
