@@ -26,6 +26,8 @@ export type CustomersRecords = {
     readonly purchase: AuditedPurchase | null
     readonly refunds: readonly AuditedRefund[]
   }
+  /** By id. Versions before 12 lack this view, but no order names an address then. */
+  readonly addresses: { readonly isThere: boolean }
   /** Units: the account's own count, and those of completed purchases and refunds. */
   readonly buyers: {
     readonly counted: number | null
@@ -50,6 +52,11 @@ export const customersViews: Readonly<Record<keyof CustomersRecords, View>> = {
          WHERE purchase_id = asked.key ORDER BY serial`,
       ),
     },
+  },
+  addresses: {
+    keyType: 'text',
+    keys: ['SELECT id FROM state.addresses'],
+    fields: { isThere: 'EXISTS (SELECT FROM state.addresses WHERE id = asked.key)' },
   },
   buyers: {
     keyType: 'bigint',

@@ -25,7 +25,7 @@ export const audited = {
     'address_id',
     'refunds',
     'refund_count',
-    'is_due',
+    'is_restored',
   ],
   items: ['category', 'price', 'quantity', 'held', 'put_up', 'stores'],
   shelves: ['store_id', 'own', 'online', 'promised', 'sold', 'corrected'],

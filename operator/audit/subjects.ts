@@ -3,10 +3,11 @@ import { itemId } from '../../common/ids.ts'
 import type { CustomersRecords } from '../../db-customers/api.ts'
 import type { ProductsRecords } from '../../db-products/api.ts'
 import { pageKeysMax } from '../../replication/audit/service.ts'
-import type { GroupBooks, PurchaseBooks } from './checks/books.ts'
+import { type GroupBooks, ordersIn, type PurchaseBooks } from './checks/books.ts'
 import { checkHolds, checkItem, checkStore } from './checks/items.ts'
 import { checkBuyer, checkSeller } from './checks/people.ts'
 import { checkPurchase } from './checks/purchase.ts'
+import { neededAddresses } from './checks/seller-orders.ts'
 import { onlyIn, unequalValues, type Version, versionsIn } from './copies.ts'
 import { type Difference, type Differences, identityOf } from './difference.ts'
 import type { Copies, GroupViews } from './group.ts'
@@ -103,9 +104,13 @@ export function purchases(sources: Sources): Subject {
         ledger.payments(ids),
         ...views.map(([group, view]) => group.read(view, ids)),
       ])
+      const all = ids.map((_, place) => found.map((copies) => versionsIn(copies[place] as Copies)))
+      const inGroups = all.flatMap(([, ...groups]) => groups.map(([usual]) => usual.record))
+      const lostAddresses = await lostAmong(neededAddresses(inGroups as GroupBooks[]), customers)
       return ids.map((id, place) => {
         const given = {
           id,
+          lostAddresses,
           payment: payments[place] ?? null,
           nowMs: customers.nowMs,
           currency,
@@ -116,7 +121,7 @@ export function purchases(sources: Sources): Subject {
           ...(recorded as CustomersRecords['purchases']),
           groups: groups as GroupBooks[],
         })
-        const versions = found.map((copies) => versionsIn(copies[place] as Copies))
+        const versions = all[place] ?? []
         const check = (records: readonly unknown[]) => checkPurchase(booksOf(records))
         const differences = differencesIn(versions, check, { noun: 'purchase', subject: id })
         const books = booksOf(versions.map(([one]) => one.record))
@@ -126,6 +131,19 @@ export function purchases(sources: Sources): Subject {
   }
 }
 
+/** Those that any replica lacks. It reads only whether they exist. */
+async function lostAmong(addressIds: readonly string[], customers: GroupViews): Promise<string[]> {
+  const lost: string[] = []
+  for (const left = [...new Set(addressIds)]; left.length > 0; ) {
+    const ids = left.splice(0, pageKeysMax)
+    const records = await customers.read('addresses', ids)
+    const versionsAt = (place: number) =>
+      versionsIn<CustomersRecords['addresses']>(records[place] as Copies)
+    lost.push(...ids.filter((_, place) => versionsAt(place).some(({ record }) => !record.isThere)))
+  }
+  return lost
+}
+
 function covered({ purchase, refunds, payment, groups }: PurchaseBooks) {
   const trades = groups.flatMap((group) => group.trades)
   const counts = {
@@ -133,6 +151,7 @@ function covered({ purchase, refunds, payment, groups }: PurchaseBooks) {
     payments: Number(payment !== null),
     refunds: refunds.length,
     sales: groups.flatMap(({ sales }) => sales).length,
+    orders: ordersIn({ groups }).length,
     storeOrders: groups.flatMap(({ storeOrders }) => storeOrders).length,
     portalOrders: groups.filter(({ order }) => order !== null).length,
     trades: trades.length,

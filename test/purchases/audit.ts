@@ -3,6 +3,7 @@
  * state that a purchase can be caught in, and must take none of them for a difference.
  */
 import { reservationIdOf } from '../../common/trades.ts'
+import { addresses } from '../../db-customers/addresses/tables.ts'
 import { purchases } from '../../db-customers/purchases/tables.ts'
 import { refunds } from '../../db-customers/refunds/tables.ts'
 import { type TradeRow, trades } from '../../db-products/consortium/tables.ts'
@@ -47,19 +48,26 @@ export function auditAfter({ type }: { readonly type: string }, market: Market):
     ...recorded.purchases.map(({ id }) => id),
     ...stocks.flatMap((stock) => stock.reservations.map(({ purchase_id }) => purchase_id)),
   ])
+  const lostAddresses = stocks
+    .flatMap((stock) => stock.sellerOrders.flatMap(({ address_id }) => address_id ?? []))
+    .filter((id) => !recorded.addresses.some((address) => address.id === id))
   const booksOf = (id: string): PurchaseBooks => ({
     id,
     purchase: recorded.purchases.find((row) => row.id === id) ?? null,
     refunds: recorded.refunds.filter((row) => row.purchase_id === id),
     payment: paymentOf(id, payments),
     groups: stocks.map((stock) => groupBooksOf(id, stock)),
+    lostAddresses,
     // The verdicts know how long a purchase may take.
     nowMs: 0,
     currency: 'USD',
     decimals: 2,
   })
   return [
-    ...[...ids].flatMap((id) => checkPurchase(booksOf(id))),
+    // The model of the payment service declines some refunds on purpose.
+    ...[...ids].flatMap((id) =>
+      checkPurchase(booksOf(id)).filter(({ kind }) => kind !== 'refund-failed'),
+    ),
     ...stocks.flatMap((stock) => [...checkItems(stock)]),
   ].map(({ sentence }) => `audit after ${type}: ${sentence}`)
 }
@@ -67,6 +75,7 @@ export function auditAfter({ type }: { readonly type: string }, market: Market):
 const rowsOfCustomers = ({ tables }: Group) => ({
   purchases: tables.all(purchases),
   refunds: tables.all(refunds),
+  addresses: tables.all(addresses),
 })
 
 const rowsOfProducts = ({ tables }: Group) => ({

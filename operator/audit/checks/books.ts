@@ -1,6 +1,7 @@
 /** All that is recorded under the id of one purchase, and how its parts are compared. */
 import { itemId } from '../../../common/ids.ts'
 import { formatMoney, type Money } from '../../../common/money.ts'
+import { senderOf } from '../../../common/orders/shipping.ts'
 import type { CustomersRecords } from '../../../db-customers/api.ts'
 import type { ProductsRecords } from '../../../db-products/api.ts'
 import type { AuditedPayment } from '../../../payment-soap/ledger-pages.ts'
@@ -8,17 +9,31 @@ import { sum, units } from '../difference.ts'
 
 export type GroupBooks = ProductsRecords['reservations']
 
+export type Order = NonNullable<GroupBooks['sellerOrders']>[number]
+
+/** Four times what the servers need to finish the work of one that has died. */
+export const stuckAfterMs = 120_000
+
 /** An order at a portal and the purchase of a partner have only `groups`. */
 export type PurchaseBooks = CustomersRecords['purchases'] & {
   readonly id: string
   readonly payment: AuditedPayment | null
   /** Of each products group, from the first on. */
   readonly groups: readonly GroupBooks[]
+  /** The ids of those that its open orders name, and the customers group lacks. */
+  readonly lostAddresses?: readonly string[]
   /** The time of the customers group. */
   readonly nowMs: number
   readonly currency: string
   readonly decimals: number | undefined
 }
+
+export function ordersIn({ groups }: Pick<PurchaseBooks, 'groups'>): Order[] {
+  return groups.flatMap(({ sellerOrders = [] }) => sellerOrders)
+}
+
+export const senderIn = ({ origin, seller_id }: Order): string =>
+  origin?.sender ?? senderOf(seller_id ?? 0)
 
 /** A bare amount is in the currency of the marketplace. */
 export function shown(money: Money | number, { currency, decimals }: PurchaseBooks): string {
@@ -40,6 +55,14 @@ export function withItemId<Given extends NumberedLine>(line: Given): Given & Lin
 
 export function unitsOf(id: string, lines: readonly Line[]): number {
   return sum(lines, (line) => (line.itemId === id ? line.quantity : 0))
+}
+
+type Numbered = { readonly lines: readonly Pick<NumberedLine, 'serial' | 'quantity'>[] }
+
+/** In all these shipments, parts or refunds of an order. */
+export function unitsOfSerial(serial: number, all: readonly Numbered[]): number {
+  const lines = all.flatMap((one) => one.lines)
+  return sum(lines, (line) => (line.serial === serial ? line.quantity : 0))
 }
 
 /** `2 units at 4.50 USD`, for each item of which the lists have other units or prices. */

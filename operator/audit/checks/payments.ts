@@ -14,10 +14,7 @@ import {
 import type { AuditedPurchase, AuditedRefund } from '../../../db-customers/api.ts'
 import type { AuditedPayment } from '../../../payment-soap/ledger-pages.ts'
 import { type Differences, sum, units } from '../difference.ts'
-import { type PurchaseBooks, shown, unitsOf } from './books.ts'
-
-/** Four times what the servers need to finish the work of one that has died. */
-const stuckAfterMs = 120_000
+import { type PurchaseBooks, shown, stuckAfterMs, unitsOf } from './books.ts'
 
 type Status = AuditedPayment['status'] | null
 

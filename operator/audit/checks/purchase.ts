@@ -1,6 +1,7 @@
 /** All checks of what is recorded under the id of a purchase. A new one is a line in this list. */
 import type { Difference, Differences } from '../difference.ts'
 import type { PurchaseBooks } from './books.ts'
+import { noRefundStaysDue, ordersAreRefunded, refundedUnitsHaveEnded } from './order-refunds.ts'
 import {
   refundsFitStoreOrders,
   storeOrdersFitSales,
@@ -16,7 +17,9 @@ import {
   repaymentsFitRefunds,
 } from './payments.ts'
 import { portalOrderFitsReservation } from './portal-orders.ts'
+import { postageFitsOrders, postageFitsReservations, postageGoesBackOnce } from './postage.ts'
 import { reservationsFitPurchase, salesFitRefunds, salesFitReservations } from './reservations.ts'
+import { openOrdersHaveAddresses, ordersAddUp, ordersFitSales } from './seller-orders.ts'
 
 const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
   paymentHasPurchase,
@@ -28,6 +31,15 @@ const checks: readonly ((books: PurchaseBooks) => Differences)[] = [
   reservationsFitPurchase,
   salesFitReservations,
   salesFitRefunds,
+  ordersFitSales,
+  ordersAddUp,
+  openOrdersHaveAddresses,
+  ordersAreRefunded,
+  refundedUnitsHaveEnded,
+  noRefundStaysDue,
+  postageFitsReservations,
+  postageFitsOrders,
+  postageGoesBackOnce,
   storeOrdersFitSales,
   undeliveredIsRefunded,
   refundsFitStoreOrders,

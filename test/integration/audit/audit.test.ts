@@ -7,9 +7,10 @@ import { pageKeysMax } from '../../../replication/audit/service.ts'
 import { connectTo, emptiedDatabase, scratchPostgres, urlOf } from '../postgres/postgres-fixture.ts'
 import { secret } from '../replicas/replica-fixture.ts'
 import { startThree } from '../replicas/three-replicas.ts'
-import { oldVersions } from '../upgrade/old-data.ts'
+import { groups, oldVersions } from '../upgrade/old-data.ts'
+import { orderPlants, withOrder } from './order-plants.ts'
 import { named, plants } from './plants.ts'
-import { auditOf, type Databases, loadLedger, loadMarket } from './stored-market.ts'
+import { allRecords, auditOf, type Databases, loadLedger, loadMarket } from './stored-market.ts'
 
 const postgres = scratchPostgres()
 
@@ -50,14 +51,44 @@ describe('in the data of version 10', () => {
   })
   afterAll(() => Promise.all([close(databases), payments.close()]))
 
-  async function auditWith(group: keyof Databases, sql: string) {
-    await databases[group].query(`BEGIN; SET LOCAL search_path = state; ${sql}`)
-    return await auditOf(databases, payments).finally(() => databases[group].query('ROLLBACK'))
+  async function withChanges<Result>(
+    sqlOf: (group: keyof Databases) => string,
+    work: () => Promise<Result>,
+  ): Promise<Result> {
+    try {
+      for (const group of groups) {
+        await databases[group].query(`BEGIN; SET LOCAL search_path = state; ${sqlOf(group)}`)
+      }
+      return await work()
+    } finally {
+      for (const group of groups) await databases[group].query('ROLLBACK')
+    }
   }
+
+  const audit = () => auditOf(databases, payments)
+  const auditWith = (group: keyof Databases, sql: string) =>
+    withChanges((one) => (one === group ? sql : ''), audit)
 
   it.each(plants)('%s: %s [E1, E2]', async (group, sql, expected) => {
     const { differences } = await auditWith(group, sql)
     expect([...differences.keys()].sort()).toEqual(expected.toSorted())
+  })
+
+  it.each(orderPlants)('with an order: %j [E5]', async (planted, ...expected) => {
+    const sqlOf = (group: keyof Databases) => `${withOrder[group]}; ${planted[group] ?? ''}`
+    const { differences, covered } = await withChanges(sqlOf, audit)
+    expect([...differences.keys()].sort()).toEqual(expected.toSorted())
+    expect(covered.orders === 0).toBe(planted.products === 'DELETE FROM seller_orders')
+  })
+
+  it('no record has a part of an address, or the words of a person [E5]', async () => {
+    const words = `UPDATE seller_orders SET returns = '[{"reason": "Ada"}]',
+      shipments = '[{"lines": [], "trackingNumber": "Ada"}]', cancellation = '{"reason": "Ada"}'`
+    const sqlOf = (group: keyof Databases) =>
+      `${withOrder[group]}; ${group === 'products' ? words : ''}`
+    const records = await withChanges(sqlOf, () => allRecords(databases))
+    expect(records).toContain('"address_id": "home"')
+    expect(records).not.toMatch(/"Ada"|"NZ"/)
   })
 
   it('a difference is told with its ids and amounts [E1]', async () => {

@@ -17,7 +17,7 @@ const refund = `${refunded} rEyVA7yQNPWIMUd-C2Jm1Ow`
 const partners = 'nord/pO_exrzJB1sTKSn_yFJGOFG'
 
 /** One more, in a column or at a path in its JSON. */
-function plusOne(table: string, place: string, where = 'true'): string {
+export function plusOne(table: string, place: string, where = 'true'): string {
   const [column, ...path] = place.split('.')
   const value =
     path.length === 0
@@ -26,7 +26,7 @@ function plusOne(table: string, place: string, where = 'true'): string {
   return `UPDATE ${table} SET ${column} = ${value} WHERE ${where}`
 }
 
-const of = (id: string): string => `purchase_id = '${id}'`
+export const of = (id: string): string => `purchase_id = '${id}'`
 
 type Plant = readonly [sql: string, ...differences: string[]]
 

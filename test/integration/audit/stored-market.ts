@@ -51,6 +51,19 @@ async function viewsOf(client: Client, group: Group): Promise<GroupViews> {
   }
 }
 
+/** All that the views show, as JSON. */
+export async function allRecords(databases: Databases): Promise<string> {
+  const texts: string[] = []
+  for (const group of groups) {
+    const views = await viewsOf(databases[group], group)
+    for (const name of Object.keys(applications[group].audit ?? {})) {
+      const records = await views.read(name, await views.keys(name, ''))
+      texts.push(...records.flatMap((copies) => [...copies.values()]))
+    }
+  }
+  return texts.join('\n')
+}
+
 export async function auditOf(databases: Databases, payments: Payments): Promise<Findings> {
   const sources: Sources = {
     customers: await viewsOf(databases.customers, 'customers'),

@@ -1,0 +1,116 @@
+/** What an order has cancelled or taken back is refunded, under way or due: J10, J12 and J13. */
+import type { Postage } from '../../../common/orders/shipping.ts'
+import { type Differences, sum, units } from '../difference.ts'
+import {
+  type Line,
+  type Order,
+  ordersIn,
+  type PurchaseBooks,
+  senderIn,
+  shown,
+  stuckAfterMs,
+  unitsOf,
+  unitsOfSerial,
+  withItemId,
+} from './books.ts'
+
+/** What the customers group counts as refunded, and the refunds that it has. */
+export type Refunded = {
+  readonly lines: readonly { readonly itemId: string; readonly refunded?: number }[]
+  readonly postage?: readonly (Postage & { readonly isRefunded: boolean })[] | null
+  readonly refunds: readonly { readonly id: string }[]
+}
+
+/** The refunds of an order that the customers group has yet to open. */
+const dueOf = (order: Order, { refunds }: Pick<Refunded, 'refunds'>): Order['refunds'] =>
+  order.refunds.filter((due) => !refunds.some(({ id }) => id === due.id))
+
+/** What an order owes its buyer, although no refund has it and none is due. */
+export function unrefundedOf(
+  order: Order,
+  refunded: Refunded,
+): { readonly lines: Line[]; readonly postage: number } {
+  const due = dueOf(order, refunded)
+  const lines = order.lines.map(withItemId).flatMap(({ itemId, serial, cancelled, returned }) => {
+    const given = refunded.lines.find((line) => line.itemId === itemId)?.refunded ?? 0
+    const quantity = cancelled + returned - given - unitsOfSerial(serial, due)
+    return quantity > 0 ? { itemId, quantity } : []
+  })
+  // A restored order keeps its postage unless its seller cancels it: it may have been shipped.
+  const isOwed =
+    order.postage_state !== 'paid' || (order.state === 'cancelled' && !order.is_restored)
+  const isGiven =
+    due.some(({ withPostage }) => withPostage) ||
+    refunded.postage?.some(({ sender, isRefunded }) => isRefunded && sender === senderIn(order))
+  return { lines, postage: isOwed && !isGiven ? order.postage : 0 }
+}
+
+export function* ordersAreRefunded(books: PurchaseBooks): Differences {
+  const { id, purchase, refunds, groups } = books
+  if (purchase?.state !== 'completed') return
+  const failed = refunds.filter(({ state }) => state === 'failed')
+  const dueInTrades = groups.flatMap(({ trades }) =>
+    trades.flatMap((trade) => trade.refunds.flatMap(({ lines }) => lines)),
+  )
+  for (const order of ordersIn(books)) {
+    const { lines, postage } = unrefundedOf(order, { ...purchase, refunds })
+    const found = (part: string, what: string, cause: { readonly id: string } | undefined) => {
+      const why = cause ? `refund ${cause.id} has failed` : 'no refund has it, and none is due'
+      return {
+        kind: cause ? ('refund-failed' as const) : ('order-unrefunded' as const),
+        subject: id,
+        part: `${order.id} ${part}`,
+        sentence: `Order ${order.id} of purchase ${id} owes its buyer ${what}, but ${why}.`,
+      }
+    }
+    for (const { itemId, quantity } of lines) {
+      const owed = quantity - unitsOf(itemId, dueInTrades)
+      if (owed <= 0) continue
+      const cause = failed.find((refund) => unitsOf(itemId, refund.lines) > 0)
+      const what = `the price of ${units(owed)} of item ${itemId}`
+      yield { ...found(itemId, what, cause), facts: { units: owed, refund: cause?.id ?? null } }
+    }
+    if (postage === 0) continue
+    const cause = failed.find((one) => one.postage?.some((its) => its.sender === senderIn(order)))
+    const what = `the postage of ${shown(postage, books)}`
+    yield { ...found('postage', what, cause), facts: { postage, refund: cause?.id ?? null } }
+  }
+}
+
+/** Otherwise somebody would ship units whose money the buyer has. */
+export function* refundedUnitsHaveEnded(books: PurchaseBooks): Differences {
+  for (const order of ordersIn(books)) {
+    for (const { itemId, cancelled, returned, refunded } of order.lines.map(withItemId)) {
+      if (refunded <= cancelled + returned) continue
+      yield {
+        kind: 'order-refunded',
+        subject: books.id,
+        part: `${itemId} ended`,
+        facts: { order: order.id, refunded, cancelled, returned },
+        sentence: `Order ${order.id} of ${books.id} counts ${units(refunded)} of item ${itemId} as refunded, but only ${cancelled + returned} as cancelled or returned.`,
+      }
+    }
+  }
+}
+
+/**
+ * An order does not say since when a refund is due, but it is not older than the purchase. The audit
+ * names it only if it is still due after a wait (findings.ts).
+ */
+export function* noRefundStaysDue(books: PurchaseBooks): Differences {
+  const { id, purchase, nowMs } = books
+  if (purchase?.state !== 'completed' || nowMs - purchase.stepped_at_ms <= stuckAfterMs) return
+  for (const order of ordersIn(books)) {
+    for (const due of dueOf(order, books)) {
+      const goods = sum(order.lines, ({ serial, price }) => price * unitsOfSerial(serial, [due]))
+      const total = goods + (due.withPostage ? order.postage : 0)
+      yield {
+        kind: 'refund-stuck',
+        subject: id,
+        part: due.id,
+        facts: { state: 'due', total, sinceMs: null },
+        sentence: `Refund ${due.id} of purchase ${id}, for ${shown(total, books)}, is due, but no buyer server has opened it.`,
+      }
+    }
+  }
+}
