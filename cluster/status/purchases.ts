@@ -1,6 +1,9 @@
 /** Adds to the state of the buyer servers how many purchases each drives, and how many wait. */
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
-import { createCustomersClient } from '../../db-customers/api.ts'
+import { productGroupName } from '../../common/product-groups.ts'
+import { createCustomersClient, type CustomersClient } from '../../db-customers/api.ts'
+import { createProductsClient } from '../../db-products/api.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import type { Cluster } from '../cluster.ts'
 import type { ProcessStatus } from './status.ts'
@@ -12,17 +15,24 @@ export async function withPurchases(
   processes: readonly ProcessStatus[],
   { config }: Cluster,
 ): Promise<readonly ProcessStatus[]> {
-  const canTell = ({ group, replication }: ProcessStatus) =>
-    group === 'customers' && replication?.writable
-  if (!processes.some(canTell)) return processes
-  const customers = createCustomersClient({
-    members: config.customerDbs,
+  const canTell = (wanted: string): boolean =>
+    processes.some(
+      ({ name, replication }) => name.startsWith(`${wanted}-`) && replication?.writable,
+    )
+  if (!canTell('customers')) return processes
+  const shared = {
     secret: config.clusterSecret,
     logger: createLogger({ name: 'status', level: 'silent' }),
-  })
+  }
+  const customers = createCustomersClient({ members: config.customerDbs, ...shared })
+  const products = config.productGroups
+    .filter((_, place) => canTell(productGroupName(place + 1)))
+    .map((members) => createProductsClient({ members, ...shared }))
   try {
     const deadline = { atUnixMs: Date.now() + timeoutMs }
-    const { driven, ...waiting } = await customers.countOpenPurchases({ context: {} }, { deadline })
+    const { driven, ...open } = await customers.countOpenPurchases({ context: {} }, { deadline })
+    const due = await Promise.all(products.map((group) => countDue(group, customers, deadline)))
+    const waiting = { ...open, refunds: due.reduce((sum, count) => sum + count, open.refunds) }
     return processes.map((process) => {
       if (process.group !== 'buyers') return process
       const drives = driven.find(({ server }) => server === process.name)?.purchases ?? 0
@@ -33,6 +43,27 @@ export async function withPurchases(
     if (error instanceof AppError) return processes
     throw error
   } finally {
-    customers.close()
+    for (const client of [customers, ...products]) client.close()
+  }
+}
+
+/** The refunds of orders that no buyer server has opened yet, up to 100. */
+async function countDue(
+  group: ReturnType<typeof createProductsClient>,
+  customers: CustomersClient,
+  deadline: Deadline,
+): Promise<number> {
+  const context = { local: true }
+  const isUnknown = ({ id: refundId }: { readonly id: string }): Promise<boolean> =>
+    customers.getRefund({ context, refundId }, { deadline }).then(
+      () => false,
+      (error: unknown) => error instanceof AppError && error.code === 'REFUND_NOT_FOUND',
+    )
+  try {
+    const { refunds } = await group.listOrdersToRefund({ context, limit: 100 }, { deadline })
+    return (await Promise.all(refunds.map(isUnknown))).filter(Boolean).length
+  } catch (error) {
+    if (error instanceof AppError) return 0
+    throw error
   }
 }
