@@ -1,6 +1,6 @@
 /** The part of refunds that concerns our products groups: they make some due, and count them all. */
 import { AppError, isRetryable } from '../../common/errors.ts'
-import { parseOrderRefundId } from '../../common/orders/orders.ts'
+import { parseOrderRefundId, RETURN_REASON } from '../../common/orders/orders.ts'
 import { groupNumbers, groupOfItem, groupOfNumber } from '../../common/product-groups.ts'
 import { refundIdOf, type StoreOrderBody } from '../../common/stores.ts'
 import type { ProductGroup } from '../../roles/server/groups.ts'
@@ -25,9 +25,10 @@ export function refundsAt({
       const { id: refundId, purchaseId, restock } = refund
       const context = contextOf('count refund', refundId)
       const postageOf = refund.postage.map(({ sender }) => sender)
+      const isReturn = refund.reason === RETURN_REASON
       const countAt = async (number: number): Promise<void> => {
         const lines = refund.lines.filter(({ itemId }) => groupOfItem(itemId) === number)
-        const request = { context, refundId, purchaseId, restock, lines, postageOf }
+        const request = { context, refundId, purchaseId, restock, lines, postageOf, isReturn }
         await at(number)
           .countRefund(request, { deadline })
           .catch((error: unknown) => {

@@ -38,11 +38,30 @@ const unpaidStates: readonly PurchaseState[] = [
 ]
 
 /** Whether these rows have a purchase that may have been paid and delivered since. */
-export function hasUnpaid({ tables }: Header, { group, table, rows }: RowsLine): boolean {
-  if (group !== 'customers' || table !== 'purchases') return false
-  const { columns = [] } = tables.customers?.find(({ name }) => name === table) ?? {}
-  const place = columns.findIndex(({ name }) => name === 'state')
-  return rows.some((row) => unpaidStates.some((state) => state === row[place]))
+export function hasUnpaid(header: Header, line: RowsLine): boolean {
+  if (line.group !== 'customers' || line.table !== 'purchases') return false
+  return valuesIn('state', header, line).some((found) => unpaidStates.some((one) => one === found))
+}
+
+/** Our sellers may have shipped these since. The copy of a partner's order has no seller. */
+export function countOpenOrders(header: Header, line: RowsLine): number {
+  if (line.table !== 'seller_orders') return 0
+  const sellers = valuesIn('seller_id', header, line)
+  const states = valuesIn('state', header, line)
+  return states.filter((state, place) => state === 'open' && sellers[place] !== null).length
+}
+
+function valuesIn(column: string, { tables }: Header, { group, table, rows }: RowsLine): unknown[] {
+  const { columns = [] } = tables[group]?.find(({ name }) => name === table) ?? {}
+  const place = columns.findIndex(({ name }) => name === column)
+  return rows.map((row) => row[place])
+}
+
+export function aboutOpenOrders(count: number): string {
+  return (
+    `Open orders: ${count.toLocaleString('en')}. They may have been shipped since the backup. Tell ` +
+    'the sellers to check each one before they send it, and to mark it as shipped if it has left.'
+  )
 }
 
 /** One may void the payment of such a purchase before it is settled. Throws UsageError. */

@@ -21,7 +21,15 @@ import { withDecimals } from './decimals.ts'
 import type { Header, Totals } from './file.ts'
 import { requireFit } from './fit.ts'
 import { callAllGroups, type GroupCalls } from './group-calls.ts'
-import { compareSecrets, gapSince, hasUnpaid, momentOf, refuseBuyerServers } from './lost-time.ts'
+import {
+  aboutOpenOrders,
+  compareSecrets,
+  countOpenOrders,
+  gapSince,
+  hasUnpaid,
+  momentOf,
+  refuseBuyerServers,
+} from './lost-time.ts'
 import { inBatches, PaymentLedger } from './payments.ts'
 import { readBackup } from './read.ts'
 
@@ -31,6 +39,7 @@ export type Contents = {
   readonly payments: readonly ListedPayment[]
   /** Whether a purchase was on its way to being paid. */
   readonly isPaying: boolean
+  readonly openOrders: number
 }
 
 /** Requests under way at a time. */
@@ -109,6 +118,7 @@ async function fillAll(
       const seconds = ((performance.now() - startedAtMs) / 1_000).toFixed(1)
       say(`Restored from ${header.takenAt}: ${summaryOf(contents.totals)}; in ${seconds} s.`)
       say(`New ids leave a gap of ${gap.toLocaleString('en')}.`)
+      if (contents.openOrders > 0) say(aboutOpenOrders(contents.openOrders))
     }
     return { contents, wasRestored: false }
   } finally {
@@ -122,15 +132,19 @@ export async function readContents(path: string): Promise<Contents> {
   let header: Header | undefined
   let totals: Totals = {}
   let isPaying = false
+  let openOrders = 0
   const payments: ListedPayment[] = []
   for await (const line of readBackup(path)) {
     if ('format' in line) header = line
     else if ('payments' in line) for (const one of line.payments) payments.push(one)
     else if ('totals' in line) totals = line.totals
-    else if (header !== undefined) isPaying ||= hasUnpaid(header, line)
+    else if (header !== undefined) {
+      isPaying ||= hasUnpaid(header, line)
+      openOrders += countOpenOrders(header, line)
+    }
   }
   assert(header !== undefined, 'a backup begins with its header')
-  return { header, totals, payments, isPaying }
+  return { header, totals, payments, isPaying, openOrders }
 }
 
 function rowsIn(totals: Totals): number {

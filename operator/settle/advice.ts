@@ -1,4 +1,5 @@
 /** What the operator can do about the differences that are left after settling. */
+import { parseOrderRefundId } from '../../common/orders/orders.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
 import type { Difference } from '../audit/difference.ts'
 import { leftOf } from './refunds.ts'
@@ -8,6 +9,9 @@ export const usualAdvice = 'See docs/operating/audit.md.'
 export const portalOrderAdvice =
   'If units are missing, ask the seller to add them, or the business to change its order. Then ' +
   'run ./agora settle. If more was sold than the order says, bill the business for it.'
+const repeatAdvice =
+  'An order has lost this refund, and the amount does not tell its units. Ask the seller to repeat ' +
+  'that cancellation or return before any other of the order. It is then not paid again.'
 const partnerAdvice = 'Agree on it with the partner: ./agora consortium statement'
 
 const isOfPartner = (kind: Difference['kind']): boolean =>
@@ -21,13 +25,16 @@ export function adviceWithoutBooks(differences: readonly Difference[]): string[]
 }
 
 export function adviceOn(books: PurchaseBooks, differences: readonly Difference[]): string[] {
-  return [...new Set(differences.map(({ kind }) => adviceFor(kind, books)))]
+  return [...new Set(differences.map((one) => adviceFor(one, books)))]
 }
 
-function adviceFor(kind: Difference['kind'], books: PurchaseBooks): string {
+function adviceFor({ kind, part = '' }: Difference, books: PurchaseBooks): string {
   const { id, purchase, payment } = books
   const refund = `./agora refund ${id}`
   if (isOfPartner(kind)) return partnerAdvice
+  if (kind === 'order-address') {
+    return `If the order has left, ask the seller to mark it as shipped. If not: ${refund}`
+  }
   if (purchase === null || purchase.state === 'failed') {
     const command = isAnywhere(books, 'confirmed') ? `${refund} --restock` : refund
     const isCharged = payment?.status === 'APPROVED' && leftOf(payment) > 0
@@ -41,14 +48,19 @@ function adviceFor(kind: Difference['kind'], books: PurchaseBooks): string {
         `Some of ${goodsText(purchase.lines)} are lost, sold out or a partner's. Ask the seller ` +
         `to add the units. If nobody can deliver them: ${refund}. Either way, then run ./agora settle`
       )
+    case 'refund-failed':
+      return 'Compare what the buyer has got back with what the order owes, and settle the rest.'
     case 'payment-state':
     case 'refund-state':
+    case 'order-unrefunded':
       return (
         'The ledger has lost this. Look it up in the statements of your bank, and settle it ' +
         'with the buyer if it is not there.'
       )
     case 'repayment-without-refund':
     case 'sale-refunded':
+    case 'refunded-postage':
+      if (parseOrderRefundId(part)) return repeatAdvice
       return 'The record of a refund is lost. Tell the seller, so that it is not refunded twice.'
     default:
       return usualAdvice

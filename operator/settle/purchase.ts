@@ -12,6 +12,7 @@ import { randomUUID } from 'node:crypto'
 import { interrupted, leftToOperator } from '../../buyer/purchase/action.ts'
 import type { Purchase, Step } from '../../buyer/purchase/ports.ts'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
+import type { WantedDelivery } from '../../db-products/api.ts'
 import type { PurchaseBooks } from '../audit/checks/books.ts'
 import { newWrite, soon } from '../purchases/desk.ts'
 import { countAllAsRefunded, leftOf, settleRefunds } from './refunds.ts'
@@ -120,11 +121,11 @@ async function* complete(record: PurchaseRecord, books: PurchaseBooks, steps: St
   const isIn = (...states: Purchase['state'][]): boolean => states.includes(record.now().state)
   await record.admit()
   if (isIn('pending', 'admitted')) {
-    const lines = await termsOf(record.now(), books, steps)
+    const terms = await termsOf(record.now(), books, steps)
     await record.advance(
-      lines ? { to: 'reserved', lines } : { to: 'releasing', failure: leftToOperator },
+      terms ? { to: 'reserved', ...terms } : { to: 'releasing', failure: leftToOperator },
     )
-    if (lines === undefined) return yield* giveUp(record, books, steps)
+    if (terms === undefined) return yield* giveUp(record, books, steps)
   }
   if (isIn('review')) await record.advance({ to: 'approved' })
   const { id: reference, total: amount, authorizationId: recorded = 'lost' } = record.now()
@@ -163,12 +164,19 @@ async function* bookSales(
       return { itemId, quantity, ceiling: reserved?.price ?? ceiling }
     })
     if (reservation !== null || lines.length === 0) continue
-    const request = { context: newWrite(), purchaseId, buyerId, lines }
+    const request = { context: newWrite(), purchaseId, buyerId, lines, delivery: asPaid(purchase) }
     const booked = await unlessRefused(group.bookSale(request, soon()))
     if (booked === undefined) unbooked.push(owner)
     else yield `booked the sale of ${goodsText(lines)}`
   }
   return unbooked
+}
+
+function asPaid({ delivery, postage: paid }: Purchase): WantedDelivery | null {
+  if (delivery === undefined) return null
+  const { addressId, country, pickup } = delivery
+  const postage = paid.map(({ sender, amount }) => ({ sender, amount }))
+  return { addressId, country, pickup: [...pickup], postage }
 }
 
 /** A sale that cannot be booked is done with once its buyer has all the money back. */

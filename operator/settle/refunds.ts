@@ -1,16 +1,16 @@
 /** Settles the refunds that only one or two of the record, the sales and the payment service know. */
 import { createHash } from 'node:crypto'
 import { purchaseRecords } from '../../buyer/purchase/services.ts'
-import type { Purchase, Refund } from '../../buyer/purchase/ports.ts'
-import { refundIdOf } from '../../common/stores.ts'
+import type { Refund } from '../../buyer/purchase/ports.ts'
+import { parseOrderRefundId, RETURN_REASON } from '../../common/orders/orders.ts'
 import type { AuditedPayment } from '../../payment-soap/ledger-pages.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
-import { type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
+import { ordersIn, type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
+import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
 import { newWrite, soon } from '../purchases/desk.ts'
+import { explainRepayment, type LostRefund, unpaidRefundOf } from './lost-refunds.ts'
 import { goodsText, ownersIn, type Settling, type Steps, unlessRefused } from './steps.ts'
-
-type Repayment = AuditedPayment['refunds'][number]
 
 /** What the buyer has not got back, in minor units. */
 export function leftOf({ amount, refunds }: AuditedPayment): number {
@@ -20,37 +20,26 @@ export function leftOf({ amount, refunds }: AuditedPayment): number {
 /** For a completed purchase. */
 export async function* settleRefunds(books: PurchaseBooks, steps: Steps): Settling {
   const { id: purchaseId, refunds, payment } = books
+  const current = () => purchaseRecords(steps.customers).get(purchaseId, soon().deadline)
   for (const { id, state } of refunds) if (state !== 'failed') yield* finish(id, books, steps)
   for (const repayment of payment?.refunds ?? []) {
-    const refundId = repayment.reference
-    if (refunds.some(({ id }) => id === refundId)) continue
-    const purchase = await purchaseRecords(steps.customers).get(purchaseId, soon().deadline)
-    const lines = linesFor(repayment, purchase)
-    if (lines === undefined) continue
-    // Nobody knows whether the units have come back, and none must be sold twice.
-    const request = { context: newWrite(), refundId, purchaseId, lines, restock: false }
-    if (!(await unlessRefused(steps.customers.openRefund(request, soon())))) continue
-    yield* finish(refundId, books, steps)
+    if (refunds.some(({ id }) => id === repayment.reference)) continue
+    const lost = explainRepayment(repayment, await current(), books)
+    // An order counts its refunds, so it would never use the id of an earlier one again.
+    if (lost === undefined && parseOrderRefundId(repayment.reference)) return
+    if (lost !== undefined) yield* record(lost, books, steps)
+  }
+  for (const order of ordersIn(books).filter(({ origin }) => origin === null)) {
+    const lost = unpaidRefundOf(order, await current(), books)
+    if (lost !== undefined) yield* record(lost, books, steps)
   }
 }
 
-/** Empty: all that is left. Undefined unless the amount has exactly one explanation. */
-function linesFor({ reference, amount }: Repayment, { lines }: Purchase) {
-  const left = lines
-    .map(({ itemId, quantity, refunded, reserved }) => {
-      return { itemId, quantity: quantity - refunded, price: reserved?.price.amount ?? 0 }
-    })
-    .filter(({ quantity }) => quantity > 0)
-  if (sum(left, ({ price, quantity }) => price * quantity) === amount) return []
-  // A seller refunds one line at a time. What a store or a partner cannot deliver may be several.
-  const isUndelivered = [refundIdOf(0).slice(0, -1), 'trade-'].some((start) =>
-    reference.startsWith(start),
-  )
-  const fitting = left.filter(
-    ({ price, quantity }) => amount % price === 0 && amount / price <= quantity,
-  )
-  if (fitting.length !== 1 || (isUndelivered && left.length > 1)) return undefined
-  return fitting.map(({ itemId, price }) => ({ itemId, quantity: amount / price }))
+async function* record({ id, ...what }: LostRefund, books: PurchaseBooks, steps: Steps): Settling {
+  const request = { context: newWrite(), refundId: id, purchaseId: books.id, ...what }
+  if (await unlessRefused(steps.customers.openRefund(request, soon()))) {
+    yield* finish(id, books, steps)
+  }
 }
 
 /** Takes each step of a refund, also those that its record has behind it. */
@@ -59,7 +48,7 @@ async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Se
   const { refund } = await customers.getRefund({ context: {}, refundId }, soon())
   // It may have failed since the books were read.
   if (refund === null || refund.state === 'failed') return
-  const { purchaseId, lines, restock, state } = refund
+  const { purchaseId, lines, postage, restock, state } = refund
   if (!books.payment?.refunds.some(({ reference }) => reference === refundId)) {
     // Asking for a payment that is unknown would void it.
     const hasPayment =
@@ -76,10 +65,12 @@ async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Se
   const advance = (to: string) =>
     customers.advanceRefund({ context: newWrite(), refundId, to }, soon())
   if (state === 'pending') await advance('repaid')
-  const isCounted = await count({ id: refundId, lines, restock }, books, steps)
+  const isCounted = await count(refund, books, steps)
   if (state !== 'completed') await advance('completed')
   if (state !== 'completed' || (isCounted && !wasCounted(books))) {
-    yield `booked refund ${refundId} of ${goodsText(lines)}${restock ? '' : ', without restocking'}`
+    const what = [goodsText(lines), postage.length > 0 && 'the postage'].filter(Boolean)
+    const isKept = !restock && lines.length > 0
+    yield `booked refund ${refundId} of ${what.join(' and ')}${isKept ? ', without restocking' : ''}`
   }
 }
 
@@ -87,12 +78,19 @@ async function* finish(refundId: string, books: PurchaseBooks, steps: Steps): Se
 function wasCounted({ refunds, groups }: PurchaseBooks): boolean {
   const completed = refunds.flatMap(({ state, lines }) => (state === 'completed' ? lines : []))
   const counted = groups.flatMap(({ sales }) => sales)
-  return sum(counted, ({ refunded }) => refunded) >= sum(completed, ({ quantity }) => quantity)
+  const postage = refunds.flatMap((one) => (one.state === 'completed' ? (one.postage ?? []) : []))
+  const orders = ordersIn({ groups }).filter(({ postage_state }) => postage_state === 'refunded')
+  return (
+    sum(counted, ({ refunded }) => refunded) >= sum(completed, ({ quantity }) => quantity) &&
+    orders.length >= postage.length
+  )
 }
+
+type Counted = Pick<Refund, 'id' | 'lines' | 'postage' | 'restock' | 'reason'>
 
 /** False if a group lacks the sale. It then has nothing to count. */
 async function count(
-  { id: refundId, lines: all, restock }: Pick<Refund, 'id' | 'lines' | 'restock'>,
+  { id: refundId, lines: all, postage, restock, reason }: Counted,
   books: PurchaseBooks,
   steps: Steps,
 ): Promise<boolean> {
@@ -104,8 +102,11 @@ async function count(
       purchaseId: books.id,
       lines: own(all),
       restock,
+      postageOf: postage.map(({ sender }) => sender),
+      isReturn: reason === RETURN_REASON,
     }
-    if (request.lines.length === 0) continue
+    // Postage does not say which group has its order.
+    if (request.lines.length + postage.length === 0) continue
     if (!(await unlessRefused(group.countRefund(request, soon())))) isCounted = false
   }
   return isCounted
@@ -130,6 +131,7 @@ export async function* countAllAsRefunded(
     })
   })
   if (lines.length === 0) return
-  await count({ id: lastRefundId(books.id), lines, restock }, books, steps)
+  const postage = books.groups.flatMap(reservedPostage).filter(({ amount }) => amount > 0)
+  await count({ id: lastRefundId(books.id), lines, postage, restock, reason: '' }, books, steps)
   yield `counted ${goodsText(lines)} as refunded, ${restock ? 'to be sold again' : 'without restocking'}`
 }

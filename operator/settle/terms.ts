@@ -1,6 +1,8 @@
-/** Finds out at which prices a purchase was sold whose record has only those of the cart. */
+/** Finds out the prices and the postage of a sold purchase whose record has only those of the cart. */
 import type { Purchase, PurchaseLine, ReservedTerms } from '../../buyer/purchase/ports.ts'
+import { type Postage, sumOfPostage } from '../../common/orders/shipping.ts'
 import { type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
+import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
 import { soon } from '../purchases/desk.ts'
 import { ownersIn, type Steps } from './steps.ts'
@@ -8,23 +10,42 @@ import { ownersIn, type Steps } from './steps.ts'
 type Terms = Omit<ReservedTerms, 'price'> & { readonly price: number }
 type Sold = PurchaseLine & { readonly reserved: ReservedTerms }
 
+type Charged = { readonly lines: Sold[]; readonly postage: Postage[] | undefined }
+
+/** A price or a postage that no reservation has. `key`: its item or its sender. */
+type Unknown = { readonly key: string; readonly quantity: number; readonly most: number }
+
 /** Undefined if an item is lost, or the amount that was charged has more than one explanation. */
 export async function termsOf(
-  { lines, total: { currency } }: Purchase,
+  { lines, delivery, total: { currency } }: Purchase,
   books: PurchaseBooks,
   steps: Steps,
-): Promise<Sold[] | undefined> {
+): Promise<Charged | undefined> {
   const terms = reservedTerms(books)
+  const reserved = books.groups.flatMap(reservedPostage)
   const missing = lines.filter(({ itemId }) => !terms.has(itemId))
+  const seen = (delivery?.postage ?? []).filter(
+    ({ sender, amount }) => amount > 0 && !reserved.some((one) => one.sender === sender),
+  )
   const known = sum(lines, ({ itemId, quantity }) => (terms.get(itemId)?.price ?? 0) * quantity)
   const charged = books.payment?.status === 'APPROVED' ? books.payment.amount : undefined
+  const unknowns = [
+    ...missing.map(({ itemId: key, quantity, ceiling }) => ({
+      key,
+      quantity,
+      most: ceiling.amount,
+    })),
+    ...seen.map(({ sender: key, amount: most }) => ({ key, quantity: 1, most })),
+  ]
+  const amounts = amountsOf(unknowns, charged && charged - known - sumOfPostage(reserved))
+  if (amounts === undefined) return undefined
   for (const { group, own } of ownersIn(books, steps)) {
     const ids = own(missing).map(({ itemId }) => itemId)
-    if (ids.length === 0 || charged === undefined) continue
+    if (ids.length === 0) continue
     const { items } = await group.getItems({ context: {}, ids }, soon())
     for (const { id, sellerId, name, soldBy } of items) {
-      const price = priceOf(id, missing, charged - known)
-      if (price !== undefined) terms.set(id, { sellerId, name, soldBy, price })
+      const price = amounts.get(id)
+      if (price) terms.set(id, { sellerId, name, soldBy, price })
     }
   }
   const sold = lines.flatMap((line) => {
@@ -33,7 +54,9 @@ export async function termsOf(
       ? { ...line, reserved: { ...found, price: { amount: found.price, currency } } }
       : []
   })
-  return sold.length === lines.length ? sold : undefined
+  const inferred = seen.map(({ sender }) => ({ sender, amount: amounts.get(sender) ?? 0 }))
+  const postage = delivery && [...reserved, ...inferred]
+  return sold.length === lines.length ? { lines: sold, postage } : undefined
 }
 
 /** The price of a partner's item is in its trade. */
@@ -48,14 +71,17 @@ function reservedTerms({ groups }: PurchaseBooks): Map<string, Terms> {
   )
 }
 
-/** No price is above its ceiling. So either all are at it, or a single line takes the whole rest. */
-function priceOf(id: string, lines: readonly PurchaseLine[], rest: number): number | undefined {
-  const line = lines.find(({ itemId }) => itemId === id)
-  if (line === undefined) return undefined
-  const most = line.ceiling.amount
-  if (sum(lines, ({ ceiling, quantity }) => ceiling.amount * quantity) === rest) return most
-  const price = rest / line.quantity
-  return lines.length === 1 && Number.isInteger(price) && price > 0 && price <= most
-    ? price
-    : undefined
+/** Nothing is above its ceiling. So either all are at it, or a single one takes the whole rest. */
+function amountsOf(
+  unknowns: readonly Unknown[],
+  rest: number | undefined,
+): Map<string, number> | undefined {
+  const [first, second] = unknowns
+  if (first === undefined || sum(unknowns, ({ most, quantity }) => most * quantity) === rest) {
+    return new Map(unknowns.map(({ key, most }) => [key, most]))
+  }
+  if (second !== undefined || rest === undefined) return undefined
+  const amount = rest / first.quantity
+  const fits = Number.isInteger(amount) && amount >= 0 && amount <= first.most
+  return fits ? new Map([[first.key, amount]]) : undefined
 }

@@ -5,21 +5,26 @@
 import { drive } from '../../../buyer/purchase/drive.ts'
 import { reservations as owners } from '../../../buyer/purchase/owners.ts'
 import type { Ports, Verdict } from '../../../buyer/purchase/ports.ts'
-import { driveRefund } from '../../../buyer/purchase/refund.ts'
+import { driveRefund, refundOrder } from '../../../buyer/purchase/refund.ts'
 import { purchaseRecords } from '../../../buyer/purchase/services.ts'
 import type { PurchaseId } from '../../../common/ids.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import { seededRandom } from '../../../common/random.ts'
+import { addresses } from '../../../db-customers/addresses/tables.ts'
 import type { CustomersCommand } from '../../../db-customers/calls.ts'
 import { purchases } from '../../../db-customers/purchases/tables.ts'
 import { refunds } from '../../../db-customers/refunds/tables.ts'
 import { customersService } from '../../../db-customers/service.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
+import { restoreOrders } from '../../../db-products/orders/cancel.ts'
+import { sellerOrders } from '../../../db-products/orders/tables.ts'
 import { reservations } from '../../../db-products/reservations/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import { productsService } from '../../../db-products/service.ts'
+import { beforeRestore } from '../../../db-products/stores/tables.ts'
 import type { PurchaseBooks } from '../../../operator/audit/checks/books.ts'
 import type { Steps } from '../../../operator/settle/steps.ts'
+import { counters, nextNumber } from '../../../replication/state-machine/counters.ts'
 import { MemoryTables } from '../../../replication/state-machine/memory-tables.fixture.ts'
 import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from '../answers.ts'
@@ -27,6 +32,7 @@ import { applyInGroup, applyToCustomers, Group } from '../group.ts'
 import { createPaymentsModel, type PaymentsModel } from '../payments.ts'
 
 export const id = 'p1' as PurchaseId
+export const addressId = 'home'
 export const deadline = { atUnixMs: Number.POSITIVE_INFINITY }
 
 /** Calling one puts its part back to that moment. */
@@ -109,6 +115,28 @@ export class Parts {
     })
   }
 
+  /** Makes each moment of the products groups what a restore would make of it. */
+  async markAsRestored(): Promise<void> {
+    for (const [place, { tables }] of this.products.entries()) {
+      for (const moment of this.moments[place + 1]?.splice(0) ?? []) {
+        moment()
+        if (tables.all(counters).length > 0) await nextNumber('store_order', tables, 1_000)
+        tables.put(counters, { name: beforeRestore.holds, value: this.#shared.groupTimeMs() })
+        await restoreOrders(tables)
+        this.remember(place + 1)
+      }
+    }
+  }
+
+  /** Puts a part back to the first of its moments that fits, and returns the books. */
+  goBack(part: number, fits: (books: PurchaseBooks) => boolean): PurchaseBooks {
+    for (const moment of this.moments[part] ?? []) {
+      moment()
+      if (fits(this.books())) return this.books()
+    }
+    throw new Error(`Part ${part} has no such moment`)
+  }
+
   /** As the views of the audit have them. */
   books(): PurchaseBooks {
     const { amount = 0, payment } = this.payments.ledger.get(id) ?? {}
@@ -124,8 +152,10 @@ export class Parts {
         sales: tables.all(sales),
         trades: [],
         storeOrders: [],
+        sellerOrders: tables.all(sellerOrders),
         order: null,
       })),
+      lostAddresses: this.customers.tables.all(addresses).length === 0 ? [addressId] : [],
       nowMs: this.#shared.groupTimeMs(),
       currency: 'USD',
       decimals: 2,
@@ -142,5 +172,8 @@ export class Parts {
     }
     const open = await ports.records.listStalled({ idleMs: 0, limit: 10 }, deadline)
     for (const refund of open.refunds) await driveRefund(refund, ports, deadline)
+    for (const due of await ports.reservations.listDueRefunds(10, deadline)) {
+      await refundOrder(due, ports, deadline)
+    }
   }
 }

@@ -1,6 +1,7 @@
 /** Settles purchases whose parts are restored from every combination of their moments. */
 import { describe, expect, it } from 'vitest'
 import { openRefundOf } from '../../../buyer/purchase/refund.ts'
+import { ordersIn } from '../../../operator/audit/checks/books.ts'
 import { checkPurchase } from '../../../operator/audit/checks/purchase.ts'
 import { identityOf } from '../../../operator/audit/difference.ts'
 import { adviceOn, usualAdvice } from '../../../operator/settle/advice.ts'
@@ -10,27 +11,48 @@ import { leftOf } from '../../../operator/settle/refunds.ts'
 import type { Settling } from '../../../operator/settle/steps.ts'
 import { newWrite, soon } from '../../../operator/purchases/desk.ts'
 import { deadline, id, type Parts } from './parts.ts'
-import { type Story, stocked, tell } from './stories.ts'
+import { act, type Story, stocked, tell } from './stories.ts'
+
+const postage = { seen: 30, paid: 30 }
 
 const stories: Readonly<Record<string, Story>> = {
   'a purchase at a fallen price, with two refunds': { groups: [1], price: 90, isRefunded: true },
-  'a purchase in two groups': { groups: [1, 2] },
+  'a purchase in two groups, with postage': { groups: [1, 2], postage },
+  'an order that is cancelled in two steps': {
+    groups: [1],
+    postage,
+    acts: ['cancel', 'cancel the rest'],
+  },
+  'one that is half shipped, and then cancelled and returned': {
+    groups: [1],
+    postage,
+    acts: ['ship', 'cancel', 'return'],
+  },
+  'one whose sale is refunded before it has left': {
+    groups: [1],
+    postage,
+    acts: ['refund the sale'],
+  },
   'one that waits in the queue and for a review': {
     groups: [1],
     isQueued: true,
     review: 'approved',
+    postage,
   },
   'one that a review refuses': { groups: [1, 2], isQueued: true, review: 'refused' },
   'one whose card is declined': { groups: [1], isDeclined: true },
 }
 
 /** Puts the parts into each combination. It yields a function that does so again, and its name. */
-function* combinations({ moments }: Parts) {
+function* combinations({ moments }: Parts, { acts }: Story) {
   const all = moments.reduce<number[][]>(
     (some, own) => some.flatMap((places) => own.map((_, place) => [...places, place])),
     [[]],
   )
-  for (const places of all) {
+  // The other stories have the steps of buying.
+  const isAboutOrder = ([customers = 0, products = 0, , ledger = 0]: number[]): boolean =>
+    ledger > 0 && ![2, 3].includes(customers) && ![1, 3].includes(products)
+  for (const places of acts ? all.filter(isAboutOrder) : all) {
     const restore = (): void => {
       for (const [part, place] of places.entries()) moments[part]?.[place]?.()
     }
@@ -60,6 +82,10 @@ function outcomeOf(parts: Parts) {
     refunds: refunds.map(({ id, state }) => [id, state]),
     kept: payment?.status === 'APPROVED' ? leftOf(payment) : 0,
     sales: groups.map(({ sales }) => sales.map(({ price, refunded }) => [price, refunded])),
+    orders: ordersIn({ groups }).map(({ state, lines, postage, postage_state, address_id }) => {
+      const refunded = lines.map((line) => line.refunded)
+      return { isOpen: state === 'open', refunded, postage, postage_state, address_id }
+    }),
   }
 }
 
@@ -87,7 +113,7 @@ describe.each(Object.entries(stories))('%s', (_, story) => {
     const parts = await tell(story)
     const truth = { ...outcomeOf(parts), payment: parts.books().payment }
     let settled = 0
-    for (const { places, hasWholeLedger, name } of combinations(parts)) {
+    for (const { places, hasWholeLedger, name } of combinations(parts, story)) {
       const before = parts.books()
       if ((await settle(parts)).length > 0) settled += 1
       const named = differencesIn(parts)
@@ -97,7 +123,11 @@ describe.each(Object.entries(stories))('%s', (_, story) => {
       await parts.recover()
 
       const { payment, groups } = parts.books()
-      expect(named, name).toEqual(expect.arrayContaining(differencesIn(parts)))
+      // A ledger that has lost the payment declines its refunds.
+      const left = differencesIn(parts).filter(
+        (one) => before.payment || !/^refund-failed/.test(one),
+      )
+      expect(named, name).toEqual(expect.arrayContaining(left))
       expect(
         groups.map(({ reservation }) => reservation?.state),
         name,
@@ -110,7 +140,11 @@ describe.each(Object.entries(stories))('%s', (_, story) => {
       if (before.payment?.status === 'APPROVED') expect(payment?.status, name).toBe('APPROVED')
       if (truth.state === 'failed') expect([outcomeOf(parts).kept, named], name).toEqual([0, []])
 
-      if (before.purchase !== null && hasWholeLedger && (places[1] ?? 0) >= stocked) {
+      if (advice.join().includes('Ask the seller to repeat')) {
+        await act(parts, 'cancel')
+        await settle(parts)
+        expect([differencesIn(parts), parts.books().payment], name).toEqual([[], payment])
+      } else if (before.purchase !== null && hasWholeLedger && (places[1] ?? 0) >= stocked) {
         expect([named, { ...outcomeOf(parts), payment }], name).toEqual([[], truth])
       }
       if (advice.join().includes('./agora refund')) await expectRefund(parts, name)
@@ -120,9 +154,9 @@ describe.each(Object.entries(stories))('%s', (_, story) => {
 
   it('comes to the same end wherever it is interrupted', async () => {
     const parts = await tell(story)
-    for (const { places, restore, hasWholeLedger, name } of combinations(parts)) {
-      // Every other moment of the products will do: no item, its units, the hold, a refund.
-      const isChosen = hasWholeLedger && (places[1] ?? 0) % 2 === 0
+    for (const { places, restore, hasWholeLedger, name } of combinations(parts, story)) {
+      // Some moments of the products will do: no item, its units, the hold, a refund.
+      const isChosen = hasWholeLedger && (places[1] ?? 0) % (story.acts ? 5 : 2) === 0
       if (!isChosen || differencesIn(parts).length === 0) continue
       const ends: unknown[] = []
       for (let calls = 0, isDone = false; !isDone; calls += 1) {

@@ -13,15 +13,6 @@ const showing = (books: PurchaseBooks) => ({
   look: async () => [{ key: books.id, counts: {}, differences: checkPurchase(books), books }],
 })
 
-/** Puts a part back to the first of its moments that fits, and returns the books. */
-function goBack(parts: Parts, part: number, fits: (books: PurchaseBooks) => boolean) {
-  for (const moment of parts.moments[part] ?? []) {
-    moment()
-    if (fits(parts.books())) return parts.books()
-  }
-  throw new Error(`Part ${part} has no such moment`)
-}
-
 const isHeld = ({ groups }: PurchaseBooks): boolean => groups[0]?.reservation?.state === 'held'
 
 async function settle(books: PurchaseBooks, { steps }: Parts): Promise<string[]> {
@@ -32,9 +23,9 @@ async function settle(books: PurchaseBooks, { steps }: Parts): Promise<string[]>
 
 it('settles a purchase only for a difference that the audit has found, and that is still there', async () => {
   const parts = await tell({ groups: [1] })
-  goBack(parts, 0, ({ purchase }) => purchase?.state === 'reserved')
-  const disputed = goBack(parts, 3, ({ payment }) => payment === null)
-  const sound = goBack(parts, 1, isHeld)
+  parts.goBack(0, ({ purchase }) => purchase?.state === 'reserved')
+  const disputed = parts.goBack(3, ({ payment }) => payment === null)
+  const sound = parts.goBack(1, isHeld)
   const found = checkPurchase(disputed)
   const late: Difference = { kind: 'partner-statement', subject: id, facts: {}, sentence: '' }
 
@@ -52,11 +43,11 @@ it('does not take an item for a lost purchase', async () => {
 
 it('leaves no charge and no hold that a server makes while the purchase is given up', async () => {
   const parts = await tell({ groups: [1] })
-  goBack(parts, 0, ({ purchase }) => purchase?.state === 'reserved')
+  parts.goBack(0, ({ purchase }) => purchase?.state === 'reserved')
   parts.moments[1]?.[stocked]?.()
-  const read = goBack(parts, 3, ({ payment }) => payment === null)
-  goBack(parts, 1, isHeld)
-  goBack(parts, 3, ({ payment }) => payment?.status === 'APPROVED')
+  const read = parts.goBack(3, ({ payment }) => payment === null)
+  parts.goBack(1, isHeld)
+  parts.goBack(3, ({ payment }) => payment?.status === 'APPROVED')
 
   await settle(read, parts)
   expect(parts.books().purchase?.state).toBe('failed')
