@@ -17,6 +17,7 @@ export const audited = {
   sellerOrders: [
     'id',
     'seller_id',
+    'buyer_id',
     'origin',
     'state',
     'lines',

@@ -36,9 +36,9 @@ export function unrefundedOf(
     const quantity = cancelled + returned - given - unitsOfSerial(serial, due)
     return quantity > 0 ? { itemId, quantity } : []
   })
-  // A restored order keeps its postage unless its seller cancels it: it may have been shipped.
-  const isOwed =
-    order.postage_state !== 'paid' || (order.state === 'cancelled' && !order.is_restored)
+  // A restored order may have been shipped, and so may the original of a copy.
+  const hasNotLeft = order.state === 'cancelled' && !order.is_restored && order.origin === null
+  const isOwed = order.postage_state !== 'paid' || hasNotLeft
   const isGiven =
     due.some(({ withPostage }) => withPostage) ||
     refunded.postage?.some(({ sender, isRefunded }) => isRefunded && sender === senderIn(order))

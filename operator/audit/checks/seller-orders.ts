@@ -92,13 +92,13 @@ function* wrongCounts(
   }
 }
 
-/** The addresses that somebody here still needs. A partner has its own copy. */
+/** Those of our own buyers, to whom our sellers must ship. A partner sends its own after the sale. */
 export function neededAddresses(groups: readonly GroupBooks[]): string[] {
   return ordersIn({ groups }).flatMap((order) => addressOf(order) ?? [])
 }
 
-const addressOf = ({ state, origin, address_id }: Order): string | null =>
-  state === 'open' && origin === null ? address_id : null
+const addressOf = ({ state, origin, buyer_id, address_id }: Order): string | null =>
+  state === 'open' && origin === null && buyer_id !== null ? address_id : null
 
 export function* openOrdersHaveAddresses(books: PurchaseBooks): Differences {
   const { id, lostAddresses = [] } = books

@@ -74,12 +74,15 @@ describe('in the data of version 10', () => {
     expect([...differences.keys()].sort()).toEqual(expected.toSorted())
   })
 
-  it.each(orderPlants)('with an order: %j [E5]', async (planted, ...expected) => {
-    const sqlOf = (group: keyof Databases) => `${withOrder[group]}; ${planted[group] ?? ''}`
-    const { differences, covered } = await withChanges(sqlOf, audit)
-    expect([...differences.keys()].sort()).toEqual(expected.toSorted())
-    expect(covered.orders === 0).toBe(planted.products === 'DELETE FROM seller_orders')
-  })
+  it.each(orderPlants)(
+    'with an order, plant %# shows as $expected [E5]',
+    async ({ planted, expected }) => {
+      const sqlOf = (group: keyof Databases) => `${withOrder[group]}; ${planted[group] ?? ''}`
+      const { differences, covered } = await withChanges(sqlOf, audit)
+      expect([...differences.keys()].sort()).toEqual(expected.toSorted())
+      expect(covered.orders === 0).toBe(planted.products === 'DELETE FROM seller_orders')
+    },
+  )
 
   it('no record has a part of an address, or the words of a person [E5]', async () => {
     const words = `UPDATE seller_orders SET returns = '[{"reason": "Ada"}]',

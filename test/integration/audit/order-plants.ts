@@ -40,8 +40,7 @@ export const withOrder: Readonly<Record<Group, string>> = {
 
 type InBoth = Readonly<Partial<Record<Group, string>>>
 
-/** They are planted after `withOrder`. */
-export const orderPlants: readonly (readonly [planted: InBoth, ...differences: string[]])[] = [
+const all: readonly (readonly [planted: InBoth, ...differences: string[]])[] = [
   [{}],
   [{ products: 'DELETE FROM seller_orders' }, `order-line ${fromStore} 4-7`],
   [{ products: plusOne('seller_orders', 'lines.0.price') }, `order-line ${fromStore} 4-7`],
@@ -117,3 +116,6 @@ export const orderPlants: readonly (readonly [planted: InBoth, ...differences: s
     `order-unrefunded ${ofOrder} postage`,
   ],
 ]
+
+/** They are planted after `withOrder`. */
+export const orderPlants = all.map(([planted, ...expected]) => ({ planted, expected }))
