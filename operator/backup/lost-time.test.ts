@@ -7,8 +7,8 @@ import {
   slotStart,
 } from '../../common/product-groups.ts'
 import { restoreCommandSchema } from '../../replication/state-machine/restore.ts'
-import type { Header } from './file.ts'
-import { gapSince, momentOf } from './lost-time.ts'
+import type { Header, RowsLine } from './file.ts'
+import { countOpenOrders, gapSince, momentOf } from './lost-time.ts'
 
 const takenAt = '2030-01-10T03:15:00.000Z'
 const takenAtMs = Date.parse(takenAt)
@@ -34,6 +34,21 @@ it('the command line of 0.2.0, which names no gap, gets the smallest', () => {
 it('a salvaged backup is as old as its oldest part', () => {
   const salvaged = { customers: takenAt, products: new Date(takenAtMs - dayMs).toISOString() }
   expect(momentOf({ takenAt, salvaged } as Header)).toBe(takenAtMs - dayMs)
+})
+
+it('counts the open orders of our own sellers, in any products group', () => {
+  const columns = ['id', 'seller_id', 'state'].map((name) => ({ name }))
+  const header = {
+    tables: { products2: [{ name: 'seller_orders', columns }] },
+  } as unknown as Header
+  const rows = [
+    ['1', '7', 'open'],
+    ['2', '7', 'shipped'],
+    ['3', null, 'open'],
+  ]
+  const line: RowsLine = { group: 'products2', table: 'seller_orders', rows }
+  expect(countOpenOrders(header, line)).toBe(1)
+  expect(countOpenOrders(header, { ...line, table: 'store_orders' })).toBe(0)
 })
 
 it.each(groupNumbers(SLOTS))(

@@ -9,13 +9,14 @@ import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { restore } from '../../../operator/backup/restore.ts'
 import { settle } from '../../../operator/settle/settle.ts'
 import { until } from '../../../platform/until.ts'
+import { createSellerClient } from '../../../seller/api.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { type BackupContents, contentsOf, halfPurchases, openPurchases } from './backups.ts'
 import { begin, cardNumber, offer } from '../../e2e/checkout/market.ts'
 import { type OpenStore, openStore } from './restored-store.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
-import { goodCard, lamp, password } from '../../../demo/people.ts'
+import { goodCard, lamp, password, usd } from '../../../demo/people.ts'
 import { png, newBuyer, newSeller, uniqueName } from '../../e2e/people.ts'
 import { startWorkload } from '../../e2e/workload.ts'
 
@@ -58,7 +59,13 @@ async function backUp(cluster: TestCluster): Promise<{ path: string; contents: B
 /** Without what a restore adds or advances, and what soon expires. */
 const lasting = ({ rows, payments }: BackupContents) => {
   const passing = /\.(results|attempts|counters)$/
-  const advanced = { version: null, position: null, setback: null, due_at_ms: null }
+  const advanced = {
+    version: null,
+    position: null,
+    setback: null,
+    due_at_ms: null,
+    is_restored: null,
+  }
   const kept = Object.entries(rows)
     .filter(([name]) => !passing.test(name))
     .map(([name, all]) => [name, all.map((row) => ({ ...row, ...advanced }))])
@@ -109,12 +116,35 @@ async function addReviewAndRefund(cluster: TestCluster): Promise<void> {
   await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
 }
 
+const address = { name: 'Ada', line1: '12 Main Street', city: 'Boulder', country: 'US' }
+const zones = [{ countries: ['US'], first: usd(500), further: usd(0) }]
+
+/** An open order with an address and postage. Resolves with the session of its seller. */
+async function addOrder({ report }: TestCluster): Promise<string | undefined> {
+  const [seller, buyer] = [await newSeller(report), await newBuyer(report)]
+  await seller.setShipping({ zones })
+  await buyer.addToCart((await seller.createItem(lamp)).item.id, 1)
+  await buyer.buy(await buyer.setDelivery({ address }), goodCard)
+  return seller.token
+}
+
+/** No buyer server runs, so its refund stays due. */
+async function cancelRestoredOrder(cluster: TestCluster, token: string | undefined): Promise<void> {
+  const seller = createSellerClient({ servers: cluster.report.sellers, token })
+  const { items } = await seller.listOrders()
+  expect(items).toMatchObject([{ state: 'open', isRestored: true, address, postage: usd(500) }])
+  expect((await seller.shipping()).zones).toEqual(zones)
+  await seller.cancelOrder(items[0]?.id ?? 0)
+  await until(() => cluster.agora(['status']).stdout.includes('1 being refunded'), 'it is shown')
+}
+
 describe('a backup of a busy marketplace', () => {
   const username = uniqueName('b')
   let path: string
   let contents: BackupContents
   let store: OpenStore
   let secret: string | undefined
+  let sellersToken: string | undefined
 
   it('has no purchase that is half there', async () => {
     const cluster = await start(3, 3)
@@ -127,6 +157,7 @@ describe('a backup of a busy marketplace', () => {
     expect(halfPurchases(busy.contents)).toEqual([])
 
     await addReviewAndRefund(cluster)
+    sellersToken = await addOrder(cluster)
     store = await openStore(cluster, folder)
     await interruptPurchase(cluster, username)
     const latest = await backUp(cluster)
@@ -183,6 +214,7 @@ describe('a backup of a busy marketplace', () => {
         expect.stringContaining('restored here already'),
       ])
 
+      await cancelRestoredOrder(cluster, sellersToken)
       expect(cluster.agora(['restart', 'buyer-0']).status).toBe(0)
       const buyer = createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs: 60_000 })
       await buyer.login({ username, password })
