@@ -73,6 +73,18 @@ export function changeCart(change: () => Promise<CartBody>): Promise<CartBody> {
   )
 }
 
+/** Nothing is merged for this, because a saved cart has no delivery. */
+export function changeDelivery(change: () => Promise<CartBody>): Promise<CartBody> {
+  return session.require(() =>
+    inTurn((show) =>
+      show(change).catch((error: unknown) => {
+        refreshCart()
+        throw error
+      }),
+    ),
+  )
+}
+
 /** Only for the number in the header. Pages that show the cart report their own problems. */
 function refreshCart(): void {
   if (session.holder.peek() !== undefined) loadCart().catch(() => undefined)

@@ -6,9 +6,12 @@ import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { newKey } from '../kit/client-runtime.ts'
 import { isUndecided } from '../kit/words.ts'
 import { buyer, changeCart, loadCart, session } from './buyer.ts'
+import { restoreDelivery } from './delivery/choice.ts'
 
 type Attempt = {
   readonly buyerId: number | undefined
+  /** Of the session in which the cart was seen. */
+  readonly token: string | undefined
   readonly idempotencyKey: string
   readonly seen: CartBody
   readonly card: Card
@@ -41,9 +44,10 @@ export async function buy(
   const earlier = isUnanswered(shown) ? unanswered.value : undefined
   const attempt = earlier ?? { ...(await prepare(shown)), card, inAdditionTo }
   try {
-    const { id } = await session.require(() =>
-      buyer.startPurchase(attempt.seen, attempt.card, attempt),
-    )
+    const { id } = await session.require(async () => {
+      if (buyer.token !== attempt.token) await restoreDelivery(attempt.seen)
+      return await buyer.startPurchase(attempt.seen, attempt.card, attempt)
+    })
     unanswered.value = undefined
     return id
   } catch (error) {
@@ -56,7 +60,8 @@ export async function buy(
 }
 
 async function prepare(shown: CartBody): Promise<Omit<Attempt, 'card' | 'inAdditionTo'>> {
+  const { token } = buyer
   // A lower price is accepted first, so that it cannot rise again before the purchase (P16).
   const seen = shown.problems.length > 0 ? await changeCart(() => buyer.acceptPrices(shown)) : shown
-  return { buyerId: session.holder.value?.id, idempotencyKey: newKey(), seen }
+  return { buyerId: session.holder.value?.id, token, idempotencyKey: newKey(), seen }
 }

@@ -1,6 +1,6 @@
-/** The checkout: a card, the cart as it is bought, and one button. */
+/** The checkout: the delivery first, then the cart as it is bought, and the card last. */
 import { LockKeyhole } from 'lucide-preact'
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../buyer/api.ts'
 import type { Card } from '../../common/card.ts'
@@ -12,26 +12,39 @@ import { useAction } from '../kit/loading.tsx'
 import { fieldProblem, formProblem, hasCode } from '../kit/words.ts'
 import { session } from './buyer.ts'
 import { buy, isUnanswered } from './buying.ts'
-import { CartLines, isBlocked, Total, totalText, WithCart } from './cart.tsx'
-import { wantedAgain } from './other-purchases.tsx'
+import { wantedAgain } from './cart/other-purchases.tsx'
+import { isBlocked, Total, totalText, WithCart } from './cart/page.tsx'
+import { Sellers } from './cart/sellers.tsx'
+import { takesDelivery } from './delivery/choice.ts'
+import { DeliveryStep } from './delivery/step.tsx'
+import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
 
 export function CheckoutPage() {
+  return <WithCart title="Checkout">{(seen) => <Steps seen={seen} />}</WithCart>
+}
+
+function Steps({ seen }: { readonly seen: CartBody }) {
+  const delivering = useDelivery(seen)
   return (
-    <WithCart title="Checkout">
-      {(seen) => (
-        <div class="checkout">
-          <section class="card stack" aria-label="What you buy">
-            <div class="row spread">
-              <h2>What you buy</h2>
-              <a href="/cart">Change</a>
-            </div>
-            <CartLines seen={seen} />
-            <Total seen={seen} />
+    <div class="checkout">
+      <div class="stack wide">
+        {takesDelivery(seen) && (
+          <section class="card stack" aria-label="Delivery" aria-busy={delivering.isBusy}>
+            <h2>Delivery</h2>
+            <DeliveryStep seen={seen} delivering={delivering} />
           </section>
-          <Payment seen={seen} />
-        </div>
-      )}
-    </WithCart>
+        )}
+        <section class="card stack" aria-label="What you buy">
+          <div class="row spread">
+            <h2>What you buy</h2>
+            <a href="/cart">Change</a>
+          </div>
+          <Sellers seen={seen} />
+          <Total seen={seen} />
+        </section>
+      </div>
+      <Payment seen={seen} delivering={delivering} />
+    </div>
   )
 }
 
@@ -55,7 +68,9 @@ const cardOptions = [...testCards].map(
   ([number, card]) => [inFours(number), `${whatHappens(card)} (…${number.slice(-4)})`] as const,
 )
 
-function Payment({ seen }: { readonly seen: CartBody }) {
+type PaymentProps = { readonly seen: CartBody; readonly delivering: Delivering }
+
+function Payment({ seen, delivering }: PaymentProps) {
   const [card, setCard] = useState<Card>({
     name: session.holder.value?.name ?? '',
     number: cardOptions[0]?.[0] ?? '',
@@ -69,8 +84,17 @@ function Payment({ seen }: { readonly seen: CartBody }) {
     toast('This was already bought, so you have not paid for it a second time.')
     route(`/purchases/${error.body.purchaseId}`, true)
   })
+  // A click into a window also loads the cart anew, which may change the amount under the finger.
+  const pressed = useRef<CartBody>(undefined)
+  const notePress = (): void => {
+    pressed.current = seen
+  }
   const pay = () =>
-    run(async () => route(`/purchases/${await buy(seen, card, wantedAgain.value)}`, true))
+    run(async () => {
+      const shown = pressed.current ?? seen
+      pressed.current = undefined
+      route(`/purchases/${await buy(shown, card, wantedAgain.value)}`, true)
+    })
   const field = (name: keyof Card) => ({
     value: card[name],
     required: true,
@@ -80,6 +104,16 @@ function Payment({ seen }: { readonly seen: CartBody }) {
   })
   const isRepeat = !isBusy && isUnanswered(seen)
   const problem = isRepeat ? noAnswer : explain(error)
+  const isOff = isBusy || ((isBlocked(seen) || delivering.isBusy) && !isRepeat)
+  if (!delivering.isSettled && !isRepeat && !isBusy) {
+    return (
+      <section class="card stack" aria-label="Payment">
+        <h2>Payment</h2>
+        {problem && <Notice tone="bad">{problem}</Notice>}
+        <p class="muted">You can pay once the delivery is settled.</p>
+      </section>
+    )
+  }
   return (
     <section class="card stack" aria-label="Payment">
       <h2>Payment</h2>
@@ -105,15 +139,14 @@ function Payment({ seen }: { readonly seen: CartBody }) {
           />
         </div>
         {problem && <Notice tone="bad">{problem}</Notice>}
-        <Button
-          type="submit"
-          look="primary"
-          icon={LockKeyhole}
-          isBusy={isBusy}
-          isOff={isBlocked(seen) && !isRepeat}
-        >
-          {isBusy ? 'Paying …' : isRepeat ? 'Try again' : `Pay ${totalText(seen)}`}
-        </Button>
+        {isBlocked(seen) && !isBusy && !isRepeat && (
+          <p class="muted">You can pay once the notes on this page are settled.</p>
+        )}
+        <div class="stack" onPointerDown={isOff ? undefined : notePress}>
+          <Button type="submit" look="primary" icon={LockKeyhole} isBusy={isBusy} isOff={isOff}>
+            {isBusy ? 'Paying …' : isRepeat ? 'Try again' : `Pay ${totalText(seen)}`}
+          </Button>
+        </div>
       </Form>
     </section>
   )
@@ -124,13 +157,14 @@ const noAnswer =
 
 const refusals: Readonly<Record<string, string>> = {
   OUT_OF_STOCK: 'Somebody else was faster, and there are not enough units left.',
-  PRICE_CHANGED: 'A seller has just raised a price or changed an item.',
+  PRICE_CHANGED: 'A seller has just raised a price or the postage, or changed an item.',
+  UNDELIVERABLE: 'A seller can no longer deliver this way.',
   CART_CHANGED: 'Your cart has changed since this page showed it. Please check it again.',
 }
 
 function explain(error: unknown): string | undefined {
   if (hasCode(error, 'IDEMPOTENCY_MISMATCH'))
-    return 'Your earlier attempt went through: see your purchases. Pay again only if you want all this twice.'
+    return 'Your earlier attempt went through: see your orders. Pay again only if you want all this twice.'
   if (hasCode(error, 'PURCHASE_IN_PROGRESS'))
     return 'There is another purchase of this cart, so it was not paid for a second time.'
   if (hasCode(error, 'PARTNER_UNAVAILABLE')) return `${formProblem(error)} You were not charged.`

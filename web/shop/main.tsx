@@ -1,23 +1,28 @@
 /** The shop. A new page needs a line in `pages`; with `link`, it is in the header, too. */
-import { ReceiptText, ShoppingBag } from 'lucide-preact'
+import { Package, ShoppingBag } from 'lucide-preact'
 import { settings } from '../kit/market.ts'
 import { AccountMenu } from '../kit/account.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { session, unitsInCart } from './buyer.ts'
-import { CartPage } from './cart.tsx'
+import { CartPage } from './cart/page.tsx'
 import { CheckoutPage } from './checkout.tsx'
+import { AddressesPage } from './delivery/addresses.tsx'
 import { FrontPage } from './front.tsx'
 import { ItemPage } from './item/page.tsx'
-import { PurchasePage, PurchasesPage } from './purchases.tsx'
+import { OrdersPage, PurchasePage } from './orders/pages.tsx'
 import { SearchBox, SearchPage } from './search.tsx'
 import './shop.css'
+import './delivery/delivery.css'
 import './item/item.css'
+import './orders/orders.css'
 
 const pages: readonly SitePage[] = [
   { path: '/', page: FrontPage },
   { path: '/search', page: SearchPage },
   { path: '/items/:id', page: ItemPage },
-  { path: '/purchases', page: PurchasesPage, link: { text: 'Purchases', icon: ReceiptText } },
+  { path: '/orders', page: OrdersPage, link: { text: 'Orders', icon: Package } },
+  { path: '/addresses', page: AddressesPage },
+  { path: '/purchases', page: OrdersPage },
   { path: '/purchases/:id', page: PurchasePage },
   { path: '/cart', page: CartPage, link: { text: 'Cart', icon: ShoppingBag, count: unitsInCart } },
   { path: '/checkout', page: CheckoutPage },

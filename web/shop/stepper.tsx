@@ -5,15 +5,17 @@ import { Button } from '../kit/components.tsx'
 type Props = {
   readonly label: string
   readonly value: number
+  /** Default: 1. */
+  readonly min?: number
   readonly max: number
   readonly isBusy?: boolean
   readonly onChange: (value: number) => void
 }
 
-export function Stepper({ label, value, max, isBusy = false, onChange }: Props) {
+export function Stepper({ label, value, min = 1, max, isBusy = false, onChange }: Props) {
   const typed = (input: HTMLInputElement): void => {
     const wanted = /^\d+$/.test(input.value)
-      ? Math.max(1, Math.min(max, Number(input.value)))
+      ? Math.max(min, Math.min(max, Number(input.value)))
       : value
     input.value = String(value)
     if (wanted !== value) onChange(wanted)
@@ -24,7 +26,7 @@ export function Stepper({ label, value, max, isBusy = false, onChange }: Props) 
         look="quiet"
         icon={Minus}
         label="One less"
-        isOff={isBusy || value <= 1}
+        isOff={isBusy || value <= min}
         onClick={() => onChange(value - 1)}
       />
       <input

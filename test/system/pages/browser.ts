@@ -11,7 +11,7 @@ import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { startChromium } from './chromium.ts'
 
 const desktop = { width: 1280, height: 900 }
-const phone = { width: 390, height: 844 }
+export const phone = { width: 390, height: 844 }
 /** Only for pages that hang. */
 const timeoutMs = 120_000
 

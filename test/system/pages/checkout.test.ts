@@ -1,4 +1,4 @@
-/** Refunds, reviews, the queue and "bought together" in Chromium. Its server has one turn. */
+/** Delivery, orders, refunds, reviews and the queue in Chromium. Its server has one turn. */
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { until } from '../../../platform/until.ts'
@@ -8,6 +8,8 @@ import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { follow, logIn, look, press, see, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
+import { deliveryTests } from './shop-delivery.ts'
+import { orderTests } from './shop-orders.ts'
 import { atCheckout, newUsername } from './shopping.ts'
 
 const totalOn = (page: Page) => page.getByText(/^Total for/).textContent()
@@ -22,6 +24,9 @@ describe('in a browser', needs(browser), () => {
     cluster = await openMarket(flags, { PURCHASES_AT_ONCE: '1' })
   })
   afterAll(() => cluster?.remove())
+
+  describe('delivery', () => deliveryTests(visit))
+  describe('orders', () => orderTests(visit))
 
   it('an item, the cart and a purchase show what was bought together [B1]', async () => {
     const seller = await newSeller(cluster.report)

@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { createAccount, follow, look, press, see, seeLater, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
+import { checkOut } from './shopping.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { uniqueName } from '../../e2e/people.ts'
 import { startThree, type Three, whileDown } from '../../e2e/owners/three.ts'
@@ -27,7 +28,7 @@ describe('in a browser', needs(browser), () => {
     await press(page, 'Add to cart')
     await follow(page, 'Go to cart')
     await see(page, 'sold by nord')
-    await follow(page, 'Check out')
+    await checkOut(page)
     await press(page, /^Pay /)
     await see(page, 'Paid')
     await see(page, 'sold by nord')

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { PICTURE_MAX_BYTES } from '../../../common/pictures.ts'
 import { createSellerClient } from '../../../seller/api.ts'
 import { createAccount, follow, look, password, press, see, type Visit } from './browser.ts'
-import { newUsername, showsPicture } from './shopping.ts'
+import { checkOut, newUsername, showsPicture } from './shopping.ts'
 
 /** As large as the photo of a phone. Its noise makes it hard to compress. */
 const photo = `(() => {
@@ -60,7 +60,7 @@ export function deskTests(visit: () => Visit): void {
     await press(shop, 'Add to cart')
     await createAccount(shop, newUsername())
     await follow(shop, 'Go to cart')
-    await follow(shop, 'Check out')
+    await checkOut(shop)
     await press(shop, 'Pay $129.50')
     await press(shop, 'Vote up')
     await shop.getByText('You voted up.').waitFor()

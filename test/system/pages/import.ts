@@ -7,7 +7,7 @@ import { listOwnItems } from '../../../seller/import/run.ts'
 import { plainPicture } from '../../picture-server.ts'
 import { shopifyExport } from '../../e2e/shopify-export.ts'
 import { createAccount, follow, look, password, press, see, type Visit } from './browser.ts'
-import { newUsername, showsPicture } from './shopping.ts'
+import { checkOut, newUsername, showsPicture } from './shopping.ts'
 
 function drop(page: Page, text: string): Promise<unknown> {
   return page.evaluate(`(() => {
@@ -130,7 +130,7 @@ export function importTests(visit: () => Visit): void {
     await press(shop, 'Add to cart')
     await createAccount(shop, newUsername())
     await follow(shop, 'Go to cart')
-    await follow(shop, 'Check out')
+    await checkOut(shop)
     await press(shop, 'Pay $48.00')
     await see(shop, 'Thank you')
     await see(shop, 'Harbour Shirt, M')

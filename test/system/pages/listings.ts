@@ -6,7 +6,7 @@ import { lamp, usd } from '../../../demo/people.ts'
 import { newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
 import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
-import { newUsername } from './shopping.ts'
+import { checkOut, newUsername } from './shopping.ts'
 
 /** Of one colour, so that the order of several can be told. */
 async function pictureFile(page: Page, colour: string) {
@@ -193,7 +193,7 @@ export function listingTests(visit: () => Visit): void {
     expect(await page.getByRole('link', { name: 'Check out' }).count()).toBe(0)
     await look(page, 'shop-cart-renamed')
     await press(page, 'Accept all 2 changes')
-    await follow(page, 'Check out')
+    await checkOut(page)
     await press(page, 'Pay $26.00')
     await see(page, 'Thank you')
     expect((await seller.listSales()).items).toMatchObject([{ itemId: id, quantity: 1 }])

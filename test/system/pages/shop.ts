@@ -5,7 +5,7 @@ import { usd } from '../../../demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { putUp } from '../../e2e/rules/asking.ts'
 import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
-import { atCheckout, newUsername, showsPicture } from './shopping.ts'
+import { atCheckout, checkOut, giveAddress, newUsername, showsPicture } from './shopping.ts'
 
 export function shopTests(visit: () => Visit): void {
   it('says so when it is empty, and has pictures after ./agora seed', async () => {
@@ -89,7 +89,13 @@ export function shopTests(visit: () => Visit): void {
     await keyboard.type(newUsername())
     await tabTo('Password')
     await keyboard.type(`${password}\n`)
-    for (const name of ['Go to cart', 'Check out', 'Pay $89.90']) await use(name)
+    for (const name of ['Go to cart', 'Check out']) await use(name)
+    const address = { 'Full name': 'Ada', 'Street and number': '12 Main Street', City: 'Banff' }
+    for (const [label, text] of Object.entries({ ...address, Country: 'Canada' })) {
+      await tabTo(label)
+      await keyboard.type(text)
+    }
+    for (const name of ['Use this address', 'Pay $89.90']) await use(name)
     await see(page, 'Thank you')
   })
 
@@ -117,7 +123,7 @@ export function shopTests(visit: () => Visit): void {
     await createAccount(page, newUsername(), 'نور الهدى')
     await see(page, 'Your cart is empty')
     await look(page, 'shop-cart-empty')
-    await follow(page, 'Purchases')
+    await follow(page, 'Orders')
     await see(page, 'You have not bought anything yet')
     await look(page, 'shop-purchases-empty')
     for (const id of ids) {
@@ -139,7 +145,7 @@ export function shopTests(visit: () => Visit): void {
     await see(page, 'The price has fallen from $10.00 to $8.00.')
     await look(page, 'shop-cart-problems')
     for (const way of ['Accept the new price', 'Take 1', 'Take it out']) await press(page, way)
-    await follow(page, 'Check out')
+    await checkOut(page)
     await page.getByLabel('Test card').selectOption('4000 0000 0000 9995')
     await press(page, 'Pay $50.00')
     await see(page, 'You were not charged.')
@@ -147,7 +153,7 @@ export function shopTests(visit: () => Visit): void {
     await page.getByLabel('Test card').selectOption({ index: 0 })
     await press(page, 'Pay $50.00')
     await see(page, 'Thank you')
-    await follow(page, 'All your purchases')
+    await follow(page, 'All your orders')
     await see(page, 'Not bought')
     await look(page, 'shop-purchases')
   })
@@ -165,7 +171,7 @@ export function shopTests(visit: () => Visit): void {
     await look(page, 'shop-login')
     await logIn(page, username)
     await see(page, 'Thank you')
-    expect((await elsewhere.listPurchases()).items).toHaveLength(1)
+    expect((await elsewhere.listOrders()).items).toMatchObject([{ address: { city: 'Boulder' } }])
   })
 
   it('saves the cart at servers that cannot merge, unless that would wipe something', async () => {
@@ -208,6 +214,7 @@ export function shopTests(visit: () => Visit): void {
     const sent: string[] = []
     page.on('request', (request) => sent.push(`${request.method()} ${request.url()}`))
     await logIn(page, second)
+    await giveAddress(page)
     await page.getByRole('button', { name: /^Pay \$/ }).waitFor()
     expect(sent.filter((request) => /^POST .*purchases$/.test(request))).toEqual([])
     expect((await other.listPurchases()).items).toEqual([])

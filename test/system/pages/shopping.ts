@@ -1,7 +1,9 @@
 /** Steps that many tests of the pages begin with. */
 import { randomUUID } from 'node:crypto'
 import type { Page } from 'playwright-core'
-import { createAccount, follow, press, see, type Visit } from './browser.ts'
+import type { BuyerClient } from '../../../buyer/api.ts'
+import { newBuyer } from '../../e2e/people.ts'
+import { createAccount, follow, logIn, press, see, type Visit } from './browser.ts'
 
 export const newUsername = (): string => `u${randomUUID().slice(0, 8)}`
 
@@ -15,9 +17,38 @@ export async function atCheckout(
   await press(page, 'Add to cart')
   await createAccount(page, username)
   await follow(page, 'Go to cart')
-  await follow(page, 'Check out')
-  await see(page, 'Test card')
+  await checkOut(page)
   return page
+}
+
+/** A new buyer at the cart, which has one unit for each entry. The client has another session. */
+export async function withCart(
+  { cluster, windows }: Visit,
+  items: readonly { readonly id: string }[],
+): Promise<{ readonly page: Page; readonly buyer: BuyerClient }> {
+  const username = newUsername()
+  const buyer = await newBuyer(cluster.report, username)
+  for (const { id } of items) await buyer.addToCart(id, 1)
+  await buyer.saveCart()
+  const page = await windows.open(`${cluster.report.buyers[0]}/cart`)
+  await logIn(page, username)
+  return { page, buyer }
+}
+
+/** From the cart of a buyer who has no address yet, to the click that pays. */
+export async function checkOut(page: Page): Promise<void> {
+  await follow(page, 'Check out')
+  await giveAddress(page)
+  await see(page, 'Test card')
+}
+
+/** In the form that the page shows. */
+export async function giveAddress(page: Page, country = 'US'): Promise<void> {
+  await page.getByLabel('Full name').fill('Ada Lovelace')
+  await page.getByLabel('Street and number').fill('12 Main Street')
+  await page.getByLabel('City').fill('Boulder')
+  await page.getByLabel('Country').selectOption(country)
+  await press(page, 'Use this address')
 }
 
 /** Whether the first picture of the page has arrived, and can be shown. */

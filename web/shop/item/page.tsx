@@ -8,6 +8,7 @@ import { categoryName } from '../../kit/market.ts'
 import { Votes } from '../../kit/picture.tsx'
 import { hasCode, labelOf } from '../../kit/words.ts'
 import { buyer, rememberItem, session } from '../buyer.ts'
+import { ShippingLine } from '../delivery/shipping.tsx'
 import { BoughtTogether, fewUnits, Price, Shelf, Tiles } from '../items.tsx'
 import { listingKey, offeredAmong } from '../listings.ts'
 import { Partner, Seller, useSeller } from '../seller.tsx'
@@ -84,6 +85,7 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
         ) : (
           picking && <ChooseFirst picking={picking} />
         )}
+        {!item.soldBy && <ShippingLine sellerId={item.sellerId} />}
         <Details item={item} />
         {item.soldBy ? <Partner name={item.soldBy} /> : <SoldBy item={item} />}
         <p class="row keywords">

@@ -1,11 +1,11 @@
 /** Says which lines of the cart another session is buying or has bought, and what can be done. */
 import { signal } from '@preact/signals'
-import type { CartBody } from '../../buyer/api.ts'
-import type { OtherPurchaseBody } from '../../buyer/api/bodies.ts'
-import { alreadyBoughtText } from '../../buyer/api/cart.ts'
-import { Button, Notice } from '../kit/components.tsx'
-import { abridged, isolated } from '../kit/words.ts'
-import { session } from './buyer.ts'
+import type { CartBody } from '../../../buyer/api.ts'
+import type { OtherPurchaseBody } from '../../../buyer/api/bodies.ts'
+import { alreadyBoughtText } from '../../../buyer/api/cart.ts'
+import { Button, Notice } from '../../kit/components.tsx'
+import { abridged, isolated } from '../../kit/words.ts'
+import { session } from '../buyer.ts'
 
 /** The ids of the purchases whose items the buyer wants a second time. */
 export const wantedAgain = signal<readonly string[]>([])

@@ -1,0 +1,150 @@
+/** Addresses, postage and pickup, in the cart and at the checkout. */
+import type { Page } from 'playwright-core'
+import { expect, it } from 'vitest'
+import { usd } from '../../../demo/people.ts'
+import { offer } from '../../e2e/checkout/market.ts'
+import { newBuyer, newSeller } from '../../e2e/people.ts'
+import { follow, logIn, look, press, see, type Visit } from './browser.ts'
+import { giveAddress, newUsername, withCart } from './shopping.ts'
+
+const zone = (first: number) => ({ countries: ['US'], first: usd(first), further: usd(100) })
+const asksForCard = (page: Page): Promise<boolean> => page.getByLabel('Card number').isVisible()
+
+/** As a browser fills a form in: by the tokens, and all at once. */
+const autofill = (values: Record<string, string>): string =>
+  `for (const [token, value] of Object.entries(${JSON.stringify(values)})) {
+    const field = document.querySelector('form [name][autocomplete="shipping ' + token + '"]')
+    field.value = value
+    field.dispatchEvent(new Event('input', { bubbles: true }))
+  }`
+
+export function deliveryTests(visit: () => Visit): void {
+  it('takes a foreign address, and names a seller who does not ship there', async () => {
+    const { report } = visit().cluster
+    const [local, anywhere] = [await newSeller(report), await newSeller(report)]
+    const { id: storeId } = await local.openStore({ name: 'Harbour' })
+    const pickup = [{ storeId, where: '3 Quay Road, 9 to 5' }]
+    await local.setShipping({ zones: [zone(500)], pickup })
+    const items = [await offer(local, { name: 'Anvil' }), await offer(anywhere, { name: 'Map' })]
+    const { page, buyer } = await withCart(visit(), items)
+    await follow(page, 'Check out')
+    await page.getByLabel('Full name').waitFor()
+    expect(await asksForCard(page)).toBe(false)
+    const address = { name: 'نور الهدى', line1: '<b>١٢ شارع النيل</b>', city: 'دبي', country: 'AE' }
+    const { name, line1, city, country } = address
+    const filled = { name, 'address-line1': line1, 'address-level2': city, country }
+    await page.evaluate(autofill({ ...filled, 'postal-code': '0'.repeat(21) }))
+    await page.reload()
+    await press(page, 'Use this address')
+    await see(page, 'This must be 0 to 20 characters.')
+    expect(await page.locator('[aria-invalid=true]').getAttribute('name')).toBe('postalCode')
+    await look(page, 'shop-address')
+    await page.getByLabel('Postal code').fill('00123')
+    await press(page, 'Use this address')
+    await see(page, 'does not ship to United Arab Emirates.')
+    expect(await asksForCard(page)).toBe(false)
+    await look(page, 'shop-not-shipped-there')
+    await press(page, 'Collect at Harbour')
+    await see(page, 'Test card')
+    await page.getByRole('radio', { name: 'Have it shipped' }).check()
+    await page.getByRole('button', { name: 'Take out their item' }).waitFor()
+    await page.getByRole('radio', { name: /Collect at Harbour/ }).check()
+    await see(page, 'Test card')
+    // Otherwise the parcel would go to the old address, while the form shows a new one.
+    await press(page, 'New address')
+    await expect.poll(() => asksForCard(page)).toBe(false)
+    await press(page, 'Back')
+    await press(page, /^Pay/)
+    await see(page, /Pickup at .Harbour., .3 Quay Road/)
+    await see(page, line1)
+    expect((await local.listOrders()).items).toMatchObject([{ delivery: 'pickup', address: null }])
+    const [order] = (await anywhere.listOrders()).items
+    expect(order?.address).toEqual({ ...address, postalCode: '00123' })
+
+    await follow(page, 'All your orders')
+    await follow(page, 'Your addresses')
+    await press(page, /^Erase .نور/)
+    await press(page, 'Erase it')
+    await see(page, 'still needs this address')
+    await anywhere.shipOrder(order?.id ?? 0)
+    await press(page, 'Erase it')
+    await see(page, 'No address is remembered')
+    expect(await buyer.addresses()).toEqual([])
+  })
+
+  it('shows a returning buyer the postage, and never charges more than the button says', async () => {
+    const { cluster, windows } = visit()
+    const [seller, abroad] = [await newSeller(cluster.report), await newSeller(cluster.report)]
+    await seller.setShipping({ zones: [{ ...zone(500), freeFrom: usd(5_000) }] })
+    await abroad.setShipping({ zones: [{ ...zone(0), countries: ['FR'] }] })
+    const { id } = await offer(seller, { name: 'Mug', price: usd(1_000) })
+    const page = await windows.open(`${cluster.report.buyers[0]}/items/${id}`)
+    await see(page, 'Shipping to United States: $5.00, plus $1.00 for each further unit; free from')
+    const username = newUsername()
+    const buyer = await newBuyer(cluster.report, username)
+    await buyer.addToCart(id, 2)
+    await buyer.addToCart((await offer(abroad, { name: 'Beret' })).id, 1)
+    const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder' }
+    for (const country of ['FR', 'US'])
+      await buyer.setDelivery({ address: { ...address, country } })
+    await buyer.saveCart()
+    await follow(page, 'Cart')
+    await logIn(page, username)
+    await see(page, 'Free from $50.00: add $30.00 from this seller.')
+    await look(page, 'shop-cart-postage')
+    await press(page, 'Take out their item')
+    await see(page, 'Total for 2 units')
+    await follow(page, 'Check out')
+    await see(page, 'Pay $26.00')
+    await seller.setShipping({ zones: [zone(700)] })
+    await press(page, 'Pay $26.00')
+    await see(page, 'The postage has risen from $6.00 to $8.00.')
+    await press(page, 'Accept the new postage')
+    const pay = page.getByRole('button', { name: 'Pay $28.00', disabled: false })
+
+    // Another tab has the same session. The click that returns from it also loads the cart anew.
+    await pay.hover()
+    await page.mouse.down()
+    buyer.token = await page.evaluate<string>("JSON.parse(localStorage['agora buyer']).token")
+    await buyer.addToCart(id, 1)
+    await page.evaluate("dispatchEvent(new Event('focus'))")
+    await page.getByRole('button', { name: 'Pay $39.00' }).hover()
+    await page.mouse.up()
+    await see(page, 'Your cart has changed')
+    await seller.setShipping({ zones: [zone(200)] })
+    await page.reload()
+    await see(page, 'The postage has fallen from $9.00 to $4.00.')
+    await press(page, 'Pay $34.00')
+    await see(page, 'Thank you')
+    expect((await seller.listOrders()).items).toMatchObject([{ total: usd(3_400) }])
+  })
+
+  it('sells during an upgrade, at servers that know no delivery and no orders', async () => {
+    const seller = await newSeller(visit().cluster.report)
+    const { page } = await withCart(visit(), [await offer(seller, { name: 'Sundial' })])
+    const unknown = { status: 404, json: { code: 'ROUTE_NOT_FOUND' } }
+    await page.route(/\/v1\/(orders|addresses|cart\/delivery)|\/shipping/, (route) =>
+      route.fulfill(unknown),
+    )
+    await follow(page, 'Check out')
+    await giveAddress(page)
+    await press(page, 'Buy without an address')
+    await see(page, 'Test card')
+    await page.route('**/v1/cart', async (route) => {
+      const {
+        sellers: _,
+        delivery: _none,
+        postage: _free,
+        ...json
+      } = await (await route.fetch()).json()
+      await route.fulfill({ json })
+    })
+    await page.reload()
+    await press(page, /^Pay/)
+    await press(page, 'Vote up')
+    await see(page, 'You voted up.')
+    await page.unrouteAll({ behavior: 'wait' })
+    await page.reload()
+    await see(page, 'You have given no address, so the seller may cancel it.')
+  })
+}

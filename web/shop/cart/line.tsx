@@ -1,0 +1,108 @@
+/** A line of the cart. Whatever has changed about its item is explained, with a way to solve it. */
+import { Trash2 } from 'lucide-preact'
+import type { CartBody, CartLineBody } from '../../../buyer/api.ts'
+import type { CartProblemCode } from '../../../buyer/api/bodies.ts'
+import { Button, Notice } from '../../kit/components.tsx'
+import { toastProblem } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { counted, isolated } from '../../kit/words.ts'
+import { buyer, changeCart } from '../buyer.ts'
+import { Line } from '../items.tsx'
+import { Stepper } from '../stepper.tsx'
+
+type Props = { readonly seen: CartBody }
+
+/** The servers take differences. So it asks first: another window may have changed the line. */
+export async function withUnits(itemId: string, units: number): Promise<CartBody> {
+  const now = await buyer.cart()
+  const more = units - (now.lines.find((line) => line.itemId === itemId)?.quantity ?? 0)
+  if (more === 0) return now
+  return await (more > 0 ? buyer.addToCart(itemId, more) : buyer.removeFromCart(itemId, -more))
+}
+
+/** One click accepts all new prices, names and postage of the cart, so the button says how many. */
+export function acceptText({ problems }: CartBody): string {
+  const changes = problems.filter(({ code }) => code === 'PRICE_ROSE')
+  if (changes.length === 1 && changes[0]?.delivery) return 'Accept the new postage'
+  const what = changes.some(({ renamed, delivery }) => renamed || delivery) ? 'change' : 'new price'
+  return changes.length > 1 ? `Accept all ${counted(changes.length, what)}` : `Accept the ${what}`
+}
+
+export function CartLine({
+  seen,
+  line,
+  canEdit,
+}: Props & { readonly line: CartLineBody; readonly canEdit: boolean }) {
+  const { itemId, name, quantity, available, price, currentPrice } = line
+  const { isBusy, run } = useAction(toastProblem)
+  const change = (call: () => Promise<CartBody>) => run(() => changeCart(call))
+  const remove = () => change(() => withUnits(itemId, 0))
+  const setUnits = (units: number) => change(() => withUnits(itemId, units))
+  const prices = `from ${moneyText(price)} to ${moneyText(currentPrice)}`
+  const accept = { way: acceptText(seen), solve: () => change(() => buyer.acceptPrices(seen)) }
+  const takeOut = { way: 'Take it out', solve: remove }
+  const explanations: Partial<Record<CartProblemCode, typeof takeOut & { text: string }>> = {
+    SOLD_OUT: { text: 'This has sold out since you added it.', ...takeOut },
+    UNREACHABLE: {
+      text: line.soldBy
+        ? `${line.soldBy} sells this, and cannot be reached right now.`
+        : 'This item cannot be reached right now.',
+      ...takeOut,
+    },
+    TOO_FEW: {
+      text: `Only ${available} left, and you have ${quantity} in your cart.`,
+      way: `Take ${available}`,
+      solve: () => setUnits(available),
+    },
+    PRICE_ROSE: { text: `The price has risen ${prices}.`, ...accept },
+  }
+  const notes = seen.problems
+    .filter((problem) => problem.itemId === itemId && !problem.delivery)
+    .map(({ code, renamed, message }) => {
+      if (code === 'PRICE_FELL')
+        return (
+          <Notice key={code} tone="good">
+            The price has fallen {prices}.
+          </Notice>
+        )
+      const asTold = { text: message, ...(renamed ? accept : takeOut) }
+      const { text, way, solve } = (!renamed && explanations[code]) || asTold
+      return (
+        <Notice
+          key={renamed ? 'renamed' : code}
+          tone="warning"
+          action={
+            <Button isBusy={isBusy} onClick={solve}>
+              {way}
+            </Button>
+          }
+        >
+          {text}
+        </Notice>
+      )
+    })
+  return (
+    <Line {...{ itemId, name, quantity }} amount={currentPrice.amount}>
+      {canEdit && (
+        <div class="row spread below">
+          <Stepper
+            label={`Units of ${isolated(name)}`}
+            value={quantity}
+            max={Math.max(available, quantity)}
+            isBusy={isBusy}
+            onChange={setUnits}
+          />
+          <Button
+            look="quiet"
+            icon={Trash2}
+            label={`Take out ${isolated(name)}`}
+            isOff={isBusy}
+            onClick={remove}
+          />
+        </div>
+      )}
+      {seen.purchaseId === null && notes}
+    </Line>
+  )
+}

@@ -1,0 +1,148 @@
+/** The cart, and what it has in common with the checkout. */
+import { ShoppingBag } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import { useEffect } from 'preact/hooks'
+import { useLocation } from 'preact-iso/router'
+import type { CartBody } from '../../../buyer/api.ts'
+import { NeedsAccount } from '../../kit/account.tsx'
+import { Empty, Notice } from '../../kit/components.tsx'
+import { Heading } from '../../kit/frame.tsx'
+import { Loaded, useLoad } from '../../kit/loading.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { counted } from '../../kit/words.ts'
+import { cart, loadCart, session, unitsInCart } from '../buyer.ts'
+import { isUnanswered } from '../buying.ts'
+import { chooseLastAddress, isDeliverable, takesDelivery } from '../delivery/choice.ts'
+import { BoughtTogether } from '../items.tsx'
+import { OtherPurchases, wouldBuyTwice } from './other-purchases.tsx'
+import { goodsOf, postageOf, Sellers } from './sellers.tsx'
+
+type Props = { readonly seen: CartBody }
+
+/** A price that has fallen stops nobody, and the delivery is settled at the checkout. */
+export const isBlocked = (seen: CartBody): boolean =>
+  seen.purchaseId !== null ||
+  wouldBuyTwice(seen) ||
+  seen.problems.some(({ code }) => code !== 'PRICE_FELL' && code !== 'UNDELIVERABLE')
+
+const allPostage = ({ sellers = [] }: CartBody): number =>
+  sellers.reduce((sum, seller) => sum + (postageOf(seller) ?? 0), 0)
+
+/** At today's prices and postage. A buyer pays higher ones only after accepting them. */
+export const totalText = (seen: CartBody): string =>
+  moneyText({ amount: goodsOf(seen.lines) + allPostage(seen) })
+
+export function CartPage() {
+  return (
+    <WithCart title="Your cart">
+      {(seen) => (
+        <>
+          <div class="with-side">
+            <div class="stack">
+              <Sellers seen={seen} canEdit />
+            </div>
+            <div class="card stack">
+              <Total seen={seen} />
+              {isBlocked(seen) ? (
+                <p class="muted">You can check out once the notes on this page are settled.</p>
+              ) : (
+                <a class="button primary" href="/checkout">
+                  Check out
+                </a>
+              )}
+              <small class="muted">Nothing is reserved until you pay.</small>
+            </div>
+          </div>
+          <BoughtTogether itemIds={seen.lines.map(({ itemId }) => itemId)} />
+        </>
+      )}
+    </WithCart>
+  )
+}
+
+type WithCartProps = {
+  readonly title: string
+  readonly children: (seen: CartBody) => ComponentChildren
+}
+
+/** A page about a cart that has something in it. */
+export function WithCart(props: WithCartProps) {
+  return (
+    <NeedsAccount session={session} title={props.title} reason="Log in to see your cart.">
+      <Heading title={props.title} />
+      <LoadedCart {...props} />
+    </NeedsAccount>
+  )
+}
+
+function LoadedCart({ children }: WithCartProps) {
+  const loading = useLoad('', loadCart)
+  const { route } = useLocation()
+  const purchaseId = loading.value?.purchaseId
+  // As after a reload while paying. That page waits for the outcome.
+  useEffect(() => void (purchaseId && route(`/purchases/${purchaseId}`, true)), [purchaseId, route])
+  // If that fails, the checkout asks.
+  useEffect(
+    () => void (loading.value && chooseLastAddress(loading.value).catch(() => undefined)),
+    [loading.value],
+  )
+  return (
+    <Loaded from={{ ...loading, value: loading.value && cart.value }}>
+      {(seen) =>
+        seen.lines.length === 0 ? (
+          <Empty icon={ShoppingBag} title="Your cart is empty">
+            {isUnanswered() ? (
+              <p>
+                Your last payment got no answer, but may have gone through.{' '}
+                <a href="/orders">See your orders.</a>
+              </p>
+            ) : (
+              <p>
+                What you have paid for, on any device, is in <a href="/orders">your orders</a>.
+              </p>
+            )}
+            <a class="button primary" href="/">
+              Look around
+            </a>
+          </Empty>
+        ) : (
+          <>
+            {seen.purchaseId !== null && (
+              <Notice tone="warning">
+                This cart is being bought right now.{' '}
+                <a href={`/purchases/${seen.purchaseId}`}>See how far that is.</a>
+              </Notice>
+            )}
+            {seen.purchaseId === null && <OtherPurchases seen={seen} />}
+            {children(seen)}
+          </>
+        )
+      }
+    </Loaded>
+  )
+}
+
+export function Total({ seen }: Props) {
+  const postage = allPostage(seen)
+  return (
+    <div class="stack tight">
+      {postage > 0 && (
+        <>
+          <p class="row spread muted">
+            Goods <span class="figure">{moneyText({ amount: goodsOf(seen.lines) })}</span>
+          </p>
+          <p class="row spread muted">
+            Postage <span class="figure">{moneyText({ amount: postage })}</span>
+          </p>
+        </>
+      )}
+      <p class="row spread total">
+        <span>Total for {counted(unitsInCart(), 'unit')}</span>
+        <strong class="figure">{totalText(seen)}</strong>
+      </p>
+      {takesDelivery(seen) && !isDeliverable(seen) && (
+        <small class="muted">Postage may be added when you have chosen the delivery.</small>
+      )}
+    </div>
+  )
+}

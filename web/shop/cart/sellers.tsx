@@ -1,0 +1,136 @@
+/** The lines of the cart by seller, each with its postage and what is in the way of its delivery. */
+import { Handshake, Store } from 'lucide-preact'
+import type { CartBody, CartLineBody } from '../../../buyer/api.ts'
+import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
+import { countryName } from '../../../common/orders/countries.ts'
+import { Button, Notice } from '../../kit/components.tsx'
+import { toastProblem } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { isolated } from '../../kit/words.ts'
+import { buyer, changeCart } from '../buyer.ts'
+import { ownSellerId, takesDelivery } from '../delivery/choice.ts'
+import { ShippingLine } from '../delivery/shipping.tsx'
+import { acceptText, CartLine, withUnits } from './line.tsx'
+
+type Props = { readonly seen: CartBody; readonly canEdit?: boolean }
+type SellerProps = Props & { readonly seller: CartSellerBody }
+
+/** At today's prices. */
+export const goodsOf = (lines: readonly CartLineBody[]): number =>
+  lines.reduce((sum, line) => sum + line.currentPrice.amount * line.quantity, 0)
+
+/** Today's. Undefined: there is no delivery, or none is possible. */
+export const postageOf = ({ postage, currentPostage }: CartSellerBody): number | undefined =>
+  (currentPostage ?? postage)?.amount
+
+export const deliveryProblem = ({ problems }: CartBody, { itemIds }: CartSellerBody) =>
+  problems.find(({ delivery, itemId }) => delivery && itemIds.includes(itemId))
+
+const linesOf = ({ lines }: CartBody, { itemIds }: CartSellerBody): CartLineBody[] =>
+  lines.filter(({ itemId }) => itemIds.includes(itemId))
+
+export function Sellers({ seen, canEdit = false }: Props) {
+  const look = canEdit ? 'card stack' : 'stack parcel'
+  const list = (lines: readonly CartLineBody[]) => (
+    <ul class="lines">
+      {lines.map((line) => (
+        <CartLine key={line.itemId} seen={seen} line={line} canEdit={canEdit} />
+      ))}
+    </ul>
+  )
+  if (!takesDelivery(seen)) return <div class={look}>{list(seen.lines)}</div>
+  const Title = canEdit ? 'h2' : 'h3'
+  return seen.sellers.map((seller) => (
+    <div key={`${seller.soldBy} ${seller.sellerId}`} class={look}>
+      <Title class="with-icon sender">
+        {seller.soldBy ? <Handshake size={18} /> : <Store size={18} />}
+        <span>
+          Sold by <bdi>{seller.name}</bdi>
+        </span>
+      </Title>
+      {list(linesOf(seen, seller))}
+      {seller.isUntracked ? (
+        <Notice tone="plain">
+          This partner cannot take your address yet, so arrange the delivery with it yourself. You
+          cannot cancel or return its items here.
+        </Notice>
+      ) : (
+        <Postage seen={seen} seller={seller} />
+      )}
+      {seen.purchaseId === null && <Note seen={seen} seller={seller} canEdit={canEdit} />}
+    </div>
+  ))
+}
+
+function Postage({ seen, seller }: SellerProps) {
+  const { pickup, freeFrom } = seller
+  const amount = postageOf(seller)
+  const sellerId = ownSellerId(seller)
+  if (amount === undefined) {
+    return sellerId === undefined || seen.delivery ? null : <ShippingLine sellerId={sellerId} />
+  }
+  const country = countryName(seen.delivery?.address?.country ?? '')
+  const lacking = freeFrom ? freeFrom.amount - goodsOf(linesOf(seen, seller)) : 0
+  return (
+    <div class="postage">
+      <span>{pickup ? `Pickup at ${isolated(pickup.name)}` : `Postage to ${country}`}</span>
+      <strong class="figure">{amount === 0 ? 'Free' : moneyText({ amount })}</strong>
+      {freeFrom && amount > 0 && lacking > 0 && (
+        <small class="muted">
+          Free from {moneyText(freeFrom)}: add {moneyText({ amount: lacking })} from this seller.
+        </small>
+      )}
+    </div>
+  )
+}
+
+function Note({ seen, seller, canEdit }: SellerProps) {
+  const { isBusy, run } = useAction(toastProblem)
+  const problem = deliveryProblem(seen, seller)
+  if (problem === undefined) return null
+  const { code, message } = problem
+  const { postage, currentPostage } = seller
+  if (postage && currentPostage) {
+    const amounts = `from ${moneyText(postage)} to ${moneyText(currentPostage)}`
+    if (code === 'PRICE_FELL') return <Notice tone="good">The postage has fallen {amounts}.</Notice>
+    const accept = (
+      <Button isBusy={isBusy} onClick={() => run(() => changeCart(() => buyer.acceptPrices(seen)))}>
+        {acceptText(seen)}
+      </Button>
+    )
+    return (
+      <Notice tone="warning" action={accept}>
+        The postage has risen {amounts}.
+      </Notice>
+    )
+  }
+  // The checkout says it where the delivery is chosen.
+  if (code === 'UNDELIVERABLE' && !canEdit) return null
+  return (
+    <Notice tone="warning">
+      <p>{message}</p>
+      <div class="row ways">
+        {code === 'UNDELIVERABLE' && (
+          <a class="button" href="/checkout">
+            Change the delivery
+          </a>
+        )}
+        <TakeOut seller={seller} />
+      </div>
+    </Notice>
+  )
+}
+
+export function TakeOut({ seller: { itemIds } }: Pick<SellerProps, 'seller'>) {
+  const { isBusy, run } = useAction(toastProblem)
+  const withoutThem = async (): Promise<CartBody> => {
+    for (const itemId of itemIds) await withUnits(itemId, 0)
+    return await buyer.cart()
+  }
+  return (
+    <Button isBusy={isBusy} onClick={() => run(() => changeCart(withoutThem))}>
+      Take out their {itemIds.length > 1 ? `${itemIds.length} items` : 'item'}
+    </Button>
+  )
+}

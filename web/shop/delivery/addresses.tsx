@@ -1,0 +1,112 @@
+/** The addresses that a buyer has used, and the page on which they can be erased. */
+import { MapPin, Trash2 } from 'lucide-preact'
+import { useState } from 'preact/hooks'
+import type { RememberedAddressBody } from '../../../buyer/api.ts'
+import { type Address, addressLines } from '../../../common/orders/address.ts'
+import { NeedsAccount } from '../../kit/account.tsx'
+import { Button, Dialog, Empty, Notice } from '../../kit/components.tsx'
+import { Heading, toast } from '../../kit/frame.tsx'
+import { Loaded, type Loading, useAction, useLoad } from '../../kit/loading.tsx'
+import { hasCode, isolated, problemText } from '../../kit/words.ts'
+import { buyer, loadCart, session } from '../buyer.ts'
+
+export const useAddresses = (): Loading<readonly RememberedAddressBody[]> =>
+  useLoad('', () => session.call(() => buyer.addresses()))
+
+export const inOneLine = (lines: readonly string[]): string => lines.map(isolated).join(', ')
+
+/** Tells the buttons of two addresses apart. */
+export const shortName = ({ name, line1 }: Address): string => inOneLine([name, line1])
+
+type Props = { readonly entry: RememberedAddressBody }
+
+export function AddressText({ entry: { address, contact } }: Props) {
+  const [name, ...place] = addressLines(address)
+  return (
+    <span class="described">
+      <strong>
+        <bdi>{name}</bdi>
+      </strong>{' '}
+      <small class="muted">{inOneLine(contact ? [...place, contact] : place)}</small>
+    </span>
+  )
+}
+
+export function EraseButton({ entry, onErased }: Props & { readonly onErased: () => void }) {
+  const [isAsked, setAsked] = useState(false)
+  return (
+    <>
+      <Button
+        look="quiet"
+        icon={Trash2}
+        label={`Erase ${shortName(entry.address)}`}
+        onClick={() => setAsked(true)}
+      />
+      {isAsked && <Erasure entry={entry} onErased={onErased} onClose={() => setAsked(false)} />}
+    </>
+  )
+}
+
+function Erasure(props: Props & { readonly onErased: () => void; readonly onClose: () => void }) {
+  const { entry, onErased, onClose } = props
+  const { isBusy, error, run } = useAction()
+  const erase = () =>
+    run(async () => {
+      await session
+        .require(() => buyer.eraseAddress(entry.id))
+        .catch((error) => (hasCode(error, 'ADDRESS_NOT_FOUND') ? undefined : Promise.reject(error)))
+      // The cart may have had it.
+      await loadCart().catch(() => undefined)
+      toast('The address is erased.')
+      onClose()
+      onErased()
+    })
+  return (
+    <Dialog title="Erase this address?" onClose={onClose}>
+      <AddressText entry={entry} />
+      <p>It also vanishes from your past orders, for you and for their sellers.</p>
+      {error !== undefined && <Notice tone="bad">{problemText(error)}</Notice>}
+      <div class="row grown">
+        <Button look="danger" isBusy={isBusy} onClick={erase}>
+          Erase it
+        </Button>
+        <Button onClick={onClose}>Keep it</Button>
+      </div>
+    </Dialog>
+  )
+}
+
+export function AddressesPage() {
+  return (
+    <NeedsAccount session={session} title="Your addresses" reason="Log in to see your addresses.">
+      <div class="stack wide column">
+        <Heading title="Your addresses" />
+        <AddressList />
+      </div>
+    </NeedsAccount>
+  )
+}
+
+function AddressList() {
+  const addresses = useAddresses()
+  return (
+    <Loaded from={addresses}>
+      {(entries) =>
+        entries.length === 0 ? (
+          <Empty icon={MapPin} title="No address is remembered">
+            <p>The checkout asks for one.</p>
+          </Empty>
+        ) : (
+          <ul class="card lines">
+            {entries.map((entry) => (
+              <li key={entry.id} class="remembered">
+                <AddressText entry={entry} />
+                <EraseButton entry={entry} onErased={addresses.reload} />
+              </li>
+            ))}
+          </ul>
+        )
+      }
+    </Loaded>
+  )
+}

@@ -1,0 +1,69 @@
+/** The state of the checkout's first step: what can be chosen, what is chosen, and how to change it. */
+import { useEffect, useState } from 'preact/hooks'
+import type { CartBody, DeliveryRequest } from '../../../buyer/api.ts'
+import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
+import type { PickupPlaceBody } from '../../../roles/api/orders.ts'
+import { useAction } from '../../kit/loading.tsx'
+import { useAddresses } from './addresses.tsx'
+import { deliver, isDeliverable, ownSellerId, takesDelivery } from './choice.ts'
+import { type Draft, keepDraft, keptDraft } from './draft.ts'
+import { useTerms } from './shipping.tsx'
+
+export type Delivering = ReturnType<typeof useDelivery>
+
+export function useDelivery(seen: CartBody) {
+  const { sellers = [], delivery } = seen
+  const addresses = useAddresses()
+  const action = useAction()
+  const { placesOf, storeOf } = usePickup(seen)
+  /** Set while the buyer writes an address instead of taking a remembered one. */
+  const [written, setWritten] = useState(keptDraft)
+  const [isSkipped, setSkipped] = useState(false)
+  const addressId = delivery?.addressId ?? undefined
+  const isListed = addresses.value?.some(({ id }) => id === addressId)
+  // Not after each choice: the list would change its order under the buyer's finger.
+  useEffect(
+    () => void (addressId && isListed === false && addresses.reload()),
+    [addressId, isListed],
+  )
+
+  const storesOf = (some: readonly CartSellerBody[]) => some.flatMap((one) => storeOf(one) ?? [])
+  const write = (draft: Draft | undefined): void => {
+    keepDraft(undefined)
+    setWritten(draft)
+  }
+  const isAllCollected = sellers.every((seller) => storeOf(seller) !== undefined)
+  const isWriting = written !== undefined && !isAllCollected
+  return {
+    ...{ addresses, addressId, written, write, placesOf, storeOf, isAllCollected },
+    isBusy: action.isBusy,
+    error: action.error,
+    /** Only now may the card be asked for. */
+    isSettled: !takesDelivery(seen) || (delivery ? isDeliverable(seen) && !isWriting : isSkipped),
+    /** For a marketplace that takes no address yet, because it is being upgraded. */
+    isSkipped: isSkipped && !delivery,
+    skip: () => setSkipped(true),
+    shipTo: (to: DeliveryRequest) =>
+      action.run(async () => {
+        await deliver({ ...to, pickup: storesOf(sellers) })
+        write(undefined)
+      }),
+    /** Without a store, the seller ships. */
+    collect(seller: CartSellerBody, storeId?: number) {
+      const others = storesOf(sellers.filter((one) => one !== seller))
+      const pickup = storeId === undefined ? others : [...others, storeId]
+      return action.run(() => deliver({ addressId, pickup }))
+    },
+  }
+}
+
+function usePickup({ sellers = [], delivery }: CartBody) {
+  const terms = useTerms(sellers.flatMap((seller) => ownSellerId(seller) ?? []))
+  const placesOf = (seller: CartSellerBody): readonly PickupPlaceBody[] =>
+    terms.get(ownSellerId(seller) ?? -1)?.pickup ?? (seller.pickup ? [seller.pickup] : [])
+  // The cart does not name a chosen store that lacks the units.
+  const storeOf = (seller: CartSellerBody): number | undefined =>
+    (seller.pickup ?? placesOf(seller).find(({ storeId }) => delivery?.pickup.includes(storeId)))
+      ?.storeId
+  return { placesOf, storeOf }
+}

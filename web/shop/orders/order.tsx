@@ -1,0 +1,137 @@
+/** One order: where its units are, what it has, and what the buyer can still do. */
+import { CircleX, Clock, Copy, MapPin, Store, Truck, Undo2 } from 'lucide-preact'
+import { useRef, useState } from 'preact/hooks'
+import { addressLines } from '../../../common/orders/address.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
+import { Button } from '../../kit/components.tsx'
+import { toast } from '../../kit/frame.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { OrderBadges, unitsText } from '../../kit/orders.tsx'
+import { timeText } from '../../kit/words.ts'
+import { inOneLine } from '../delivery/addresses.tsx'
+import { Line } from '../items.tsx'
+import { isAbout, type Refund, Refunds } from './refunds.tsx'
+import { RequestDialog, type RequestKind } from './request.tsx'
+import { Vote } from './vote.tsx'
+import { cancellable, returnable, type Whereabouts, whereaboutsOf } from './whereabouts.ts'
+
+type Props = { readonly order: OrderBody }
+
+/** `refunds`: those of its purchase. */
+export function Order({
+  order,
+  refunds,
+  onChange,
+}: Props & { readonly refunds: readonly Refund[]; readonly onChange: () => void }) {
+  const { id, sellerName, lines, postage } = order
+  const [asked, setAsked] = useState<RequestKind>()
+  const mayCancel = !order.isUntracked && cancellable(order).length > 0
+  const mayReturn = !order.isUntracked && returnable(order).length > 0
+  return (
+    <section class="order stack" aria-label={`Order ${id}`}>
+      <div class="row spread">
+        <h3>
+          Sold by <bdi>{sellerName}</bdi> <small class="muted figure">Order {id}</small>
+        </h3>
+        {!order.isUntracked && (
+          <div class="row">
+            <OrderBadges order={order} />
+          </div>
+        )}
+      </div>
+      <ul class="whereabouts">
+        {whereaboutsOf(order).map((entry, place) => (
+          <Entry key={place} entry={entry} order={order} />
+        ))}
+        {order.state !== 'cancelled' && !order.isUntracked && <Destination order={order} />}
+      </ul>
+      <ul class="lines">
+        {lines.map(({ itemId, name, quantity, cancelled, price }) => (
+          <Line key={itemId} {...{ itemId, name, quantity }} amount={price.amount}>
+            {cancelled < quantity && <Vote itemId={itemId} />}
+          </Line>
+        ))}
+      </ul>
+      {postage.amount > 0 && (
+        <p class="postage">
+          Postage <strong class="figure">{moneyText(postage)}</strong>
+        </p>
+      )}
+      <Refunds refunds={refunds.filter((refund) => isAbout(refund, order))} lines={lines} />
+      {(mayCancel || mayReturn) && (
+        <div class="row">
+          {mayCancel && <Button onClick={() => setAsked('cancel')}>Cancel items</Button>}
+          {mayReturn && <Button onClick={() => setAsked('return')}>Return items</Button>}
+        </div>
+      )}
+      {asked && (
+        <RequestDialog kind={asked} {...{ order, onChange }} onClose={() => setAsked(undefined)} />
+      )}
+    </section>
+  )
+}
+
+const icons = { waiting: Clock, store: Store, shipped: Truck, cancelled: CircleX, return: Undo2 }
+
+function Entry({ entry, order: { lines } }: Props & { readonly entry: Whereabouts }) {
+  const { kind, title, units, notes = [], trackingNumber, at } = entry
+  const Icon = icons[kind]
+  const isWhole = lines.every((line) =>
+    units.some(({ itemId, quantity }) => itemId === line.itemId && quantity === line.quantity),
+  )
+  const details = [isWhole ? '' : unitsText({ lines }, units), at ? timeText(at) : '']
+  return (
+    <li class={`with-icon ${kind}`}>
+      <Icon size={20} />
+      <div class="described">
+        <strong>{title}</strong>
+        {[details.filter(Boolean).join(' · '), ...notes].filter(Boolean).map((note) => (
+          <small key={note} class="muted">
+            {note}
+          </small>
+        ))}
+        {trackingNumber && <TrackingNumber text={trackingNumber} />}
+      </div>
+    </li>
+  )
+}
+
+function TrackingNumber({ text }: { readonly text: string }) {
+  const code = useRef<HTMLElement>(null)
+  async function copy(): Promise<void> {
+    try {
+      await navigator.clipboard.writeText(text)
+    } catch {
+      // Pages without https have no clipboard, but may copy what is selected.
+      if (code.current) getSelection()?.selectAllChildren(code.current)
+      if (!document.execCommand('copy')) return toast('It is selected for you to copy.', 'plain')
+    }
+    toast('The tracking number is copied.')
+  }
+  return (
+    <div class="tracking">
+      <code ref={code} dir="auto">
+        {text}
+      </code>
+      <Button look="quiet" icon={Copy} label="Copy the tracking number" onClick={copy} />
+    </div>
+  )
+}
+
+function Destination({ order }: Props) {
+  return (
+    <li class="with-icon muted">
+      <MapPin size={20} />
+      <small>{destinationText(order)}</small>
+    </li>
+  )
+}
+
+function destinationText({ delivery, pickup, address, state }: OrderBody): string {
+  if (pickup) {
+    return `Pickup at ${inOneLine([pickup.name, pickup.where].filter(Boolean))}`
+  }
+  if (address) return `To ${inOneLine(addressLines(address))}`
+  if (delivery === 'shipping') return 'The address is erased.'
+  return `You have given no address${state === 'open' ? ', so the seller may cancel it' : ''}.`
+}

@@ -1,0 +1,122 @@
+/** The dialog in which a buyer cancels units of an order, or asks to return some. */
+import { useRef, useState } from 'preact/hooks'
+import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
+import { newKey } from '../../kit/client-runtime.ts'
+import { Button, Dialog, Field, Form, Notice } from '../../kit/components.tsx'
+import { toast } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import {
+  counted,
+  fieldProblem,
+  formProblem,
+  hasCode,
+  isolated,
+  isUndecided,
+} from '../../kit/words.ts'
+import { buyer, session } from '../buyer.ts'
+import { Stepper } from '../stepper.tsx'
+import { cancellable, returnable } from './whereabouts.ts'
+
+const kinds = {
+  cancel: {
+    title: 'Cancel order',
+    offer: cancellable,
+    send: buyer.cancelOrder,
+    label: 'Reason (optional)',
+    terms: 'You get their price back, and the postage too if nothing at all is shipped.',
+    verb: 'Cancel',
+    outcome: ({ cancellation }: OrderBody) =>
+      cancellation?.state === 'requested'
+        ? 'You have asked to cancel. The order will show the answer.'
+        : 'It is cancelled. Your money is on its way back.',
+  },
+  return: {
+    title: 'Return from order',
+    offer: returnable,
+    send: buyer.requestReturn,
+    label: 'Reason',
+    terms: 'The seller decides, and answers here. A return does not refund the postage.',
+    verb: 'Ask to return',
+    outcome: () => 'The seller has your request.',
+  },
+}
+
+export type RequestKind = keyof typeof kinds
+
+type Props = {
+  readonly kind: RequestKind
+  readonly order: OrderBody
+  /** The order has changed, or may have. */
+  readonly onChange: () => void
+  readonly onClose: () => void
+}
+
+export function RequestDialog({ kind, order, onChange, onClose }: Props) {
+  const { title, offer, send, label, terms, verb, outcome } = kinds[kind]
+  // As when it was opened. If the order changes meanwhile, the server says what no longer works.
+  const [offered] = useState(() => offer(order))
+  const [wanted, setWanted] = useState(offered)
+  const lines = wanted.filter(({ quantity }) => quantity > 0)
+  const count = lines.reduce((sum, { quantity }) => sum + quantity, 0)
+  /** Kept while a request has no answer, so that trying again does not take more units. */
+  const key = useRef(newKey())
+  const { isBusy, error, run } = useAction((error) => {
+    if (!isUndecided(error)) key.current = newKey()
+  })
+  const submit = (text: (name: string) => string) =>
+    run(async () => {
+      const body = { lines, reason: text('reason') }
+      const sent = session.require(() => send(order.id, body, { idempotencyKey: key.current }))
+      toast(outcome(await sent.finally(onChange)))
+      onClose()
+    })
+  const problem = hasCode(error, 'IDEMPOTENCY_MISMATCH')
+    ? 'Your first request has arrived after all. Please close this, and look at the order.'
+    : formProblem(error)
+  return (
+    <Dialog title={`${title} ${order.id}`} onClose={onClose}>
+      <Form onSubmit={submit}>
+        <Units {...{ order, offered, wanted }} onChange={setWanted} />
+        <Field
+          label={label}
+          name="reason"
+          dir="auto"
+          autocomplete="off"
+          required={kind === 'return'}
+          hint={terms}
+          problem={fieldProblem(error, 'reason')}
+        />
+        {problem && <Notice tone="bad">{problem}</Notice>}
+        <Button type="submit" look="primary" isBusy={isBusy} isOff={count === 0}>
+          {verb} {counted(count, 'unit')}
+        </Button>
+      </Form>
+    </Dialog>
+  )
+}
+
+type UnitsProps = Pick<Props, 'order'> & {
+  readonly offered: OrderUnits
+  readonly wanted: OrderUnits
+  readonly onChange: (wanted: OrderUnits) => void
+}
+
+function Units({ order, offered, wanted, onChange }: UnitsProps) {
+  return offered.map(({ itemId, quantity: max }, place) => {
+    const name = order.lines.find((line) => line.itemId === itemId)?.name ?? itemId
+    return (
+      <div key={itemId} class="units">
+        <bdi>{name}</bdi>
+        {(offered.length > 1 || max > 1) && (
+          <Stepper
+            label={`Units of ${isolated(name)}`}
+            value={wanted[place]?.quantity ?? 0}
+            min={offered.length > 1 ? 0 : 1}
+            max={max}
+            onChange={(quantity) => onChange(wanted.with(place, { itemId, quantity }))}
+          />
+        )}
+      </div>
+    )
+  })
+}

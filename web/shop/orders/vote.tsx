@@ -1,0 +1,39 @@
+/** The buyer's vote on an item that was bought. */
+import { signal } from '@preact/signals'
+import { ThumbsDown, ThumbsUp } from 'lucide-preact'
+import { Button } from '../../kit/components.tsx'
+import { toastProblem } from '../../kit/frame.tsx'
+import { useAction, useLoad } from '../../kit/loading.tsx'
+import { buyer, session } from '../buyer.ts'
+
+/** An item may be in several purchases, and they all show its one vote. */
+const votesCast = signal(0)
+
+export function Vote({ itemId }: { readonly itemId: string }) {
+  const { value: vote, isBusy: isLoading } = useLoad(`${itemId} ${votesCast.value}`, () =>
+    session.call(() => buyer.ownVote(itemId)),
+  )
+  const { isBusy, run } = useAction(toastProblem)
+  const cast = (wanted: 'up' | 'down') =>
+    run(async () => {
+      await session
+        .require(() => buyer.giveFeedback(itemId, wanted))
+        .finally(() => {
+          votesCast.value += 1
+        })
+    })
+  const button = (own: 'up' | 'down') => ({
+    'aria-pressed': vote === own,
+    isOff: isBusy || isLoading || Boolean(vote),
+    onClick: () => cast(own),
+  })
+  return (
+    <div class="row below">
+      <Button icon={ThumbsUp} label="Vote up" {...button('up')} />
+      <Button icon={ThumbsDown} label="Vote down" {...button('down')} />
+      <small class="muted" aria-live="polite">
+        {vote ? `You voted ${vote}.` : vote === null && 'How is it? You have one vote.'}
+      </small>
+    </div>
+  )
+}
