@@ -108,7 +108,8 @@ export function deliveryTests(town: () => Town): void {
     const { id, purchaseId } = await order(2, { pickup: [chosen.id] })
     expect(await placesOf(purchaseId)).toEqual([`offered ${chosen.id}`, 'warehouse'])
     expect((await seller.listStoreOrders()).items).toMatchObject([{ orderId: id }, { orderId: id }])
-    expect((await at(chosen, `accept ${id}`)).stdout).toContain(`asks for order ${id}.`)
+    await answer(chosen, 'accept')
+    expect((await at(chosen, 'orders')).stdout).toContain(`asks for order ${id}.`)
     await answer(chosen, 'hand-over')
     expect((await seller.shipOrder(id)).state).toBe('shipped')
   })
@@ -117,7 +118,9 @@ export function deliveryTests(town: () => Town): void {
     const { open, order, placesOf } = await town().newTrade(3)
     const [first, second] = [await open({ online: 2 }), await open({ online: 1 })]
     const { id, purchaseId } = await order(3, toAda)
+    await second.link.catchUp()
     expect((await at(second, `accept ${id}`)).stdout).toContain(`Order ${id} (part `)
+    await second.link.catchUp()
     expect(await placesOf(purchaseId)).toEqual([`offered ${first.id}`, `accepted ${second.id}`])
   })
 }

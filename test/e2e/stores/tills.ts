@@ -7,7 +7,7 @@ import { clientFor, send } from '../../../till/link.ts'
 import { command } from '../commands.ts'
 import { password } from '../../../demo/people.ts'
 import { uniqueName } from '../people.ts'
-import type { Town } from './town.ts'
+import { type Town, toAda } from './town.ts'
 
 export function tillTests(town: () => Town): void {
   const asSeller = (words: string) => command(town().cluster, 'seller', ...words.split(' '))
@@ -134,6 +134,21 @@ export function tillTests(town: () => Town): void {
     expect(await json('stores')).toMatchObject([{ mustCount: true }])
     await till(`count ${itemId} 5`)
     expect(await books()).toMatchObject({ own: 3, online: 2, corrected: -2, mustCount: false })
+  })
+
+  it('and the warehouse share an order, whose seller ends one part at a time [T11]', async () => {
+    const { open, order, seller, sellerName } = await town().newTrade(3)
+    await open({ online: 1 })
+    const { id } = await order(3, toAda)
+    const part = (await seller.listStoreOrders()).items[0]?.id
+    await asSeller(`login ${sellerName} --password-file ${fileWith(password)}`)
+    expect((await asSeller('stores orders')).stdout).toContain(`${id} (part ${part})`)
+    expect(await asSeller(`stores delivered ${part}`)).toMatchObject({
+      stdout: `Order ${id} (part ${part}): the part with 2 × Desk Lamp is delivered.\n`,
+      stderr: expect.stringContaining(`Order ${id} is still open: 1 × Desk Lamp.`),
+    })
+    await asSeller(`stores cancel ${id}`)
+    expect((await seller.getOrder(id)).lines).toMatchObject([{ shipped: 2, cancelled: 1 }])
   })
 
   it('gives the same answer to a report that is repeated, at once or late [T4]', async () => {

@@ -1,0 +1,22 @@
+import { expect, it } from 'vitest'
+import { showOffer, type Whole } from './messages.ts'
+import type { StoreOrderRow } from './tables.ts'
+
+const part: StoreOrderRow = {
+  ...{ id: 15, order_id: 12, seller_id: 1, purchase_id: 'p1', store_id: 3, offer: 4 },
+  ...{ state: 'accepted', passed_by: [], setback: null, placed_at_ms: 0, due_at_ms: null },
+  lines: [{ sale: 1, serial: 1, category: 2, name: 'Lamp', quantity: 2 }],
+}
+
+function asking(serial: number, quantity: number): Whole {
+  const cancel_request = { lines: [{ serial, quantity }], reason: '' }
+  return { id: 12, address_id: 'a1', pickup: null, is_restored: false, cancel_request }
+}
+
+it('a till is asked to cancel only if giving up its part would grant something', () => {
+  expect(showOffer(part, asking(1, 3)).cancelRequest).toBe('all')
+  expect(showOffer(part, asking(1, 1)).cancelRequest).toBe('some')
+  expect(showOffer(part, asking(2, 1)).cancelRequest).toBeUndefined()
+  expect(showOffer({ ...part, state: 'offered' }, asking(1, 1)).cancelRequest).toBeUndefined()
+  expect(showOffer(part, { ...asking(1, 1), is_restored: true }).cancelRequest).toBeUndefined()
+})
