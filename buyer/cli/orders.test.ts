@@ -2,8 +2,12 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { AWAITS_UPGRADE } from '../../platform/http/problem.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { type Answers, commandLine, order, usd } from '../../roles/testing/command-line.ts'
+import type { BuyerClient, CartBody } from '../api.ts'
 import { runCli } from '../cli.ts'
+import { withDelivery } from './delivery-questions.ts'
 
 const buyer = (answers: Answers) => commandLine('buyer', runCli, answers)
 const oneMug = [{ itemId: '2-1', quantity: 1 }]
@@ -51,6 +55,16 @@ describe('deliver', () => {
 })
 
 describe('buy', () => {
+  it('goes on without an address while a group awaits its upgrade, but not in an outage', async () => {
+    const empty = { sellers: [] } as unknown as CartBody
+    const refusedWith = (detail: string) => {
+      const addresses = () => Promise.reject(new ApiProblem(503, { code: 'UNAVAILABLE', detail }))
+      return withDelivery({ addresses } as unknown as BuyerClient, empty)
+    }
+    expect(await refusedWith(AWAITS_UPGRADE)).toBe(empty)
+    await expect(refusedWith('No server answers')).rejects.toThrow('No server answers')
+  })
+
   it('names a seller who does not ship there before it needs a card', async () => {
     const problems = [{ code: 'UNDELIVERABLE', message: 'Ann does not ship to Peru.' }]
     const { code, said } = await (await buyer({ 'GET /v1/cart': { ...cart, problems } })).run('buy')

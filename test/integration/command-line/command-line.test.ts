@@ -64,6 +64,9 @@ let price = item.price
 let accepted = item.price
 /** The servers cannot compare versions yet. */
 let isUpgrading = false
+/** Undefined: the servers are of 0.2.0. */
+let deliveries: 'taken' | 'only at some servers' | undefined
+let delivery: object | null = null
 let servers: Server[] = []
 let terminals: Terminal[] = []
 let folder = ''
@@ -88,6 +91,10 @@ function answer(
   if (route === 'GET /v1/bought-together') return [200, { items: [] }]
   if (route === 'GET /v1/categories') return [200, { items: [{ id: 2, name: 'Clothing' }] }]
   if (url === `/v1/items/${hostileItem.id}`) return [200, hostileItem]
+  if (route === 'GET /v1/addresses') {
+    return deliveries === 'taken' ? [200, { items: [] }] : [404, { code: 'ROUTE_NOT_FOUND' }]
+  }
+  if (route === 'PUT /v1/cart/delivery') delivery = JSON.parse(body)
   const pricesVersion = `${units} at ${price.amount}`
   if (route === 'POST /v1/cart/prices') {
     if (!isUpgrading && JSON.parse(body).pricesVersion !== pricesVersion) {
@@ -115,6 +122,7 @@ function answer(
     200,
     {
       ...{ lines, version, pricesVersion, total, saved: false, problems },
+      ...(deliveries && { sellers: [], delivery }),
       purchaseId: isOpen ? purchase.id : null,
     },
   ]
@@ -163,7 +171,7 @@ function runProcess(words: readonly string[], input = ''): Promise<Run> {
 
 beforeEach(async () => {
   ;[units, buying, isOpen, haveSessionsEnded, price] = [0, 'at once', false, false, item.price]
-  ;[accepted, isUpgrading] = [item.price, false]
+  ;[accepted, isUpgrading, deliveries, delivery] = [item.price, false, undefined, null]
   ;[servers, terminals] = [[], []]
   folder = temporaryFolder()
   writeFileSync(join(folder, 'password'), `${password}\n`)
@@ -283,6 +291,43 @@ describe('the prompt', needs(pseudoTerminal), () => {
     haveSessionsEnded = true
     await buyer().see(/to begin[\s\S]*buyer \(not logged in\)/)
     expect(stateFiles()).toEqual([])
+  })
+
+  it('asks where to deliver before it asks for a card, if the marketplace takes that', async () => {
+    await run('login', 'bob', '--password-file', join(folder, 'password'))
+    units = 2
+    const terminal = buyer()
+    const reachCard = async (before = ''): Promise<void> => {
+      await terminal.see(new RegExp(`${before}.*Name on the card`, 's'))
+      terminal.type('\u0003')
+      await terminal.see('2 in cart')
+    }
+    await terminal.see('2 in cart')
+    terminal.type('buy\r')
+    await reachCard()
+
+    deliveries = 'only at some servers'
+    terminal.type('buy\r')
+    await reachCard('cannot take an address until')
+
+    deliveries = 'taken'
+    terminal.type('buy\r')
+    const answers = {
+      'full name': '李明',
+      Street: '1 Quay',
+      Flat: '',
+      City: 'Cork',
+      State: '',
+      Postal: '007',
+      Country: 'Ireland',
+      Phone: '',
+    }
+    for (const [question, text] of Object.entries(answers)) {
+      await terminal.see(question)
+      terminal.type(`${text}\r`)
+    }
+    await reachCard('To 李明, 1 Quay, Cork 007, Ireland')
+    expect(delivery).toMatchObject({ address: { name: '李明', postalCode: '007', country: 'IE' } })
   })
 
   it('names the purchase that it waits for; Ctrl-C ends the wait, not the prompt', async () => {
