@@ -1,5 +1,5 @@
 /** The commands that ship and cancel the units of an order. */
-import { z } from 'zod'
+import type { z } from 'zod'
 import { type Outcome, refuse } from '../../common/errors.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'

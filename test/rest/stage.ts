@@ -139,6 +139,7 @@ function replyTo(role: Role, { nothingFound = false, isUnreachable = false }: Fa
     replayed: false,
     // So that the server also records activity.
     needsTouch: true,
+    parts: [],
     idleTimeoutSeconds: 300,
     lastActivityMs: 1_000,
     found: !nothingFound,
