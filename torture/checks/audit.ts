@@ -11,6 +11,8 @@ import type { Side } from '../clients/consortium.ts'
 import type { Everybody } from '../clients/everybody.ts'
 import type { RecordedCall } from '../clients/history.ts'
 import type { Login } from '../../demo/people.ts'
+import type { OrderBody } from '../../roles/api/orders.ts'
+import type { SellerClient } from '../../seller/api.ts'
 import { closeTheDay } from '../clients/tills.ts'
 import { readRows, type TortureCluster } from '../cluster/cluster.ts'
 import {
@@ -24,6 +26,7 @@ import {
 import { auditBooks } from './books.ts'
 import { type Check, counted, explained } from './check.ts'
 import { auditConsortium } from './consortium.ts'
+import { answersStay, fairPostage, moneyAddsUp, oneWinsEachRace } from './orders.ts'
 import { putUpIsCounted, putUpSql, readOrders, writesAreThere } from './stock.ts'
 import { auditStores } from './stores.ts'
 
@@ -40,7 +43,7 @@ export type AuditOptions = {
 
 export async function audit(
   cluster: TortureCluster,
-  { market, trade, consortium }: Everybody,
+  { market, deliveries, trade, consortium }: Everybody,
   { calmSinceUnixMs, settleWithinMs, calls }: AuditOptions,
 ): Promise<{ checks: Check[]; figures: Record<string, number> }> {
   const late = await untilSettled(cluster, settleWithinMs)
@@ -51,6 +54,7 @@ export async function audit(
   for (const { login, client } of market.shoppers) {
     purchases.push(...(await purchasesOf(client, login)))
   }
+  const sellersOrders = (await Promise.all(deliveries.sellers.map(ordersOf))).flat()
   const orders = await readOrders(trade.businesses)
   const writes = await writesAreThere(market.offers, purchases, trade.refunds)
   const stores = await auditStores(market.stores, purchases)
@@ -71,10 +75,15 @@ export async function audit(
 
   const completed = all.filter(isCompleted)
   const lines = completed.flatMap((purchase) => purchase.lines)
+  const postage = completed.reduce((sum, purchase) => sum + purchase.postage.amount, 0)
   const figures = {
     purchases: completed.length,
     'failed purchases': all.length - completed.length,
     refunds: completed.flatMap(({ refunds }) => refunds).length,
+    shipments: sellersOrders.flatMap(({ shipments }) => shipments).length,
+    cancellations: sellersOrders.filter(({ cancellation }) => cancellation !== null).length,
+    returns: sellersOrders.flatMap(({ returns }) => returns).length,
+    races: deliveries.races.length,
     'orders of partners': trade.businesses.reduce((sum, one) => sum + one.delivered.size, 0),
     'purchases across marketplaces': [...imports, ...exports].filter(isCompleted).length,
     ...stores.figures,
@@ -92,11 +101,20 @@ export async function audit(
     [
       'Money and units add up',
       [
-        counted(amountOf(lines), 'cents charged'),
+        counted(amountOf(lines), 'cents for goods'),
+        counted(postage, 'for postage'),
         counted(unitsIn([...lines, ...orders.lines]), 'units sold online'),
         counted(books.covered.items ?? 0, 'items'),
       ].join(', '),
-      books.wrong,
+      [...books.wrong, ...moneyAddsUp(purchases, sellersOrders)],
+    ],
+    [
+      'Each unit is either shipped or cancelled, for good',
+      told('shipments', 'cancellations', 'returns', 'races'),
+      [
+        ...answersStay(deliveries.answers, sellersOrders),
+        ...oneWinsEachRace(deliveries.races, sellersOrders),
+      ],
     ],
     ['Stores agree with their tills', told('receipts', 'orders delivered'), stores.wrong],
     ['Both marketplaces agree', told('purchases across marketplaces'), trades],
@@ -105,6 +123,7 @@ export async function audit(
       `${counted(market.searches.length, 'searches')}, and each purchase`,
       [
         ...fairPrices(market.offers, market.attempts),
+        ...fairPostage(market.attempts, sellersOrders),
         ...freshSearches(market.offers, market.searches),
       ],
     ],
@@ -130,6 +149,12 @@ async function purchasesOf(client: BuyerClient, login: Login): Promise<PurchaseB
   )
 }
 
+async function ordersOf(seller: SellerClient): Promise<OrderBody[]> {
+  return await allPages(await seller.listOrders({ limit: 100 }), (next) =>
+    seller.nextPage<OrderBody>(next),
+  )
+}
+
 /** P12. It reads the database, because a request of a client could help a purchase along. */
 async function untilSettled(cluster: TortureCluster, settleWithinMs: number): Promise<string[]> {
   for (const giveUpAtMs = performance.now() + settleWithinMs; ; await sleep(pollMs)) {
@@ -139,14 +164,15 @@ async function untilSettled(cluster: TortureCluster, settleWithinMs: number): Pr
   }
 }
 
-/** Orders first: each is closed only when its refund is there. */
+/** Orders list a refund until it has ended. The refund of a sale may make one due as it ends. */
 async function readOpen(cluster: TortureCluster): Promise<string[]> {
   const open = (table: string) =>
     `SELECT id, state FROM state.${table} WHERE state NOT IN ('completed', 'failed')`
-  const orders = `SELECT id, state FROM state.store_orders WHERE state = 'refunding'`
+  const orders = `SELECT id, state FROM state.store_orders WHERE state = 'refunding'
+    UNION SELECT id, 'due to be refunded' FROM state.seller_orders WHERE is_due`
   return [
-    ...(await readRows(cluster, 'products', orders)),
     ...(await readRows(cluster, 'customers', `${open('purchases')} UNION ${open('refunds')}`)),
+    ...(await readRows(cluster, 'products', orders)),
   ].map(({ id, state }) => `${id} is ${state}`)
 }
 

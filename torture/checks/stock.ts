@@ -44,7 +44,7 @@ export async function writesAreThere(
     expectEqual(wrong, `votes up on ${id}`, item.feedback.up, votes.up)
     expectEqual(wrong, `votes down on ${id}`, item.feedback.down, votes.down)
   }
-  // Those with a reason are of orders that no store could deliver.
+  // Those with a reason were made by orders.
   const recorded = refundsOf(purchases).filter(({ reason }) => reason === undefined)
   const lack = (some: readonly RefundBody[], others: readonly RefundBody[], how: string) => {
     const ids = new Set(others.map(({ id }) => id))

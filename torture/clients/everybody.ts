@@ -4,12 +4,14 @@ import type { FaultRecord } from '../faults/schedule.ts'
 import { type Consortium, openConsortium } from './consortium.ts'
 import { type Contention, contendForCarts, contendForItems } from './contention.ts'
 import { type Market, openMarket } from './market.ts'
+import { type Deliveries, openDeliveries } from './orders.ts'
 import { type MarketSize, type Round, type Stage, withOwnRandom } from './people.ts'
 import { Sessions } from './sessions.ts'
 import { openTrade, type Trade } from './trade.ts'
 
 export type Everybody = {
   readonly market: Market
+  readonly deliveries: Deliveries
   readonly trade: Trade
   readonly consortium: Consortium
   readonly items: Contention
@@ -33,7 +35,10 @@ export async function gatherEverybody(
   const items = await contendForItems(withOwnRandom(stage))
   const carts = await contendForCarts(withOwnRandom(stage))
   const sessions = new Sessions(withOwnRandom(stage), faults)
-  const rounds = [market, trade, consortium, items, carts].flatMap((some) => some.rounds)
+  const deliveries = await openDeliveries(market, withOwnRandom(stage))
+  const rounds = [market, deliveries, trade, consortium, items, carts].flatMap(
+    (some) => some.rounds,
+  )
   rounds.push(...(await sessions.open()))
 
   let isStopped = false
@@ -49,5 +54,5 @@ export async function gatherEverybody(
     isStopped = true
     await working
   }
-  return { market, trade, consortium, items, carts, sessions, failed, stop }
+  return { market, deliveries, trade, consortium, items, carts, sessions, failed, stop }
 }

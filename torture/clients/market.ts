@@ -6,6 +6,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type BuyerClient, createBuyerClient, type PurchaseBody } from '../../buyer/api.ts'
 import type { CartBody } from '../../buyer/api/bodies.ts'
+import type { DeliveryRequest } from '../../buyer/api/delivery-bodies.ts'
 import { pick } from '../../common/random.ts'
 import { createSellerClient } from '../../seller/api.ts'
 import type { ItemBody, PageBody } from '../../roles/api/bodies.ts'
@@ -72,7 +73,12 @@ export async function openMarket(stage: Stage & MarketSize): Promise<Market> {
     const twin = createBuyerClient({ servers: report.buyers, token: client.token })
     shoppers.push({ login, client, twin })
   }
-  const records: Records = { offers, attempts: [], searches: [] }
+  const records: Records = {
+    offers,
+    deliveries: deliveriesWith(stores),
+    attempts: [],
+    searches: [],
+  }
   const rounds = [
     ...offers.map((offer) => {
       const person = withOwnRandom(stage)
@@ -124,8 +130,19 @@ async function sellOnce(offer: Offer, addsUnits: boolean, { random, history }: S
   if (outcome.ok) offer.putUp += change
 }
 
+/** Mostly to where all sellers ship. The seller without stores needs an address for pickup, too. */
+function deliveriesWith({ all }: Stores): DeliveryRequest[] {
+  const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder', country: 'US' }
+  return [
+    ...Array<DeliveryRequest>(6).fill({ address }),
+    { address: { ...address, city: 'Köln', country: 'DE' } },
+    ...all.slice(0, 1).map(({ id }) => ({ address, pickup: [id] })),
+  ]
+}
+
 type Records = {
   readonly offers: readonly Offer[]
+  readonly deliveries: readonly DeliveryRequest[]
   readonly attempts: PurchaseAttempt[]
   readonly searches: Search[]
 }
@@ -139,6 +156,10 @@ async function shopOnce({ login, client, twin }: Shopper, records: Records, pers
     const { id } = pick(offers, random)
     const quantity = random.integer(1, 3)
     await history.call('add to a cart', (key) => client.addToCart(id, quantity, key))
+  }
+  if (random.next() < 0.8) {
+    const delivery = pick(records.deliveries, random)
+    await history.call('choose a delivery', (key) => client.setDelivery(delivery, key))
   }
   let cart = await history.require('look at a cart', () => client.cart())
   if (random.next() < 0.7) {

@@ -14,7 +14,7 @@ const flags = ['--seed', '3053', '--minutes', '2', '--rate', '40', '--fault-max'
 const timeout = 30 * 60_000
 const missing = missingForHosts()
 
-it('torture on four machines finds nothing [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9, K1, S4, R3, O11, U3, U11]', {
+it('torture on four machines finds nothing [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9, K1, S4, R3, O11, U3, U11, J4, J11]', {
   ...needs(missing),
   timeout,
 }, async () => {
@@ -41,7 +41,13 @@ function expectBusyAndDisturbed(
   expect(figures['failed purchases']).toBeGreaterThan(0)
   expect(figures.receipts).toBeGreaterThan(10)
   expect(figures['orders delivered']).toBeGreaterThan(0)
-  for (const name of ['refunds', 'orders of partners', 'purchases across marketplaces']) {
+  for (const name of [
+    'refunds',
+    'races',
+    'returns',
+    'orders of partners',
+    'purchases across marketplaces',
+  ]) {
     expect(figures[name], name).toBeGreaterThan(0)
   }
   expect(calls.unknown).toBeGreaterThan(0)
