@@ -62,7 +62,8 @@ describe('the data of version 2', () => {
     // The saved cart has the phone case of the declined purchase.
     expect((await buyer.cart()).lines.map(({ name }) => name)).toEqual(['华为手机壳'])
     const cart = await buyer.addToCart(items[0]?.id ?? '', 1)
-    expect((await buyer.buy(cart, goodCard)).state).toBe('completed')
+    const { id: purchaseId } = await buyer.buy(cart, goodCard)
+    expect((await buyer.listOrders()).items).toMatchObject([{ purchaseId, state: 'open' }])
     expect((await buyer.me()).itemsPurchased).toBe(5)
   })
 })
@@ -119,6 +120,11 @@ describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way)
       const expected = { body: isHeldUp ? asRestored(body as PageBody<StoreOrderBody>) : body }
       expect(answer, `${request.method} ${request.path}`).toMatchObject({ ...expected, isReplayed })
     }
+  })
+
+  it('has sales, but no orders to ship [J1]', async () => {
+    expect((await seller.listSales()).items).not.toEqual([])
+    expect([(await seller.listOrders()).items, (await buyer.listOrders()).items]).toEqual([[], []])
   })
 
   it('shows the seller each SKU, and knows which ones are in use', async () => {

@@ -13,6 +13,7 @@ import { startCluster, type TestCluster } from '../../../torture/cluster/tempora
 import { differences } from '../../../torture/cluster/databases.ts'
 import { commandLineTests } from './older/command-lines.ts'
 import { expectOneEffect, type Keyed, useEveryKey } from './older/keys.ts'
+import { beginOrderTrial, type OrderTrial } from './older/orders.ts'
 import { copiesMax, partnerTests } from './older/partner.ts'
 import { lamp, password } from '../../../demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
@@ -31,6 +32,7 @@ let release: Release
 let cluster: TestCluster
 let partner: TestCluster
 let keyed: Keyed
+let trial: OrderTrial
 
 async function startPartner(): Promise<TestCluster> {
   const options = asPartnerOf(nord, sud)
@@ -49,6 +51,14 @@ function bringThisVersion(): void {
     `${files} | tar -c --null --ignore-failed-read --exclude dist/.compiled -T - dist | tar -x -C "$1"`,
     installed.folder,
   )
+}
+
+/** Resolves with what the command has said. */
+async function restart(...only: readonly string[]): Promise<string> {
+  const words = ['restart', '--rolling', '--timeout', '600', ...only]
+  const { status, stderr } = await cluster.agoraMeanwhile(words)
+  expect(status, stderr).toBe(0)
+  return stderr
 }
 
 async function backUp(name: string): Promise<unknown> {
@@ -80,14 +90,19 @@ describe('a marketplace that runs the latest release', needs(history(oldRelease)
     keyed = await useEveryKey(cluster.report)
     const login = 'seller login ann --profile before --password-file -'.split(' ')
     expect(release.agora(cluster, login, password).status).toBe(0)
+    trial = await beginOrderTrial(cluster.report)
     const workload = await startWorkload(cluster.report, { sellers: 1, buyers: 2, restMs: 250 })
     await until(() => workload.acknowledged > 20, 'the clients work')
     const before = cluster.processes().map(({ pid }) => pid)
     bringThisVersion()
-    const restart = ['restart', '--rolling', '--timeout', '600']
-    const { status, stderr } = await cluster.agoraMeanwhile(restart)
-    expect(stderr).toContain('payment is running again')
-    expect(status).toBe(0)
+    // Out of turn, as after a crash: a process returns with the new version.
+    await restart('buyer-0')
+    await trial.expectSaleWithoutOrder()
+    for (const only of ['customers', 'products-0', 'products-1']) await restart(only)
+    await trial.expectSaleWithoutOrder()
+    await restart('products-2')
+    await trial.expectOlderServerToGiveUp()
+    expect(await restart()).toContain('payment is running again')
     const now = cluster.processes().map(({ pid }) => pid)
     expect(now).toHaveLength(11)
     expect(now.filter((pid) => before.includes(pid))).toEqual([])
@@ -99,6 +114,11 @@ describe('a marketplace that runs the latest release', needs(history(oldRelease)
   it('afterwards, keys give their first answers, and the command line is logged in', async () => {
     await expectOneEffect(keyed)
     expect(cluster.agora(['seller', 'items', '--profile', 'before']).stdout).toContain('Desk Lamp')
+  })
+
+  it('afterwards, only new sales are orders, and earlier ones can be cancelled [J1]', async () => {
+    await trial.expectOnlyNewSalesAsOrders()
+    await trial.expectEarlierStoreOrderToBeRefunded()
   })
 
   it('afterwards, what is new works, and all replicas have the same rows', async () => {

@@ -1,0 +1,69 @@
+/** A seller and a buyer who want to use orders while their marketplace is upgraded. */
+import { expect } from 'vitest'
+import { createBuyerClient } from '../../../../buyer/api.ts'
+import type { ReadyReport } from '../../../../cluster/start/up.ts'
+import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import { eventually } from '../../../../platform/until.ts'
+import { inUs as address, termsOf } from '../../../e2e/checkout/shopping.ts'
+import { newBuyer, newSeller } from '../../../e2e/people.ts'
+
+export type OrderTrial = Awaited<ReturnType<typeof beginOrderTrial>>
+
+/** Call it under the release. The buyer uses buyer-0, which must be upgraded first. */
+export async function beginOrderTrial(report: ReadyReport) {
+  const [first = '', second = ''] = report.buyers
+  const seller = await newSeller(report)
+  const buyer = await newBuyer({ ...report, buyers: [first] })
+  const putUp = async () => (await seller.createItem({ ...lamp, price: usd(1_000) })).item.id
+  const [itemId, inStore] = [await putUp(), await putUp()]
+  await seller.setStock((await seller.openStore({ name: 'Quay' })).id, { itemId: inStore, own: 1 })
+  const earlier = await buyer.buy(await buyer.addToCart(inStore, 2), goodCard)
+  const at = (server: string, giveUpAfterMs: number) =>
+    createBuyerClient({ servers: [server], token: buyer.token, giveUpAfterMs })
+
+  return {
+    /** While a replica runs the release. */
+    async expectSaleWithoutOrder(): Promise<void> {
+      await buyer.addToCart(itemId, 1)
+      await expect(at(first, 1_000).setDelivery({ address })).rejects.toMatchObject({
+        code: expect.stringMatching(/UNAVAILABLE|DEADLINE_EXCEEDED/),
+      })
+      const cart = await buyer.cart()
+      expect(cart).toMatchObject({ delivery: null, problems: [] })
+      expect((await buyer.buy(cart, goodCard)).total).toEqual(usd(1_000))
+    },
+
+    /** While all replicas are upgraded, but not buyer-1. */
+    async expectOlderServerToGiveUp(): Promise<void> {
+      await buyer.addToCart(itemId, 1)
+      const cart = await buyer.setDelivery({ address })
+      await expect(at(second, 60_000).buy(cart, goodCard)).rejects.toMatchObject({
+        code: 'PURCHASE_ABANDONED',
+        detail: expect.stringContaining('nothing was charged'),
+      })
+    },
+
+    async expectOnlyNewSalesAsOrders(): Promise<void> {
+      expect([(await seller.listOrders()).items, (await buyer.listOrders()).items]).toEqual([
+        [],
+        [],
+      ])
+      await seller.setShipping(termsOf(500, 100))
+      const cart = await buyer.acceptPrices(await buyer.cart())
+      const { id: purchaseId } = await buyer.buy(cart, goodCard)
+      expect((await seller.listOrders()).items).toMatchObject([
+        { purchaseId, state: 'open', address, total: usd(1_500) },
+      ])
+    },
+
+    async expectEarlierStoreOrderToBeRefunded(): Promise<void> {
+      const { items } = await seller.listStoreOrders({ show: 'open' })
+      expect(items).toMatchObject([{ purchaseId: earlier.id }])
+      await seller.endOrder(items[0]?.id ?? 0, 'cancelled')
+      await eventually(async () => {
+        const { refunds } = await buyer.getPurchase(earlier.id)
+        expect(refunds).toMatchObject([{ state: 'completed', total: usd(2_000) }])
+      })
+    },
+  }
+}
