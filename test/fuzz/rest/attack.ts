@@ -3,6 +3,7 @@
  * response has to match its document. A 5xx status or a missing response is a failure.
  */
 import fc from 'fast-check'
+import { goodCard, lamp } from '../../../demo/people.ts'
 import { type Caller, createCaller, newSession, password } from '../../rest/caller.ts'
 import { readContract } from '../../rest/contract.ts'
 import { type RawAnswer, send } from '../../rest/http.ts'
@@ -35,7 +36,7 @@ export async function fuzzRest({ sellers, buyers, count, seed }: FuzzOptions): P
     seller: await openSide(sellers),
     buyer: await openSide(buyers),
   }
-  const known = { item: ['1-1'], purchase: ['p1'], seller: ['1'] }
+  const known = { item: ['1-1'], purchase: ['p1'], seller: ['1'], order: await placeOrders(sides) }
   const report = new Map<string, number>()
 
   async function attack(request: FuzzRequest): Promise<void> {
@@ -106,6 +107,18 @@ async function openSide(servers: readonly string[]): Promise<Servers> {
   const sessions = []
   for (let index = 0; index < SESSIONS; index += 1) sessions.push(await newSession(call))
   return { call, servers, sessions }
+}
+
+/** Ten orders between the first sessions, because few random purchases complete. Returns their ids. */
+async function placeOrders({ seller, buyer }: Record<Side, Servers>): Promise<string[]> {
+  const send = async ({ call, sessions }: Servers, id: string, body?: object) =>
+    (await call(id, { token: sessions[0]?.token, body })).body
+  const { id: itemId } = await send(seller, 'createItem', { ...lamp, quantity: 100 })
+  for (let order = 0; order < 10; order += 1) {
+    await send(buyer, 'addToCart', { itemId, quantity: 5 })
+    await send(buyer, 'buyCart', { card: goodCard })
+  }
+  return (await send(seller, 'listOrders')).items.map(({ id }: { id: number }) => String(id))
 }
 
 function authorizationOf({ token, session }: FuzzRequest, side: Servers, other: Servers) {

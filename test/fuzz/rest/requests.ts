@@ -51,9 +51,13 @@ function parametersIn(operation: PlacedOperation, place: Parameter['in']): reado
 
 function pathOf(operation: PlacedOperation): fc.Arbitrary<string> {
   const parameters = parametersIn(operation, 'path')
-  const values = parameters.map(({ schema }) => {
+  const values = parameters.map(({ name, schema }) => {
     const seller = fc.nat(9).map((index) => placeholder('seller', index))
     const known = schema.pattern === undefined ? [{ weight: 2, arbitrary: seller }] : []
+    if (operation.path.startsWith('/v1/orders/')) {
+      const order = fc.nat(9).map((index) => placeholder('order', index))
+      known.push({ weight: 18, arbitrary: name === 'id' ? order : fc.constant('1') })
+    }
     return fc.oneof(
       { weight: 6, arbitrary: fitting(schema).map(String) },
       ...known,

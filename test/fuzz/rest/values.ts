@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import type { JsonSchema } from '../../rest/document.ts'
 
 /** A placeholder for an id, which is replaced when the request is sent. */
-export const placeholder = (kind: 'item' | 'purchase' | 'seller', index: number) =>
+export const placeholder = (kind: 'item' | 'order' | 'purchase' | 'seller', index: number) =>
   `{{${kind}:${index}}}`
 
 const itemPattern = '^(0|[1-9][0-9]?)-[1-9][0-9]{0,14}$'

@@ -8,6 +8,7 @@ import { accountContract } from './contract/accounts.ts'
 import { everyOperationContract } from './contract/every.ts'
 import { itemContract } from './contract/items.ts'
 import { idleSeconds, limits, type Market, openMarket } from './contract/market.ts'
+import { orderContract } from './contract/orders.ts'
 import { needNoGroup, outageContract } from './contract/outages.ts'
 import { purchaseContract } from './contract/purchases.ts'
 import { repeatContract } from './contract/repeats.ts'
@@ -45,6 +46,7 @@ describe('the contract of', () => {
   describe('a request repeated under its key', () => repeatContract(here))
   describe('a purchase', () => purchaseContract(here))
   describe('stores', () => storeContract(here))
+  describe('orders', () => orderContract(here))
   describe('outages', () => outageContract(here))
 })
 
@@ -76,6 +78,9 @@ const notHere = [
   ]),
   // Only for a store with 5,000 different items.
   'setStock 409 QUANTITY_LIMIT',
+  // Only while no buyer server takes up an order's refunds. Both roles have it.
+  'cancelOrder 409 QUANTITY_LIMIT',
+  'cancelOrder 409 QUANTITY_LIMIT',
 ]
 
 describe('the documents', () => {

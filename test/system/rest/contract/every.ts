@@ -27,6 +27,8 @@ export function everyOperationContract(market: () => Market): void {
       setPicture: 384,
       removePicture: 384,
       sendReports: 256,
+      setShipping: 128,
+      showShipping: 128,
     }
     // The limit belongs to the path, whatever the method is.
     const ofSellers: Record<string, number> = { listItems: 128, showItem: 128 }
@@ -55,6 +57,7 @@ export function everyOperationContract(market: () => Market): void {
       'listBoughtTogether',
       'showItem',
       'showSellerRating',
+      'showSellerShipping',
     ]
     const isOpen = ({ call, id }: Sided) => call !== sell && open.includes(id)
     const without = (options: CallOptions) => ({ ...options, token: undefined })

@@ -14,6 +14,7 @@ import {
 import { readContract } from '../../../rest/contract.ts'
 import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp, usd } from '../../../../demo/people.ts'
+import { inUs, termsOf } from '../../../e2e/checkout/shopping.ts'
 import { png } from '../../../e2e/people.ts'
 
 /** Low limits. Every call comes from another address, so only tests that want to reach them do. */
@@ -54,6 +55,7 @@ export async function openMarket(cluster: TestCluster) {
   const itemId: string = (await sell('createItem', { body: { ...lamp, quantity: 100 } })).body.id
   const store = (await sell('openStore', { body: { name: 'Main Street' } })).body
   const [params, tillKey] = [{ id: String(store.id) }, store.key as string]
+  const noOrder = { id: '999999' }
 
   /** Correct options of each operation that needs more than the id of an item. */
   const good: Readonly<Record<string, () => CallOptions>> = {
@@ -86,6 +88,15 @@ export async function openMarket(cluster: TestCluster) {
     listReceipts: () => ({ params }),
     listTillAddresses: () => ({ params, token: tillKey }),
     sendReports: () => ({ params, token: tillKey, body: { epoch: 0, position: 0, reports: [] } }),
+    setShipping: () => ({ body: termsOf(500, 100) }),
+    showSellerShipping: () => ({ params: { id: '1' } }),
+    setDelivery: () => ({ body: { address: inUs } }),
+    eraseAddress: () => ({ params: { id: 'aAAAAAAAAAAAAAAAAAAAAAA' } }),
+    showOrder: () => ({ params: noOrder }),
+    shipOrder: () => ({ params: noOrder }),
+    cancelOrder: () => ({ params: noOrder }),
+    requestReturn: () => ({ params: noOrder, body: { reason: 'It is too small.' } }),
+    decideReturn: () => ({ params: { ...noOrder, number: '1' }, body: { state: 'declined' } }),
     showPurchase: () => ({ params: { id: 'pAAAAAAAAAAAAAAAAAAAAAA' } }),
   }
   const ofItem = [seller, buyer]

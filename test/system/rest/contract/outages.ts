@@ -70,6 +70,8 @@ export function outageContract(market: () => Market): void {
       'saveCart',
       'mergeCart',
       'acceptPrices',
+      'setDelivery',
+      'clearDelivery',
     ]
     for (const id of [...changes, 'buyCart']) {
       expect([id, await mine(id)]).toEqual([id, '409 PURCHASE_IN_PROGRESS'])
