@@ -14,6 +14,7 @@ import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureInTurns } from './marketplace/turns.ts'
 import { consortiumBench } from './consortium/command.ts'
+import { ordersBench } from './orders/command.ts'
 import { raftBench } from './raft.ts'
 import { catalogueBench } from './search/catalogue.ts'
 import { searchBench } from './search/command.ts'
@@ -63,6 +64,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(idleBench())
     .addCommand(feedBench())
     .addCommand(spikeBench())
+    .addCommand(ordersBench())
     .addCommand(storesBench())
     .addCommand(consortiumBench())
     .addCommand(raftBench())
