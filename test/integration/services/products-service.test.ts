@@ -388,6 +388,7 @@ describe('purchases', () => {
       state: 'HELD',
       lines: [{ ...line, soldBy: '', idAtPartner: '', wordsHash: '' }],
       month: '',
+      postage: [],
       replayed: false,
     })
     expect(await itemNow(id)).toMatchObject({ quantity: 3, version: 1 })
@@ -468,6 +469,7 @@ describe('purchases', () => {
       state: 'RELEASED',
       lines: [],
       month: '',
+      postage: [],
       replayed: false,
     })
     expect(await refusal(reserve('never', id))).toMatchObject({ code: 'PURCHASE_ABANDONED' })
