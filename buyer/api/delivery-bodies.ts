@@ -1,7 +1,7 @@
 /** The bodies that say how a cart is delivered. */
 import { z } from 'zod'
 import type { Address } from '../../common/orders/address.ts'
-import { fromOne, fromZero, itemId, money, soldBy } from '../../roles/api/bodies.ts'
+import { fromOne, fromZero, itemId, money, orNull, soldBy } from '../../roles/api/bodies.ts'
 import { address, contact, isUntracked, pickupPlace } from '../../roles/api/orders.ts'
 
 const addressId = z.string().meta({ examples: ['aQ2mZ7c0aLw9TbVn4xYk1Ds'] })
@@ -13,7 +13,7 @@ export const rememberedAddress = z
 export const cartDelivery = z
   .object({
     addressId: addressId.nullable(),
-    address: address.nullable().meta({ description: 'Null if the buyer only collects.' }),
+    address: orNull(address).meta({ description: 'Null if the buyer only collects.' }),
     contact: contact.optional(),
     pickup: z.array(fromOne).meta({ description: 'The stores at which the buyer collects.' }),
   })
@@ -30,7 +30,7 @@ export const cartSeller = z
     name: z.string().meta({ examples: ['Sole Traders'] }),
     itemIds: z.array(itemId),
     subtotal: money.meta({ description: 'Of these lines, without postage.' }),
-    postage: money.nullable().meta({
+    postage: orNull(money).meta({
       description: 'The buyer never pays more. Null: there is no delivery, or none is possible.',
     }),
     currentPostage: money.optional().meta({ description: 'Only if it has changed since.' }),

@@ -19,6 +19,9 @@ const currency = z
   .regex(/^[A-Z]{3}$/)
   .meta({ examples: ['USD'] })
 
+/** For a schema with an id. With `nullable()`, the document would allow null everywhere or nowhere. */
+export const orNull = <Schema extends z.ZodType>(schema: Schema) => z.union([schema, z.null()])
+
 export const money = z
   .object({
     amount: fromZero.meta({

@@ -7,7 +7,7 @@ import {
   orderStates,
   returnStates,
 } from '../../common/orders/orders.ts'
-import { fromOne, fromZero, itemId, money, purchaseId, soldBy, time } from './bodies.ts'
+import { fromOne, fromZero, itemId, money, orNull, purchaseId, soldBy, time } from './bodies.ts'
 
 const text = (example: string) => z.string().meta({ examples: [example] })
 const number = fromOne.meta({ examples: [12] })
@@ -139,17 +139,17 @@ export const order = z
     delivery: z.enum(['shipping', 'pickup', 'none']).meta({
       description: '`none`: the buyer has given no address, so the seller may want to cancel it.',
     }),
-    address: address.nullable().meta({
+    address: orNull(address).meta({
       description: 'Only for `shipping`, and until the address is erased.',
     }),
     contact: contact.optional(),
     shippingMethod: text('Express').optional().meta({ description: 'A wish of the buyer.' }),
-    pickup: pickupPlace.nullable(),
+    pickup: orNull(pickupPlace),
     parts: z.array(orderPart).meta({
       description: 'Open units that a store delivers. The seller ships all other open units.',
     }),
     shipments: z.array(shipment),
-    cancellation: cancellation.nullable().meta({ description: 'The latest one.' }),
+    cancellation: orNull(cancellation).meta({ description: 'The latest one.' }),
     returns: z.array(orderReturn),
     isRestored: z.literal(true).optional().meta({
       description:
