@@ -51,8 +51,10 @@ const clock = {
 const screening = rulesOrExit()
 const stopping = new AbortController()
 const home = openHome(config, logger)
+const forPartners = { groups: shop.productGroups, customers: groups.customers }
 const consortium = startMembership(home, {
   server: name,
+  shop: forPartners,
   openRefund: (refund, deadline) => openRefundOf(refund, ports, deadline),
   signal: stopping.signal,
 })
@@ -93,10 +95,16 @@ const readiness: typeof shop.readiness = async () => {
   const payment = reason === undefined ? {} : { payment: { ready: true, reason } }
   return { ready, checks: { ...checks, ...note, ...payment } }
 }
-const others = routesForPartners(consortium.watch, config)
+const others = routesForPartners(consortium.watch, forPartners, config)
 const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
 const app = createShopApp({ ...shop, readiness, others }, (api) =>
-  addBuyerOperations(api, { ...shop, config, buy, awaitOutcome: createOutcomes(ports) }),
+  addBuyerOperations(api, {
+    ...shop,
+    config,
+    buy,
+    awaitOutcome: createOutcomes(ports),
+    quoteAt: consortium.quote,
+  }),
 )
 
 await serveShop(shop, app, async () => {

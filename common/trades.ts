@@ -33,6 +33,7 @@ export const holdRefusals = [
   'ITEM_NOT_FOUND',
   'QUANTITY_LIMIT',
   'RELEASED',
+  'UNDELIVERABLE',
 ] as const
 
 export type HoldRefusal = {
@@ -44,4 +45,14 @@ export type HoldRefusal = {
 /** The id under which an owner holds units for the purchase of a partner. */
 export function reservationIdOf(partner: string, purchaseId: string): string {
   return `${partner}/${purchaseId}`
+}
+
+/** The partner at which a reservation's purchase was made. Undefined: it is ours, or a portal's. */
+export function partnerOfReservation(id: string): string | undefined {
+  return id.includes('/') ? id.split('/')[0] : undefined
+}
+
+/** The id under which an owner keeps the address for one order of a partner's purchase. */
+export function addressIdOf(reservationId: string, sellerId: number): string {
+  return `${reservationId}/${sellerId}`
 }

@@ -5,11 +5,13 @@ import { AppError } from '../common/errors.ts'
 import { jsonIn } from '../common/json.ts'
 import { groupOfItem } from '../common/product-groups.ts'
 import { monthOf } from '../common/trades.ts'
-import { deliveredOf, type ShownItem, tradeShapes } from '../db-products/api.ts'
+import { deliveredOf, postageOwed, type ShownItem, tradeShapes } from '../db-products/api.ts'
 import type { Partner } from './config.ts'
-import { firstBooks, type Home } from './link.ts'
+import { firstBooks, type Home, type Shop } from './link.ts'
 import * as messages from './messages.ts'
 import { offeredItem, olderOffer } from './offers.ts'
+import { answerNews, answerWishes } from './orders.ts'
+import { answerQuote } from './quote.ts'
 import { type Answer, claimedSigner, isSignedBy, type Request, signAnswer } from './signatures.ts'
 import { readStatementPage } from './statement.ts'
 
@@ -29,13 +31,19 @@ type Asked = {
 } & Answering
 
 /** `onWait`: a partner's request may now wait for news. */
-type Answering = { readonly deadline: Deadline; readonly onWait?: () => void }
+type Answering = { readonly shop: Shop; readonly deadline: Deadline; readonly onWait?: () => void }
 
 const operations: Readonly<Record<string, (asked: Asked) => Promise<object>>> = {
   'GET /catalogue': sendCatalogue,
+  'POST /quotes': ({ shop, body, deadline }) =>
+    answerQuote(shop, parse(messages.quoteRequest, body), deadline),
   'PUT /holds/{id}': hold,
   'PUT /holds/{id}/outcome': settle,
   'POST /purchases/{id}': answerInquiry,
+  'PUT /orders/{id}/wishes': (asked) =>
+    answerWishes(aboutOrder(asked), parse(messages.wishesRequest, asked.body)),
+  'PUT /orders/{id}/news': (asked) =>
+    answerNews(aboutOrder(asked), parse(messages.newsRequest, asked.body)),
   'GET /statements/{id}': ({ home, partner, id, cursor, deadline }) =>
     readStatementPage(
       home,
@@ -113,6 +121,13 @@ const keyOf = ({ partner, id, evidence }: Asked) => ({
   evidence,
 })
 
+/** Without the evidence: such a request may have an address. */
+const aboutOrder = ({ home, shop, partner, id, deadline }: Asked) => ({
+  ...{ home, shop, deadline },
+  partner: partner.name,
+  purchaseId: parse(messages.purchaseId, id),
+})
+
 /** If an id names no group, the first one says that there is no such item. */
 const booksOf = (home: Home, itemId: string) =>
   home.books[groupOfItem(itemId) - 1] ?? firstBooks(home)
@@ -150,7 +165,10 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
  */
 async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>> {
   const { home, partner, deadline } = asked
-  const { month, lines, ...theirs } = parse(messages.holdRequest, asked.body)
+  const { month, lines, followsOrders, delivery, ...theirs } = parse(
+    messages.holdRequest,
+    asked.body,
+  )
   const problem = messages.currencyProblem(theirs, home, partner)
   if (problem !== undefined) {
     const message = `${home.self.name} does not sell to ${partner.name}: ${problem}`
@@ -162,7 +180,7 @@ async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>>
   }
   const terms = {
     ...keyOf(asked),
-    month,
+    ...{ month, followsOrders, delivery },
     unitsMax: Math.floor(partner.unitsMax / home.books.length),
   }
   const trades = await Promise.all(
@@ -177,15 +195,19 @@ async function hold(asked: Asked): Promise<z.output<typeof messages.holdAnswer>>
   const refused = trades.find(({ state }) => state === 'released')
   if (refused) return { refused: refused.refusal ?? { code: 'RELEASED', lines: [] } }
   const held = trades.flatMap((trade) => trade.lines)
+  const parcels = trades
+    .flatMap((trade) => trade.parcels ?? [])
+    .map(({ sellerId, itemIds, postage }) => ({ sellerId, itemIds: [...itemIds], postage }))
   return {
     held: held.map(({ itemId, quantity, price }) => ({ itemId, quantity, price })),
     currencyDecimals: home.currencyDecimals,
+    ...(parcels.length > 0 && { parcels }),
   }
 }
 
 async function settle(asked: Asked): Promise<z.output<typeof messages.outcomeAnswer>> {
-  const { outcome, itemIds } = parse(messages.outcomeRequest, asked.body)
-  const told = { ...keyOf(asked), outcome }
+  const { outcome, itemIds, ...repaid } = parse(messages.outcomeRequest, asked.body)
+  const told = { ...keyOf(asked), outcome, ...repaid }
   // Another of our servers may know that group. Then "we deliver nothing" would be wrong.
   if (outcome === 'sold' && itemIds.some((id) => groupOfItem(id) > asked.home.books.length)) {
     throw new AppError('UNAVAILABLE')
@@ -193,8 +215,13 @@ async function settle(asked: Asked): Promise<z.output<typeof messages.outcomeAns
   const trades = await Promise.all(
     allBooksOf(asked.home, itemIds).map((books) => books.write('settleHold', told, asked.deadline)),
   )
-  const sold = trades.flatMap((trade) => (trade?.state === 'sold' ? trade.lines : []))
-  return { delivers: sold.map((line) => ({ itemId: line.itemId, quantity: deliveredOf(line) })) }
+  const sold = trades.flatMap((trade) => (trade?.state === 'sold' ? trade : []))
+  return {
+    delivers: sold
+      .flatMap(({ lines }) => lines)
+      .map((line) => ({ itemId: line.itemId, quantity: deliveredOf(line) })),
+    postageOf: sold.flatMap(postageOwed).map(({ sellerId }) => sellerId),
+  }
 }
 
 /** We record a trade before we ask for its hold. So if there is no record, we say `released`. */

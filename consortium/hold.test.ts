@@ -5,7 +5,7 @@ import { ConfigReader } from '../platform/config-reader.ts'
 import { answerPartner } from './answer.ts'
 import { consortiumConfig, type Partner } from './config.ts'
 import { holdAt } from './hold.ts'
-import { type Home, Link } from './link.ts'
+import { type Home, Link, type Shop } from './link.ts'
 import { currencyProblem } from './messages.ts'
 import { identityOf } from './signatures.ts'
 
@@ -38,13 +38,13 @@ function market(name: string, other: string, currencyDecimals: number | undefine
 function buy(ours: number | undefined, theirs: number | undefined) {
   const [buyer, owner] = [market('sud', 'nord', ours), market('nord', 'sud', theirs)]
   const send: Home['send'] = (_url, request, { deadline }) =>
-    answerPartner(owner.home, request, { deadline })
+    answerPartner(owner.home, request, { deadline, shop: {} as Shop })
   const home = { ...buyer.home, send }
   return { buying: holdAt(home, new Link(home, buyer.partner), hold), atOwner: owner.written }
 }
 
 it.each([0, 2])('works if both have %i decimals', async (decimals) => {
-  expect([...(await buy(decimals, decimals).buying).values()]).toEqual([2_700])
+  expect([...(await buy(decimals, decimals).buying).prices.values()]).toEqual([2_700])
 })
 
 it.each([
@@ -76,7 +76,7 @@ it('works with an older partner for which the operator has settled the decimals'
   const environment = { MARKETPLACE_NAME: 'sud', CONSORTIUM, CONSORTIUM_SAME_DECIMALS: 'nord' }
   const [settled = partner] = consortiumConfig(new ConfigReader(environment)).partners
   const link = { partner: settled, call: async () => ({ reply: { held }, evidence: '' }) }
-  expect([...(await holdAt(home, link as unknown as Link, hold)).values()]).toEqual([2_700])
+  expect([...(await holdAt(home, link as unknown as Link, hold)).prices.values()]).toEqual([2_700])
   const told = { currency: 'HUF', currencyDecimals: 2 }
   expect(currencyProblem(told, home, settled as Partner)).toBe('its HUF has 2 decimals, not 0')
 })

@@ -1,12 +1,15 @@
 /**
  * Asks a partner to hold units for one of our purchases. Whatever it answers, our buyer pays at
- * most the prices that they saw, for exactly the units that they asked for.
+ * most the prices and the postage that they saw, for exactly the units that they asked for.
  */
 import type { z } from 'zod'
 import { AppError } from '../common/errors.ts'
+import { ceilingFor, type Delivery, type Postage, senderOf } from '../common/orders/shipping.ts'
 import type { HoldRefusal } from '../common/trades.ts'
+import type { Trade } from '../db-products/api.ts'
 import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
-import { currencyProblem, holdAnswer } from './messages.ts'
+import { currencyProblem, holdAnswer, type holdRequest, MESSAGE_MAX_BYTES } from './messages.ts'
+import { divides } from './quote.ts'
 
 /** Enough for an election at the partner, or for two of its servers that hang. */
 const PATIENCE_MS = 5_000
@@ -24,19 +27,27 @@ export type Hold = {
     readonly quantity: number
     readonly ceiling: number
   }[]
+  /** As in the cart. The partner hears only the country, and the postage of its own sellers. */
+  readonly delivery?: Pick<Delivery, 'country' | 'postage'> | undefined
+}
+
+/** `prices`: by the ids of the copies. */
+export type Granted = {
+  readonly prices: ReadonlyMap<string, number>
+  readonly postage: readonly Postage[]
 }
 
 /**
- * Resolves with the prices, by the ids of the copies. OUT_OF_STOCK, PRICE_CHANGED,
- * PARTNER_UNAVAILABLE: then the purchase must be released, because the partner may hold all the
- * same.
+ * OUT_OF_STOCK, PRICE_CHANGED, UNDELIVERABLE, PARTNER_UNAVAILABLE: then the purchase must be
+ * released, because the partner may hold all the same.
  */
-export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<string, number>> {
+export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Granted> {
   const { name: partner } = link.partner
   const { purchaseId, month } = hold
   const lines = hold.lines.map(({ copyId: _, ...line }) => line)
   const { currency, currencyDecimals } = home
-  const body = { month, currency, currencyDecimals, lines }
+  const delivery = deliveryAt(partner, hold)
+  const body = { month, currency, currencyDecimals, lines, followsOrders: true, delivery }
   const { reply, evidence } = await link
     .call({
       method: 'PUT',
@@ -44,6 +55,8 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<st
       body,
       reply: holdAnswer,
       patienceMs: PATIENCE_MS,
+      // Each line may be a parcel of its own.
+      answerMaxBytes: 2 * MESSAGE_MAX_BYTES,
     })
     .catch((error: unknown) => {
       if (!(error instanceof AppError)) throw error
@@ -53,12 +66,11 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<st
   const granted = reply && 'held' in reply ? reply : undefined
   // An older partner has compared the currency, but not its decimals.
   const problem = granted && currencyProblem({ ...granted, currency }, home, link.partner)
-  const held = granted && !problem && isAsAsked(granted.held, hold) ? granted.held : undefined
-  const noted = { partner, purchaseId, evidence, held }
+  const { held, parcels } = granted && !problem && isAsAsked(granted, hold, partner) ? granted : {}
+  const noted = { partner, purchaseId, evidence, held, parcels }
   const trade = await firstBooks(home).write('noteHold', noted, deadlineOf(home))
   if (trade.state === 'released') throw new AppError('PURCHASE_ABANDONED')
-  if (trade.state !== 'asked')
-    return new Map(trade.lines.map((one) => [one.copyId ?? '', one.price]))
+  if (trade.state !== 'asked') return termsOf(trade)
   if (reply && 'refused' in reply) throw refusalOf(reply.refused, { ...hold, partner, currency })
   if (problem) {
     home.warn(partner, `nothing is bought from a partner: ${problem}`)
@@ -68,17 +80,43 @@ export async function holdAt(home: Home, link: Link, hold: Hold): Promise<Map<st
   throw unavailable(`${partner} does not keep to its offer.`)
 }
 
-type Held = Extract<z.output<typeof holdAnswer>, { held: unknown }>['held']
+function deliveryAt(partner: string, { delivery }: Hold): z.input<typeof holdRequest>['delivery'] {
+  if (delivery === undefined) return undefined
+  const postage = delivery.postage.flatMap(({ sender, amount }) => {
+    const [at, sellerId] = sender.split('/')
+    return at === partner && amount > 0 ? { sellerId: Number(sellerId), ceiling: amount } : []
+  })
+  return { country: delivery.country, postage }
+}
 
-function isAsAsked(held: Held, { lines }: Hold): boolean {
+type Held = Extract<z.output<typeof holdAnswer>, { held: unknown }>
+
+function isAsAsked(
+  { held, parcels = [] }: Held,
+  { lines, delivery }: Hold,
+  partner: string,
+): boolean {
+  const seen = (sellerId: number): number =>
+    ceilingFor(senderOf(sellerId, partner), delivery?.postage ?? [])
   return (
     held.length === lines.length &&
     lines.every(({ itemId, quantity, ceiling }) =>
       held.some(
         (one) => one.itemId === itemId && one.quantity === quantity && one.price <= ceiling,
       ),
-    )
+    ) &&
+    divides(parcels, lines) &&
+    parcels.every(({ sellerId, postage }) => postage <= seen(sellerId))
   )
+}
+
+function termsOf({ partner, lines, parcels }: Trade): Granted {
+  return {
+    prices: new Map(lines.map((one) => [one.copyId ?? '', one.price])),
+    postage: (parcels ?? []).flatMap(({ sellerId, postage: amount }) =>
+      amount > 0 ? { sender: senderOf(sellerId, partner), amount } : [],
+    ),
+  }
 }
 
 const unavailable = (message: string) => new AppError('PARTNER_UNAVAILABLE', { message })
@@ -97,6 +135,14 @@ function refusalOf(
     return unavailable(
       `${partner} limits how many units can be bought here at once. Try fewer, or later.`,
     )
+  }
+  if (code === 'UNDELIVERABLE') {
+    return new AppError(code, {
+      message: `A seller of ${partner} does not ship to the chosen address.`,
+    })
+  }
+  if (code === 'PRICE_CHANGED' && reasons.length === 0) {
+    return new AppError(code, { message: `The postage of ${partner} has risen.` })
   }
   const lines = asked.flatMap(({ itemId, copyId }) => {
     const reason = reasons.find((one) => one.itemId === itemId)

@@ -18,8 +18,8 @@ import { createRequestLog } from '../platform/observability/request-log.ts'
 import { pictureHeaders } from '../roles/server/site/pictures.ts'
 import { answerPartner, methodsAt } from './answer.ts'
 import type { ConsortiumConfig } from './config.ts'
-import type { Home, Send } from './link.ts'
-import { basePath, MESSAGE_MAX_BYTES } from './messages.ts'
+import type { Home, Send, Shop } from './link.ts'
+import { basePath, MESSAGE_MAX_BYTES, ORDER_MAX_BYTES } from './messages.ts'
 import type { RosterWatch } from './roster.ts'
 import { identityOf, signedHeaders } from './signatures.ts'
 
@@ -99,20 +99,23 @@ function signedHeadersOf(headers: object): Record<string, string> {
 type Watch = Pick<RosterWatch, 'home' | 'known'>
 
 /** What a buyer server adds to its HTTP application. */
-export function routesForPartners(watch: Watch, config: HomeConfig) {
+export function routesForPartners(watch: Watch, shop: Shop, config: HomeConfig) {
   const isOurs = (path: string): boolean => path.startsWith(basePath)
   return {
     bodiesAt: (path: string) => (isOurs(path) ? ('signed' as const) : ('json' as const)),
-    bodyLimitBytesAt: (path: string) => (isOurs(path) ? MESSAGE_MAX_BYTES : undefined),
+    bodyLimitBytesAt(path: string): number | undefined {
+      if (path.startsWith(`${basePath}/orders/`)) return ORDER_MAX_BYTES
+      return isOurs(path) ? MESSAGE_MAX_BYTES : undefined
+    },
     serve(app: Express): void {
-      serveMessages(app, watch)
+      serveMessages(app, watch, shop)
       servePicturesOfPartners(app, watch, config)
     },
   }
 }
 
 /** A marketplace without partners has nothing at these paths. */
-function serveMessages(app: Express, watch: Watch): void {
+function serveMessages(app: Express, watch: Watch, shop: Shop): void {
   declareMethods(app, ({ path }) => (watch.home.partners.length > 0 ? methodsAt(path) : []))
   app.use(basePath, async (request, response, next) => {
     const home = await watch.known()
@@ -123,6 +126,7 @@ function serveMessages(app: Express, watch: Watch): void {
     const deadline = { atUnixMs: Date.now() + ANSWER_WITHIN_MS, requestId: requestIdOf(request) }
     const given = { method, target, headers: signedHeadersOf(request.headers), body }
     const answer = await answerPartner(home, given, {
+      shop,
       deadline,
       onWait: () => beginWaiting(response),
     })

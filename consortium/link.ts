@@ -8,6 +8,7 @@ import { AppError } from '../common/errors.ts'
 import { jsonIn } from '../common/json.ts'
 import type { Currency } from '../common/money.ts'
 import type { Books, FeedClient } from '../db-products/api.ts'
+import type { Customers, ProductGroup } from '../roles/server/groups.ts'
 import type { Partner } from './config.ts'
 import { basePath, MESSAGE_MAX_BYTES } from './messages.ts'
 import { type Answer, type Identity, isSignedBy, type Request, signRequest } from './signatures.ts'
@@ -40,6 +41,13 @@ export type Home = Currency & {
   readonly warn: (partner: string, message: string, error?: unknown) => void
 }
 
+/** Where our orders and addresses are. Only a buyer server needs them. */
+export type Shop = {
+  /** In the order of `books`. */
+  readonly groups: readonly ProductGroup[]
+  readonly customers: Pick<Customers, 'getAddresses' | 'keepAddress' | 'dropAddresses'>
+}
+
 export const firstBooks = ({ books }: Home): Books => books[0] as Books
 
 /** For one call to a group. */
@@ -54,6 +62,8 @@ export type Call<Reply> = {
   readonly patienceMs?: number
   readonly attemptMs?: number
   readonly answerMaxBytes?: number
+  /** The reply of a partner that lacks this call. It is not signed, so it must decide nothing. */
+  readonly ifUnknown?: Reply
 }
 
 /** `reply` is undefined if the partner has signed a body of the wrong shape. `evidence` is JSON. */
@@ -115,6 +125,7 @@ export class Link {
     )
     if (answer instanceof Error) return `${url} does not answer (${answer.message})`
     const json = jsonIn(answer.body)
+    if (answer.status === 404 && call.ifUnknown) return { reply: call.ifUnknown, evidence: '' }
     if (answer.status === 404) return `${url} has no partners yet, or is not a buyer server`
     if (answer.status !== 200) {
       // Refusals are not signed. They decide nothing, but they help whoever sets things up.

@@ -5,10 +5,11 @@ import { type Consortium, joinConsortium, type PartnerOwners } from './consortiu
 import type { Home } from './link.ts'
 import { RosterWatch } from './roster.ts'
 
-export type Membership = PartnerOwners & {
-  /** With the present partners. See RosterWatch. */
-  readonly watch: Pick<RosterWatch, 'home' | 'known'>
-}
+export type Membership = PartnerOwners &
+  Pick<Consortium, 'quote'> & {
+    /** With the present partners. See RosterWatch. */
+    readonly watch: Pick<RosterWatch, 'home' | 'known'>
+  }
 
 /** Follows the roster, the catalogues and what is due, until `options.signal` is aborted. */
 export function startMembership(
@@ -37,6 +38,11 @@ export function startMembership(
       // Another server may have learnt of it first, and copied its items.
       if (!watch.home.partners.some(({ name }) => name === partner)) await watch.refresh()
       return await joined.hold(partner, hold)
+    },
+    async quote(partner, request) {
+      const isKnown = watch.home.partners.some(({ name }) => name === partner)
+      if (!isKnown) await watch.refresh().catch(failed)
+      return await joined.quote(partner, request)
     },
     tell: (partner, told) => joined.tell(partner, told),
   }

@@ -5,13 +5,15 @@ import { z } from 'zod'
 import { parsePurchaseId } from '../common/ids.ts'
 import { type Currency, impliedDecimals } from '../common/money.ts'
 import { holdRefusals } from '../common/trades.ts'
-import { tradeShapes as shape } from '../db-products/api.ts'
+import { sharedOrderShapes, tradeShapes as shape } from '../db-products/api.ts'
 import type { Partner } from './config.ts'
 
 export const basePath = '/consortium/v1'
 
 /** A message about one purchase has at most this size. It is kept as evidence. */
 export const MESSAGE_MAX_BYTES = 16_384
+/** One about an order is not kept, because it has an address or people's words. */
+export const ORDER_MAX_BYTES = 131_072
 export const PAGE_MAX_BYTES = 4_194_304
 /** How long an owner waits for a change before it answers with an empty page. */
 export const CATALOGUE_WAIT_MS = 2_000
@@ -57,15 +59,22 @@ export const cataloguePage = z.object({
   phase: z.enum(['STATE', 'BEHIND', 'CAUGHT_UP']),
 })
 
+/** `POST /quotes`: what the owner's sellers would charge for shipping these lines to a country. */
+export const quoteRequest = z.object({ country: shape.country, lines: shape.units })
+export const quoteAnswer = z.object({ parcels: shape.quotes })
+
 /** `PUT /holds/{purchase}`: the buyer's marketplace asks the owner to hold these lines. */
 export const holdRequest = z.object({
   month: shape.month,
   currency,
   currencyDecimals,
   lines: shape.wanted,
+  /** Marketplaces up to 0.2.0 ignore these two, and answer without `parcels`. */
+  followsOrders: z.boolean().optional(),
+  delivery: shape.delivery.optional(),
 })
 export const holdAnswer = z.union([
-  z.object({ held: shape.held, currencyDecimals }),
+  z.object({ held: shape.held, currencyDecimals, parcels: shape.parcels.optional() }),
   z.object({
     refused: z.object({
       code: z.enum(holdRefusals),
@@ -78,14 +87,34 @@ export const holdAnswer = z.union([
 
 /**
  * `PUT /holds/{purchase}/outcome`: the buyer's marketplace tells the outcome. The owner answers
- * with what it delivers of these items.
+ * with what it delivers of these items, and whose postage it asks for.
  */
-export const outcomeRequest = z.object({ outcome, itemIds: z.array(shape.itemId).min(1).max(100) })
-export const outcomeAnswer = z.object({ delivers: shape.delivered })
+export const outcomeRequest = z.object({
+  outcome,
+  itemIds: z.array(shape.itemId).min(1).max(100),
+  /** After a refund that the owner has not caused: all units for which the buyer is repaid. */
+  refunded: shape.units.optional(),
+  postageOf: shape.postageOf.optional(),
+})
+export const outcomeAnswer = z.object({
+  delivers: shape.delivered,
+  postageOf: shape.postageOf.optional(),
+})
 
 /** `POST /purchases/{purchase}`: the owner asks for the outcome, or says that it delivers less. */
 export const inquiry = z.object({ delivers: shape.delivered })
 export const inquiryAnswer = z.object({ outcome: z.enum([...outcome.options, 'open']) })
+
+/** `PUT /orders/{purchase}/wishes`. The answer has no news if the owner has no such order. */
+export const wishesRequest = z.object({
+  wishes: sharedOrderShapes.wishes,
+  /** The customers group checks its fields. */
+  recipient: z.record(z.string(), z.string()).optional(),
+})
+export const wishesAnswer = z.object({ news: sharedOrderShapes.news.nullable() })
+
+/** `PUT /orders/{purchase}/news` */
+export const { news: newsRequest, receipt: newsAnswer } = sharedOrderShapes
 
 /**
  * `GET /statements/{month}?cursor=`. A purchase may be in several entries, each with some lines.
@@ -99,6 +128,7 @@ export const statementPage = z.object({
       /** Its outcome is not known yet. */
       isOpen: z.boolean(),
       lines: shape.held,
+      postage: z.int().min(0).optional(),
     }),
   ),
   next: shape.cursor.nullable(),

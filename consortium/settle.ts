@@ -4,11 +4,19 @@
  * Both sides work on it: the buyer's marketplace repeats the outcome until the owner answers, and
  * an owner that holds units asks until it knows. Whichever comes first settles the hold.
  */
+import type { z } from 'zod'
 import type { Deadline } from '../common/deadline.ts'
 import type { TradeOutcome } from '../common/trades.ts'
-import { type Books, deliveredOf, type DueRefund, type Trade } from '../db-products/api.ts'
+import {
+  type Books,
+  deliveredOf,
+  type DueRefund,
+  postageOwed,
+  type Trade,
+} from '../db-products/api.ts'
 import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
-import { inquiryAnswer, outcomeAnswer } from './messages.ts'
+import { inquiryAnswer, outcomeAnswer, type outcomeRequest } from './messages.ts'
+import { type Place, tellOrder, untoldOrders } from './orders.ts'
 
 /** Opens the refund in the customers group, once. False: the purchase is not completed yet. */
 export type OpenRefund = (
@@ -21,7 +29,7 @@ export type Told = {
   readonly purchaseId: string
   readonly outcome: TradeOutcome
   readonly itemIds: readonly string[]
-}
+} & Pick<z.output<typeof outcomeRequest>, 'refunded' | 'postageOf'>
 
 export async function tell(home: Home, link: Link, { purchaseId, ...body }: Told): Promise<void> {
   const path = `/holds/${purchaseId}/outcome`
@@ -61,7 +69,11 @@ function exchange(home: Home, link: Link, books: Books, trade: Trade): Promise<v
   if (trade.side === 'selling') return inquire(home, link, books, trade)
   const outcome = trade.state === 'sold' ? 'sold' : 'released'
   const itemIds = trade.lines.map(({ itemId }) => itemId)
-  return tell(home, link, { purchaseId: trade.purchase_id, outcome, itemIds })
+  const refunded = trade.lines.flatMap(({ itemId, cancelled, repaid = 0 }) =>
+    repaid > cancelled ? { itemId, quantity: repaid } : [],
+  )
+  const postageOf = postageOwed(trade).flatMap((one) => (one.isPostageRepaid ? [] : one.sellerId))
+  return tell(home, link, { purchaseId: trade.purchase_id, outcome, itemIds, refunded, postageOf })
 }
 
 const PAUSE_MS = 2_000
@@ -75,30 +87,58 @@ export type Settling = {
   isInCharge(): boolean
 }
 
+/** Does the work every few seconds, while this server is in charge. */
+export async function repeatedly(
+  { clock }: Home,
+  options: Pick<Settling, 'signal' | 'isInCharge'>,
+  work: () => Promise<unknown>,
+): Promise<void> {
+  while (!options.signal.aborted) {
+    await clock.sleep(PAUSE_MS)
+    if (options.isInCharge() && !options.signal.aborted) await work()
+  }
+}
+
+/** Something to say to the partner. The keys of a round grow. */
+type Exchange = { readonly key: string; make(): Promise<void> }
+
+/** Trades come first, because an owner has no order before it knows the outcome. */
+async function* dueExchanges(place: Place, books: Books, link: Link): AsyncGenerator<Exchange> {
+  const { home } = place
+  for await (const trade of dueTrades(home, books, link.partner.name)) {
+    if (trade.side === 'buying' && !trade.is_untold) continue
+    const key = `1 ${trade.side} ${trade.purchase_id}`
+    yield { key, make: () => exchange(home, link, books, trade) }
+  }
+  for await (const order of untoldOrders(place, link.partner.name)) {
+    const key = `2 ${String(order.id).padStart(16, '0')}`
+    yield { key, make: () => tellOrder(place, link, order) }
+  }
+}
+
 /** Goes through all that is due in one group, round after round. What fails stays due. */
 export async function keepSettling(
-  home: Home,
+  place: Place,
   link: Link,
   books: Books,
   options: Settling,
 ): Promise<void> {
+  const { home } = place
   const { name: partner } = link.partner
   const failed = (error: unknown): false => {
     home.warn(partner, 'a trade with a partner cannot be settled yet', error)
     return false
   }
-  /** The next round goes on after this trade. So some that always fail do not starve the others. */
+  /** The next round goes on after this one. So some that always fail do not starve the others. */
   let stoppedAt = ''
   const round = async (): Promise<void> => {
     const after = stoppedAt
     let failures = 0
     stoppedAt = ''
-    for await (const trade of dueTrades(home, books, partner)) {
+    for await (const { key, make } of dueExchanges(place, books, link)) {
       if (options.signal.aborted) return
-      const key = `${trade.side} ${trade.purchase_id}`
-      if (key <= after || (trade.side === 'buying' && !trade.is_untold)) continue
-      failures =
-        (await exchange(home, link, books, trade).catch(failed)) === false ? failures + 1 : 0
+      if (key <= after) continue
+      failures = (await make().catch(failed)) === false ? failures + 1 : 0
       if (failures < FAILURES_MAX) continue
       stoppedAt = key
       return
@@ -110,13 +150,8 @@ export async function keepSettling(
       await refund(home, trade, options.openRefund).catch(failed)
     }
   }
-  const repeat = async (work: () => Promise<void>): Promise<void> => {
-    while (!options.signal.aborted) {
-      await home.clock.sleep(PAUSE_MS)
-      if (options.isInCharge() && !options.signal.aborted) await work().catch(failed)
-    }
-  }
-  await Promise.all([round, ...(books === firstBooks(home) ? [refunds] : [])].map(repeat))
+  const works = [round, ...(books === firstBooks(home) ? [refunds] : [])]
+  await Promise.all(works.map((work) => repeatedly(home, options, () => work().catch(failed))))
 }
 
 export async function* dueTrades(home: Home, books: Books, partner: string): AsyncGenerator<Trade> {

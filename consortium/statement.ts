@@ -3,7 +3,7 @@ import type { Deadline } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
 import { type Currency, formatMoney, unitsIn } from '../common/money.ts'
 import type { Side } from '../common/trades.ts'
-import { deliveredOf, type TradeKey } from '../db-products/api.ts'
+import { deliveredOf, postageOwed, type TradeKey } from '../db-products/api.ts'
 import { deadlineOf, type Home, type Link } from './link.ts'
 import {
   PAGE_MAX_BYTES,
@@ -29,13 +29,14 @@ export async function readStatementPage(
   const trades = await books[Number(group)]?.read('listMonth', { partner, month, after }, deadline)
   if (trades === undefined)
     throw new AppError('INVALID_ARGUMENT', { message: 'The cursor is not valid' })
-  const entries = trades.map(({ purchase_id, side, state, lines }) => ({
+  const entries = trades.map(({ purchase_id, side, state, lines, ...trade }) => ({
     purchaseId: purchase_id,
     side,
     isOpen: state === 'held',
     lines: lines
       .map((line) => ({ itemId: line.itemId, quantity: deliveredOf(line), price: line.price }))
       .filter(({ quantity }) => quantity > 0),
+    postage: postageOwed(trade).reduce((sum, { postage }) => sum + postage, 0) || undefined,
   }))
   const last = entries.at(-1)
   const nextGroup = Number(group) + 1 < books.length ? String(Number(group) + 1) : null
@@ -54,11 +55,12 @@ async function readList(readPage: (cursor: string) => Promise<StatementPage>, si
     size += page.entries.reduce((sum, { lines }) => sum + lines.length, LINES_PER_PAGE)
     if (size > sizeMax)
       throw new AppError('UNAVAILABLE', { message: 'its list is far longer than ours' })
-    for (const entry of page.entries.filter(({ lines }) => lines.length > 0)) {
+    for (const entry of page.entries.filter(({ lines, postage }) => lines.length > 0 || postage)) {
       const key = `${entry.side} ${entry.purchaseId}`
-      const { lines = [], isOpen = false } = list.get(key) ?? {}
+      const { lines = [], postage: before = 0, isOpen = false } = list.get(key) ?? {}
       lines.push(...entry.lines)
-      list.set(key, { ...entry, lines, isOpen: isOpen || entry.isOpen })
+      const postage = before + (entry.postage ?? 0)
+      list.set(key, { ...entry, lines, postage, isOpen: isOpen || entry.isOpen })
     }
     cursor = page.next
   }
@@ -114,10 +116,12 @@ function totalsOf(list: List): Statement['ours'] {
   const of = (side: Side) => {
     const sold = [...list.values()].filter((entry) => entry.side === side && !entry.isOpen)
     const lines = sold.flatMap((entry) => entry.lines)
+    const postage = sold.reduce((sum, entry) => sum + (entry.postage ?? 0), 0)
     return {
       purchases: sold.length,
       units: unitsIn(lines),
-      amount: lines.reduce((sum, { quantity, price }) => sum + quantity * price, 0),
+      amount: lines.reduce((sum, { quantity, price }) => sum + quantity * price, postage),
+      ...(postage > 0 && { postage }),
     }
   }
   return { buying: of('buying'), selling: of('selling') }
@@ -129,11 +133,7 @@ function textOf(
 ): string {
   if (entry === undefined) return 'nothing'
   if (entry.isOpen) return 'still held'
-  return entry.lines
-    .map(
-      ({ itemId, quantity, price }) =>
-        `${quantity} of ${itemId} at ${formatMoney({ amount: price, currency }, currencyDecimals)}`,
-    )
-    .sort()
-    .join(', ')
+  const money = (amount: number): string => formatMoney({ amount, currency }, currencyDecimals)
+  const goods = entry.lines.map((one) => `${one.quantity} of ${one.itemId} at ${money(one.price)}`)
+  return [...goods.sort(), ...(entry.postage ? [`${money(entry.postage)} postage`] : [])].join(', ')
 }

@@ -50,7 +50,14 @@ export function catalogueText({ behindSeconds, isReachable, isFull }: PartnerVie
   return minutes < 120 ? `${minutes} min behind` : `${Math.round(minutes / 60)} h behind`
 }
 
-export type Totals = { readonly purchases: number; readonly units: number; readonly amount: number }
+/** Without what is refunded. */
+export type Totals = {
+  readonly purchases: number
+  readonly units: number
+  readonly amount: number
+  /** Only if the amount includes some. */
+  readonly postage?: number
+}
 
 /** A purchase that the two lists do not agree on, and what each of them says. */
 export type Difference = {
@@ -73,6 +80,16 @@ export type Statement = {
   readonly differences: readonly Difference[]
   /** Our whole list, with those that are still held. */
   readonly purchases: readonly Omit<Difference, 'theirs'>[]
+}
+
+/** Undefined without postage. `money` writes an amount. */
+export function postageText({ ours, partner }: Statement, money: (amount: number) => string) {
+  const { buying, selling } = ours
+  const parts = [
+    ...(buying.postage ? [`${money(buying.postage)} for the sellers of ${partner}`] : []),
+    ...(selling.postage ? [`${money(selling.postage)} for our sellers`] : []),
+  ]
+  return parts.length > 0 ? `Our list includes postage: ${parts.join(', and ')}.` : undefined
 }
 
 /** `money` writes an amount. */

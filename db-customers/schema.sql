@@ -85,6 +85,10 @@ CREATE TABLE IF NOT EXISTS state.addresses (
 );
 CREATE INDEX IF NOT EXISTS addresses_by_buyer ON state.addresses (buyer_id, place);
 
+CREATE TABLE IF NOT EXISTS state.dropped_addresses (
+  id text COLLATE "C" PRIMARY KEY
+);
+
 -- An empty saved cart has no row.
 CREATE TABLE IF NOT EXISTS state.saved_carts (
   buyer_id bigint PRIMARY KEY,

@@ -5,7 +5,11 @@
 import type { CommandOf } from '../replication/replica/declarations.ts'
 import { buyingCalls } from './consortium/buying.ts'
 import { offerCalls } from './consortium/offers.ts'
+import { copyCalls } from './consortium/orders/copy.ts'
+import { sharedOrderCalls } from './consortium/orders/owner.ts'
+import { sharedOrderQueries } from './consortium/orders/queries.ts'
 import { consortiumQueries } from './consortium/queries.ts'
+import { tradedRefundCalls } from './consortium/refunds.ts'
 import { rosterCalls } from './consortium/roster.ts'
 import { sellingCalls } from './consortium/selling.ts'
 import type { Routes, Unrouted } from './groups/route.ts'
@@ -52,6 +56,10 @@ export const productsCalls = {
   ...returnCalls,
   ...orderRefundCalls,
   ...orderQueries,
+  ...sharedOrderCalls,
+  ...copyCalls,
+  ...sharedOrderQueries,
+  ...tradedRefundCalls,
   ...voteCalls,
   ...sellerCalls,
   ...storeCalls,

@@ -145,6 +145,8 @@ CREATE TABLE IF NOT EXISTS state.seller_orders (
   refunds         jsonb NOT NULL,
   refund_count    bigint NOT NULL,
   is_restored     boolean NOT NULL,
+  sharing         jsonb,
+  untold_to       text COLLATE "C",
   placed_at_ms    bigint NOT NULL
 );
 CREATE INDEX IF NOT EXISTS seller_orders_by_seller
@@ -159,6 +161,10 @@ CREATE INDEX IF NOT EXISTS seller_orders_ended
 CREATE INDEX IF NOT EXISTS seller_orders_returning
   ON state.seller_orders (seller_id, placed_at_ms, id) WHERE has_open_return;
 CREATE INDEX IF NOT EXISTS seller_orders_due ON state.seller_orders (id) WHERE is_due;
+CREATE INDEX IF NOT EXISTS seller_orders_untold
+  ON state.seller_orders (untold_to, id) WHERE untold_to IS NOT NULL;
+CREATE INDEX IF NOT EXISTS seller_orders_erasable
+  ON state.seller_orders (id) WHERE state <> 'open' AND (sharing ->> 'keepsAddress') = 'true';
 
 -- zones: [{countries, first, further, freeFrom}]. pickup: [{storeId, where}].
 CREATE TABLE IF NOT EXISTS state.shipping (
@@ -301,7 +307,7 @@ CREATE TABLE IF NOT EXISTS state.roster (
   roster jsonb NOT NULL
 );
 
--- The other marketplaces of a consortium. consortium/tables.ts explains these three tables.
+-- The other marketplaces of a consortium. consortium/tables.ts explains these four tables.
 CREATE TABLE IF NOT EXISTS state.catalogues (
   partner       text COLLATE "C" PRIMARY KEY,
   cursor        text COLLATE "C" NOT NULL,
@@ -341,9 +347,19 @@ CREATE TABLE IF NOT EXISTS state.trades (
   refunds     jsonb NOT NULL,
   is_due      boolean NOT NULL,
   evidence    jsonb NOT NULL,
+  parcels     jsonb,
   PRIMARY KEY (partner, side, purchase_id)
 );
 CREATE INDEX IF NOT EXISTS trades_by_purchase ON state.trades (purchase_id);
 CREATE INDEX IF NOT EXISTS trades_due ON state.trades (partner, side, purchase_id) WHERE is_due;
 CREATE INDEX IF NOT EXISTS trades_by_month ON state.trades (partner, month, side, purchase_id)
   INCLUDE (amount) WHERE state IN ('held', 'sold');
+
+CREATE TABLE IF NOT EXISTS state.traded_refunds (
+  id           text COLLATE "C" PRIMARY KEY,
+  sale_serial  bigint NOT NULL,
+  quantity     bigint NOT NULL,
+  restock      boolean NOT NULL,
+  cancelled    bigint NOT NULL,
+  opened_at_ms bigint NOT NULL
+);

@@ -156,6 +156,11 @@ export const migrations: readonly Migration[] = [
       ALTER TABLE state.reservations ADD COLUMN delivery jsonb;
       ALTER TABLE IF EXISTS state.store_orders ADD COLUMN order_id bigint`,
   },
+  {
+    to: 12,
+    // Trades can have postage.
+    sql: 'ALTER TABLE IF EXISTS state.trades ADD COLUMN parcels jsonb',
+  },
 ]
 
 export const translations: readonly Translation<ProductsCommand>[] = [
@@ -167,6 +172,7 @@ export const translations: readonly Translation<ProductsCommand>[] = [
   },
   { from: 12, back: withoutReturnsAndCodes },
   { from: 12, back: withoutOrders },
+  { from: 12, back: withoutSharedOrders },
   // A detail needs no entry of its own: its rule says since when it exists.
   ...detailNames.map((name) => ({
     from: detailRules[name].since,
@@ -196,6 +202,24 @@ function withoutOrders(command: ProductsCommand): ProductsCommand | undefined {
       return command.delivery ? undefined : { ...command, makesOrders: undefined }
     case 'confirm':
       return { ...command, makesOrders: undefined }
+    default:
+      return command
+  }
+}
+
+/** The group trades like a partner of version 11. The other side copes with such a partner. */
+function withoutSharedOrders(command: ProductsCommand): ProductsCommand {
+  switch (command.type) {
+    case 'holdUnits':
+      return { ...command, followsOrders: undefined, delivery: undefined }
+    case 'noteHold':
+      return { ...command, parcels: undefined }
+    case 'settleHold':
+      return { ...command, makesOrders: undefined, refunded: undefined, postageOf: undefined }
+    case 'noteDelivery':
+      return { ...command, postageOf: undefined }
+    case 'countRefund':
+      return { ...command, tellsPartners: undefined }
     default:
       return command
   }

@@ -16,7 +16,7 @@ import type { ReservationReply__Output, WantedDelivery } from '../../db-products
 import type { ProductGroup } from '../../roles/server/groups.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import { refundsAt } from './owners-refunds.ts'
-import type { Reservations, ReservedLine, ReserveRequest } from './ports.ts'
+import type { Reservations, Reserved, ReserveRequest } from './ports.ts'
 import { contextOf } from './services.ts'
 import { Silence } from './silence.ts'
 
@@ -100,7 +100,7 @@ export function reservations(
           group[call]({ ...request, lines: own }, { deadline }),
         )
         othersMayHold = true
-        return { lines: await heldByPartners(reply, asked, partners), postage: reply.postage }
+        return await heldByPartners(reply, asked, partners)
       }).catch((error: unknown) => {
         throw explained(error, { othersMayHold }, currencyDecimals)
       })
@@ -124,12 +124,12 @@ function partnersIn(lines: ReservationReply__Output['lines']): string[] {
   return [...new Set(lines.map(({ soldBy }) => soldBy))].filter((name) => name !== '')
 }
 
-/** The lines of a group's reservation, once the partners hold theirs, and with their prices. */
+/** A group's reservation, once the partners hold their lines, and with their prices and postage. */
 async function heldByPartners(
-  { lines, month }: ReservationReply__Output,
-  { purchaseId, lines: asked }: ReserveRequest,
+  { lines, month, postage }: ReservationReply__Output,
+  { purchaseId, lines: asked, delivery }: ReserveRequest,
   partners: PartnerOwners,
-): Promise<ReservedLine[]> {
+): Promise<Reserved> {
   const wantedFrom = (partner: string) =>
     asked.flatMap(({ itemId: copyId, quantity, ceiling }) => {
       const line = lines.find((one) => one.itemId === copyId && one.soldBy === partner)
@@ -144,14 +144,15 @@ async function heldByPartners(
     })
   const held = await Promise.all(
     partnersIn(lines).map((name) =>
-      partners.hold(name, { purchaseId, month, lines: wantedFrom(name) }),
+      partners.hold(name, { purchaseId, month, lines: wantedFrom(name), delivery }),
     ),
   )
-  const prices = new Map(held.flatMap((ofPartner) => [...ofPartner]))
-  return lines.map((line) => {
+  const prices = new Map(held.flatMap((ofPartner) => [...ofPartner.prices]))
+  const priced = lines.map((line) => {
     const { amount, currency } = moneyOf(line.price)
     return { ...line, price: { amount: prices.get(line.itemId) ?? amount, currency } }
   })
+  return { lines: priced, postage: [...postage, ...held.flatMap((one) => one.postage)] }
 }
 
 function groupsOf(lines: readonly { readonly itemId: string }[]): number[] {

@@ -1,4 +1,5 @@
 /** What the operations for buyers work with. */
+import type { QuoteAtPartner } from '../../consortium/consortium.ts'
 import type { ProcessConfig } from '../../platform/config.ts'
 import type { RoleOptions } from '../../roles/server/process.ts'
 import type { BuyerConfig } from '../config.ts'
@@ -10,4 +11,6 @@ export type BuyerOptions = RoleOptions<ProcessConfig & BuyerConfig> & {
   readonly buy: Buy
   readonly awaitOutcome: AwaitOutcome
   readonly sellerName: SellerName
+  /** Without it, the postage of partners cannot be had. */
+  readonly quoteAt?: QuoteAtPartner
 }

@@ -7,12 +7,15 @@ import { integer } from '../../replication/replica/requests.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Address__Output } from '../gen/index.ts'
-import { addressId } from './fields.ts'
+import { addressId, recipient } from './fields.ts'
 import { addressesOfBuyerSql, noAddress } from './rows.ts'
-import { type AddressRow, addresses } from './tables.ts'
+import { type AddressRow, addresses, droppedAddresses } from './tables.ts'
 
 const ownAddress = z.object({ buyerId: field.accountId, addressId })
 const erasure = ownAddress.extend({ purchases: integer(0, Number.MAX_SAFE_INTEGER) })
+
+/** The ids of our own buyers' addresses have no slash. */
+const atPartner = addressId.refine((id) => id.includes('/'), 'must name a partner')
 
 /** More than one page of orders, or one store, needs. */
 const IDS_MAX = 1_000
@@ -65,6 +68,33 @@ export const addressCalls = {
     refusals: ['ADDRESS_NOT_FOUND', 'ADDRESS_IN_USE'],
     shape: erasure,
     apply: eraseAddress,
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  keepAddress: command('keepAddress', {
+    since: 12,
+    callers: ['buyers'],
+    shape: z.object({ addressId: atPartner, recipient }),
+    async apply({ addressId: id, recipient }, tables) {
+      const known =
+        (await tables.get(addresses, { id })) ?? (await tables.get(droppedAddresses, { id }))
+      if (!known) tables.put(addresses, { id, buyer_id: null, recipient, place: 0, purchases: 1 })
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  dropAddresses: command('dropAddresses', {
+    since: 12,
+    callers: ['buyers'],
+    shape: z.object({ ids: z.array(atPartner).max(IDS_MAX) }),
+    async apply({ ids }, tables) {
+      for (const id of ids) {
+        if (await tables.get(addresses, { id })) tables.remove(addresses, { id })
+        tables.put(droppedAddresses, { id })
+      }
+      return succeed({})
+    },
     reply: (_, replayed) => ({ replayed }),
   }),
 }

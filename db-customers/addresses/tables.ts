@@ -28,3 +28,10 @@ export const addresses = defineTable<AddressRow>()({
     purchases: 'bigint',
   },
 })
+
+/** Of the buyers of partners. With this row, a late message cannot bring an address back. */
+export const droppedAddresses = defineTable<{ id: string }>()({
+  name: 'state.dropped_addresses',
+  key: ['id'],
+  columns: { id: 'text' },
+})

@@ -3,7 +3,6 @@
  * reservation, in the same command (trades.ts). So a partner is asked only about a trade that is on
  * record, and an outcome stays due until the partner has answered it.
  */
-import { createHash } from 'node:crypto'
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
@@ -11,15 +10,21 @@ import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { evidence, ofTrade, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
-import { trades } from './tables.ts'
-import { buyingKey, deliveredOf, putTrade, type Trade, tradeView } from './trades.ts'
+import { hasUnheardRefunds, takeOwnersWord } from './repaying.ts'
+import { type TradeLine, type TradeParcel, trades } from './tables.ts'
+import { buyingKey, putTrade, type Trade, tradeView } from './trades.ts'
 
-const holdAnswer = ofTrade.extend({ evidence, held: tradeShapes.held.optional() })
+const holdAnswer = ofTrade.extend({
+  evidence,
+  held: tradeShapes.held.optional(),
+  parcels: tradeShapes.parcels.optional(),
+})
 
-/** `isAnswer`: to the outcome. Then it names all that the owner delivers. */
+/** `isAnswer`: to the outcome. Then it names all that the owner delivers, and all postage. */
 const delivery = ofTrade.extend({
   evidence,
   delivers: tradeShapes.delivered,
+  postageOf: tradeShapes.postageOf.optional(),
   isAnswer: z.boolean(),
 })
 
@@ -58,10 +63,10 @@ export const buyingCalls = {
 
 /**
  * Keeps the owner's answer to a hold. `held`: the answer is acceptable. The first such answer sets
- * the prices, whatever the owner tells another server later.
+ * the prices and the postage, whatever the owner tells another server later.
  */
 async function noteHold(
-  { partner, purchaseId, held, evidence }: z.output<typeof holdAnswer>,
+  { partner, purchaseId, held, parcels, evidence }: z.output<typeof holdAnswer>,
   tables: TableSession,
 ): Promise<Outcome<Trade>> {
   const trade = await tables.get(trades, buyingKey(partner, purchaseId))
@@ -72,36 +77,29 @@ async function noteHold(
     ...line,
     price: held.find((one) => one.itemId === line.itemId)?.price ?? line.price,
   }))
-  return succeed(putTrade({ ...trade, state: 'held', lines }, tables, evidence))
+  return succeed(
+    putTrade({ ...trade, state: 'held', lines, parcels: parcels ?? null }, tables, evidence),
+  )
 }
 
-/**
- * The owner says how many units it delivers. If that is less than before, a refund of the rest
- * becomes due. It never becomes more again, so the order of these messages does not matter.
- */
+/** The owner says how many units it delivers, and which postage it keeps. */
 async function noteDelivery(
-  { partner, purchaseId, delivers, isAnswer, evidence }: z.output<typeof delivery>,
+  { partner, purchaseId, delivers, postageOf, isAnswer, evidence }: z.output<typeof delivery>,
   tables: TableSession,
 ): Promise<Outcome<Trade | null>> {
   const trade = await tables.get(trades, buyingKey(partner, purchaseId))
   if (trade === undefined) return succeed(null)
-  const fewer = trade.lines.map((line) => {
-    const said = delivers.find((one) => one.itemId === line.itemId)?.quantity
-    const units = deliveredOf(line) - (said ?? (isAnswer ? 0 : line.quantity))
-    return { line, units: trade.state === 'sold' ? Math.max(0, units) : 0 }
-  })
-  const refunded = fewer.flatMap(({ line, units }) =>
-    units > 0 ? { itemId: line.copyId ?? '', quantity: units } : [],
-  )
-  const is_untold = trade.is_untold && !isAnswer
-  if (refunded.length === 0 && is_untold === trade.is_untold) return succeed(tradeView(trade))
-  const lines = fewer.map(({ line, units }) => ({ ...line, cancelled: line.cancelled + units }))
-  const refund = { id: refundIdOf([partner, purchaseId, lines.map(deliveredOf)]), lines: refunded }
-  const refunds = refunded.length > 0 ? [...trade.refunds, refund] : trade.refunds
-  return succeed(putTrade({ ...trade, lines, refunds, is_untold }, tables, evidence))
-}
-
-function refundIdOf(what: unknown): string {
-  const hash = createHash('sha256').update(JSON.stringify(what)).digest('base64url')
-  return `trade-${hash.slice(0, 22)}`
+  const said = {
+    delivers: (line: TradeLine): number =>
+      delivers.find((one) => one.itemId === line.itemId)?.quantity ??
+      (isAnswer ? 0 : line.quantity),
+    keepsPostage: ({ sellerId, itemIds }: TradeParcel): boolean =>
+      !isAnswer ||
+      (delivers.some(({ itemId }) => itemIds.includes(itemId)) &&
+        (postageOf?.includes(sellerId) ?? true)),
+  }
+  const lowered = await takeOwnersWord(trade, said, tables)
+  const is_untold = trade.is_untold && (!isAnswer || hasUnheardRefunds(lowered, postageOf))
+  if (lowered === trade && is_untold === trade.is_untold) return succeed(tradeView(trade))
+  return succeed(putTrade({ ...lowered, is_untold }, tables, evidence))
 }

@@ -58,6 +58,26 @@ const offeredItem = z
       [...variantName(name, listing?.options ?? [])].length <= itemLimits.itemNameMax,
   )
 
+const postage = integer(0, AMOUNT_MAX)
+
+/** A purchase has at most one seller for each line. */
+const bySeller = <Entry extends { sellerId: number }>(entry: z.ZodType<Entry>) =>
+  z
+    .array(entry)
+    .max(100)
+    .refine((all) => new Set(all.map((one) => one.sellerId)).size === all.length, {
+      error: 'must name each seller once',
+    })
+
+const parcel = z.object({
+  sellerId: field.sellerId,
+  itemIds: z.array(itemId).min(1).max(100),
+  postage,
+})
+
+/** Empty: the buyer has no address, and collects all else. */
+const country = z.string().regex(/^([A-Z]{2})?$/)
+
 /** What marketplaces send each other has these shapes, too. */
 export const tradeShapes = {
   itemId,
@@ -80,6 +100,19 @@ export const tradeShapes = {
     ),
   held: linesOf(z.object({ itemId, quantity: field.lineQuantity, price })),
   delivered: linesOf(z.object({ itemId, quantity: integer(0, QUANTITY_MAX) })),
+  units: linesOf(z.object({ itemId, quantity: field.lineQuantity })),
+  country,
+  /** `postage`: the most that the buyer pays. A seller who is not named may charge nothing. */
+  delivery: z.object({
+    country,
+    postage: bySeller(z.object({ sellerId: field.sellerId, ceiling: postage })),
+  }),
+  parcels: bySeller(parcel),
+  quotes: bySeller(
+    parcel.extend({ freeFrom: postage.optional(), isUndeliverable: z.boolean().optional() }),
+  ),
+  /** The sellers whose postage is paid, and not refunded. */
+  postageOf: z.array(field.sellerId).max(100),
   item: offeredItem,
   /** All that partners of data version 9 send and read (older-offer.ts). */
   offer: z.object({

@@ -20,7 +20,7 @@ const after = z.object({ side, purchase_id: field.purchaseId }).optional()
 
 const pageWhere = (condition: string): string => `
   SELECT partner, side, purchase_id, month, state, lines, amount, refusal,
-         is_untold, refunds, is_due
+         is_untold, refunds, is_due, parcels
   FROM state.trades WHERE partner = $1 AND (side, purchase_id) > ($2, $3) AND ${condition}
   ORDER BY side, purchase_id LIMIT ${TRADES_PER_PAGE}`
 

@@ -6,8 +6,10 @@
 import { z } from 'zod'
 import { assert } from '../../common/assert.ts'
 import { type Outcome, succeed } from '../../common/errors.ts'
+import { groupBy } from '../../common/group-by.ts'
 import { itemId as idOf, parseItemId } from '../../common/ids.ts'
 import { unitsIn } from '../../common/money.ts'
+import { senderOf } from '../../common/orders/shipping.ts'
 import {
   type HoldRefusal,
   monthOf,
@@ -20,6 +22,7 @@ import { command } from '../declare.ts'
 import { findItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import {
+  type Confirmation,
   confirm,
   hold,
   release,
@@ -27,22 +30,43 @@ import {
   shortfallOf,
   type Wanted,
 } from '../reservations/holds.ts'
-import { reservations } from '../reservations/tables.ts'
+import { reservations, type ReservedDelivery } from '../reservations/tables.ts'
+import { type Goods, reserveDelivery } from '../shipping/quote.ts'
 import { withdrawOffers } from './catalogue.ts'
 import { count, evidence, month, ofTrade, partner, tradeShapes } from './fields.ts'
 import { asJson, fromJson } from './messages.ts'
 import { olderOfferOf } from './older-offer.ts'
-import { type TradeKey, type TradeRow, trades } from './tables.ts'
-import { heldBy, newTrade, putTrade, type Trade, tradeView, wordsHashOf } from './trades.ts'
+import { takeRefunds } from './refunds.ts'
+import { type TradeKey, type TradeParcel, type TradeRow, trades } from './tables.ts'
+import {
+  heldBy,
+  newTrade,
+  putTrade,
+  type Trade,
+  tradeAt,
+  tradeView,
+  wordsHashOf,
+} from './trades.ts'
 
-const holdRequest = ofTrade.extend({ evidence, month, lines: tradeShapes.wanted, unitsMax: count })
+const holdRequest = ofTrade.extend({
+  evidence,
+  month,
+  lines: tradeShapes.wanted,
+  unitsMax: count,
+  followsOrders: z.boolean().optional(),
+  delivery: tradeShapes.delivery.optional(),
+})
 
 const settlement = ofTrade.extend({
   evidence,
   outcome: z.enum(['sold', 'released']),
   /** How many cancelled units the partner knows of. */
   toldUnits: count.optional(),
+  refunded: tradeShapes.units.optional(),
+  postageOf: tradeShapes.postageOf.optional(),
 })
+
+type Settlement = z.output<typeof settlement> & Pick<Confirmation, 'makesOrders'>
 
 /** `withdraws`: its items, too. */
 const revocation = z.object({ partner, withdraws: z.boolean() })
@@ -64,7 +88,7 @@ export const sellingCalls = {
   settleHold: command('settleHold', {
     since: 9,
     callers: ['buyers'],
-    shape: fromJson(settlement),
+    shape: fromJson(settlement).transform((told): Settlement => ({ ...told, makesOrders: true })),
     apply: settleHold,
     reply: asJson,
   }),
@@ -101,19 +125,51 @@ async function holdUnits(
   const key = keyOf(partner, purchaseId)
   const earlier = await tables.get(trades, key)
   if (earlier !== undefined) return succeed(tradeView(earlier))
-  const found = await findWanted(command, tables)
-  if ('code' in found) {
+  const refuse = (refusal: HoldRefusal): Outcome<Trade> => {
     const refused = newTrade(key, { month, state: 'released', lines: [] })
-    return succeed(putTrade({ ...refused, refusal: found }, tables))
+    return succeed(putTrade({ ...refused, refusal }, tables))
   }
-  const reserved = found.map(({ item, line }) => reservedLine(item, line.quantity))
+  const found = await findWanted(command, tables)
+  if ('code' in found) return refuse(found)
+  const goods = found.map(({ item, line }) => ({ item, quantity: line.quantity }))
+  const delivery = await deliveryOf(goods, command, tables)
+  if (delivery && 'code' in delivery) return refuse(delivery)
+  const reserved = goods.map(({ item, quantity }) => reservedLine(item, quantity))
   const purchase_id = reservationIdOf(partner, purchaseId)
-  await hold({ purchase_id, buyer_id: null, lines: reserved }, tables, groupTimeMs)
+  await hold({ purchase_id, buyer_id: null, lines: reserved, delivery }, tables, groupTimeMs)
   await nextNumber(heldBy(partner), tables, unitsIn(reserved))
   const lines = reserved.map(({ category, serial, quantity, price }) => {
     return { itemId: idOf(category, serial), quantity, price, cancelled: 0 }
   })
-  return succeed(putTrade(newTrade(key, { month, state: 'held', lines }), tables, evidence))
+  const parcels = command.followsOrders ? parcelsOf(goods, delivery) : null
+  const trade = { ...newTrade(key, { month, state: 'held', lines }), parcels }
+  return succeed(putTrade(trade, tables, evidence))
+}
+
+async function deliveryOf(
+  goods: readonly Goods[],
+  { partner, purchaseId, followsOrders, delivery }: z.output<typeof holdRequest>,
+  tables: TableSession,
+): Promise<ReservedDelivery | HoldRefusal | null> {
+  if (!followsOrders || delivery === undefined) return null
+  const postage = delivery.postage.map(({ sellerId, ceiling }) => {
+    return { sender: senderOf(sellerId), amount: ceiling }
+  })
+  const addressId = reservationIdOf(partner, purchaseId)
+  const wanted = { country: delivery.country, pickup: [], addressId, postage }
+  const reserved = await reserveDelivery(goods, wanted, tables)
+  if (reserved.ok) return reserved.value
+  const code = reserved.code === 'PRICE_CHANGED' ? 'PRICE_CHANGED' : 'UNDELIVERABLE'
+  return { code, lines: [] }
+}
+
+function parcelsOf(goods: readonly Goods[], delivery: ReservedDelivery | null): TradeParcel[] {
+  return [...groupBy(goods, ({ item }) => item.seller_id)].map(([sellerId, own]) => ({
+    sellerId,
+    itemIds: own.map(({ item }) => idOf(item.category, item.serial)),
+    postage: delivery?.sellers.find((one) => one.sellerId === sellerId)?.postage ?? 0,
+    ...(delivery && { needsAddress: true }),
+  }))
 }
 
 async function findWanted(
@@ -148,10 +204,11 @@ function isAsSeen(item: ItemRow, wordsHash: string | undefined): boolean {
 
 /** Null: this group has never heard of the purchase, so it sells nothing. */
 async function settleHold(
-  { partner, purchaseId, outcome, toldUnits, evidence }: z.output<typeof settlement>,
+  told: Settlement,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<Trade | null>> {
+  const { partner, purchaseId, outcome, toldUnits, evidence } = told
   const key = keyOf(partner, purchaseId)
   const trade = await tables.get(trades, key)
   if (trade === undefined) {
@@ -160,31 +217,35 @@ async function settleHold(
     const month = monthOf(groupTimeMs)
     return succeed(putTrade(newTrade(key, { month, state: outcome, lines: [] }), tables))
   }
-  if (trade.state === 'held')
-    return succeed(await end(trade, { outcome, evidence }, tables, groupTimeMs))
   const cancelled = trade.lines.reduce((sum, line) => sum + line.cancelled, 0)
-  if (!trade.is_untold || toldUnits !== cancelled) return succeed(tradeView(trade))
-  return succeed(putTrade({ ...trade, is_untold: false }, tables, evidence))
+  if (trade.state === 'held') await end(trade, told, tables, groupTimeMs)
+  else if (trade.is_untold && toldUnits === cancelled) {
+    const lines = trade.lines.map(({ heard: _, ...line }) => line)
+    putTrade({ ...trade, lines, is_untold: false }, tables, evidence)
+  }
+  if (told.makesOrders) await takeRefunds(key, told, tables)
+  return succeed(tradeView(await tradeAt(key, tables)))
+}
+
+type Ending = Pick<Settlement, 'makesOrders'> & {
+  readonly outcome: TradeOutcome
+  readonly evidence?: string
 }
 
 async function end(
   trade: TradeRow,
-  { outcome, evidence }: { readonly outcome: TradeOutcome; readonly evidence?: string },
+  { outcome, evidence, makesOrders }: Ending,
   tables: TableSession,
   groupTimeMs: number,
-): Promise<Trade> {
+): Promise<void> {
+  // This comes first: if no store can deliver them, confirming cancels units of the trade.
   putTrade({ ...trade, state: outcome }, tables, evidence)
   await nextNumber(heldBy(trade.partner), tables, -unitsIn(trade.lines))
   const purchaseId = reservationIdOf(trade.partner, trade.purchase_id)
-  const settled = await (outcome === 'sold' ? confirm : release)(
-    { purchaseId },
-    tables,
-    groupTimeMs,
-  )
-  // If no store can deliver them, confirming has cancelled units already.
-  const ended = await tables.get(trades, trade)
-  assert(settled.ok && ended !== undefined, 'a trade that is held has a reservation that is held')
-  return tradeView(ended)
+  const settled = await (outcome === 'sold'
+    ? confirm({ purchaseId, makesOrders }, tables, groupTimeMs)
+    : release({ purchaseId }, tables, groupTimeMs))
+  assert(settled.ok, 'a trade that is held has a reservation that is held')
 }
 
 type Revoked = {

@@ -82,10 +82,27 @@ export type TradeLine = {
   readonly quantity: number
   /** Per unit. */
   readonly price: number
-  /** Units that the owner will not deliver after all. Nobody owes anything for them. */
+  /** Units that the owner has cancelled or refunded. Nobody owes anything for them. */
   readonly cancelled: number
   /** Only if we are buying: the id that our buyer knows. */
   readonly copyId?: string
+  /** Only if we have refunded units on our own: for how many our buyer then had the money back. */
+  readonly repaid?: number
+  /** Only while the partner has yet to hear of a seller's refund: `cancelled` before it. */
+  readonly heard?: number
+}
+
+/** The lines of one seller at the owner. They become one order, which the two sides share. */
+export type TradeParcel = {
+  readonly sellerId: number
+  readonly itemIds: readonly string[]
+  readonly postage: number
+  /** By the owner's word. Then nobody owes it. */
+  readonly isPostageRefunded?: true
+  /** Only if we are buying: we have refunded it on our own. */
+  readonly isPostageRepaid?: true
+  /** Only if we are selling: the hold has named a country, so an address will follow. */
+  readonly needsAddress?: true
 }
 
 /** Our buyer must get the money for these units back. */
@@ -110,13 +127,15 @@ export type TradeRow = TradeKey & {
   /** What the buyer's marketplace owes. */
   amount: number
   refusal: HoldRefusal | null
-  /** The partner has yet to hear something from us: the outcome, or that units are cancelled. */
+  /** The partner has yet to hear something from us: the outcome, a refund, or a cancellation. */
   is_untold: boolean
   refunds: readonly DueRefund[]
   /** There is something to ask, to tell or to refund. */
   is_due: boolean
   /** The messages that have changed this row, with the partner's signature. Each is JSON. */
   evidence: readonly string[]
+  /** Null if one of the two sides knows nothing of orders. */
+  parcels: readonly TradeParcel[] | null
 }
 
 export const trades = defineTable<TradeRow>()({
@@ -135,5 +154,30 @@ export const trades = defineTable<TradeRow>()({
     refunds: 'jsonb',
     is_due: 'boolean',
     evidence: 'jsonb',
+    parcels: 'jsonb',
+  },
+})
+
+/** A seller's refund of a sale to a partner's buyer. The partner moves the money. */
+export type TradedRefundRow = {
+  id: string
+  sale_serial: number
+  quantity: number
+  restock: boolean
+  /** That of the trade's line, with this refund. */
+  cancelled: number
+  opened_at_ms: number
+}
+
+export const tradedRefunds = defineTable<TradedRefundRow>()({
+  name: 'state.traded_refunds',
+  key: ['id'],
+  columns: {
+    id: 'text',
+    sale_serial: 'bigint',
+    quantity: 'bigint',
+    restock: 'boolean',
+    cancelled: 'bigint',
+    opened_at_ms: 'bigint',
   },
 })

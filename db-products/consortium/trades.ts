@@ -13,7 +13,14 @@ import { columnsOf } from '../../replication/state-machine/results.ts'
 import type { ItemRow } from '../items/tables.ts'
 import type { ReservationLine, ReservationRow } from '../reservations/tables.ts'
 import { isReachable } from './catalogue.ts'
-import { catalogues, type TradeKey, type TradeLine, type TradeRow, trades } from './tables.ts'
+import {
+  catalogues,
+  type TradeKey,
+  type TradeLine,
+  type TradeParcel,
+  type TradeRow,
+  trades,
+} from './tables.ts'
 
 /** A usual trade keeps two messages. Of more than this, the first ones and the latest are kept. */
 const EVIDENCE_MAX = 10
@@ -32,9 +39,13 @@ const shownColumns = [
   'is_due',
 ] as const
 
-export type Trade = Pick<TradeRow, (typeof shownColumns)[number]>
+export type Trade = Pick<TradeRow, (typeof shownColumns)[number]> &
+  Partial<Pick<TradeRow, 'parcels'>>
 
-export const tradeView = (trade: TradeRow): Trade => columnsOf(trade, shownColumns)
+/** It is a stored result, so the trade of an older version shows no `parcels`. */
+export function tradeView(trade: TradeRow): Trade {
+  return { ...columnsOf(trade, shownColumns), ...(trade.parcels && { parcels: trade.parcels }) }
+}
 
 export function newTrade(
   key: TradeKey,
@@ -49,18 +60,33 @@ export function newTrade(
     is_untold: false,
     refunds: [],
     evidence: [],
+    parcels: null,
   }
 }
 
+export async function tradeAt(key: TradeKey, tables: TableSession): Promise<TradeRow> {
+  const trade = await tables.get(trades, key)
+  assert(trade !== undefined, 'a sale between marketplaces has a trade')
+  return trade
+}
+
 export const deliveredOf = ({ quantity, cancelled }: TradeLine): number => quantity - cancelled
+
+/** The parcels for which the buyer's marketplace owes postage. */
+export function postageOwed({ parcels }: Pick<Trade, 'parcels'>): TradeParcel[] {
+  return (parcels ?? []).filter(
+    ({ postage, isPostageRefunded }) => postage > 0 && !isPostageRefunded,
+  )
+}
 
 /** Works out `amount` and `is_due`. `evidence`: the message that has led to this. */
 export function putTrade(trade: TradeRow, tables: TableSession, evidence?: string): Trade {
   const { side, state, lines, is_untold, refunds } = trade
   const worth = lines.reduce((sum, line) => sum + deliveredOf(line) * line.price, 0)
+  const postage = postageOwed(trade).reduce((sum, parcel) => sum + parcel.postage, 0)
   const row = {
     ...trade,
-    amount: state === 'sold' ? worth : 0,
+    amount: state === 'sold' ? worth + postage : 0,
     is_due: is_untold || refunds.length > 0 || (side === 'selling' && state === 'held'),
     evidence: evidence ? [...trade.evidence.slice(0, EVIDENCE_MAX - 1), evidence] : trade.evidence,
   }
@@ -126,18 +152,35 @@ export async function endTrades(
   }
 }
 
-/** Nobody can deliver these units of a sale. If a partner has bought them, it must hear of that. */
+/** The key of the trade, if the reservation is for the buyer of a partner. */
+export function sellingKeyOf(reservationId: string): TradeKey | undefined {
+  const [partner = '', purchase_id] = reservationId.split('/')
+  return purchase_id ? { partner, side: 'selling', purchase_id } : undefined
+}
+
+type Cancelled = {
+  readonly lines: readonly { readonly itemId: string; readonly quantity: number }[]
+  /** The sellers whose postage goes back. */
+  readonly postageOf?: readonly number[]
+}
+
+/** Nobody pays for these units of a sale. If a partner has bought them, it must hear of that. */
 export async function cancelUnits(
   reservationId: string,
-  cancelled: readonly { readonly itemId: string; readonly quantity: number }[],
+  { lines: cancelled, postageOf = [] }: Cancelled,
   tables: TableSession,
 ): Promise<void> {
-  const [partner = '', purchase_id] = reservationId.split('/')
-  const trade = purchase_id && (await tables.get(trades, { partner, side: 'selling', purchase_id }))
+  const key = sellingKeyOf(reservationId)
+  const trade = key && (await tables.get(trades, key))
   if (!trade) return
   const lines = trade.lines.map((line) => ({
     ...line,
     cancelled: line.cancelled + unitsIn(cancelled.filter(({ itemId }) => itemId === line.itemId)),
   }))
-  putTrade({ ...trade, lines, is_untold: true }, tables)
+  const parcels =
+    trade.parcels?.map(
+      (parcel): TradeParcel =>
+        postageOf.includes(parcel.sellerId) ? { ...parcel, isPostageRefunded: true } : parcel,
+    ) ?? null
+  putTrade({ ...trade, lines, parcels, is_untold: true }, tables)
 }

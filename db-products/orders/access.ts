@@ -35,6 +35,9 @@ export function isOwn(
 
 export const noOrder = (id: number) => ({ message: `You have no order ${id}.` })
 
+export const untracked = (partner: string, what: 'cancellations' | 'returns'): string =>
+  `${partner} takes no ${what} for this order. Ask the marketplace's operator for a refund.`
+
 /** ORDER_NOT_FOUND, also for that of somebody else. */
 export async function findOrder(
   named: OwnOrder,

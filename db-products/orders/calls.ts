@@ -5,8 +5,16 @@ import { orderLimits } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
-import { choose, findOrder, ownOrder, reason, sellersOrder, wantedLines } from './access.ts'
-import { cancelForBuyer, cancelNow } from './cancel.ts'
+import {
+  choose,
+  findOrder,
+  ownOrder,
+  reason,
+  sellersOrder,
+  untracked,
+  wantedLines,
+} from './access.ts'
+import { askOwner, cancelForBuyer, cancelNow } from './cancel.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
 import { sendable, sendUnits, withParts } from './parts.ts'
 import { openOf, putOrder, withShipment } from './rows.ts'
@@ -86,9 +94,13 @@ async function cancelOrder(
   const found = await openOrder(named, tables)
   if (!found.ok) return found
   const order = found.value
-  if (order.origin !== null) return notOpen(order, `Only ${order.origin.partner} can cancel this.`)
+  const { origin, sharing } = order
+  if (origin && !sharing) return notOpen(order, untracked(origin.partner, 'cancellations'))
   const lines = choose(order, wanted, { units: openOf(order), verb: 'cancelled' })
   if (typeof lines === 'string') return notOpen(order, lines)
+  if (sharing?.side === 'buying') {
+    return await viewOf(askOwner({ ...order, sharing }, { lines, reason }, tables), tables)
+  }
   if (order.refunds.length >= orderLimits.dueRefunds) {
     const message = `Too many refunds of order ${order.id} are waiting. Try again in a minute.`
     return refuse('QUANTITY_LIMIT', { message })

@@ -6,8 +6,14 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { updateStore } from '../stores/units.ts'
 import { freeUnits, type Placed, unitsIn, withParts } from './parts.ts'
 import { noteCancellation, openOf, orderAt, putOrder, withRequest } from './rows.ts'
-import { type CancelRequest, type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
-import { atMost, minus, plus } from './units.ts'
+import {
+  type CancelRequest,
+  type Following,
+  type SellerOrderRow,
+  sellerOrders,
+  type Units,
+} from './tables.ts'
+import { atMost, minus, plus, unitsBy } from './units.ts'
 
 /** The units must be open. Even a store that has accepted them loses them. */
 export async function cancelNow(
@@ -17,7 +23,7 @@ export async function cancelNow(
 ): Promise<SellerOrderRow> {
   if (lines.length === 0) return placed.order
   await freeUnits(placed, { units: lines, why: by }, tables)
-  return noteCancellation(placed.order, { lines, reason, by }, tables)
+  return await noteCancellation(placed.order, { lines, reason, by }, tables)
 }
 
 /** What has surely not left. A till may have handed over offline, and a backup is out of date. */
@@ -31,7 +37,13 @@ export const restoredOrdersSql =
 /** For the rows of a backup. From now on, only its seller can cancel an order that is open. */
 export async function restoreOrders(tables: TableSession): Promise<void> {
   const open = (await tables.select(restoredOrdersSql)).rows as SellerOrderRow[]
-  for (const order of open) tables.put(sellerOrders, { ...order, is_restored: true })
+  for (const order of open) {
+    const { sharing } = order
+    // The owner of a copy knows what has become of it.
+    if (sharing?.side === 'buying')
+      putOrder({ ...order, sharing: { ...sharing, mustAsk: true } }, tables)
+    else tables.put(sellerOrders, { ...order, is_restored: order.origin === null })
+  }
 }
 
 /** Cancels what has surely not left. The rest becomes a request. */
@@ -47,6 +59,22 @@ export async function cancelForBuyer(
     if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
   }
   return putOrder(withRequest(order, asked, reason), tables)
+}
+
+/** For a copy. Its owner decides, when it hears of this. */
+export function askOwner(
+  copy: SellerOrderRow & { readonly sharing: Following },
+  { lines, reason }: CancelRequest,
+  tables: TableSession,
+): SellerOrderRow {
+  const asked = withRequest(copy, plus(copy.cancel_request?.lines ?? [], lines), reason)
+  const cancelled = unitsBy(copy.lines, (line) => line.cancelled)
+  const wish = {
+    number: copy.sharing.wish.number + 1,
+    lines: plus(cancelled, asked.cancel_request?.lines ?? []),
+    reason,
+  }
+  return putOrder({ ...asked, sharing: { ...copy.sharing, wish } }, tables)
 }
 
 /** For an order of which a store has just given up a part. That is how a till agrees. */

@@ -33,6 +33,7 @@ const shownColumns = [
   'cancellation',
   'returns',
   'is_restored',
+  'sharing',
   'placed_at_ms',
 ] as const
 
@@ -65,7 +66,7 @@ export function orderReply(
   return { order: orderMessage(order, currency), replayed }
 }
 
-function unitsMessage(
+export function unitsMessage(
   order: Pick<SellerOrderRow, 'lines'>,
   units: readonly Units[],
 ): OrderUnits__Output[] {
@@ -85,7 +86,7 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
     soldBy: order.origin?.partner ?? '',
     purchaseId: order.purchase_id,
     state: order.state,
-    lines: order.lines.map(({ serial, category, price, sale: _, ...line }) => ({
+    lines: order.lines.map(({ serial, category, price, sale: _, idAtPartner: __, ...line }) => ({
       ...line,
       itemId: itemId(category, serial),
       price: { amount: price, currency },
@@ -94,7 +95,7 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
     isPostageRefunded: order.postage_state === 'refunded',
     addressId: order.address_id ?? '',
     pickup: order.pickup,
-    parts: order.parts.map(({ id, state, store_id, store_name, lines }) => {
+    parts: partsOf(order).map(({ id, state, store_id, store_name, lines }) => {
       return { id, state, storeId: store_id ?? 0, storeName: store_name ?? '', lines: named(lines) }
     }),
     shipments: order.shipments.map(({ lines, store, ...told }) => {
@@ -105,8 +106,17 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
       : cancellation && { ...cancellation, lines: [] },
     returns: order.returns.map((one) => ({ ...one, lines: named(one.lines) })),
     isRestored: order.is_restored && order.state === 'open',
+    isUntracked: order.origin !== null && order.sharing === null,
     placedAtMs: order.placed_at_ms,
   }
+}
+
+/** The stores of a partner have only names here. */
+function partsOf({ id, parts, sharing }: OrderView) {
+  if (sharing?.side !== 'buying') return parts
+  return sharing.parts.map(({ storeName, ...part }) => {
+    return { ...part, id, store_id: null, store_name: storeName }
+  })
 }
 
 export function dueRefundsOf(order: SellerOrderRow): DueRefund__Output[] {

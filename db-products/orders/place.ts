@@ -2,16 +2,19 @@
 import { groupBy } from '../../common/group-by.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
+import { addressIdOf } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
+import type { TradeParcel } from '../consortium/tables.ts'
+import { buyingKey, sellingKeyOf, tradeAt } from '../consortium/trades.ts'
 import { itemAt } from '../items/tables.ts'
 import type { ReservationLine, ReservationRow } from '../reservations/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import { isFromBeforeRestore, placeParts } from '../stores/orders.ts'
 import { putOrder } from './rows.ts'
-import type { OrderLine, SellerOrderRow } from './tables.ts'
+import type { Following, OrderLine, SellerOrderRow } from './tables.ts'
 
-/** One for each seller, and a copy for each partner. `sold`: the sales of our own lines. */
+/** One for each seller, and copies of the partners' orders. `sold`: the sales of our own lines. */
 export async function placeOrders(
   {
     reservation,
@@ -31,14 +34,69 @@ export async function placeOrders(
       delivery?.sellers.find(({ sellerId }) => sellerId === seller_id) ?? {}
     const order = await newOrder(reservation, tables, groupTimeMs)
     const address_id = pickup === null ? order.address_id : null
-    putOrder({ ...order, seller_id, lines, postage, pickup, address_id }, tables)
+    const shared = await forPartner(reservation, seller_id, tables)
+    putOrder({ ...order, seller_id, lines, postage, pickup, address_id, ...shared }, tables)
     await placeParts({ sold: sales, heldAtMs, orderId: order.id }, tables, groupTimeMs)
   }
   for (const [partner, lines] of groupBy(reservation.lines, ({ origin }) => origin?.partner)) {
-    const origin = { partner, sender: senderOf(HOUSE_SELLER, partner) }
-    const order = await newOrder(reservation, tables, groupTimeMs)
-    putOrder({ ...order, origin, lines: lines.map(newLine) }, tables)
+    const { parcels } = await tradeAt(buyingKey(partner, reservation.purchase_id), tables)
+    const placeOf = ({ origin }: ReservationLine): number =>
+      parcels?.findIndex(({ itemIds }) => itemIds.includes(origin?.itemId ?? '')) ?? -1
+    for (const [place, own] of groupBy(lines, placeOf)) {
+      const order = await newOrder(reservation, tables, groupTimeMs)
+      putOrder(
+        await asCopy(order, { partner, parcel: parcels?.[place], lines: own }, tables),
+        tables,
+      )
+    }
   }
+}
+
+/** What is different if the buyer is that of a partner which follows its orders. */
+async function forPartner(
+  { purchase_id, delivery }: ReservationRow,
+  sellerId: number,
+  tables: TableSession,
+): Promise<Partial<SellerOrderRow>> {
+  const key = sellingKeyOf(purchase_id)
+  if (key === undefined || (await tradeAt(key, tables)).parcels === null) return {}
+  const keepsAddress = delivery !== null
+  const counts = { revision: 0, shipments: 0, heard: 0 }
+  return {
+    sharing: { side: 'selling', partner: key.partner, ...counts, keepsAddress },
+    address_id: keepsAddress ? addressIdOf(purchase_id, sellerId) : null,
+  }
+}
+
+type Copied = {
+  readonly partner: string
+  /** Undefined: the partner knows nothing of orders. So it gets no address, either. */
+  readonly parcel: TradeParcel | undefined
+  readonly lines: readonly ReservationLine[]
+}
+
+async function asCopy(
+  order: SellerOrderRow,
+  { partner, parcel, lines: reserved }: Copied,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const trade = await tradeAt(buyingKey(partner, order.purchase_id), tables)
+  const lines = reserved.map((line): OrderLine => {
+    const idAtPartner = line.origin?.itemId ?? ''
+    // The partner may have named a lower price than our copy of its item had.
+    const { price } = trade.lines.find(({ itemId }) => itemId === idAtPartner) ?? line
+    return { ...newLine(line), price, idAtPartner }
+  })
+  const origin = { partner, sender: senderOf(parcel?.sellerId ?? HOUSE_SELLER, partner) }
+  const copy = { ...order, origin, lines, is_restored: false }
+  if (parcel === undefined) return { ...copy, address_id: null }
+  const sharing: Following = {
+    ...{ side: 'buying', partner, sellerId: parcel.sellerId },
+    ...{ revision: 1, parts: [], heard: 0, returns: 0 },
+    wish: { number: 0, lines: [], reason: '' },
+    mustAsk: order.address_id !== null || order.is_restored,
+  }
+  return { ...copy, postage: parcel.postage, sharing }
 }
 
 function newLine(line: Omit<ReservationLine, 'sellerId'>): OrderLine {
@@ -73,6 +131,8 @@ async function newOrder(
     refunds: [],
     refund_count: 0,
     is_restored: await isFromBeforeRestore(changed_at_ms, tables),
+    sharing: null,
+    untold_to: null,
     placed_at_ms: groupTimeMs,
   }
 }

@@ -79,9 +79,9 @@ const dueSql = `
   SELECT ${oldest("state.store_orders WHERE state = 'refunding'")} AS parts,
          ${oldest('state.seller_orders WHERE is_due')} AS orders`
 
-type Shown = SellerOrderRow & Pick<OrderView, 'parts'>
+export type Shown = SellerOrderRow & Pick<OrderView, 'parts'>
 
-const shownSql = `
+export const shownSql = `
   SELECT whole.*, (
     SELECT coalesce(jsonb_agg(part ORDER BY id), '[]') FROM (
       SELECT id, state, store_id, lines,

@@ -14,6 +14,7 @@ import {
   keptOf,
   openOf,
   putOrder,
+  putOwing,
   senderOfOrder,
   withCancellation,
   withRefund,
@@ -42,6 +43,13 @@ export const orderRefundCalls = {
 export const ordersOfPurchaseSql =
   'SELECT * FROM state.seller_orders WHERE purchase_id = $1 ORDER BY id'
 
+export async function ordersOfPurchase(
+  id: string,
+  tables: TableSession,
+): Promise<SellerOrderRow[]> {
+  return (await tables.select(ordersOfPurchaseSql, [id])).rows as SellerOrderRow[]
+}
+
 export type Repaid = {
   readonly refundId: string
   readonly purchaseId: string
@@ -62,22 +70,34 @@ function owesPostageIn(order: SellerOrderRow, refundId: string): boolean {
 
 /** Counts a refund in the orders of its purchase. Returns them all, as they are then. */
 export async function countInOrders(repaid: Repaid, tables: TableSession): Promise<Counted[]> {
-  const { rows } = await tables.select(ordersOfPurchaseSql, [repaid.purchaseId])
+  const counted: Counted[] = []
+  for (const before of await ordersOfPurchase(repaid.purchaseId, tables)) {
+    const { order, moved } = countedIn(before, repaid)
+    counted.push({ order: order === before ? order : await putOwing(order, tables), moved })
+  }
+  return counted
+}
+
+function countedIn(order: SellerOrderRow, repaid: Repaid): Counted {
   const made = parseOrderRefundId(repaid.refundId)
-  return (rows as SellerOrderRow[]).map((order) => {
-    const lines = atMost(repaid.lines, order.lines)
-    const hasPostage =
-      repaid.postageOf.includes(senderOfOrder(order)) || owesPostageIn(order, repaid.refundId)
-    if (lines.length === 0 && !hasPostage) return { order, moved: [] }
-    const postage_state = hasPostage ? 'refunded' : order.postage_state
-    const counted = counting({ ...order, postage_state }, 'refunded', lines)
-    const moved = atMost(lines, made ? owedOf(order) : unpaidOf(order))
-    if (!made) return { order: putOrder(following(counted, minus(lines, moved)), tables), moved }
-    // After a restore, the order may not know its own refund. It must not use that id again.
-    const refund_count = Math.max(order.refund_count, made.orderId === order.id ? made.number : 0)
-    const told = catchingUp({ ...counted, refund_count }, minus(lines, moved), repaid)
-    return { order: putOrder(told, tables), moved }
-  })
+  const lines = atMost(repaid.lines, order.lines)
+  const hasPostage =
+    repaid.postageOf.includes(senderOfOrder(order)) || owesPostageIn(order, repaid.refundId)
+  if (lines.length === 0 && !hasPostage) return { order, moved: [] }
+  const postage_state = hasPostage ? 'refunded' : order.postage_state
+  const counted = counting({ ...order, postage_state }, 'refunded', lines)
+  const moved = atMost(lines, made ? owedOf(order) : unpaidOf(order))
+  // After a restore, the order may not know its own refund. It must not use that id again.
+  const refund_count = Math.max(order.refund_count, made?.orderId === order.id ? made.number : 0)
+  if (order.origin) return { order: followingRefunds({ ...counted, refund_count }), moved }
+  if (!made) return { order: following(counted, minus(lines, moved)), moved }
+  return { order: catchingUp({ ...counted, refund_count }, minus(lines, moved), repaid), moved }
+}
+
+/** A copy shows the refunds of which its owner has told nothing yet, or never will. */
+export function followingRefunds(copy: SellerOrderRow): SellerOrderRow {
+  const ahead = unitsBy(copy.lines, (line) => line.refunded - line.cancelled - line.returned)
+  return following(copy, ahead)
 }
 
 const owedOf = ({ lines }: SellerOrderRow): Units[] =>
@@ -98,7 +118,8 @@ function following(order: SellerOrderRow, repaid: readonly Units[]): SellerOrder
   const reason = 'It was refunded before it was delivered.'
   const cancelled = withCancellation(returned, { lines, by: 'marketplace', reason })
   // A restored order may have been shipped since, and then its postage is spent.
-  if (order.is_restored) return cancelled
+  // Only its owner gives up the postage of a copy.
+  if (order.is_restored || order.origin) return cancelled
   return withRefund(cancelled, { lines: [], isRestocked: false, reason })
 }
 

@@ -7,9 +7,17 @@ import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { restock } from '../sales/restock.ts'
-import { buyersOrder, choose, findOrder, reason, sellersOrder, wantedLines } from './access.ts'
+import {
+  buyersOrder,
+  choose,
+  findOrder,
+  reason,
+  sellersOrder,
+  untracked,
+  wantedLines,
+} from './access.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
-import { counting, keptOf, putOrder, withRefund } from './rows.ts'
+import { counting, keptOf, putOrder, putOwing, withRefund } from './rows.ts'
 import type { SellerOrderRow, Units } from './tables.ts'
 import { atMost, countOf, minus } from './units.ts'
 
@@ -47,6 +55,12 @@ export const returnCalls = {
 
 const no = (message: string): Outcome<never> => refuse('NOT_RETURNABLE', { message })
 
+/** What the buyer has, and has not asked to return yet. */
+export function returnable(order: SellerOrderRow): Units[] {
+  const asked = order.returns.flatMap(({ state, lines }) => (state === 'requested' ? lines : []))
+  return minus(keptOf(order), asked)
+}
+
 async function requestReturn(
   { lines: wanted, reason, ...named }: z.output<typeof request>,
   tables: TableSession,
@@ -55,9 +69,8 @@ async function requestReturn(
   const found = await findOrder(named, tables)
   if (!found.ok) return found
   const order = found.value
-  if (order.origin !== null) return no(`Only ${order.origin.partner} can take this back.`)
-  const asked = order.returns.flatMap(({ state, lines }) => (state === 'requested' ? lines : []))
-  const units = minus(keptOf(order), asked)
+  if (order.origin && !order.sharing) return no(untracked(order.origin.partner, 'returns'))
+  const units = returnable(order)
   if (order.shipments.length === 0) return no(`Nothing of order ${order.id} has been shipped.`)
   if (units.length === 0)
     return no(`All of order ${order.id} is refunded, or waits for the seller.`)
@@ -89,7 +102,7 @@ async function decideReturn(
   if (isRestocked) await putBack(order, lines, tables)
   const decided = counting({ ...order, returns }, 'returned', lines)
   const due = { lines, isRestocked, reason: RETURN_REASON }
-  return await viewOf(putOrder(withRefund(decided, due), tables), tables)
+  return await viewOf(await putOwing(withRefund(decided, due), tables), tables)
 }
 
 async function putBack(

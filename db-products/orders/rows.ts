@@ -3,9 +3,13 @@
  * refund. The callers move the units. Every cancelled or returned unit is owed to the buyer once.
  */
 import { assert } from '../../common/assert.ts'
+import { itemId } from '../../common/ids.ts'
 import { type LineUnits, openUnits, orderRefundId, stateOf } from '../../common/orders/orders.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
+import { partnerOfReservation } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { cancelUnits } from '../consortium/trades.ts'
+import { countInSale } from '../sales/restock.ts'
 import {
   type Cancellation,
   type OrderRefund,
@@ -33,9 +37,60 @@ export function putOrder(order: SellerOrderRow, tables: TableSession): SellerOrd
     state: stateOf(order.lines),
     has_open_return: order.returns.some(({ state }) => state === 'requested'),
     is_due: order.refunds.length > 0,
+    ...sharingOf(order),
   }
   tables.put(sellerOrders, row)
   return row
+}
+
+/** Every change after the sale is news for the partner. A copy has only its wishes to tell. */
+function sharingOf({
+  sharing,
+  returns,
+}: SellerOrderRow): Pick<SellerOrderRow, 'sharing' | 'untold_to'> {
+  if (sharing === null) return { sharing, untold_to: null }
+  if (sharing.side === 'selling') {
+    const revision = sharing.revision + 1
+    return { sharing: { ...sharing, revision }, untold_to: revision > 1 ? sharing.partner : null }
+  }
+  const hasWishes =
+    sharing.mustAsk || sharing.wish.number > sharing.heard || returns.length > sharing.returns
+  return { sharing, untold_to: hasWishes ? sharing.partner : null }
+}
+
+/** A part has moved to another store, or was accepted. The copy at a partner shows that, too. */
+export async function notePartMoved(
+  { order_id, purchase_id }: { readonly order_id: number | null; readonly purchase_id: string },
+  tables: TableSession,
+): Promise<void> {
+  if (order_id === null || partnerOfReservation(purchase_id) === undefined) return
+  putOrder(await orderAt(order_id, tables), tables)
+}
+
+/**
+ * Like putOrder(), after withRefund(). The buyer of a partner gets the money from that partner. So
+ * there is nothing to wait for here: the refund is counted at once, and lowers the trade.
+ */
+export async function putOwing(
+  order: SellerOrderRow,
+  tables: TableSession,
+): Promise<SellerOrderRow> {
+  const { purchase_id, refunds } = order
+  if (refunds.length === 0 || partnerOfReservation(purchase_id) === undefined) {
+    return putOrder(order, tables)
+  }
+  const units = refunds.flatMap(({ lines }) => lines)
+  const lines = order.lines.map(({ category, serial, sale }) => {
+    return { itemId: itemId(category, serial), sale, quantity: countOf(serial, units) }
+  })
+  for (const { sale, quantity } of lines) {
+    if (sale !== null && quantity > 0) await countInSale(sale, quantity, tables)
+  }
+  const hasPostage = refunds.some(({ withPostage }) => withPostage)
+  const postageOf = hasPostage ? [order.seller_id ?? 0] : []
+  await cancelUnits(purchase_id, { lines, postageOf }, tables)
+  const postage_state = hasPostage ? 'refunded' : order.postage_state
+  return putOrder({ ...counting(order, 'refunded', units), refunds: [], postage_state }, tables)
 }
 
 export const senderOfOrder = ({ origin, seller_id }: SellerOrderRow): string =>
@@ -97,9 +152,9 @@ export function withCancellation(
 export function withRefund(
   order: SellerOrderRow,
   refund: Omit<OrderRefund, 'id' | 'withPostage'>,
+  isPostageDue = stateOf(order.lines) === 'cancelled',
 ): SellerOrderRow {
-  const withPostage =
-    order.postage > 0 && order.postage_state === 'paid' && stateOf(order.lines) === 'cancelled'
+  const withPostage = isPostageDue && order.postage > 0 && order.postage_state === 'paid'
   if (refund.lines.length === 0 && !withPostage) return order
   const refund_count = order.refund_count + 1
   const due = { ...refund, id: orderRefundId(order.id, refund_count), withPostage }
@@ -112,13 +167,13 @@ export function withRefund(
 }
 
 /** For units that are for sale again. */
-export function noteCancellation(
+export async function noteCancellation(
   order: SellerOrderRow,
   cancelled: Cancelled,
   tables: TableSession,
-): SellerOrderRow {
+): Promise<SellerOrderRow> {
   const { lines, by } = cancelled
   const reason = by === 'marketplace' ? cancelled.reason : `The ${by} has cancelled this order.`
   const refund = { lines, reason, isRestocked: true }
-  return putOrder(withRefund(withCancellation(order, cancelled), refund), tables)
+  return await putOwing(withRefund(withCancellation(order, cancelled), refund), tables)
 }

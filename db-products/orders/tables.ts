@@ -15,6 +15,8 @@ export type OrderLine = LineUnits & {
   readonly price: number
   /** The serial of its sale. Null in a copy: the sale is the partner's. */
   readonly sale: number | null
+  /** Only in a copy. */
+  readonly idAtPartner?: string
   /** Units whose money the buyer has got back. It follows `cancelled` and `returned`. */
   readonly refunded: number
 }
@@ -60,6 +62,37 @@ export type OrderRefund = {
 /** `sender`: as in common/orders/shipping.ts. */
 export type OrderOrigin = { readonly partner: string; readonly sender: string }
 
+/** Our order for the buyer of a partner, which keeps a copy of it. */
+export type Telling = {
+  readonly side: 'selling'
+  readonly partner: string
+  /** Counts the changes of the order and of its parts. The first is the sale. */
+  readonly revision: number
+  /** How many of its shipments the partner has. */
+  readonly shipments: number
+  /** The number of the buyer's latest cancellation that has arrived. */
+  readonly heard: number
+  /** The customers group may have its address. */
+  readonly keepsAddress: boolean
+}
+
+/** Our copy of a partner's order. */
+export type Following = Pick<Telling, 'partner' | 'revision' | 'heard'> & {
+  readonly side: 'buying'
+  readonly sellerId: number
+  readonly parts: readonly {
+    readonly state: 'waiting' | 'offered' | 'accepted'
+    readonly storeName: string
+    readonly lines: readonly Units[]
+  }[]
+  /** Our buyer's latest cancellation. Its lines are all units that are to be cancelled by then. */
+  readonly wish: CancelRequest & { readonly number: number }
+  /** How many of the returns the owner has. */
+  readonly returns: number
+  /** The owner lacks the address, or we have come from a backup. */
+  readonly mustAsk: boolean
+}
+
 export type SellerOrderRow = {
   /** From the counter of the stores' orders. Its first part at a store has the same id. */
   id: number
@@ -93,6 +126,10 @@ export type SellerOrderRow = {
   refund_count: number
   /** It was open in a backup, so it may have been shipped since. */
   is_restored: boolean
+  /** Null unless we and a partner keep each other informed about it (consortium/orders/). */
+  sharing: Telling | Following | null
+  /** That partner, while it has yet to hear something. */
+  untold_to: string | null
   placed_at_ms: number
 }
 
@@ -120,6 +157,8 @@ export const sellerOrders = defineTable<SellerOrderRow>()({
     refunds: 'jsonb',
     refund_count: 'bigint',
     is_restored: 'boolean',
+    sharing: 'jsonb',
+    untold_to: 'text',
     placed_at_ms: 'bigint',
   },
 })

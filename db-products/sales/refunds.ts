@@ -6,17 +6,17 @@ import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
+import { countInTrades } from '../consortium/repaying.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { itemAt, items } from '../items/tables.ts'
-import { countInOrders } from '../orders/refunds.ts'
+import { type Counted, countInOrders, type Repaid } from '../orders/refunds.ts'
 import { openOf } from '../orders/rows.ts'
-import { countOf } from '../orders/units.ts'
-import { countForSeller } from '../sellers/counts.ts'
+import { countOf, minus } from '../orders/units.ts'
 import { sender } from '../shipping/fields.ts'
 import { dropRefunded } from '../stores/orders.ts'
-import { restock, saleAt } from './restock.ts'
-import { refunds, type SaleRow, sales } from './tables.ts'
+import { countInSale, restock } from './restock.ts'
+import { refunds, type SaleRow } from './tables.ts'
 
 const refund = z.object({
   refundId: field.purchaseId,
@@ -32,13 +32,16 @@ const refund = z.object({
   isReturn: unlessEmpty(z.boolean()),
 })
 
+/** `tellsPartners`: not while a replica lacks that. */
+type Refund = z.output<typeof refund> & { readonly tellsPartners?: true | undefined }
+
 export const refundCalls = {
   countRefund: command('countRefund', {
     since: 7,
     callers: ['buyers'],
     route: 'chosen',
     refusals: ['NOT_REFUNDABLE'],
-    shape: refund,
+    shape: refund.transform((fields): Refund => ({ ...fields, tellsPartners: true })),
     prefetch: ({ refundId }, keys) => keys.add(refunds, { refund_id: refundId }),
     apply: countRefund,
     reply: () => ({}),
@@ -47,6 +50,10 @@ export const refundCalls = {
 
 export const salesOfPurchaseSql =
   'SELECT * FROM state.sales WHERE purchase_id = $1 ORDER BY sale_serial'
+
+export async function salesOfPurchase(id: string, tables: TableSession): Promise<SaleRow[]> {
+  return (await tables.select(salesOfPurchaseSql, [id])).rows as SaleRow[]
+}
 
 /** Idempotent by refund id. NOT_REFUNDABLE if these units were not sold. */
 async function countRefund(
@@ -57,12 +64,13 @@ async function countRefund(
     restock: isRestocked,
     postageOf = [],
     isReturn,
-  }: z.output<typeof refund>,
+    tellsPartners,
+  }: Refund,
   tables: TableSession,
 ): Promise<Outcome<object>> {
   if (await tables.get(refunds, { refund_id: refundId })) return succeed({})
   const lines = named.map(({ itemId: { serial }, quantity }) => ({ serial, quantity }))
-  const sold = (await tables.select(salesOfPurchaseSql, [purchaseId])).rows as SaleRow[]
+  const sold = await salesOfPurchase(purchaseId, tables)
   for (const { serial, quantity } of lines) {
     const sale = sold.find((one) => one.serial === serial)
     // The sale of a partner's item is the partner's to count.
@@ -71,8 +79,22 @@ async function countRefund(
       return refuse('NOT_REFUNDABLE', { message: `Purchase ${purchaseId} lacks these units` })
     }
   }
-  const orders = await countInOrders({ refundId, purchaseId, lines, postageOf, isReturn }, tables)
-  for (const { serial, quantity } of lines) {
+  const repaid = { refundId, purchaseId, lines, postageOf, isReturn }
+  const orders = await countUnits(repaid, { sold, isRestocked }, tables)
+  const moved = orders.flatMap((one) => one.moved)
+  if (tellsPartners) await countInTrades({ ...repaid, lines: minus(lines, moved) }, tables)
+  tables.put(refunds, { refund_id: refundId })
+  return succeed({})
+}
+
+/** `sold`: the sales of its purchase, which have these units. */
+export async function countUnits(
+  repaid: Repaid,
+  { sold, isRestocked }: { readonly sold: readonly SaleRow[]; readonly isRestocked: boolean },
+  tables: TableSession,
+): Promise<Counted[]> {
+  const orders = await countInOrders(repaid, tables)
+  for (const { serial, quantity } of repaid.lines) {
     const found = sold.find((one) => one.serial === serial)
     if (found === undefined) continue
     const sale = await countInSale(found.sale_serial, quantity, tables)
@@ -82,18 +104,7 @@ async function countRefund(
     const open = order && countOf(serial, openOf(order))
     await moveUnits(sale, { units, open, isRestocked }, tables)
   }
-  tables.put(refunds, { refund_id: refundId })
-  return succeed({})
-}
-
-/** The units no longer count as sold. Returns the new row. */
-async function countInSale(serial: number, units: number, tables: TableSession): Promise<SaleRow> {
-  // Without the old row in the session, the feed would call the change a new sale.
-  const before = await saleAt(serial, tables)
-  const sale = { ...before, refunded: before.refunded + units }
-  tables.put(sales, sale)
-  await countForSeller(sale.seller_id, { items_sold: -units }, tables)
-  return sale
+  return orders
 }
 
 /** `open`: the units of the sale that its order has yet to ship. Undefined without an order. */

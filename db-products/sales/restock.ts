@@ -1,14 +1,29 @@
-/** Puts sold units back on sale, in the seller's warehouse. */
+/** Takes units out of a sale: out of its counts, and back on sale in the seller's warehouse. */
 import { assert } from '../../common/assert.ts'
 import { QUANTITY_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { itemAt, items } from '../items/tables.ts'
+import { countForSeller } from '../sellers/counts.ts'
 import { withMoreForSale } from '../stores/units.ts'
 import { type SaleRow, sales } from './tables.ts'
 
 export async function saleAt(sale_serial: number, tables: TableSession): Promise<SaleRow> {
   const sale = await tables.get(sales, { sale_serial })
   assert(sale !== undefined, 'sales are never deleted')
+  return sale
+}
+
+/** The units no longer count as sold. Returns the new row. */
+export async function countInSale(
+  serial: number,
+  units: number,
+  tables: TableSession,
+): Promise<SaleRow> {
+  // Without the old row in the session, the feed would call the change a new sale.
+  const before = await saleAt(serial, tables)
+  const sale = { ...before, refunded: before.refunded + units }
+  tables.put(sales, sale)
+  await countForSeller(sale.seller_id, { items_sold: -units }, tables)
   return sale
 }
 

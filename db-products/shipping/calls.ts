@@ -82,7 +82,7 @@ export const shippingCalls = {
     },
   }),
 
-  /** It leaves out unknown items, those of partners, and those of a group that is down. */
+  /** It leaves out unknown items, and those of a group that is down. */
   quoteDelivery: query({
     callers: ['buyers'],
     route: quoteInGroups,
@@ -96,7 +96,10 @@ export const shippingCalls = {
         const item = found[place]
         return item?.category === category ? [{ item, quantity }] : []
       })
-      return { quotes: (await quote(goods, to, rowsIn(source))).map(quoteMessage) }
+      const unquoted = goods.flatMap(({ item: { category, serial, origin } }) =>
+        origin ? { itemId: itemId(category, serial), idAtPartner: origin.itemId } : [],
+      )
+      return { quotes: (await quote(goods, to, rowsIn(source))).map(quoteMessage), unquoted }
     },
   }),
 }
@@ -110,7 +113,10 @@ async function quoteInGroups(
   const replies = await thoseThatAnswer(splitByGroup(groups, ids), deadline, ({ group }, options) =>
     group.quoteDelivery(request, options),
   )
-  return { quotes: replies.flatMap((reply) => reply?.quotes ?? []) }
+  return {
+    quotes: replies.flatMap((reply) => reply?.quotes ?? []),
+    unquoted: replies.flatMap((reply) => reply?.unquoted ?? []),
+  }
 }
 
 function rowsIn(source: ReadSource): Rows {

@@ -16,7 +16,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { cancelUnits } from '../consortium/trades.ts'
 import { items } from '../items/tables.ts'
-import { noteCancellation, orderAt, putOrder, withShipment } from '../orders/rows.ts'
+import { noteCancellation, notePartMoved, orderAt, putOrder, withShipment } from '../orders/rows.ts'
 import { unitsBy } from '../orders/units.ts'
 import { saleAt } from '../sales/restock.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
@@ -95,6 +95,7 @@ async function route(order: StoreOrderRow, tables: TableSession, groupTimeMs: nu
     const piece = { ...order, ...unassigned, id, lines: part.lines }
     tables.put(storeOrders, { ...piece, ...(await send(piece, part, tables, groupTimeMs)) })
   }
+  await notePartMoved(order, tables)
 }
 
 /** Moves the units of a part. Returns what changes in its order. */
@@ -135,11 +136,11 @@ export async function cancel(order: StoreOrderRow, why: Setback, tables: TableSe
       why === 'seller'
         ? { by: why, reason: '' }
         : ({ by: 'marketplace', reason: reasons[why] } as const)
-    noteCancellation(await orderAt(order.order_id, tables), { ...said, lines }, tables)
+    await noteCancellation(await orderAt(order.order_id, tables), { ...said, lines }, tables)
     return { ...unassigned, state: 'cancelled', setback: why } as const
   }
   const units = order.lines.map((line) => ({ ...line, itemId: itemId(line.category, line.serial) }))
-  await cancelUnits(order.purchase_id, units, tables)
+  await cancelUnits(order.purchase_id, { lines: units }, tables)
   // Other marketplaces refund their own buyers, and the orders of the portals are on account.
   const isPaid = parsePurchaseId(order.purchase_id) !== undefined
   return { ...unassigned, state: isPaid ? 'refunding' : 'cancelled', setback: why } as const

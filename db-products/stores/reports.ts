@@ -21,6 +21,7 @@ import * as field from '../fields.ts'
 import { findItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
 import { grantRequest } from '../orders/cancel.ts'
+import { notePartMoved } from '../orders/rows.ts'
 import { serialNumber, tillsStore, wrongKey } from './access.ts'
 import { jsonReply } from './messages.ts'
 import { deliver, ordersSql, routeSome, selectOrders, withdraw } from './orders.ts'
@@ -319,7 +320,7 @@ async function answer(report: Report, context: Context): Promise<void> {
   if (order === undefined || order.state === 'delivered') return
   if (report.kind === 'accept') {
     tables.put(storeOrders, { ...order, state: 'accepted', due_at_ms: null })
-    return
+    return await notePartMoved(order, tables)
   }
   // A store that gives up an order for lack of one item may still deliver the others.
   const asksAgain = report.kind === 'give-up'

@@ -11,6 +11,7 @@ import {
   type Overview,
   overruledText,
   type PartnerView,
+  postageText,
   revokedText,
   type Statement,
 } from '../../consortium/views.ts'
@@ -121,7 +122,12 @@ function statementText(statement: Statement): string {
       align: 'right',
     },
   ])
-  const lines = [totals, '', balanceText(statement, money)]
+  const lines = [
+    totals,
+    '',
+    postageText(statement, money) ?? [],
+    balanceText(statement, money),
+  ].flat()
   if (problem !== null) return [...lines, `The lists were not compared: ${problem}`].join('\n')
   if (differences.length === 0)
     return [...lines, 'Both lists agree, purchase by purchase.'].join('\n')

@@ -4,6 +4,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import type { Money } from '../../common/money.ts'
 import { addressIn, type Recipient } from '../../common/orders/address.ts'
 import { openUnits } from '../../common/orders/orders.ts'
+import { partnerOfReservation } from '../../common/trades.ts'
 import type { Order__Output, ShippingTerms__Output } from '../../db-products/api.ts'
 import type { OrderBody, ShippingTermsBody } from '../api/orders.ts'
 import type { Customers } from './groups.ts'
@@ -34,11 +35,14 @@ export function recipientFields(recipient: Recipient) {
 /** As its seller sees it. */
 export function orderBody(order: Order__Output, recipient: Recipient | undefined): OrderBody {
   const { id, purchaseId, sellerId, soldBy, pickup, cancellation } = order
+  const boughtAt = partnerOfReservation(purchaseId)
   return {
     id,
     purchaseId,
     sellerId,
     ...(soldBy && { soldBy }),
+    ...(order.isUntracked && { isUntracked: true }),
+    ...(boughtAt && { boughtAt }),
     state: order.state as OrderBody['state'],
     lines: order.lines.map(({ sku, price, refunded: _, ...line }) => ({
       ...line,

@@ -3,11 +3,12 @@
  * a refund. The buyer servers drive it, because only they can call the payment service.
  */
 import { z } from 'zod'
-import { assert } from '../../common/assert.ts'
 import { AppError } from '../../common/errors.ts'
 import { parsePurchaseId } from '../../common/ids.ts'
-import type { Sale__Output } from '../../db-products/api.ts'
+import { partnerOfReservation } from '../../common/trades.ts'
+import type { Sale__Output, TradedRefund__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
+import type { RouteReply } from '../../platform/http/route.ts'
 import * as bodies from '../../roles/api/bodies.ts'
 import * as field from '../../roles/api/fields.ts'
 import { writeContext } from '../../roles/server/groups.ts'
@@ -109,26 +110,60 @@ function addOpenRefund(api: Api, options: SellerOptions): void {
     async ({ request, params: { id }, body: { quantity, restock }, deadline }) => {
       const sellerId = (await sessions.check(request, deadline)).account.id
       const sale = await groups.products.getSale({ context: {}, id, sellerId }, { deadline })
+      const idempotency = keyOf(request, sellerId, options)
+      const unique = idempotency.requestIdFor('refund').slice(0, 22)
+      if (partnerOfReservation(sale.purchaseId) !== undefined) {
+        const context = writeContext(idempotency, 'open')
+        const asked = {
+          context,
+          refundId: TRADED + unique,
+          sellerId,
+          saleId: id,
+          quantity,
+          restock,
+        }
+        const traded = await groups.products.refundTradedSale(asked, { deadline })
+        return opened(tradedRefundBody(traded), traded.replayed)
+      }
       if (parsePurchaseId(sale.purchaseId) === undefined) {
         const message = `Sale ${id} is from an order at a portal, which was not paid by card.`
         throw new AppError('NOT_REFUNDABLE', { message })
       }
-      const idempotency = keyOf(request, sellerId, options)
       const { refund, replayed } = await groups.customers.openRefund(
         {
           context: writeContext(idempotency, 'open'),
-          refundId: `r${idempotency.requestIdFor('refund').slice(0, 22)}`,
+          refundId: `r${unique}`,
           purchaseId: sale.purchaseId,
           lines: [{ itemId: sale.itemId, quantity }],
           ...{ sellerId, restock },
         },
         { deadline },
       )
-      assert(refund !== null, 'the group returns the new refund')
-      const headers = { Location: `/v1/refunds/${refund.id}` }
-      return { status: 202, body: refundBody(refund), headers, replayed }
+      return opened(refundBody(refund), replayed)
     },
   )
+}
+
+function opened(body: bodies.RefundBody, replayed: boolean): RouteReply {
+  return { status: 202, body, headers: { Location: `/v1/refunds/${body.id}` }, replayed }
+}
+
+/** The first letter of a refund to the buyer of a partner. The products group keeps those. */
+const TRADED = 't'
+
+/** The partner moves the money. For us, the refund is over when the partner has recorded it. */
+function tradedRefundBody(refund: TradedRefund__Output): bodies.RefundBody {
+  const { id, purchaseId, isTold, lines, total, restock, openedAtMs } = refund
+  const state = isTold ? 'completed' : 'pending'
+  return {
+    id,
+    purchaseId,
+    state,
+    lines,
+    total: moneyOf(total),
+    restock,
+    createdAt: timeOf(openedAtMs),
+  }
 }
 
 function addShowRefund(api: Api, { groups, sessions }: SellerOptions): void {
@@ -145,10 +180,13 @@ function addShowRefund(api: Api, { groups, sessions }: SellerOptions): void {
       problems: ['REFUND_NOT_FOUND'],
     },
     async ({ request, params: { id: refundId }, deadline }) => {
-      const { refund } = await sessions.checkAndRead(request, deadline, (sellerId) =>
-        groups.customers.getRefund({ context: {}, refundId, sellerId }, { deadline }),
-      )
-      return { body: refundBody(refund) }
+      const body = await sessions.checkAndRead(request, deadline, async (sellerId) => {
+        const asked = { context: {}, refundId, sellerId }
+        return refundId.startsWith(TRADED)
+          ? tradedRefundBody(await groups.products.getTradedRefund(asked, { deadline }))
+          : refundBody((await groups.customers.getRefund(asked, { deadline })).refund)
+      })
+      return { body }
     },
   )
 }

@@ -107,6 +107,25 @@ export const productsAnswers: Answers = {
     const held = tables.all(reservations).filter(({ state }) => state === 'held')
     return [{ latest: Math.max(1, ...held.map((one) => one.changed_at_ms)) }]
   },
+  'untold orders': (tables, [partner, afterId]) =>
+    wholeOrders(tables, (one) => one.untold_to === partner && one.id > Number(afterId)).map(
+      (whole) => ({
+        ...whole,
+        parts: ordersIn(
+          tables,
+          (part) => part.order_id === whole.id && /waiting|offered|accepted/.test(part.state),
+        ).map((part) => ({
+          ...part,
+          store_name: tables.all(stores).find(({ id }) => id === part.store_id)?.name ?? null,
+        })),
+      }),
+    ),
+  'erasable addresses': (tables) =>
+    wholeOrders(
+      tables,
+      ({ state, sharing }) =>
+        state !== 'open' && sharing?.side === 'selling' && sharing.keepsAddress,
+    ),
   'orders to refund': (tables) => [
     {
       parts: ordersIn(tables, ({ state }) => state === 'refunding'),

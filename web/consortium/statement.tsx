@@ -1,7 +1,7 @@
 /** The statement of one month with one partner, and where the lists of both sides differ. */
 import { useState } from 'preact/hooks'
 import { monthOf, monthPattern } from '../../common/trades.ts'
-import { balanceText, type Statement } from '../../consortium/views.ts'
+import { balanceText, postageText, type Statement } from '../../consortium/views.ts'
 import { Field, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { Loaded, useLoad } from '../kit/loading.tsx'
@@ -39,6 +39,7 @@ type Props = { readonly statement: Statement }
 function Totals({ statement }: Props) {
   const { partner, month, ours, theirs } = statement
   const money = moneyIn(statement)
+  const postage = postageText(statement, money)
   return (
     <div class="card stack">
       <table>
@@ -65,6 +66,7 @@ function Totals({ statement }: Props) {
           ))}
         </tbody>
       </table>
+      {postage && <p>{postage}</p>}
       <strong>{balanceText(statement, money)}</strong>
     </div>
   )

@@ -26,6 +26,7 @@ export type Parcel = {
   readonly sender: string
   readonly sellerId: number
   readonly soldBy?: string
+  readonly isUntracked?: true
   readonly name: string
   readonly lines: SeenPostage__Output['lines']
   /** Missing without a delivery, and while its owner does not answer. */
@@ -56,7 +57,7 @@ export async function readFacts(
   const recipient = recipients.get(addressId)
   const parcels = await parcelsOf(cart, items, options, deadline)
   if (cart.delivery === null) return { items, parcels, recipient }
-  const to = { country: recipient ? country : '', pickup }
+  const to = { country: recipient ? country : '', pickup, seen: cart.delivery.postage, items }
   return { items, parcels: await withQuotes(parcels, to, options, deadline), recipient }
 }
 
@@ -98,27 +99,76 @@ function parcelsOf(
   )
 }
 
-type Destination = { readonly country: string; readonly pickup: number[] }
+type Destination = {
+  readonly country: string
+  readonly pickup: number[]
+  readonly seen: readonly SeenPostage__Output[]
+  readonly items: Items
+}
 
 async function withQuotes(
   parcels: readonly Parcel[],
-  to: Destination,
-  { groups }: BuyerOptions,
+  { country, pickup, seen, items }: Destination,
+  { groups, quoteAt }: BuyerOptions,
   deadline: Deadline,
 ): Promise<Parcel[]> {
-  const lines = parcels.flatMap((parcel) => (parcel.soldBy ? [] : parcel.lines))
-  const asked = { context: {}, lines, ...to }
-  const { quotes = [] } =
+  const lines = parcels.flatMap((parcel) => parcel.lines)
+  const asked = { context: {}, lines, country, pickup }
+  const { quotes = [], unquoted = [] } =
     lines.length > 0 ? await groups.products.quoteDelivery(asked, { deadline }) : {}
-  return parcels.map((parcel): Parcel => {
+  const idsAtPartner = new Map(unquoted.map((one) => [one.itemId, one.idAtPartner]))
+  const quoted = parcels.map(async (parcel): Promise<Parcel[]> => {
     if (parcel.soldBy) {
-      return { ...parcel, quote: { postage: 0, obstacle: to.country ? undefined : 'address' } }
+      const isDown = parcel.lines.some(({ itemId }) => items.get(itemId)?.isUnreachable)
+      const asking = { country, idsAtPartner, seen, quoteAt: isDown ? undefined : quoteAt }
+      return await bySellersOfPartner(parcel, parcel.soldBy, asking)
     }
     const found = quotes.find(({ sellerId }) => sellerId === parcel.sellerId)
-    if (found === undefined) return parcel
+    if (found === undefined) return [parcel]
     const { postage, freeFrom, pickup, obstacle } = found
     const terms = { pickup: pickup ?? undefined, obstacle: (obstacle as Obstacle) || undefined }
-    return { ...parcel, quote: { postage, freeFrom, ...terms } }
+    return [{ ...parcel, quote: { postage, freeFrom, ...terms } }]
+  })
+  return (await Promise.all(quoted)).flat()
+}
+
+type Asking = Pick<Destination, 'country' | 'seen'> & {
+  readonly idsAtPartner: ReadonlyMap<string, string>
+  readonly quoteAt: BuyerOptions['quoteAt']
+}
+
+/** Only the partner knows its sellers. While it is silent, they are those that the buyer has seen. */
+async function bySellersOfPartner(
+  whole: Parcel,
+  partner: string,
+  { country, seen, idsAtPartner, quoteAt }: Asking,
+): Promise<Parcel[]> {
+  const lines = whole.lines.flatMap((line) => {
+    const itemId = idsAtPartner.get(line.itemId)
+    return itemId ? { ...line, itemId } : []
+  })
+  const told = lines.length > 0 ? await quoteAt?.(partner, { country, lines }) : undefined
+  if (told === 'untracked') return [{ ...whole, isUntracked: true, quote: { postage: 0 } }]
+  const toldOf = (itemId: string) =>
+    told?.find(({ itemIds }) => itemIds.includes(idsAtPartner.get(itemId) ?? ''))
+  const bySender = groupBy(whole.lines, ({ itemId }) => {
+    const found = toldOf(itemId)
+    if (found) return senderOf(found.sellerId, partner)
+    return (
+      seen.find((one) => one.lines.some((line) => line.itemId === itemId))?.sender ?? whole.sender
+    )
+  })
+  return [...bySender].map(([sender, own], place) => {
+    const found = own.every(({ itemId }) => toldOf(itemId)) ? toldOf(own[0].itemId) : undefined
+    const hindered: Obstacle = country ? 'country' : 'address'
+    const obstacle = found?.isUndeliverable ? hindered : undefined
+    return {
+      ...whole,
+      sender,
+      name: bySender.size > 1 ? `${partner}, seller ${place + 1}` : partner,
+      lines: own,
+      quote: found && { postage: obstacle ? 0 : found.postage, freeFrom: found.freeFrom, obstacle },
+    }
   })
 }
 

@@ -63,7 +63,8 @@ export const bugs: Readonly<Record<string, PlantedBug>> = {
   'a partner that is silent counts as holding': {
     partners: (own) => ({
       ...own,
-      hold: (partner, hold) => own.hold(partner, hold).catch(() => new Map()),
+      hold: (partner, hold) =>
+        own.hold(partner, hold).catch(() => ({ prices: new Map(), postage: [] })),
     }),
   },
   'a partner may take more than the buyer saw': {

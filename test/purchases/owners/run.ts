@@ -118,7 +118,7 @@ function keepInBackground(world: World, name: Name, signal: AbortSignal): void {
     signal.addEventListener('abort', () => void recovery.stop())
     const openRefund = (refund: Parameters<typeof openRefundOf>[0], by: { atUnixMs: number }) =>
       openRefundOf(refund, ports, by)
-    consortium.run({ server: server.name, openRefund, signal })
+    consortium.run({ server: server.name, shop: world.shopOf(name, server), openRefund, signal })
     return server
   }
   const first = begin(new ModelServer('first', time, world.scenario.backgroundDiesAfter))

@@ -6,7 +6,7 @@ export const names = ['sud', 'nord', 'est'] as const
 export type Name = (typeof names)[number]
 export const groupCounts: Readonly<Record<Name, number>> = { sud: 2, nord: 2, est: 1 }
 
-/** Each group has one item. */
+/** Each group has one item. Its seller's id is its place here, from 1. */
 export const owners = [
   { market: 'sud', itemId: '3-1' },
   { market: 'sud', itemId: '3-2000000001' },
@@ -38,7 +38,42 @@ export type Outage = {
 
 export const lies = ['price', 'units', 'stock', 'signature', 'delivery'] as const
 
+/** About orders. They matter only in a scenario that has some. */
+export const orderLies = ['postage', 'sender', 'counts', 'text'] as const
+
+export const deedKinds = [
+  'seller ships',
+  'seller cancels',
+  'seller refunds',
+  'seller accepts',
+  'seller declines',
+  'buyer cancels',
+  'buyer returns',
+  'operator refunds',
+] as const
+
+/** It waits until its order is there, and for a while until it is possible. */
+export type Deed = {
+  readonly kind: (typeof deedKinds)[number]
+  /** A place in the lines of its cart. */
+  readonly line: number
+  /** 0: all that are possible. */
+  readonly units: number
+  readonly afterMs: number
+}
+
+export type Orders = {
+  /** By cart, one after the other. */
+  readonly deeds: readonly (readonly Deed[])[]
+  /** At every write after a hold, one server dies before it, and the next one after it. */
+  readonly isKilledAtEveryStep?: boolean
+  /** One of its replicas still runs version 11. */
+  readonly upgrading?: Name
+}
+
 export type Scenario = {
+  /** With it, sellers have shipping terms, and carts an address. */
+  readonly orders?: Orders
   readonly seed: number
   readonly mishapRate: number
   readonly forgets: boolean
@@ -55,7 +90,7 @@ export type Scenario = {
   /** When the servers die that follow, settle and recover. New ones start a second later. */
   readonly backgroundDiesAfter: number
   /** What nord lies about. */
-  readonly lie: (typeof lies)[number] | undefined
+  readonly lie: (typeof lies | typeof orderLies)[number] | undefined
   /** When the operator of nord revokes what sud holds. */
   readonly revokeAtMs: number | undefined
 }
@@ -118,3 +153,21 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
   lie: sometimes(fc.constantFrom(...lies)),
   revokeAtMs: sometimes(fc.integer({ min: 0, max: 8_000 })),
 })
+
+const deed: fc.Arbitrary<Deed> = fc.record({
+  kind: fc.constantFrom(...deedKinds, 'seller ships', 'buyer cancels'),
+  line: fc.nat({ max: 3 }),
+  units: fc.nat({ max: 2 }),
+  afterMs: fc.nat({ max: 2_500 }),
+})
+
+export const orderScenarios: fc.Arbitrary<Scenario> = fc
+  .tuple(scenarios, fc.array(fc.array(deed, { minLength: 3, maxLength: 6 }), { minLength: 3 }))
+  .map(([scenario, deeds]) => ({
+    ...scenario,
+    ...{ lie: undefined, unitsMax: 100, orders: { deeds } },
+    mishapRate: Math.min(scenario.mishapRate, 0.15),
+    carts: scenario.carts
+      .slice(0, 3)
+      .map((one) => ({ ...one, isCardGood: true, diesAfter: [...one.diesAfter, alive] })),
+  }))

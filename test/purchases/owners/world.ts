@@ -21,18 +21,22 @@ import { booksOver } from '../../../db-products/consortium/books.ts'
 import { showItem } from '../../../db-products/feed.ts'
 import { productsService } from '../../../db-products/service.ts'
 import { items } from '../../../db-products/items/tables.ts'
+import { translations } from '../../../db-products/upgrade.ts'
 import type { Customers, ProductGroup } from '../../../roles/server/groups.ts'
 import { customersAnswers, productsAnswers } from '../answers.ts'
 import { auditAfter } from '../audit.ts'
-import { applyInGroup, applyToCustomers, type Carry, Group } from '../group.ts'
+import { type Apply, applyInGroup, applyToCustomers, type Carry, Group } from '../group.ts'
 import { call, type Faults, ModelServer, type Service } from '../network.ts'
 import { createPaymentsModel } from '../payments.ts'
 import { VirtualTime } from '../virtual-time.ts'
 import type { PlantedBug } from './bugs.ts'
+import { Killer, MortalServer } from './killer.ts'
 import { withLie } from './lies.ts'
 import { groupCounts, type Name, names, type Scenario } from './scenario.ts'
 
 const identities = new Map(names.map((name) => [name, identityOf(name, `the secret of ${name}`)]))
+
+type BooksClient = Parameters<typeof booksOver>[0]
 
 export type Market = ReturnType<World['open']>
 
@@ -48,6 +52,7 @@ export class World {
   /** All that was sent about purchases, whether it has arrived or not. */
   readonly sent: { readonly to: Name; readonly request: Request }[] = []
   readonly network
+  readonly killer = new Killer()
   readonly markets: Readonly<Record<Name, Market>>
   readonly #bug: PlantedBug | undefined
   readonly #checks: Checks
@@ -77,7 +82,7 @@ export class World {
       auditAfter(body, { customers, groups, payments }).forEach(complain)
     const customers: Group<CustomersCommand> = new Group<CustomersCommand>({
       ...shared,
-      apply: applyToCustomers,
+      apply: this.#bug?.customers?.(applyToCustomers) ?? applyToCustomers,
       answers: customersAnswers,
       service: customersService,
       applied: audit,
@@ -86,7 +91,7 @@ export class World {
       (number): Group<ProductsCommand> =>
         new Group<ProductsCommand>({
           ...shared,
-          apply: this.#bug?.products?.(applyInGroup(number)) ?? applyInGroup(number),
+          apply: this.#applyIn(name, number),
           answers: productsAnswers,
           service: (parts) => productsService(parts, 'USD', number),
           applied: (body): void => {
@@ -106,6 +111,23 @@ export class World {
         return { name: other, urls: [other], publicKey, unitsMax: scenario.unitsMax }
       })
     return { name, customers, groups, payments, partners }
+  }
+
+  #applyIn(name: Name, number: number): Apply<ProductsCommand> {
+    const apply = this.#bug?.products?.(applyInGroup(number)) ?? applyInGroup(number)
+    if (this.scenario.orders?.upgrading !== name) return apply
+    const back = translations.filter(({ from }) => from === 12)
+    return (body, ...rest) =>
+      apply(
+        back.reduce((command, one) => one.back(command) ?? command, body),
+        ...rest,
+      )
+  }
+
+  /** One that the killer may get. */
+  newServer(name: string, diesAfter?: number): ModelServer {
+    const Server = this.scenario.orders?.isKilledAtEveryStep ? MortalServer : ModelServer
+    return new Server(name, this.network.time, diesAfter)
   }
 
   #carrier(from: ModelServer, to: Service): Carry {
@@ -128,7 +150,8 @@ export class World {
       partnerItemsMax: 100,
       books: groups.map((group, place) => {
         const carry = this.#carrier(server, `${name} ${productGroupName(place + 1)}`)
-        return booksOver(group.clientOver(carry, group.service.others?.at(-1)))
+        const client = group.clientOver<BooksClient>(carry, group.service.others?.at(-1))
+        return booksOver(this.killer.lyingInWait(client, server, `${name} ${place}`))
       }),
       feed: { read: ({ cursor }) => this.#readFeed(name, server, cursor) },
       send,
@@ -142,8 +165,9 @@ export class World {
   async answer(name: Name, request: Request, clockOffMs = 0): Promise<Answer> {
     const { time, random, faults } = this.network
     const dies = time.nowMs() < faults.untilMs && random.next() < faults.mishapRate
-    const server = new ModelServer(`${name} answers`, time, dies ? random.integer(1, 4) : undefined)
+    const server = this.newServer(`${name} answers`, dies ? random.integer(1, 4) : undefined)
     const own = this.homeOf(name, server)
+    const shop = this.shopOf(name, server)
     const home = {
       ...own,
       clock: {
@@ -154,7 +178,7 @@ export class World {
       },
     }
     const honest = () =>
-      answerPartner(home, request, { deadline: { atUnixMs: time.nowMs() + 6_000 } })
+      answerPartner(home, request, { shop, deadline: { atUnixMs: time.nowMs() + 6_000 } })
     try {
       const { lie } = this.scenario
       return await (name === 'nord' && lie ? withLie(lie, { home, request, honest }) : honest())
@@ -182,10 +206,8 @@ export class World {
     return { changes, cursor: 'more', phase: 'CAUGHT_UP', position: 0 }
   }
 
-  /** What a buyer server has. */
-  serverOf(name: Name, server: ModelServer) {
+  shopOf(name: Name, server: ModelServer) {
     const market = this.markets[name]
-    const consortium = joinConsortium(this.homeOf(name, server))
     const customers = market.customers.clientOver<Customers>(
       this.#carrier(server, `${name} customers`),
     )
@@ -194,6 +216,17 @@ export class World {
         this.#carrier(server, `${name} ${productGroupName(place + 1)}`),
       ),
     )
+    return {
+      customers: this.killer.lyingInWait(customers, server, name),
+      groups: groups.map((group) => this.killer.lyingInWait(group, server, name)),
+    }
+  }
+
+  /** What a buyer server has. */
+  serverOf(name: Name, server: ModelServer) {
+    const market = this.markets[name]
+    const consortium = joinConsortium(this.homeOf(name, server))
+    const { customers, groups } = this.shopOf(name, server)
     const pay = this.#carrier(server, 'payments')
     const ports: Ports = {
       records: purchaseRecords(customers),

@@ -1,0 +1,130 @@
+/**
+ * Carries news and wishes about shared orders (db-products/consortium/orders/), and their addresses.
+ * An address goes from one customers group to the other, and is stored nowhere on its way.
+ */
+import type { z } from 'zod'
+import type { Deadline } from '../common/deadline.ts'
+import { AppError } from '../common/errors.ts'
+import { groupOfItem } from '../common/product-groups.ts'
+import { addressIdOf, reservationIdOf } from '../common/trades.ts'
+import type { ProductGroup, UntoldOrder__Output } from '../db-products/api.ts'
+import { unkeyedContext } from '../roles/server/groups.ts'
+import { deadlineOf, type Home, type Link, type Shop } from './link.ts'
+import * as messages from './messages.ts'
+
+/** Our marketplace, and one of its products groups. */
+export type Place = { readonly home: Home; readonly shop: Shop; readonly group: ProductGroup }
+
+/** A row that is out of date costs a message, and changes nothing. */
+const local = { local: true }
+
+/** A group has no shared orders before all its replicas are upgraded. */
+function noneYet(error: unknown): { readonly orders: readonly never[] } {
+  if (error instanceof AppError && error.details.awaitsUpgrade === true) return { orders: [] }
+  throw error
+}
+
+export async function* untoldOrders(
+  { home, group }: Place,
+  partner: string,
+): AsyncGenerator<UntoldOrder__Output> {
+  for (let afterId = 0; ; ) {
+    const asked = { context: local, partner, afterId }
+    const { orders } = await group
+      .listUntoldOrders(asked, { deadline: deadlineOf(home) })
+      .catch(noneYet)
+    const last = orders.at(-1)
+    if (last === undefined) return
+    afterId = last.id
+    yield* orders
+  }
+}
+
+export async function tellOrder(
+  place: Place,
+  link: Link,
+  order: UntoldOrder__Output,
+): Promise<void> {
+  const { home, shop, group } = place
+  const { id: orderId, purchaseId, news, wishes, addressId } = order
+  const soon = () => ({ deadline: deadlineOf(home) })
+  const call = { method: 'PUT', answerMaxBytes: messages.ORDER_MAX_BYTES } as const
+  if (news !== null) {
+    const path = `/orders/${purchaseId}/news`
+    const { reply: receipt } = await link.ask({
+      ...call,
+      path,
+      body: news,
+      reply: messages.newsAnswer,
+    })
+    const noted = { context: unkeyedContext(), orderId, sentRevision: news.revision, receipt }
+    await group.noteReceipt(noted, soon())
+  }
+  if (wishes !== null) {
+    const { addresses = [] } = addressId
+      ? await shop.customers.getAddresses({ context: {}, ids: [addressId] }, soon())
+      : {}
+    const body = { wishes, recipient: addresses[0]?.recipient ?? undefined }
+    const path = `/orders/${purchaseId}/wishes`
+    const { reply } = await link.ask({ ...call, path, body, reply: messages.wishesAnswer })
+    const about = { partner: link.partner.name, purchaseId, sellerId: wishes.sellerId }
+    await group.takeNews({ context: unkeyedContext(), ...about, ...reply, isAnswer: true }, soon())
+  }
+}
+
+type Asked = {
+  readonly home: Home
+  readonly shop: Shop
+  readonly partner: string
+  readonly purchaseId: string
+  readonly deadline: Deadline
+}
+
+export async function answerWishes(
+  { home, shop, partner, purchaseId, deadline }: Asked,
+  { wishes, recipient }: z.output<typeof messages.wishesRequest>,
+): Promise<object> {
+  const place = groupOfItem(wishes.itemId) - 1
+  const [books, group] = [home.books[place], shop.groups[place]]
+  // Another of our servers may know that group. Then "there is no such order" would be wrong.
+  if (books === undefined || group === undefined) throw new AppError('UNAVAILABLE')
+  if (recipient !== undefined) {
+    const key = { partner, side: 'selling', purchase_id: purchaseId } as const
+    const trade = await books.read('getTrade', key, deadline)
+    if (trade?.state === 'held') {
+      const message = 'The outcome of the purchase must come first.'
+      throw new AppError('ILLEGAL_TRANSITION', { message })
+    }
+    const parcel = trade?.parcels?.find(({ sellerId }) => sellerId === wishes.sellerId)
+    // Only the end of an order erases it, so there must be one.
+    if (trade?.state === 'sold' && parcel?.needsAddress) {
+      const addressId = addressIdOf(reservationIdOf(partner, purchaseId), wishes.sellerId)
+      const kept = { context: unkeyedContext(), addressId, recipient }
+      await shop.customers.keepAddress(kept, { deadline })
+    }
+  }
+  const taken = { partner, purchaseId, wishes, hasAddress: recipient !== undefined }
+  return await group.takeWishes({ context: unkeyedContext(), ...taken }, { deadline })
+}
+
+/** The first group has all that we buy. */
+export async function answerNews(
+  { shop, partner, purchaseId, deadline }: Asked,
+  news: z.output<typeof messages.newsRequest>,
+): Promise<object> {
+  const told = { context: unkeyedContext(), partner, purchaseId, sellerId: news.sellerId, news }
+  return await (shop.groups[0] as ProductGroup).takeNews(told, { deadline })
+}
+
+/** Erases the addresses of the orders that have ended. An order is listed until that is done. */
+export async function eraseAddresses({ home, shop, group }: Place): Promise<void> {
+  const soon = () => ({ deadline: deadlineOf(home) })
+  for (let context = local; ; context = { local: false }) {
+    const { orders } = await group.listErasable({ context }, soon()).catch(noneYet)
+    if (orders.length === 0) return
+    const ids = orders.map(({ addressId }) => addressId)
+    await shop.customers.dropAddresses({ context: unkeyedContext(), ids }, soon())
+    const orderIds = orders.map(({ orderId }) => orderId)
+    await group.noteErasure({ context: unkeyedContext(), orderIds }, soon())
+  }
+}

@@ -1,0 +1,139 @@
+/**
+ * Our copy of a partner's order follows the owner's news. Whatever they say, the copy stays within
+ * what was bought, and our buyer is refunded for all that it shows as cancelled or returned.
+ */
+import { z } from 'zod'
+import { type Outcome, succeed } from '../../../common/errors.ts'
+import { stateOf } from '../../../common/orders/orders.ts'
+import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
+import { command } from '../../declare.ts'
+import * as field from '../../fields.ts'
+import { followingRefunds, ordersOfPurchase } from '../../orders/refunds.ts'
+import { putOrder, withRequest } from '../../orders/rows.ts'
+import type { Following, OrderLine, SellerOrderRow, Shipment } from '../../orders/tables.ts'
+import { minus, unitsBy } from '../../orders/units.ts'
+import { ofTrade } from '../fields.ts'
+import { type OwnersWord, takeOwnersWord } from '../repaying.ts'
+import { buyingKey, putTrade, tradeAt } from '../trades.ts'
+import { idAtOwner, unitsNamed } from './messages.ts'
+import { type News, type Receipt, sharedOrderShapes as shape, SHIPMENTS_MAX } from './shapes.ts'
+
+const told = ofTrade.extend({
+  sellerId: field.sellerId,
+  news: shape.news.nullable(),
+  isAnswer: z.boolean(),
+})
+
+export const copyCalls = {
+  takeNews: command('takeNews', {
+    since: 12,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: told,
+    apply: takeNews,
+    reply: (receipt) => receipt,
+  }),
+}
+
+type Copy = SellerOrderRow & { readonly sharing: Following }
+
+const isCopy = (order: SellerOrderRow): order is Copy => order.sharing?.side === 'buying'
+
+async function takeNews(
+  { partner, purchaseId, sellerId, news, isAnswer }: z.output<typeof told>,
+  tables: TableSession,
+): Promise<Outcome<Receipt>> {
+  const found = (await ordersOfPurchase(purchaseId, tables))
+    .filter(isCopy)
+    .find(({ sharing }) => sharing.partner === partner && sharing.sellerId === sellerId)
+  if (found === undefined || news === null) {
+    if (found) putOrder(givenUp(found), tables)
+    // The owner need not tell us again.
+    return succeed({ revision: 0, shipments: SHIPMENTS_MAX })
+  }
+  const known = found.sharing.revision
+  const asked = isAnswer ? { ...found, sharing: { ...found.sharing, mustAsk: false } } : found
+  const shipments = news.revision < known ? found.shipments : shipmentsWith(found, news)
+  if (news.revision > known) {
+    const copy = withNews({ ...asked, shipments }, news)
+    putOrder(followingRefunds(copy), tables)
+    await refundAsTold(copy, news, tables)
+  } else putOrder({ ...asked, shipments }, tables)
+  return succeed({ revision: Math.max(known, news.revision), shipments: shipments.length })
+}
+
+/** The owner has no such order, so nobody would ever answer its wishes. */
+function givenUp(copy: Copy): SellerOrderRow {
+  const returns = copy.returns.map((one) =>
+    one.state === 'requested' ? { ...one, state: 'declined' as const } : one,
+  )
+  return { ...copy, sharing: null, address_id: null, cancel_request: null, returns }
+}
+
+function shipmentsWith(copy: Copy, news: News): readonly Shipment[] {
+  const { shipments: had } = copy
+  if (news.shipmentsBefore > had.length) return had
+  const added = news.shipments.map(({ lines, storeName: name, ...told }) => {
+    return { ...told, lines: unitsNamed(copy, lines), store: name ? { id: 0, name } : null }
+  })
+  const all = [...had.slice(0, news.shipmentsBefore), ...added].slice(0, SHIPMENTS_MAX)
+  // The same revision may come in several messages, and in any order.
+  return news.revision === copy.sharing.revision && all.length < had.length ? had : all
+}
+
+function withNews(copy: Copy, news: News): SellerOrderRow & Pick<Copy, 'sharing'> {
+  const { wish } = copy.sharing
+  const sharing: Following = {
+    ...copy.sharing,
+    revision: news.revision,
+    heard: news.heard,
+    // After a restore, the owner has heard of later ones than we know.
+    wish: { ...wish, number: Math.max(wish.number, news.heard) },
+    returns: Math.min(news.returns.length, copy.returns.length),
+    parts: news.parts.map((part) => ({ ...part, lines: unitsNamed(copy, part.lines) })),
+  }
+  const lines = copy.lines.map((line) => lineWith(line, news))
+  const returns = copy.returns.map((one, place) => ({ ...one, ...news.returns[place] }))
+  return { ...withCancellationOf({ ...copy, lines, returns }, news), sharing }
+}
+
+function lineWith(line: OrderLine, { lines }: News): OrderLine {
+  const said = lines.find(({ itemId }) => itemId === idAtOwner(line)) ?? line
+  const shipped = Math.min(said.shipped, line.quantity)
+  const cancelled = Math.min(said.cancelled, line.quantity - shipped)
+  return { ...line, shipped, cancelled, returned: Math.min(said.returned, shipped) }
+}
+
+function withCancellationOf(copy: Copy, { heard, cancellation: said }: News): SellerOrderRow {
+  const { wish } = copy.sharing
+  const cancellation =
+    said && said.state !== 'requested'
+      ? { state: said.state, by: said.by, reason: said.reason }
+      : copy.cancellation
+  if (heard >= wish.number) {
+    const requested = said?.state === 'requested' ? unitsNamed(copy, said.lines) : []
+    return withRequest({ ...copy, cancellation }, requested, said?.reason)
+  }
+  // These news have crossed our wish.
+  const cancelled = unitsBy(copy.lines, (line) => line.cancelled)
+  const wanted = minus(wish.lines, cancelled)
+  const waiting = withRequest({ ...copy, cancellation }, wanted, wish.reason)
+  if (wanted.length === 0 || waiting.cancel_request !== null) return waiting
+  return { ...waiting, cancellation: { state: 'declined', by: 'buyer', reason: wish.reason } }
+}
+
+async function refundAsTold(copy: Copy, news: News, tables: TableSession): Promise<void> {
+  const { partner, sellerId } = copy.sharing
+  const isPostageRefunded = news.isPostageRefunded || stateOf(copy.lines) === 'cancelled'
+  const said: OwnersWord = {
+    delivers({ itemId, quantity }) {
+      const line = copy.lines.find((one) => idAtOwner(one) === itemId)
+      return quantity - (line ? line.cancelled + line.returned : 0)
+    },
+    keepsPostage: (parcel) => parcel.sellerId !== sellerId || !isPostageRefunded,
+  }
+  const trade = await tradeAt(buyingKey(partner, copy.purchase_id), tables)
+  const lowered = await takeOwnersWord(trade, said, tables)
+  // News are not kept as evidence. The answer to another outcome says the same, and is kept.
+  if (lowered !== trade) putTrade({ ...lowered, is_untold: true }, tables)
+}

@@ -1,0 +1,152 @@
+/** The commands about our orders for the buyers of partners. Each can be repeated for ever. */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../../common/errors.ts'
+import { reservationIdOf } from '../../../common/trades.ts'
+import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
+import { command } from '../../declare.ts'
+import type { TakenWishes__Output } from '../../gen/index.ts'
+import { cancelForBuyer } from '../../orders/cancel.ts'
+import { viewOf } from '../../orders/messages.ts'
+import { withParts } from '../../orders/parts.ts'
+import { ordersOfPurchase } from '../../orders/refunds.ts'
+import { returnable } from '../../orders/returns.ts'
+import { openOf, orderAt, putOrder } from '../../orders/rows.ts'
+import { type Return, type SellerOrderRow, sellerOrders } from '../../orders/tables.ts'
+import { atMost, minus, plus, unitsBy } from '../../orders/units.ts'
+import { serialNumber } from '../../stores/access.ts'
+import { updateStore } from '../../stores/units.ts'
+import { count, ofTrade } from '../fields.ts'
+import { trades } from '../tables.ts'
+import { newsOf, unitsNamed } from './messages.ts'
+import { sharedOrderShapes as shape, SHIPMENTS_MAX, type Wishes } from './shapes.ts'
+
+const wished = ofTrade.extend({ wishes: shape.wishes, hasAddress: z.boolean() })
+const received = z.object({ orderId: serialNumber, sentRevision: count, receipt: shape.receipt })
+
+export const ERASED_AT_ONCE = 100
+
+export const sharedOrderCalls = {
+  takeWishes: command('takeWishes', {
+    since: 12,
+    callers: ['buyers'],
+    route: 'chosen',
+    refusals: ['ILLEGAL_TRANSITION'],
+    shape: wished,
+    apply: takeWishes,
+    reply: (taken) => taken,
+  }),
+
+  noteReceipt: command('noteReceipt', {
+    since: 12,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: received,
+    apply: noteReceipt,
+    reply: () => ({}),
+  }),
+
+  /** The customers group has erased the addresses of these orders. */
+  noteErasure: command('noteErasure', {
+    since: 12,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: z.object({ orderIds: z.array(serialNumber).max(ERASED_AT_ONCE) }),
+    async apply({ orderIds }, tables) {
+      for (const id of orderIds) {
+        const order = await tables.get(sellerOrders, { id })
+        if (order?.sharing?.side !== 'selling') continue
+        tables.put(sellerOrders, { ...order, sharing: { ...order.sharing, keepsAddress: false } })
+      }
+      return succeed({})
+    },
+    reply: () => ({}),
+  }),
+}
+
+async function takeWishes(
+  { partner, purchaseId, wishes, hasAddress }: z.output<typeof wished>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<TakenWishes__Output>> {
+  const trade = await tables.get(trades, { partner, side: 'selling', purchase_id: purchaseId })
+  if (trade?.state === 'held') {
+    return refuse('ILLEGAL_TRANSITION', { message: 'The outcome of the purchase must come first.' })
+  }
+  const orders = await ordersOfPurchase(reservationIdOf(partner, purchaseId), tables)
+  const found = orders.find(({ seller_id }) => seller_id === wishes.sellerId)
+  if (!found?.sharing) return succeed({ news: null })
+  if (hasAddress) await wakeTills(found, tables)
+  if (wishes.cancellation) await takeCancellation(found, wishes.cancellation, tables)
+  if (wishes.return) takeReturn(await orderAt(found.id, tables), wishes.return, tables, groupTimeMs)
+  const view = await viewOf(await orderAt(found.id, tables), tables)
+  if (!view.ok) return view
+  const { sharing } = view.value
+  return succeed({
+    news: sharing?.side === 'selling' ? newsOf(view.value, sharing, wishes.shipments) : null,
+  })
+}
+
+/** A store may have accepted its part before the address has come. */
+async function wakeTills(order: SellerOrderRow, tables: TableSession): Promise<void> {
+  for (const { state, store_id } of (await withParts(order, tables)).parts) {
+    if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
+  }
+}
+
+async function takeCancellation(
+  before: SellerOrderRow,
+  { number, lines: named, reason }: NonNullable<Wishes['cancellation']>,
+  tables: TableSession,
+): Promise<void> {
+  if (before.sharing === null || number <= before.sharing.heard) return
+  const order = { ...before, sharing: { ...before.sharing, heard: number } }
+  const requested = order.cancel_request?.lines ?? []
+  const cancelled = unitsBy(order.lines, (line) => line.cancelled)
+  const wanted = minus(unitsNamed(order, named), plus(cancelled, requested))
+  const lines = atMost(wanted, minus(openOf(order), requested))
+  if (lines.length > 0) {
+    await cancelForBuyer(await withParts(order, tables), { lines, reason }, tables)
+    return
+  }
+  const declined = { state: 'declined', by: 'buyer', reason } as const
+  putOrder(wanted.length > 0 ? { ...order, cancellation: declined } : order, tables)
+}
+
+/** Both sides number the returns alike. So one that is not possible is kept, as declined. */
+function takeReturn(
+  order: SellerOrderRow,
+  { number, lines: named, reason }: NonNullable<Wishes['return']>,
+  tables: TableSession,
+  groupTimeMs: number,
+): void {
+  if (number !== order.returns.length + 1) return
+  const wanted = unitsNamed(order, named)
+  const lines = atMost(wanted, returnable(order))
+  const decision: Pick<Return, 'state' | 'lines' | 'answer'> =
+    lines.length > 0
+      ? { state: 'requested', lines, answer: '' }
+      : {
+          state: 'declined',
+          lines: wanted,
+          answer: 'These units are refunded, or were not shipped.',
+        }
+  const added = { ...decision, reason, atMs: groupTimeMs }
+  putOrder({ ...order, returns: [...order.returns, added] }, tables)
+}
+
+async function noteReceipt(
+  { orderId: id, sentRevision, receipt }: z.output<typeof received>,
+  tables: TableSession,
+): Promise<Outcome<object>> {
+  const order = await tables.get(sellerOrders, { id })
+  if (order?.sharing?.side !== 'selling' || order.untold_to === null) return succeed({})
+  const { sharing, untold_to } = order
+  // After a restore, the copy may be ahead. Our next news must count all the same.
+  const revision = receipt.revision > sharing.revision ? receipt.revision + 1 : sharing.revision
+  const isTold =
+    sentRevision === revision &&
+    receipt.shipments >= Math.min(order.shipments.length, SHIPMENTS_MAX)
+  const told = { ...sharing, revision, shipments: receipt.shipments }
+  tables.put(sellerOrders, { ...order, sharing: told, untold_to: isTold ? null : untold_to })
+  return succeed({})
+}

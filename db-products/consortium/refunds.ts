@@ -1,0 +1,215 @@
+/**
+ * Refunds of our sales to the buyers of partners, by the seller or by the partner. No money moves
+ * here: the partner owes less, and repays its buyer.
+ */
+import { z } from 'zod'
+import { assert } from '../../common/assert.ts'
+import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { itemId } from '../../common/ids.ts'
+import { unitsIn } from '../../common/money.ts'
+import { senderOf } from '../../common/orders/shipping.ts'
+import { reservationIdOf } from '../../common/trades.ts'
+import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { command, type Context, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { TradedRefund__Output } from '../gen/index.ts'
+import { ordersOfPurchase } from '../orders/refunds.ts'
+import { keptOf } from '../orders/rows.ts'
+import type { Units } from '../orders/tables.ts'
+import { atMost, minus } from '../orders/units.ts'
+import { countUnits, salesOfPurchase } from '../sales/refunds.ts'
+import { countInSale } from '../sales/restock.ts'
+import { type SaleRow, sales } from '../sales/tables.ts'
+import type { Rows } from '../shipping/quote.ts'
+import { serialNumber } from '../stores/access.ts'
+import {
+  type TradedRefundRow,
+  tradedRefunds,
+  type TradeKey,
+  type TradeLine,
+  type TradeRow,
+  trades,
+} from './tables.ts'
+import { cancelUnits, deliveredOf, postageOwed, putTrade, sellingKeyOf, tradeAt } from './trades.ts'
+
+const ownRefund = z.object({ refundId: field.purchaseId, sellerId: field.accountId })
+const newRefund = ownRefund.extend({
+  saleId: serialNumber,
+  quantity: field.lineQuantity,
+  restock: z.boolean(),
+})
+
+export const tradedRefundCalls = {
+  refundTradedSale: command('refundTradedSale', {
+    since: 12,
+    callers: ['sellers'],
+    route: 'seller',
+    refusals: ['SALE_NOT_FOUND', 'NOT_REFUNDABLE'],
+    shape: newRefund,
+    apply: refundTradedSale,
+    reply: refundMessage,
+  }),
+
+  getTradedRefund: query({
+    callers: ['sellers'],
+    route: 'seller',
+    refusals: ['REFUND_NOT_FOUND'],
+    shape: ownRefund,
+    async answer(named, source, context) {
+      const rows: Rows = { get: async (table, key) => (await findRows(source, table, [key]))[0] }
+      const refund = await findRefund(named, rows)
+      if (refund === undefined) throw new AppError('REFUND_NOT_FOUND')
+      return refundMessage(refund, false, context)
+    },
+  }),
+}
+
+const idOf = ({ category, serial }: SaleRow): string => itemId(category, serial)
+
+function lineOf(sale: SaleRow, { lines }: TradeRow): TradeLine {
+  const line = lines.find((one) => one.itemId === idOf(sale))
+  assert(line !== undefined, 'a trade has a line for each of its sales')
+  return line
+}
+
+type RefundView = Omit<TradedRefund__Output, 'total' | 'replayed'> & { readonly amount: number }
+
+function viewOf(refund: TradedRefundRow, sale: SaleRow, { heard }: TradeLine): RefundView {
+  const { id, quantity, restock } = refund
+  return {
+    id,
+    purchaseId: sale.purchase_id,
+    isTold: heard === undefined || heard >= refund.cancelled,
+    lines: [{ itemId: idOf(sale), quantity }],
+    amount: quantity * sale.price,
+    restock,
+    openedAtMs: refund.opened_at_ms,
+  }
+}
+
+function refundMessage(
+  { amount, ...refund }: RefundView,
+  replayed: boolean,
+  { currency }: Pick<Context, 'currency'>,
+): TradedRefund__Output {
+  return { ...refund, total: { amount, currency }, replayed }
+}
+
+async function findRefund(
+  { refundId: id, sellerId }: z.output<typeof ownRefund>,
+  rows: Rows,
+): Promise<RefundView | undefined> {
+  const refund = await rows.get(tradedRefunds, { id })
+  const sale = refund && (await rows.get(sales, { sale_serial: refund.sale_serial }))
+  const key = sale?.seller_id === sellerId ? sellingKeyOf(sale.purchase_id) : undefined
+  const trade = key && (await rows.get(trades, key))
+  return refund && sale && trade && viewOf(refund, sale, lineOf(sale, trade))
+}
+
+async function refundTradedSale(
+  { saleId, quantity, restock, ...named }: z.output<typeof newRefund>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<RefundView>> {
+  // The stored result of the first request is kept for a day only.
+  const earlier = await findRefund(named, tables)
+  if (earlier !== undefined) return succeed(earlier)
+  const sale = await tables.get(sales, { sale_serial: saleId })
+  const key = sale?.seller_id === named.sellerId ? sellingKeyOf(sale.purchase_id) : undefined
+  if (!sale || !key) return refuse('SALE_NOT_FOUND', { message: `You have no sale ${saleId}.` })
+  const trade = await tradeAt(key, tables)
+  const line = lineOf(sale, trade)
+  const left = deliveredOf(line)
+  if (left < quantity) {
+    const message =
+      left === 0
+        ? 'All units of this sale are refunded already'
+        : `Only ${left} of the units of this sale can be refunded`
+    return refuse('NOT_REFUNDABLE', { message })
+  }
+  const untold = { ...line, heard: line.heard ?? line.cancelled }
+  putTrade({ ...trade, lines: trade.lines.with(trade.lines.indexOf(line), untold) }, tables)
+  const sold = await countCancelled(trade, tables)
+  await refundUnits(sold, { lines: [{ serial: sale.serial, quantity }], restock }, tables)
+  const refund = {
+    ...{ id: named.refundId, sale_serial: saleId, quantity, restock },
+    cancelled: line.cancelled + quantity,
+    opened_at_ms: groupTimeMs,
+  }
+  tables.put(tradedRefunds, refund)
+  return succeed(viewOf(refund, sale, untold))
+}
+
+/**
+ * A store's order from before version 12 lowers its trade, but not its sales, because an older
+ * replica might cancel it, too. This catches up. Returns the sales of the trade.
+ */
+async function countCancelled(trade: TradeRow, tables: TableSession): Promise<SaleRow[]> {
+  const sold = await salesOfPurchase(reservationIdOf(trade.partner, trade.purchase_id), tables)
+  for (const sale of sold) {
+    const units = lineOf(sale, trade).cancelled - sale.refunded
+    if (units > 0) await countInSale(sale.sale_serial, units, tables)
+  }
+  return sold
+}
+
+type Refunded = {
+  readonly lines: readonly Units[]
+  readonly restock: boolean
+  readonly postageOf?: readonly number[]
+}
+
+/** Counts them in the trade, and then like any refund. `sold`: all sales of the trade. */
+async function refundUnits(
+  sold: readonly SaleRow[],
+  { lines, restock, postageOf = [] }: Refunded,
+  tables: TableSession,
+): Promise<void> {
+  const purchaseId = sold[0]?.purchase_id
+  if (purchaseId === undefined || lines.length + postageOf.length === 0) return
+  const named = sold.map((sale) => ({
+    itemId: idOf(sale),
+    quantity: unitsIn(atMost(lines, [sale])),
+  }))
+  await cancelUnits(purchaseId, { lines: named, postageOf }, tables)
+  const repaid = { refundId: '', purchaseId, lines, postageOf: postageOf.map((id) => senderOf(id)) }
+  await countUnits(repaid, { sold, isRestocked: restock }, tables)
+}
+
+type PartnersWord = {
+  /** For so many units in all, its buyer has the money back. */
+  readonly refunded?: readonly { readonly itemId: string; readonly quantity: number }[] | undefined
+  /** Its buyer has paid only the postage of these sellers. */
+  readonly postageOf?: readonly number[] | undefined
+  readonly evidence: string
+}
+
+/** What the partner has refunded on its own is not delivered any more. A repeat changes nothing. */
+export async function takeRefunds(
+  key: TradeKey,
+  { refunded = [], postageOf: paid, evidence }: PartnersWord,
+  tables: TableSession,
+): Promise<void> {
+  const trade = await tradeAt(key, tables)
+  const postageOf = postageOwed(trade).flatMap(({ sellerId }) =>
+    paid?.includes(sellerId) === false ? sellerId : [],
+  )
+  const isWhole = refunded.length + postageOf.length === 0
+  if (trade.state !== 'sold' || (isWhole && trade.lines.every((one) => one.cancelled === 0))) return
+  const sold = await countCancelled(trade, tables)
+  const units = sold.flatMap((sale) => {
+    const line = lineOf(sale, trade)
+    const said = unitsIn(refunded.filter((one) => one.itemId === line.itemId))
+    const quantity = Math.min(said, line.quantity) - line.cancelled
+    return quantity > 0 ? { serial: sale.serial, quantity } : []
+  })
+  if (units.length + postageOf.length === 0) return
+  const orders = await ordersOfPurchase(reservationIdOf(key.partner, key.purchase_id), tables)
+  // Only an order can show that units have not left.
+  const gone = orders.length === 0 ? units : atMost(units, orders.flatMap(keptOf))
+  await refundUnits(sold, { lines: gone, restock: false, postageOf }, tables)
+  await refundUnits(sold, { lines: minus(units, gone), restock: true }, tables)
+  const now = await tradeAt(key, tables)
+  putTrade(now, tables, now.evidence.includes(evidence) ? undefined : evidence)
+}
