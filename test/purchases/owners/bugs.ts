@@ -5,6 +5,7 @@ import { reservationIdOf } from '../../../common/trades.ts'
 import type { PartnerOwners } from '../../../consortium/consortium.ts'
 import type { Home } from '../../../consortium/link.ts'
 import { identityOf, signAnswer } from '../../../consortium/signatures.ts'
+import type { CustomersCommand } from '../../../db-customers/calls.ts'
 import type { Books } from '../../../db-products/api.ts'
 import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { trades } from '../../../db-products/consortium/tables.ts'
@@ -16,6 +17,7 @@ export type PlantedBug = {
   /** What the bug needs to show itself, if that is rare. */
   readonly given?: Partial<Scenario>
   readonly products?: (apply: Apply<ProductsCommand>) => Apply<ProductsCommand>
+  readonly customers?: (apply: Apply<CustomersCommand>) => Apply<CustomersCommand>
   readonly ports?: (ports: Ports) => Ports
   readonly partners?: (partners: PartnerOwners) => PartnerOwners
   readonly home?: (home: Home) => Home

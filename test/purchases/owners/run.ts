@@ -9,9 +9,12 @@ import { groupOfItem } from '../../../common/product-groups.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import { readStatement } from '../../../consortium/operator.ts'
 import { purchases } from '../../../db-customers/purchases/tables.ts'
+import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/tables.ts'
 import { card, turnsOf } from '../market.ts'
 import { LATEST_MS, ModelServer, type Service } from '../network.ts'
 import type { PlantedBug } from './bugs.ts'
+import { attend, chooseDelivery, zoneAt } from './deeds.ts'
+import { checkOrders } from './orders-verdict.ts'
 import { type Cart, type Name, names, owners, parts, type Scenario } from './scenario.ts'
 import {
   checkCharge,
@@ -20,6 +23,7 @@ import {
   checkStatement,
   isSettled,
   itemAt,
+  rowsOf,
   snapshotOf,
 } from './verdict.ts'
 import { World } from './world.ts'
@@ -36,6 +40,10 @@ export type Run = {
   readonly endings: readonly string[]
   /** By cart: how long its first request has waited for the end. */
   readonly tookMs: readonly number[]
+  /** The kinds of deeds that were done, and the writes at which servers were killed. */
+  readonly reached: readonly string[]
+  /** Those at the buyers' marketplaces. */
+  readonly orders: readonly SellerOrderRow[]
 }
 
 export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
@@ -53,13 +61,19 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
   const tookMs: number[] = []
   for (const [index, cart] of scenario.carts.entries()) await plan(world, { index, cart, tookMs })
   planTrouble(world)
+  const done: string[][] = []
+  const people = scenario.orders?.deeds.slice(0, scenario.carts.length) ?? []
+  for (const index of people.keys()) void attend(world, index).then((own) => done.push(own))
 
   await until(beginMs + (scenario.mishapRate > 0 ? faultsUntilMs + LATEST_MS - beginMs : 6_000))
-  while (!isSettled(world) && time.nowMs() < allSettledByMs) await until(time.nowMs() + 2_000)
+  while (done.length < people.length) await until(time.nowMs() + 2_000)
+  const byMs = Math.max(allSettledByMs, time.nowMs() + (people.length > 0 ? 120_000 : 0))
+  while (!isSettled(world) && time.nowMs() < byMs) await until(time.nowMs() + 2_000)
   stopping.abort()
   world.network.faults = { mishapRate: 0, outages: [], untilMs: 0 }
   await until(time.nowMs() + 5_000)
   checkEnd(world)
+  if (scenario.orders) checkOrders(world)
   const late = replayAndCompare(world).catch(world.complain)
   await until(time.nowMs() + 60_000)
   await late
@@ -70,24 +84,27 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
     if (row?.lines.some(({ refunded }) => refunded)) return 'refunded'
     return row?.failure_code ?? row?.state ?? 'never opened'
   })
-  return { problems: [...world.problems], endings, tookMs }
+  const reached = [...done.flat(), ...world.killer.steps]
+  const orders = names.flatMap((name) => rowsOf(world.markets[name], sellerOrders))
+  const bought = orders.filter(({ buyer_id }) => buyer_id !== null)
+  return { problems: [...world.problems], endings, tookMs, reached, orders: bought }
 }
 
 async function putUpItems({ markets, scenario }: World): Promise<void> {
   for (const [place, { market, itemId }] of owners.entries()) {
     const thing = {
-      sellerId: 1,
+      sellerId: place + 1,
       name: 'thing',
       category: 3,
       keywords: [],
       condition: 'new' as const,
     }
     const terms = scenario.items[place] ?? { quantity: 0, price: 1 }
-    await markets[market].groups[groupOfItem(itemId) - 1]?.apply({
-      type: 'createItem',
-      ...thing,
-      ...terms,
-    })
+    const group = markets[market].groups[groupOfItem(itemId) - 1]
+    await group?.apply({ type: 'createItem', ...thing, ...terms })
+    if (scenario.orders === undefined || scenario.orders.upgrading === market) continue
+    const { sellerId } = thing
+    await group?.apply({ type: 'setShipping', sellerId, zones: [zoneAt(place)], pickup: [] })
   }
   for (const { customers } of Object.values(markets)) {
     const names = { username: 'ada', usernameKey: 'ada', name: 'Ada', passwordHash: '$argon2id$' }
@@ -121,11 +138,13 @@ function keepInBackground(world: World, name: Name, signal: AbortSignal): void {
     consortium.run({ server: server.name, shop: world.shopOf(name, server), openRefund, signal })
     return server
   }
-  const first = begin(new ModelServer('first', time, world.scenario.backgroundDiesAfter))
+  let running = begin(world.newServer('first', world.scenario.backgroundDiesAfter))
   const restart = (): void => {
     if (signal.aborted) return
-    if (first.isAlive) time.after(1_000, restart)
-    else begin(new ModelServer('second', time))
+    // Under the same name, it goes on as the follower at once.
+    const next = world.scenario.orders?.isKilledAtEveryStep ? running.name : 'second'
+    if (!running.isAlive) running = begin(world.newServer(next))
+    time.after(1_000, restart)
   }
   restart()
 }
@@ -143,7 +162,7 @@ function planTrouble(world: World): void {
   for (const { item, atMs, to: price } of scenario.priceChanges) {
     const { market, itemId } = owners[item] ?? owners[0]
     const about = {
-      sellerId: 1,
+      sellerId: item + 1,
       item: { category: 3, serial: Number(itemId.slice(2)) },
       ifVersion: 0,
     }
@@ -185,6 +204,7 @@ async function plan(world: World, buying: Buying): Promise<void> {
       ...terms,
     })
   }
+  if (world.scenario.orders) await chooseDelivery(world, cart, Buffer.from(tokenHash, 'hex'))
   for (const [n, diesAfter] of cart.diesAfter.entries()) {
     const server = new ModelServer(`buyer-${index}-${n}`, world.network.time, diesAfter)
     world.network.time.after(

@@ -1,12 +1,15 @@
 /** Checks the rules H and U of docs/using/rules.md. It compares stock and payments, not the trades. */
+import { sumOfPostage } from '../../../common/orders/shipping.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import { isOpen, isRefundOpen } from '../../../common/purchase-states.ts'
 import { reservationIdOf } from '../../../common/trades.ts'
 import type { Statement } from '../../../consortium/views.ts'
+import { addresses } from '../../../db-customers/addresses/tables.ts'
 import { type PurchaseRow, purchases } from '../../../db-customers/purchases/tables.ts'
 import { refunds } from '../../../db-customers/refunds/tables.ts'
 import { trades } from '../../../db-products/consortium/tables.ts'
 import { type ItemRow, items } from '../../../db-products/items/tables.ts'
+import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/tables.ts'
 import { reservations } from '../../../db-products/reservations/tables.ts'
 import { sales } from '../../../db-products/sales/tables.ts'
 import type { Table } from '../../../platform/postgres/tables/tables.ts'
@@ -15,10 +18,10 @@ import type { Market, World } from './world.ts'
 
 type Owned = { readonly market: Name; readonly itemId: string }
 
-const sumOf = <T>(all: readonly T[], of: (one: T) => number): number =>
+export const sumOf = <T>(all: readonly T[], of: (one: T) => number): number =>
   all.reduce((sum, one) => sum + of(one), 0)
 
-function rowsOf<Row extends object, Key extends keyof Row & string>(
+export function rowsOf<Row extends object, Key extends keyof Row & string>(
   market: Market,
   table: Table<Row, Key>,
 ): Row[] {
@@ -56,7 +59,7 @@ function atOwners({ markets }: World, market: Market, { id, lines }: PurchaseRow
 const mayBeRevoked = ({ scenario }: World, buyer: Name, owner: Name): boolean =>
   scenario.revokeAtMs !== undefined && buyer === 'sud' && owner === 'nord'
 const isDenied = ({ scenario }: World, buyer: Name, owner: Name): boolean =>
-  scenario.lie === 'delivery' && owner === 'nord' && buyer !== 'nord'
+  (scenario.lie === 'delivery' || scenario.lie === 'counts') && owner === 'nord' && buyer !== 'nord'
 
 /** U4, U8: at the moment when the card is charged. */
 export function checkCharge(world: World, name: Name, id: string, amount: number): void {
@@ -71,9 +74,13 @@ export function checkCharge(world: World, name: Name, id: string, amount: number
   }
   const worth = sumOf(
     lines,
-    ({ line, reservation }) => line.quantity * (reservation?.lines[0]?.price ?? 0),
+    ({ line, reservation }) =>
+      line.quantity * (reservation?.lines[0]?.price ?? 0) +
+      (reservation?.delivery?.sellers[0]?.postage ?? 0),
   )
-  const seen = sumOf(purchase.lines, ({ quantity, ceiling }) => quantity * ceiling.amount)
+  const seen =
+    sumOf(purchase.lines, ({ quantity, ceiling }) => quantity * ceiling.amount) +
+    sumOfPostage(purchase.delivery?.postage ?? [])
   if (amount !== worth || amount > seen)
     world.complain(`U8: ${id} pays ${amount} for ${worth}, seen at ${seen}`)
 }
@@ -99,9 +106,15 @@ export function isSettled({ markets }: World): boolean {
     (market) =>
       market.customers.tables.all(purchases).every(({ state }) => !isOpen(state)) &&
       market.customers.tables.all(refunds).every(({ state }) => !isRefundOpen(state)) &&
-      rowsOf(market, trades).every(({ is_due }) => !is_due),
+      rowsOf(market, trades).every(({ is_due }) => !is_due) &&
+      rowsOf(market, sellerOrders).every(isAtRest),
   )
 }
+
+const isAtRest = ({ is_due, untold_to, state, sharing }: SellerOrderRow): boolean =>
+  !is_due &&
+  untold_to === null &&
+  (state === 'open' || sharing?.side !== 'selling' || !sharing.keepsAddress)
 
 export function checkEnd(world: World): void {
   const expect = (holds: boolean, problem: string): void => void (holds || world.complain(problem))
@@ -110,7 +123,7 @@ export function checkEnd(world: World): void {
     const market = world.markets[owned.market]
     const { serial, quantity, held } = itemAt(market, owned) as ItemRow
     const sold = sumOf(rowsOf(market, sales), (sale) =>
-      sale.serial === serial ? sale.quantity : 0,
+      sale.serial === serial ? sale.quantity - sale.returned : 0,
     )
     expect(held === 0, `U5: ${held} units are still held at ${owned.market}`)
     expect(
@@ -135,8 +148,14 @@ export function checkEnd(world: World): void {
 /** What the buyer has paid and not got back, for the items of one owner or of all. */
 function keptFor(world: World, market: Market, purchase: PurchaseRow, only?: string): number {
   const lines = purchase.state === 'completed' ? atOwners(world, market, purchase) : []
-  return sumOf(lines, ({ owner, line: { quantity, refunded = 0, price } }) =>
-    owner === (only ?? owner) ? (quantity - refunded) * (price?.amount ?? 0) : 0,
+  const postage = (lines.length > 0 ? (purchase.postage ?? []) : []).filter(
+    ({ sender, isRefunded }) => !isRefunded && (!only || sender.startsWith(`${only}/`)),
+  )
+  return (
+    sumOfPostage(postage) +
+    sumOf(lines, ({ owner, line: { quantity, refunded = 0, price } }) =>
+      owner === (only ?? owner) ? (quantity - refunded) * (price?.amount ?? 0) : 0,
+    )
   )
 }
 
@@ -152,11 +171,14 @@ function checkPurchase(world: World, market: Market, purchase: PurchaseRow, expe
     if (isDenied(world, market.name, owner)) expect(wanted === 0, `U10: ${id} has paid for nothing`)
     else
       expect(
-        (sale?.quantity ?? 0) === wanted,
+        (sale ? sale.quantity - sale.refunded : 0) === wanted,
         `H4: ${id} has paid for ${wanted} units, ${owner} has sold ${sale?.quantity}`,
       )
     const hasReason = mayBeRevoked(world, market.name, owner) || isDenied(world, market.name, owner)
-    expect(refunded === 0 || hasReason, `U5: ${owner} has given up the units of ${id}`)
+    expect(
+      refunded === 0 || hasReason || !!world.scenario.orders,
+      `U5: ${owner} has given up the units of ${id}`,
+    )
   }
   if (!reason?.includes('does not keep to its offer')) return
   const trade = rowsOf(market, trades).find(
@@ -190,6 +212,8 @@ export function snapshotOf({ markets }: World): string {
     rowsOf(market, trades),
     rowsOf(market, reservations),
     rowsOf(market, items),
+    rowsOf(market, sellerOrders),
+    market.customers.tables.all(addresses),
   ]
   return JSON.stringify(Object.values(markets).map(of))
 }

@@ -56,6 +56,7 @@ export class World {
   readonly markets: Readonly<Record<Name, Market>>
   readonly #bug: PlantedBug | undefined
   readonly #checks: Checks
+  #numbers = 0
 
   constructor(scenario: Scenario, bug: PlantedBug | undefined, checks: Checks) {
     this.scenario = scenario
@@ -65,6 +66,11 @@ export class World {
     const faults: Faults = { mishapRate: 0, outages: [], untilMs: 0 }
     this.network = { time: new VirtualTime(random), random, faults }
     this.markets = { sud: this.open('sud'), nord: this.open('nord'), est: this.open('est') }
+  }
+
+  newNumber(): number {
+    this.#numbers += 1
+    return this.#numbers
   }
 
   readonly complain = (problem: unknown): void => void this.problems.add(String(problem))

@@ -1,0 +1,81 @@
+/** Orders that two marketplaces share, over the real code: see world.ts and orders-verdict.ts. */
+import { describe, expect, it } from 'vitest'
+import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
+import { type Run, run } from './run.ts'
+import { orderScenarios, type Scenario } from './scenario.ts'
+import { deed, orderBugs, story, wholeLife } from './stories.ts'
+
+async function played(scenario: Scenario): Promise<Run> {
+  const result = await run(scenario)
+  expect(result.problems).toEqual([])
+  return result
+}
+
+describe('orders of a partner', () => {
+  it('keep the rules, whatever people do and whatever fails [U13, U14, U15, U16]', async () => {
+    await expectRulesKept(orderScenarios, run, { ...fixedUnlessAsked(2), endOnFailure: true })
+  })
+
+  it('are split, cancelled and returned while servers die at every step [U13, U14, U15, U16]', async () => {
+    const killed = { deeds: [wholeLife], isKilledAtEveryStep: true }
+    const { reached, orders } = await played(story([2, 3], killed))
+    expect(reached).toEqual(
+      expect.arrayContaining([
+        ...wholeLife.map(({ kind }) => kind),
+        ...['settleHold', 'keepAddress', 'takeWishes', 'takeNews', 'noteReceipt', 'noteDelivery'],
+        ...['openRefund', 'countRefund', 'closeOrderRefund', 'dropAddresses', 'noteErasure'],
+      ]),
+    )
+    expect(orders).toMatchObject([
+      { state: 'shipped', postage: 360, postage_state: 'paid', returns: [{ state: 'refunded' }] },
+      { state: 'cancelled', postage: 460, postage_state: 'refunded' },
+    ])
+  })
+
+  it.each([
+    ['shipped', 'declined', 0],
+    ['cancelled', 'done', 2_500],
+  ])(
+    'are %s if a shipment races with a cancellation [J11, U15]',
+    async (state, ending, afterMs) => {
+      const deeds = [[deed('buyer cancels', 0), deed('seller ships', 0, 0, afterMs)]]
+      const { orders, reached } = await played(story([2], { deeds }))
+      expect(orders).toMatchObject([{ state, cancellation: { state: ending, by: 'buyer' } }])
+      expect(reached.includes('seller ships')).toBe(state === 'shipped')
+    },
+  )
+
+  it('are refunded once if the seller and the operator both give them up [U16]', async () => {
+    const deeds = [[deed('seller cancels', 0), deed('operator refunds', 0)]]
+    const { orders, reached } = await played(story([2], { deeds }))
+    expect(reached).toEqual(['seller cancels', 'operator refunds'])
+    expect(orders).toMatchObject([{ postage_state: 'refunded', lines: [{ refunded: 3 }] }])
+  })
+
+  it('have no postage and no address while that partner is being upgraded [U17]', async () => {
+    const deeds = [[deed('buyer cancels', 0)]]
+    const { orders, reached } = await played(story([2], { deeds, upgrading: 'nord' }))
+    expect(reached).toEqual([])
+    expect(orders).toMatchObject([{ sharing: null, postage: 0, address_id: null }])
+  })
+
+  it.each([
+    ['postage', 'PARTNER_UNAVAILABLE'],
+    ['sender', 'PARTNER_UNAVAILABLE'],
+    ['counts', 'refunded'],
+    ['text', 'completed'],
+  ] as const)('do no harm if it lies about the %s [U8, U13]', async (lie, ending) => {
+    const { endings, orders } = await played(story([2], { deeds: [] }, { lie }))
+    expect(endings).toEqual([ending])
+    expect(JSON.stringify(orders)).not.toContain('[2J')
+  })
+
+  it.each(Object.entries(orderBugs))('show the planted bug: %s', async (_, bug) => {
+    const { problems } = await run(story([2, 3], { deeds: [wholeLife] }), bug)
+    expect(problems).not.toEqual([])
+  })
+
+  it('show no problem in that story without a bug', async () => {
+    await played(story([2, 3], { deeds: [wholeLife] }))
+  })
+})
