@@ -54,7 +54,7 @@ export type ProductsRecords = {
       | (Audited<ReservationRow, 'reservations'> & Partial<Pick<ReservationRow, 'delivery'>>)
       | null
     readonly sales: readonly Audited<SaleRow, 'sales'>[]
-    readonly trades: readonly Audited<TradeRow, 'trades'>[]
+    readonly trades: readonly (Audited<TradeRow, 'trades'> & Partial<Pick<TradeRow, 'parcels'>>)[]
     readonly storeOrders: readonly (Audited<StoreOrderRow, 'storeOrders'> &
       Partial<Pick<StoreOrderRow, 'order_id'>>)[]
     readonly sellerOrders?: readonly AuditedOrder[]

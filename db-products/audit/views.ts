@@ -26,7 +26,7 @@ const reservations: View = {
     ),
     // The reservation of a partner's purchase has the id `partner/purchase`.
     trades: allRows(
-      `SELECT ${audited.trades} FROM state.trades
+      `SELECT ${audited.trades}, parcels FROM state.trades
        WHERE purchase_id = split_part(asked.key, '/', -1)
          AND asked.key = CASE side WHEN 'selling' THEN partner || '/' ELSE '' END || purchase_id
        ORDER BY partner`,

@@ -1,14 +1,17 @@
 /** A reservation against the orders of stores, and against trades: T9 and U5. */
 import { unitsIn } from '../../../common/money.ts'
 import { refundIdOf } from '../../../common/stores.ts'
+import { postageOwed } from '../../../db-products/api.ts'
 import { type Difference, type Differences, sum, units } from '../difference.ts'
 import {
   type GroupBooks,
   type Line,
+  ordersIn,
   type PurchaseBooks,
   shown,
   unequalLines,
   unitsOf,
+  unitsOfSerial,
   withItemId,
 } from './books.ts'
 
@@ -47,8 +50,14 @@ export function* undeliveredIsRefunded(books: PurchaseBooks): Differences {
     ),
   ]
   const due = trades.flatMap((trade) => trade.refunds.flatMap(({ lines }) => lines))
+  // The copy of a partner's order owes its refunds itself: see ordersAreRefunded().
+  const dueInCopies = ordersIn(books).flatMap((order) =>
+    (order.origin ? order.lines.map(withItemId) : []).map(({ itemId, serial }) => {
+      return { itemId, quantity: unitsOfSerial(serial, order.refunds) }
+    }),
+  )
   for (const { itemId, refunded = 0 } of purchase?.lines ?? []) {
-    const undelivered = unitsOf(itemId, cancelled) - unitsOf(itemId, due)
+    const undelivered = unitsOf(itemId, cancelled) - unitsOf(itemId, [...due, ...dueInCopies])
     if (undelivered <= refunded) continue
     yield {
       kind: 'undelivered-units',
@@ -125,7 +134,7 @@ function* tradeAddsUp(
     yield [item, { inTrade, bought }, `has ${inTrade} of item ${item}, but its buyer has ${bought}`]
   }
   const worth = sum(trade.lines, ({ quantity, cancelled, price }) => (quantity - cancelled) * price)
-  const lines = trade.state === 'sold' ? worth : 0
+  const lines = trade.state === 'sold' ? worth + sum(postageOwed(trade), (one) => one.postage) : 0
   if (trade.amount === lines) return
   const [owed, right] = [trade.amount, lines].map((amount) => shown(amount, books))
   const facts = { amount: trade.amount, lines }

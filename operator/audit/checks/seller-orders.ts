@@ -66,7 +66,7 @@ export function* ordersAddUp({ id, groups }: PurchaseBooks): Differences {
 }
 
 function* wrongCounts(
-  { state, lines, shipments }: Order,
+  { state, origin, lines, shipments }: Order,
   parts: GroupBooks['storeOrders'],
 ): Generator<[part: string, facts: Difference['facts'], text: string]> {
   const right = stateOf(lines)
@@ -79,7 +79,8 @@ function* wrongCounts(
       const text = `has ${units(quantity)} of item ${item}, but counts ${shipped} as shipped, ${cancelled} as cancelled and ${returned} as returned`
       yield [item, { quantity, shipped, cancelled, returned }, text]
     }
-    if (shipped !== inShipments) {
+    // A copy gets many shipments in several messages.
+    if (shipped !== inShipments && origin === null) {
       const text = `counts ${units(shipped)} of item ${item} as shipped, but its shipments have ${inShipments}`
       yield [`${item} shipped`, { shipped, inShipments }, text]
     }

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { auditOf } from '../audit.ts'
 import { honestyTests } from './honesty.ts'
 import { joiningTests } from './joining.ts'
+import { orderTests } from './orders.ts'
 import { startThree, type Three } from './three.ts'
 import { tradeTests } from './trade.ts'
 
@@ -13,6 +14,8 @@ beforeAll(async () => {
 afterAll(() => three?.remove())
 
 describe('trade', () => tradeTests(() => three))
+
+describe('orders', () => orderTests(() => three))
 
 describe('joining', () => joiningTests(() => three))
 

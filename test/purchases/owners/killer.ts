@@ -16,6 +16,7 @@ type Method = (request: Request, options: unknown) => Promise<unknown>
 const spared = ['holdUnits', 'takeOffers']
 
 export class Killer {
+  isAtWork = true
   /** How often each write was tried. */
   readonly #attempts = new Map<string, number>()
   /** The names of the writes at which it has killed twice. */
@@ -27,7 +28,7 @@ export class Killer {
     const methods = Object.entries(client as Record<string, Method>).map(([name, method]) => {
       const guarded: Method = (request, options) => {
         const { context, json = '{}', ...fields } = request
-        if (!server.isAlive || !context?.requestId || spared.includes(name)) {
+        if (!this.isAtWork || !server.isAlive || !context?.requestId || spared.includes(name)) {
           return method(request, options)
         }
         const write = JSON.stringify([at, name, fields, { ...JSON.parse(json), evidence: '' }])

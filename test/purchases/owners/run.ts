@@ -1,4 +1,5 @@
 /** Runs a scenario with three marketplaces. The same scenario always gives the same run. */
+import { setMaxListeners } from 'node:events'
 import { startRecovery } from '../../../buyer/purchase/recovery.ts'
 import { openRefundOf } from '../../../buyer/purchase/refund.ts'
 import { purchaseIn } from '../../../buyer/purchase/services.ts'
@@ -56,6 +57,8 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
   await until(setUpAtMs)
   await putUpItems(world)
   const stopping = new AbortController()
+  // Each server that has ever run listens.
+  setMaxListeners(0, stopping.signal)
   for (const name of names) keepInBackground(world, name, stopping.signal)
   await until(beginMs)
   const tookMs: number[] = []
@@ -70,6 +73,7 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
   const byMs = Math.max(allSettledByMs, time.nowMs() + (people.length > 0 ? 120_000 : 0))
   while (!isSettled(world) && time.nowMs() < byMs) await until(time.nowMs() + 2_000)
   stopping.abort()
+  world.killer.isAtWork = false
   world.network.faults = { mishapRate: 0, outages: [], untilMs: 0 }
   await until(time.nowMs() + 5_000)
   checkEnd(world)

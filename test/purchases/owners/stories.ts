@@ -27,8 +27,8 @@ export const wholeLife = [
   deed('buyer returns', 0, 1),
   deed('seller ships', 0),
   deed('seller accepts', 0),
-  deed('operator refunds', 1, 1),
-  deed('seller cancels', 1, 0, 6_000),
+  deed('seller cancels', 1, 1),
+  deed('operator refunds', 1, 1, 6_000),
 ]
 
 /** Changes one type of command before it is applied. */
