@@ -176,6 +176,7 @@ function replyTo(role: Role, { nothingFound = false, isUnreachable = false }: Fa
     pickup: nothingFound ? [] : [{ storeId: 3, name: 'Main Street', where: '' }],
     orders: [],
     order: {
+      purchaseId: 'p1',
       id: 12,
       state: 'open',
       lines: [],

@@ -92,6 +92,11 @@ export function honestyTests(three: () => Three): void {
     expect(await sud.unitsOf(item)).toBe(3)
   })
 
+  it('a partner that knows nothing of orders has bought without postage and address [U17]', async () => {
+    const { items } = await three().sud.sellers[0].listOrders({ purchaseId: 'nord/twice' })
+    expect(items).toMatchObject([{ boughtAt: 'nord', delivery: 'none', postage: { amount: 0 } }])
+  })
+
   it('a purchase that one list lacks is named, and the evidence shows who has signed it [U11]', async () => {
     const { sud } = three()
     expect((await sud.statement('nord')).differences).toMatchObject([

@@ -89,6 +89,31 @@ export function partnerTests(consortium: () => Consortium): void {
     expect(release.agora(partner, ['partners', 'statement', 'sud']).stdout).toContain('agree')
   })
 
+  it('pays no postage and gets no address, and repays what our seller cancels [U17]', async () => {
+    const { cluster, partner, release } = consortium()
+    const theirSeller = await newSeller(partner.report)
+    await theirSeller.createItem({ ...lamp, name: 'Atlas', price: nextPrice() })
+    const buyer = await newBuyer(cluster.report)
+    await buyer.addToCart((await waitFor(buyer, lastPrice)).id, 1)
+    const address = { name: 'Ada', line1: '12 Main Street', city: 'Boulder', country: 'US' }
+    const cart = await buyer.setDelivery({ address })
+    expect(cart).toMatchObject({ sellers: [{ isUntracked: true }], postage: usd(0), problems: [] })
+    await buyer.buy(cart, goodCard)
+    expect((await buyer.listOrders()).items).toMatchObject([{ isUntracked: true, address: null }])
+    await buyer.eraseAddress(cart.delivery?.addressId ?? '')
+
+    const { copy } = await offer({ name: 'Globe' })
+    const { id } = await buy(theirBuyer, copy, 2)
+    const orders = async () => (await seller.listOrders({ purchaseId: `nord/${id}` })).items
+    await until(async () => (await orders()).length > 0, 'our seller has the order')
+    expect(await orders()).toMatchObject([{ boughtAt: 'nord', delivery: 'none' }])
+    await seller.refund((await seller.listSales()).items[0]?.id ?? '', { quantity: 1 })
+    await seller.cancelOrder((await orders())[0]?.id ?? 0)
+    await until(async () => (await theirBuyer.getPurchase(id)).lines[0]?.refunded === 2)
+    await until(() => cluster.agora(['consortium', 'statement', 'nord']).status === 0)
+    expect(release.agora(partner, ['partners', 'statement', 'sud']).stdout).toContain('agree')
+  })
+
   it('makes no new copy for another description, keywords, category or pictures', async () => {
     const { id, copy, edit } = await offer({ name: 'Teapot', keywords: ['tea'] })
     const edits = [{ description: 'Holds a litre.' }, { keywords: ['china'] }, { category: 7 }]
