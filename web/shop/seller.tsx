@@ -57,7 +57,9 @@ export function Partner({ name }: { readonly name: string }) {
         <p>
           Sold by <bdi class="name">{name}</bdi>
         </p>
-        <small class="muted">A partner marketplace. You pay here, once for your whole cart.</small>
+        <small class="muted">
+          A partner marketplace. Your cart shows its postage, and you pay here, once for all of it.
+        </small>
       </div>
     </div>
   )

@@ -95,7 +95,7 @@ export function shopTests(visit: () => Visit): void {
       await tabTo(label)
       await keyboard.type(text)
     }
-    for (const name of ['Use this address', 'Pay $89.90']) await use(name)
+    for (const name of ['Use this address', 'Pay $95.90']) await use(name)
     await see(page, 'Thank you')
   })
 

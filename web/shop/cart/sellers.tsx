@@ -42,7 +42,7 @@ export function Sellers({ seen, canEdit = false }: Props) {
   if (!takesDelivery(seen)) return <div class={look}>{list(seen.lines)}</div>
   const Title = canEdit ? 'h2' : 'h3'
   return seen.sellers.map((seller) => (
-    <div key={`${seller.soldBy} ${seller.sellerId}`} class={look}>
+    <div key={seller.soldBy ? seller.itemIds[0] : seller.sellerId} class={look}>
       <Title class="with-icon sender">
         {seller.soldBy ? <Handshake size={18} /> : <Store size={18} />}
         <span>
