@@ -320,7 +320,9 @@ export async function dropRefunded(
   )
   const stillOpen = Math.min(open, owed)
   let [left, backOnSale] = [open - stillOpen, 0]
-  for (const order of orders) {
+  // A till may have handed over what it has accepted. Rows without an order keep the older rule.
+  const isLast = ({ state, order_id }: StoreOrderRow) => state === 'accepted' && order_id !== null
+  for (const order of orders.toSorted((a, b) => Number(isLast(a)) - Number(isLast(b)))) {
     const [dropped, kept] = split(order.lines, new Map([[serial, left]]))
     if (dropped.length === 0) continue
     left -= unitsIn(dropped)

@@ -12,6 +12,7 @@ export type Change = {
   readonly order: SellerOrderRow
   /** Before the command. */
   readonly parts: readonly StoreOrderRow[]
+  readonly partsNow: readonly StoreOrderRow[]
 }
 
 export const countIn = (lines: readonly Units[], item: number): number =>
@@ -40,8 +41,23 @@ export function checkChange(change: Change): string[] {
       )
     }
     if (openIn(now) < 0) problems.push(`J11: a unit of order ${was.id} is shipped, and cancelled`)
+    if (robsTill(now, change)) problems.push(`J10: ${body.type} takes what a till has accepted`)
   }
   return problems
+}
+
+export function acceptedIn(parts: readonly StoreOrderRow[], item: number): number {
+  return countIn(
+    parts.flatMap(({ state, lines }) => (state === 'accepted' ? lines : [])),
+    item,
+  )
+}
+
+/** A till may have handed over offline. So its units are the last that are cancelled. */
+function robsTill(line: OrderLine, { body, parts, partsNow }: Change): boolean {
+  if (body.type !== 'cancelOrder' && body.type !== 'countRefund') return false
+  const accepted = acceptedIn(partsNow, line.serial)
+  return accepted < acceptedIn(parts, line.serial) && accepted < openIn(line)
 }
 
 function wantedOf(

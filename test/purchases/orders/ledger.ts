@@ -13,7 +13,7 @@ import { reservations } from '../../../db-products/reservations/tables.ts'
 import { type StoreOrderRow, storeOrders } from '../../../db-products/stores/tables.ts'
 import type { MemoryTables } from '../../../replication/state-machine/memory-tables.fixture.ts'
 import { unitsOf } from '../watch.ts'
-import { type Change, checkChange, countIn } from './changes.ts'
+import { acceptedIn, type Change, checkChange } from './changes.ts'
 import type { Destination } from './plan.ts'
 
 /** It is in each field of an address but the country. */
@@ -110,7 +110,15 @@ export class Ledger {
     for (const order of after.orders) {
       const was = before.orders.find(({ id }) => id === order.id)
       const isOwn = ({ order_id }: StoreOrderRow): boolean => order_id === order.id
-      if (was) this.#note({ body, outcome, was, order, parts: before.parts.filter(isOwn) })
+      if (was)
+        this.#note({
+          body,
+          outcome,
+          was,
+          order,
+          parts: before.parts.filter(isOwn),
+          partsNow: after.parts.filter(isOwn),
+        })
       this.#checkRequest(order, after.parts.filter(isOwn))
     }
     return outcome
@@ -175,9 +183,8 @@ export class Ledger {
     if (order.pickup) this.reached.add('pickup')
     if (order.is_restored) this.reached.add('restored')
     if (request === null || order.is_restored) return
-    const accepted = parts.flatMap((part) => (part.state === 'accepted' ? part.lines : []))
     const isWaiting = request.lines.every(
-      ({ serial, quantity }) => quantity <= countIn(accepted, serial),
+      ({ serial, quantity }) => quantity <= acceptedIn(parts, serial),
     )
     this.#expect(
       isWaiting && unitsOf(request.lines) > 0,

@@ -74,8 +74,8 @@ describe('one seller ships in parts and takes a unit back, the other cancels', (
   })
 
   it('at whatever point the server of the refunds dies [J10, J12]', async () => {
-    // Two points for each call: three lists, and then six calls for each of three refunds.
-    for (let diesAfter = 1; diesAfter <= 2 * (3 + 6 * 3) + 1; diesAfter += 1) {
+    // Two points for each call: three lists, and then seven calls for each of three refunds.
+    for (let diesAfter = 1; diesAfter <= 2 * (3 + 7 * 3) + 1; diesAfter += 1) {
       const { money } = await play({ deeds }, { seed: diesAfter, recovering: [diesAfter] })
       expect(money, `dies at point ${diesAfter}`).toBe(settled)
     }
@@ -115,6 +115,29 @@ it.each([
     expect(reached).toEqual(expect.arrayContaining(['cancellation requested', wanted[1]]))
   },
 )
+
+it('the refund of a sale spares the units that a till has accepted, if others are open [J13]', async () => {
+  const store = { answerWithinSeconds: 45, waitSeconds: 0, offline: undefined, deeds: [] }
+  const cashier: Cashier = { offlineForMs: 20_000, handsOverMeanwhile: true }
+  const stores = [
+    { ...store, shelves: [[0, 2] as const] },
+    { ...store, shelves: [[0, 1] as const], cashier },
+  ]
+  const deeds = [[deed(12_000, 'refund a sale', 1)]]
+  // The first store never answers, so its other unit is refunded, too.
+  expect((await play({ deeds }, { ...firstOnly, stores })).money).toBe('309 100 100')
+})
+
+it('a buyer who collects from one seller pays only the postage of the other [J2]', async () => {
+  const cashier: Cashier = { offlineForMs: 0, handsOverMeanwhile: true }
+  const limits = { answerWithinSeconds: 45, waitSeconds: 0, offline: undefined }
+  const stores = [{ ...limits, shelves: [[0, 2] as const], deeds: [], cashier }]
+  const terms = plan.terms.map((one) => ({ ...one, offersPickup: true }))
+  const destinations = [{ country: 'US', collects: true }]
+  const { money, reached } = await play({ terms, destinations }, { stores })
+  expect(money).toBe('1340')
+  expect(reached).toEqual(expect.arrayContaining(['pickup', 'order accepted', 'whole shipped']))
+})
 
 describe('the property test finds each planted bug', () => {
   it.each(Object.entries(orderBugs))('%s', (name, bug) =>

@@ -20,12 +20,12 @@ it('stores keep the rules in 100 runs, in which orders reach every state', async
   expect(reached).toEqual(expect.arrayContaining(all.map((one) => `order ${one}`)))
 })
 
-it('orders keep the rules in 60 runs, which have all that can happen to one', async () => {
+it('orders keep the rules in 60 runs, in which they end in every way', async () => {
   const runs = { seed: 2, numRuns: 60, endOnFailure: true }
   expect(await expectRulesKept(orderScenarios, run, runs)).toEqual(
     expect.arrayContaining([
-      ...['queued', 'review', 'pickup', 'several parcels', 'restored', 'refund failed'],
-      ...['whole shipped', 'whole cancelled', 'postage refunded', 'cancellation requested'],
+      ...['queued', 'review', 'several parcels', 'restored', 'refund failed'],
+      ...['whole shipped', 'whole cancelled', 'postage refunded'],
       ...['buyer', 'seller', 'marketplace'].map((by) => `cancellation done ${by}`),
       ...['return refunded', 'return declined'],
     ]),
