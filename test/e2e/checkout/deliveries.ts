@@ -36,7 +36,7 @@ export function deliveryRules(market: () => Market): void {
       { ...common, lines, postage: usd(600) },
       { ...common, lines: [{ itemId: free.itemId }], postage: usd(0) },
     ])
-    expect(await shopper.orders()).toMatchObject(orders.toReversed())
+    expect(await shopper.orders()).toMatchObject(orders.toSorted((a, b) => b.id - a.id))
     expect(await stranger.orders(`?purchaseId=${purchase.id}`)).toEqual([])
     const path = `/v1/orders/${orders[0]?.id}`
     const refused = await Promise.all([

@@ -12,7 +12,7 @@ it('1,500 odd requests get documented answers below 500, and no process dies', a
   expect(total).toBeGreaterThanOrEqual(1_500)
   // Some requests pass validation.
   const ofItems = ['createItem 201', 'addToCart 200', 'showItem 200', 'saveCart 200']
-  for (const reached of [...ofItems, 'showOrder 200', 'cancelOrder 200', 'setDelivery 200']) {
+  for (const reached of [...ofItems, 'showOrder 200']) {
     expect([reached, report.has(reached)]).toEqual([reached, true])
   }
 })
