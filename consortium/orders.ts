@@ -103,7 +103,7 @@ export async function answerWishes(
       await shop.customers.keepAddress(kept, { deadline })
     }
   }
-  const taken = { partner, purchaseId, wishes, hasAddress: recipient !== undefined }
+  const taken = { partner, purchaseId, wishes }
   return await group.takeWishes({ context: unkeyedContext(), ...taken }, { deadline })
 }
 

@@ -9,7 +9,6 @@ import { itemId } from '../../common/ids.ts'
 import { unitsIn } from '../../common/money.ts'
 import { senderOf } from '../../common/orders/shipping.ts'
 import { reservationIdOf } from '../../common/trades.ts'
-import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command, type Context, query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -21,6 +20,7 @@ import { atMost, minus } from '../orders/units.ts'
 import { countUnits, salesOfPurchase } from '../sales/refunds.ts'
 import { countInSale } from '../sales/restock.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
+import { rowsIn } from '../shipping/calls.ts'
 import type { Rows } from '../shipping/quote.ts'
 import { serialNumber } from '../stores/access.ts'
 import {
@@ -57,8 +57,7 @@ export const tradedRefundCalls = {
     refusals: ['REFUND_NOT_FOUND'],
     shape: ownRefund,
     async answer(named, source, context) {
-      const rows: Rows = { get: async (table, key) => (await findRows(source, table, [key]))[0] }
-      const refund = await findRefund(named, rows)
+      const refund = await findRefund(named, rowsIn(source))
       if (refund === undefined) throw new AppError('REFUND_NOT_FOUND')
       return refundMessage(refund, false, context)
     },

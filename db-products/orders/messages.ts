@@ -78,7 +78,6 @@ export function unitsMessage(
 }
 
 export function orderMessage(order: OrderView, currency: string): Order__Output {
-  const { cancel_request: request, cancellation } = order
   const named = (units: readonly Units[]): OrderUnits__Output[] => unitsMessage(order, units)
   return {
     id: order.id,
@@ -101,14 +100,20 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
     shipments: order.shipments.map(({ lines, store, ...told }) => {
       return { ...told, lines: named(lines), storeId: store?.id ?? 0, storeName: store?.name ?? '' }
     }),
-    cancellation: request
-      ? { state: 'requested', by: 'buyer', reason: request.reason, lines: named(request.lines) }
-      : cancellation && { ...cancellation, lines: [] },
+    cancellation: cancellationMessage(order),
     returns: order.returns.map((one) => ({ ...one, lines: named(one.lines) })),
     isRestored: order.is_restored && order.state === 'open',
     isUntracked: order.origin !== null && order.sharing === null,
     placedAtMs: order.placed_at_ms,
   }
+}
+
+/** The open request, or else the latest that was decided. */
+export function cancellationMessage(order: OrderView): Order__Output['cancellation'] {
+  const { cancel_request: request, cancellation } = order
+  if (request === null) return cancellation && { ...cancellation, lines: [] }
+  const lines = unitsMessage(order, request.lines)
+  return { state: 'requested', by: 'buyer', reason: request.reason, lines }
 }
 
 /** The stores of a partner have only names here. */

@@ -119,7 +119,7 @@ async function quoteInGroups(
   }
 }
 
-function rowsIn(source: ReadSource): Rows {
+export function rowsIn(source: ReadSource): Rows {
   return { get: async (table, key) => (await findRows(source, table, [key]))[0] }
 }
 

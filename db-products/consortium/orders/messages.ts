@@ -2,7 +2,7 @@
 import { itemId } from '../../../common/ids.ts'
 import { unitsIn } from '../../../common/money.ts'
 import type { OrderNews__Output, OrderUnits__Output, OrderWishes__Output } from '../../gen/index.ts'
-import { type OrderView, unitsMessage } from '../../orders/messages.ts'
+import { cancellationMessage, type OrderView, unitsMessage } from '../../orders/messages.ts'
 import type { Following, OrderLine, SellerOrderRow, Telling, Units } from '../../orders/tables.ts'
 import { countOf, unitsBy } from '../../orders/units.ts'
 import { ENTRIES_MAX, SHIPMENTS_MAX } from './shapes.ts'
@@ -34,7 +34,6 @@ function firstOf<Entry extends { readonly lines: readonly unknown[] }>(
 
 /** `had`: how many shipments the partner has. */
 export function newsOf(order: OrderView, telling: Telling, had: number): OrderNews__Output {
-  const { cancel_request: request, cancellation } = order
   const named = (units: readonly Units[]): OrderUnits__Output[] => unitsMessage(order, units)
   const shipmentsBefore = Math.min(had, order.shipments.length)
   return {
@@ -57,9 +56,7 @@ export function newsOf(order: OrderView, telling: Telling, had: number): OrderNe
       }),
     ),
     heard: telling.heard,
-    cancellation: request
-      ? { state: 'requested', by: 'buyer', reason: request.reason, lines: named(request.lines) }
-      : cancellation && { ...cancellation, lines: [] },
+    cancellation: cancellationMessage(order),
     returns: order.returns.map(({ state, answer }) => ({ state, answer })),
   }
 }

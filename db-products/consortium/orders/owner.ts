@@ -14,13 +14,12 @@ import { openOf, orderAt, putOrder } from '../../orders/rows.ts'
 import { type Return, type SellerOrderRow, sellerOrders } from '../../orders/tables.ts'
 import { atMost, minus, plus, unitsBy } from '../../orders/units.ts'
 import { serialNumber } from '../../stores/access.ts'
-import { updateStore } from '../../stores/units.ts'
 import { count, ofTrade } from '../fields.ts'
 import { trades } from '../tables.ts'
 import { newsOf, unitsNamed } from './messages.ts'
 import { sharedOrderShapes as shape, SHIPMENTS_MAX, type Wishes } from './shapes.ts'
 
-const wished = ofTrade.extend({ wishes: shape.wishes, hasAddress: z.boolean() })
+const wished = ofTrade.extend({ wishes: shape.wishes })
 const received = z.object({ orderId: serialNumber, sentRevision: count, receipt: shape.receipt })
 
 export const ERASED_AT_ONCE = 100
@@ -64,7 +63,7 @@ export const sharedOrderCalls = {
 }
 
 async function takeWishes(
-  { partner, purchaseId, wishes, hasAddress }: z.output<typeof wished>,
+  { partner, purchaseId, wishes }: z.output<typeof wished>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<TakenWishes__Output>> {
@@ -75,7 +74,6 @@ async function takeWishes(
   const orders = await ordersOfPurchase(reservationIdOf(partner, purchaseId), tables)
   const found = orders.find(({ seller_id }) => seller_id === wishes.sellerId)
   if (!found?.sharing) return succeed({ news: null })
-  if (hasAddress) await wakeTills(found, tables)
   if (wishes.cancellation) await takeCancellation(found, wishes.cancellation, tables)
   if (wishes.return) takeReturn(await orderAt(found.id, tables), wishes.return, tables, groupTimeMs)
   const view = await viewOf(await orderAt(found.id, tables), tables)
@@ -84,13 +82,6 @@ async function takeWishes(
   return succeed({
     news: sharing?.side === 'selling' ? newsOf(view.value, sharing, wishes.shipments) : null,
   })
-}
-
-/** A store may have accepted its part before the address has come. */
-async function wakeTills(order: SellerOrderRow, tables: TableSession): Promise<void> {
-  for (const { state, store_id } of (await withParts(order, tables)).parts) {
-    if (state === 'accepted' && store_id !== null) await updateStore(store_id, () => ({}), tables)
-  }
 }
 
 async function takeCancellation(

@@ -1,13 +1,16 @@
 /** What sellers, buyers and operators do with orders. Each deed is the call that a server makes. */
 import { AppError } from '../../../common/errors.ts'
+import { unitsIn } from '../../../common/money.ts'
 import { senderOf } from '../../../common/orders/shipping.ts'
 import { groupOfItem } from '../../../common/product-groups.ts'
 import { reservationIdOf } from '../../../common/trades.ts'
+import type { ProductsCommand } from '../../../db-products/calls.ts'
 import { sellerOrders } from '../../../db-products/orders/tables.ts'
+import { storeOrders } from '../../../db-products/stores/tables.ts'
 import { type Customers, type ProductGroup, unkeyedContext } from '../../../roles/server/groups.ts'
-import type { Carry } from '../group.ts'
+import type { Carry, Group } from '../group.ts'
 import { ModelServer } from '../network.ts'
-import { type Cart, type Deed, type Name, owners } from './scenario.ts'
+import { type Cart, type Deed, type Name, owners, tillDeeds } from './scenario.ts'
 import { itemAt } from './verdict.ts'
 import type { World } from './world.ts'
 
@@ -43,6 +46,21 @@ export async function chooseDelivery(world: World, cart: Cart, tokenHash: Buffer
   await customers.acceptCartPrices({ context: unkeyedContext(), tokenHash, postage }, anyTime)
 }
 
+const keyHash = 'a'.repeat(64)
+
+/** Opens a store that has all units of the item, and whose till is online. */
+export async function openStore(world: World, item: number): Promise<void> {
+  const { market, itemId } = owners[item] ?? owners[0]
+  const group = world.markets[market].groups[groupOfItem(itemId) - 1] as Group<ProductsCommand>
+  const client = group.clientOver<ProductGroup>(directly)
+  const own = () => ({ context: unkeyedContext(), sellerId: item + 1 })
+  const settings = { name: 'Main Street', keyHash, answerWithinSeconds: 60, waitSeconds: 600 }
+  const storeId = JSON.parse((await client.openStore({ ...own(), ...settings }, anyTime)).json).id
+  const online = world.scenario.items[item]?.quantity ?? 0
+  await client.setStock({ ...own(), storeId, itemId, online }, anyTime)
+  await client.takeReports({ context: unkeyedContext(), storeId, keyHash }, anyTime)
+}
+
 /** The order with this item, as its seller or its buyer has it. */
 function findOrder(world: World, purchase: Purchase, item: number, side: 'seller' | 'buyer') {
   const owned = owners[item] ?? owners[0]
@@ -56,7 +74,10 @@ function findOrder(world: World, purchase: Purchase, item: number, side: 'seller
     .find(
       (one) => one.purchase_id === id && one.lines.some(({ serial }) => `3-${serial}` === itemId),
     )
-  return group && order && { order, itemId, group: group.clientOver<ProductGroup>(directly) }
+  const part = group?.tables
+    .all(storeOrders)
+    .find((one) => one.order_id === order?.id && one.store_id)
+  return group && order && { order, part, itemId, group: group.clientOver<ProductGroup>(directly) }
 }
 
 type Purchase = { readonly id: string; readonly market: Name }
@@ -64,9 +85,9 @@ type Purchase = { readonly id: string; readonly market: Name }
 /** Rejects with an AppError while it is not possible. */
 async function perform(world: World, purchase: Purchase, item: number, deed: Deed) {
   const { kind, units: quantity } = deed
-  const found = findOrder(world, purchase, item, kind.startsWith('seller') ? 'seller' : 'buyer')
+  const found = findOrder(world, purchase, item, /^(seller|till)/.test(kind) ? 'seller' : 'buyer')
   if (found === undefined) throw new AppError('ORDER_NOT_FOUND')
-  const { order, itemId, group } = found
+  const { order, part, itemId, group } = found
   const context = unkeyedContext()
   const about = { context, orderId: order.id, lines: quantity > 0 ? [{ itemId, quantity }] : [] }
   const sellerId = item + 1
@@ -90,6 +111,16 @@ async function perform(world: World, purchase: Purchase, item: number, deed: Dee
       const own = { purchaseId: purchase.id, lines: [{ itemId, quantity: quantity || 1 }] }
       const asked = { ...refund, ...own, sellerId, restock: true }
       return await customersAt(world, purchase.market).openRefund(asked, anyTime)
+    }
+    case 'till accepts':
+    case 'till gives up':
+    case 'till hands over': {
+      if (!part?.store_id) throw new AppError('ORDER_NOT_FOUND')
+      const lines = kind === 'till hands over' ? [{ itemId, quantity: unitsIn(part.lines) }] : []
+      const number = world.newNumber()
+      const report = { number, id: `thereport${number}`, kind: tillDeeds[kind], lines, order: part }
+      const reports = { context, storeId: part.store_id, keyHash, reports: [report] }
+      return await group.takeReports(reports, anyTime)
     }
     case 'buyer cancels':
       return await group.cancelOrder({ ...about, buyerId: 1 }, anyTime)

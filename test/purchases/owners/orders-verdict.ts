@@ -86,7 +86,7 @@ const asBuyerSees = (order: SellerOrderRow): string =>
     lines: order.lines.map((one) => [one.price, one.shipped, one.cancelled, one.returned]),
     shipments: order.shipments.map((one) => [one.trackingNumber, one.lines[0]?.quantity]),
     returns: order.returns.map(({ state, answer, reason }) => [state, answer, reason]),
-    cancellation: [order.cancel_request, order.cancellation?.state],
+    cancellation: [order.cancel_request?.lines[0]?.quantity, order.cancellation?.state],
   })
 
 function checkCopy(world: World, market: Market, copy: SellerOrderRow, expect: Expect): void {

@@ -1,8 +1,10 @@
 /** Orders that two marketplaces share, over the real code: see world.ts and orders-verdict.ts. */
 import { describe, expect, it } from 'vitest'
+import { ENTRIES_MAX } from '../../../db-products/consortium/orders/shapes.ts'
 import { expectRulesKept, fixedUnlessAsked } from '../property.ts'
+import { cartOf } from './moments.ts'
 import { type Run, run } from './run.ts'
-import { orderScenarios, type Scenario } from './scenario.ts'
+import { orderScenarios, owners, type Scenario } from './scenario.ts'
 import { deed, orderBugs, story, wholeLife } from './stories.ts'
 
 async function played(scenario: Scenario): Promise<Run> {
@@ -13,7 +15,7 @@ async function played(scenario: Scenario): Promise<Run> {
 
 describe('orders of a partner', () => {
   it('keep the rules, whatever people do and whatever fails [U13, U14, U15, U16]', async () => {
-    await expectRulesKept(orderScenarios, run, { ...fixedUnlessAsked(2), endOnFailure: true })
+    await expectRulesKept(orderScenarios, run, { ...fixedUnlessAsked(1), endOnFailure: true })
   })
 
   it('are split, cancelled and returned while servers die at every step [U13, U14, U15, U16]', async () => {
@@ -44,6 +46,34 @@ describe('orders of a partner', () => {
       expect(reached.includes('seller ships')).toBe(state === 'shipped')
     },
   )
+
+  it.each([
+    ['till gives up', 'cancelled', 'done'],
+    ['till hands over', 'shipped', 'declined'],
+  ] as const)(
+    'wait for the store that has them, until its %s [U15]',
+    async (kind, state, ending) => {
+      const deeds = [[deed('till accepts', 0), deed('buyer cancels', 0), deed(kind, 0, 0, 5_000)]]
+      const { orders, reached } = await played(story([3], { deeds, inStore: 3 }))
+      expect(reached).toHaveLength(3)
+      expect(orders).toMatchObject([{ state, cancellation: { state: ending, by: 'buyer' } }])
+    },
+  )
+
+  it('show which store has them, and more shipments than one message holds [U15]', async () => {
+    const shipments = Array.from({ length: ENTRIES_MAX + 1 }, () => deed('seller ships', 0, 1))
+    const deeds = [[...shipments, deed('till accepts', 1, 0, 3_000)]]
+    const lines = [2, 3].map((item) => ({ item, quantity: 30 }))
+    const more = {
+      items: owners.map(() => ({ quantity: 30, price: 10 })),
+      carts: [cartOf([], { lines })],
+    }
+    const { orders } = await played(story([], { deeds, inStore: 3 }, more))
+    expect(orders[0]?.shipments).toHaveLength(ENTRIES_MAX + 1)
+    expect(orders[1]?.sharing).toMatchObject({
+      parts: [{ state: 'accepted', storeName: 'Main Street' }],
+    })
+  })
 
   it('are refunded once if the seller and the operator both give them up [U16]', async () => {
     const deeds = [[deed('seller cancels', 0), deed('operator refunds', 0)]]

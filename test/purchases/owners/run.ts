@@ -14,7 +14,7 @@ import { type SellerOrderRow, sellerOrders } from '../../../db-products/orders/t
 import { card, turnsOf } from '../market.ts'
 import { LATEST_MS, ModelServer, type Service } from '../network.ts'
 import type { PlantedBug } from './bugs.ts'
-import { attend, chooseDelivery, zoneAt } from './deeds.ts'
+import { attend, chooseDelivery, openStore, zoneAt } from './deeds.ts'
 import { checkOrders } from './orders-verdict.ts'
 import { type Cart, type Name, names, owners, parts, type Scenario } from './scenario.ts'
 import {
@@ -56,6 +56,7 @@ export async function run(scenario: Scenario, bug?: PlantedBug): Promise<Run> {
   }
   await until(setUpAtMs)
   await putUpItems(world)
+  if (scenario.orders?.inStore !== undefined) await openStore(world, scenario.orders.inStore)
   const stopping = new AbortController()
   // Each server that has ever run listens.
   setMaxListeners(0, stopping.signal)

@@ -52,9 +52,16 @@ export const deedKinds = [
   'operator refunds',
 ] as const
 
+/** Only for an item that lies in a store. */
+export const tillDeeds = {
+  'till accepts': 'accept',
+  'till gives up': 'give-up',
+  'till hands over': 'hand-over',
+} as const
+
 /** It waits until its order is there, and for a while until it is possible. */
 export type Deed = {
-  readonly kind: (typeof deedKinds)[number]
+  readonly kind: (typeof deedKinds)[number] | keyof typeof tillDeeds
   /** A place in the lines of its cart. */
   readonly line: number
   /** 0: all that are possible. */
@@ -67,6 +74,8 @@ export type Orders = {
   readonly deeds: readonly (readonly Deed[])[]
   /** At every write after a hold, one server dies before it, and the next one after it. */
   readonly isKilledAtEveryStep?: boolean
+  /** The place in `owners` of an item whose units all lie in a store. */
+  readonly inStore?: number
   /** One of its replicas still runs version 11. */
   readonly upgrading?: Name
 }
