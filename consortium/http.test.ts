@@ -5,7 +5,11 @@ import { basePath } from './messages.ts'
 
 it('the paths for partners list their methods, without a signature', async () => {
   const home = { partners: [{ name: 'nord' }] } as never
-  const routes = routesForPartners({ home, known: async () => home }, {} as never, { tls: undefined } as never)
+  const routes = routesForPartners(
+    { home, known: async () => home },
+    {} as never,
+    { tls: undefined } as never,
+  )
   const server = await serveApp(routes.serve, { bodiesAt: routes.bodiesAt })
   onTestFinished(() => server.close(0))
   const ask = async (method: string, path: string) => {

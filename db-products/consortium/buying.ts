@@ -90,6 +90,7 @@ async function noteDelivery(
   const trade = await tables.get(trades, buyingKey(partner, purchaseId))
   if (trade === undefined) return succeed(null)
   const said = {
+    hasNoSale: isAnswer && delivers.length === 0,
     delivers: (line: TradeLine): number =>
       delivers.find((one) => one.itemId === line.itemId)?.quantity ??
       (isAnswer ? 0 : line.quantity),

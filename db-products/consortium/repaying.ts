@@ -24,6 +24,8 @@ const serialOf = ({ copyId = '' }: TradeLine): number => parseItemId(copyId)?.se
 export type OwnersWord = {
   delivers(line: TradeLine): number
   keepsPostage(parcel: TradeParcel): boolean
+  /** It has revoked the hold, or lost it. */
+  readonly hasNoSale?: boolean
 }
 
 /** Makes the refunds due. The caller must store the trade, unless it gets the same one back. */
@@ -43,7 +45,12 @@ export async function takeOwnersWord(
     .map((line) => ({ line, serial: serialOf(line), quantity: cancelledOf(line) - repaidOf(line) }))
     .filter(({ quantity }) => quantity > 0)
   const postage = waived.filter(({ isPostageRepaid }) => !isPostageRepaid)
-  const left = await oweInCopies(trade, { owed, postage }, tables)
+  const why = said.hasNoSale ? 'cannot deliver this' : 'has cancelled this, or taken it back'
+  const left = await oweInCopies(
+    trade,
+    { owed, postage, reason: `${trade.partner} ${why}.` },
+    tables,
+  )
   const lines = trade.lines.map((line) => ({ ...line, cancelled: cancelledOf(line) }))
   const refund = {
     id: refundIdOf([trade.partner, trade.purchase_id, lines.map(deliveredOf)]),
@@ -58,11 +65,16 @@ export async function takeOwnersWord(
 }
 
 type Owed = { readonly line: TradeLine; readonly serial: number; readonly quantity: number }
+type Debt = {
+  readonly owed: readonly Owed[]
+  readonly postage: readonly TradeParcel[]
+  readonly reason: string
+}
 
 /** The copy of a parcel's order owes its refunds, as any order does. Returns the other units. */
 async function oweInCopies(
   { partner, purchase_id, parcels }: TradeRow,
-  { owed, postage }: { readonly owed: readonly Owed[]; readonly postage: readonly TradeParcel[] },
+  { owed, postage, reason }: Debt,
   tables: TableSession,
 ): Promise<readonly Owed[]> {
   if (parcels === null) return owed
@@ -73,7 +85,6 @@ async function oweInCopies(
     const withPostage =
       copy.postage > 0 &&
       postage.some(({ sellerId }) => senderOf(sellerId, partner) === copy.origin?.sender)
-    const reason = `${partner} has cancelled this, or taken it back.`
     const owing = withRefund(copy, { lines, isRestocked: false, reason }, withPostage)
     if (owing !== copy) putOrder(owing, tables)
   }

@@ -85,7 +85,10 @@ export function orderTests(three: () => Three): void {
         await sud.partners('evidence', 'nord', purchaseId, '--json'),
         await nord.partners('evidence', 'sud', purchaseId, '--json'),
       ]
-      for (const { stdout } of kept) expect(stdout).toMatch(/^(?![^]*Hidden)[^]*postage/)
+      for (const { stdout } of kept) {
+        expect(stdout).toContain('postage')
+        expect(stdout).not.toContain(address.line1)
+      }
     })
 
     it('the seller refunds a sale to the buyer of a partner [U16]', async () => {

@@ -98,7 +98,10 @@ function checkCopy(world: World, market: Market, copy: SellerOrderRow, expect: E
       one.seller_id === sharing.sellerId,
   )
   // Its hold was revoked.
-  if (order === undefined) return expect(copy.state === 'cancelled', 'U10: a lost order is open')
+  if (order === undefined) {
+    expect(copy.state === 'cancelled', 'U10: a lost order is open')
+    return
+  }
   const [seen, decided] = [copy, order].map(asBuyerSees)
   expect(seen === decided, `U15: the buyer of ${purchase_id} sees ${seen}, not ${decided}`)
 }
