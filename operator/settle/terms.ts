@@ -1,6 +1,6 @@
 /** Finds out the prices and the postage of a sold purchase whose record has only those of the cart. */
 import type { Purchase, PurchaseLine, ReservedTerms } from '../../buyer/purchase/ports.ts'
-import { type Postage, sumOfPostage } from '../../common/orders/shipping.ts'
+import { type Postage, senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
 import { type PurchaseBooks, withItemId } from '../audit/checks/books.ts'
 import { reservedPostage } from '../audit/checks/postage.ts'
 import { sum } from '../audit/difference.ts'
@@ -22,7 +22,7 @@ export async function termsOf(
   steps: Steps,
 ): Promise<Charged | undefined> {
   const terms = reservedTerms(books)
-  const reserved = books.groups.flatMap(reservedPostage)
+  const reserved = [...books.groups.flatMap(reservedPostage), ...tradedPostage(books)]
   const missing = lines.filter(({ itemId }) => !terms.has(itemId))
   const seen = (delivery?.postage ?? []).filter(
     ({ sender, amount }) => amount > 0 && !reserved.some((one) => one.sender === sender),
@@ -69,6 +69,18 @@ function reservedTerms({ groups }: PurchaseBooks): Map<string, Terms> {
       return [itemId, { sellerId, name, soldBy: origin?.partner ?? '', price }]
     }),
   )
+}
+
+/** That of a partner's sellers is in its trade, too. */
+function tradedPostage({ groups }: PurchaseBooks): Postage[] {
+  return groups
+    .flatMap(({ trades }) => trades)
+    .flatMap(({ partner, parcels }) =>
+      (parcels ?? []).map((one) => ({
+        sender: senderOf(one.sellerId, partner),
+        amount: one.postage,
+      })),
+    )
 }
 
 /** Nothing is above its ceiling. So either all are at it, or a single one takes the whole rest. */

@@ -6,6 +6,7 @@ import { identityOf } from '../../../operator/audit/difference.ts'
 import { adviceOn } from '../../../operator/settle/advice.ts'
 import { explainRepayment } from '../../../operator/settle/lost-refunds.ts'
 import { settlePurchase } from '../../../operator/settle/purchase.ts'
+import { termsOf } from '../../../operator/settle/terms.ts'
 import { addressId, deadline, id, type Parts } from './parts.ts'
 import { type Act, act, tell } from './stories.ts'
 
@@ -116,4 +117,21 @@ it('an amount tells several units, but not which of two items with one price', a
     { itemId: '3-2', quantity: 2 },
   ])
   expect([explain([100, 100], 100), explain([100, 70], 71)]).toEqual([undefined, undefined])
+})
+
+it("a partner's postage that has fallen is known from its trade", async () => {
+  const parts = await tell({ groups: [1], postage })
+  const { groups, payment, ...rest } = parts.goBack(0, ({ purchase }) => purchase !== null)
+  const { delivery, ...opened } = await parts.ports.records.get(id, deadline)
+  const seen = ['nord/7', 'nord/8'].map((sender) => ({ sender, amount: 50, lines: [] }))
+  const parcels = [7, 8].map((sellerId) => ({ sellerId, postage: sellerId }))
+  const trades = [{ partner: 'nord', lines: [], parcels }]
+  const books = {
+    ...rest,
+    groups: groups.map((one, place) => (place === 0 ? { ...one, trades } : one)),
+    payment: { ...payment, amount: 245 },
+  }
+  const purchase = { ...opened, ...(delivery && { delivery: { ...delivery, postage: seen } }) }
+  const terms = await termsOf(purchase, books as unknown as PurchaseBooks, parts.steps)
+  expect(terms?.postage?.map(({ amount }) => amount)).toEqual([30, 7, 8])
 })
