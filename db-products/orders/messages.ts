@@ -111,7 +111,7 @@ export function orderMessage(order: OrderView, currency: string): Order__Output 
 /** The open request, or else the latest that was decided. */
 export function cancellationMessage(order: OrderView): Order__Output['cancellation'] {
   const { cancel_request: request, cancellation } = order
-  if (request === null) return cancellation && { ...cancellation, lines: [] }
+  if (!request) return cancellation && { ...cancellation, lines: [] }
   const lines = unitsMessage(order, request.lines)
   return { state: 'requested', by: 'buyer', reason: request.reason, lines }
 }
