@@ -19,7 +19,7 @@ export const stateVersion = 12
  * fails and names the new one. Replace it without raising the version only if no stored byte
  * changes, as when a type is renamed.
  */
-export const stateShape = '48f20c32a1b9a547'
+export const stateShape = 'ab8b65f2b7c60db0'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9

@@ -82,7 +82,7 @@ function deliveryRules(market: () => Market): void {
     expect((await orderTo('Estonia')).reason).toBe(`No seller of "${name}" ships to Estonia.`)
   })
 
-  it("takes the order of a bookstore's page, and the tier of its card [D4] [D6]", async () => {
+  it("takes the order of a bookstore's page, and the tier of its card [D4, D6]", async () => {
     const { checkOut, seller, name } = await scene(market())
     await offer(seller, { name })
     const tiers = { Premium: 'premium', Basic: 'standard', None: 'guest' }

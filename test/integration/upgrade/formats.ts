@@ -69,9 +69,10 @@ export const formats: Readonly<Record<string, Format>> = {
     shape: [
       ...typesIn('till/books.ts'),
       ...typesIn('till/booked.ts'),
+      ...typesIn('till/notices.ts'),
       ...typesIn(
         'common/stores.ts',
-        /^(Units|Places|Report|ShelfUnits|Till(Answer|News|Order|Shelf))$/,
+        /^(Units|Part|Places|Report|ShelfUnits|Till(Answer|News|Order|Shelf))$/,
       ),
     ],
   },
