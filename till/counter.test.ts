@@ -94,9 +94,18 @@ describe('a file of orders [T18]', () => {
   it.each([
     '# Monday\r\nLAMP-1 3 2-2\r\n\r\n2-1,4',
     'Orders\n\nOrder no.;SKU;Note;Qty\nA;LAMP-1;"x;\ny";3,0\nA;101;;1\n;;;\nB;2-1;;4\n',
+    'order,address1,item,qty\nA,,2-1,3\nA,,101,1\nB,,2-1,4',
   ])('is read from %j', (text) => {
     given(text)
     expect(run()).toEqual(['3,1', '4'])
+  })
+
+  it('loses no row that looks like its header, and no units in a column of another name', () => {
+    stockedTill(folder, { shelves: [{ ...lamp, sku: 'SKU-1' }] })
+    writeFileSync(path(), 'sku,数量\nSKU-1,2\n')
+    expect(plan).toThrow('no column is named quantity')
+    writeFileSync(path(), 'Order,SKU\nORDER-1,SKU-1\nOrder,SKU\nORDER-2,SKU-1\n')
+    expect(run()).toEqual(['1', '1'])
   })
 
   it('goes on after a crash, a compaction, more lines and a new name', () => {

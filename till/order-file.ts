@@ -25,7 +25,8 @@ const columnNames = {
   order: ['order', 'orderid', 'ordernumber', 'orderno'],
 }
 
-const plain = (cell: string): string => cell.toLowerCase().replace(/[^a-z]/g, '')
+/** It keeps digits, because SKU-7 is a code and not the name of a column. */
+const plain = (cell: string): string => cell.toLowerCase().replace(/[^\p{L}\p{N}]/gu, '')
 
 /** Throws RefusedFile, or the error of the file system. */
 export function readOrders(path: string): FileOrder[] {
@@ -36,9 +37,8 @@ export function readOrders(path: string): FileOrder[] {
   for (const [at, text] of lines.slice(0, HEADER_WITHIN_LINES).entries()) {
     const delimiter = delimiters.find((one) => text.includes(one)) ?? ','
     const header = text.split(delimiter).map(plain)
-    // An SKU such as CODE-7 is no header.
-    const isHeader = !/^\s*#|\d/.test(text) && header.some((one) => columnNames.code.includes(one))
-    if (!isHeader) continue
+    const isCommentOrOrder = /^\s*#/.test(text) || header.some((one) => /^\d+$/.test(one))
+    if (isCommentOrOrder || !header.some((one) => columnNames.code.includes(one))) continue
     const stray = lines.slice(0, at).findIndex((one) => /^\s*"?\d+-\d+\b(?!-)/.test(one))
     if (stray >= 0) throw new RefusedFile(`${path}, line ${stray + 1}: an order above the header.`)
     return ordersInTable(path, lines, { at, header, delimiter })
