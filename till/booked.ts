@@ -25,6 +25,9 @@ export type Notes = {
 
 export type Booked = Report & { readonly notes?: Notes }
 
+/** A report that has no number and no time yet. */
+export type Draft = Omit<Booked, 'number' | 'id' | 'atMs'> & { readonly id?: string | undefined }
+
 export const asSent = ({ notes: _, ...report }: Booked): Report => report
 
 /**

@@ -2,7 +2,7 @@
 import { AppError } from '../common/errors.ts'
 import { QUANTITY_MAX } from '../common/money.ts'
 import { backTo, mustCount, type Places, type Units, unitsOn } from '../common/stores.ts'
-import type { Booked } from './booked.ts'
+import type { Booked, Draft } from './booked.ts'
 import type { Books } from './books.ts'
 import { type Receipt, receiptOf } from './view.ts'
 
@@ -22,7 +22,7 @@ export function returnOf(
   number: number,
   wanted: readonly Units[] | undefined,
   books: Books,
-): Omit<Booked, 'number' | 'id' | 'atMs'> {
+): Draft {
   const { sale, later, receipt } = findSale(number, books)
   const refusal = refusalOf(receipt, wanted, books)
   if (refusal !== undefined) throw new AppError('NOT_REFUNDABLE', { message: refusal })
