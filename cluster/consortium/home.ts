@@ -9,7 +9,7 @@ import { identityOf } from '../../consortium/signatures.ts'
 import { createLogger } from '../../platform/observability/log.ts'
 import type { Cluster } from '../cluster.ts'
 import { serverUrls } from '../plan.ts'
-import { keepSecret } from '../secrets/keep.ts'
+import { keepSecret, secretNeeds } from '../secrets/keep.ts'
 
 type Configured = Pick<Cluster, 'config'>
 
@@ -38,6 +38,6 @@ export function ownEntry({ config }: Configured, name: string): Partner {
 }
 
 /** Partners trust a key that is derived from the secret. Those of a trial are deleted with it. */
-export function keepOwnKey({ directory }: Cluster): void {
-  if (!existsSync(directory.trialSettings)) keepSecret(directory)
+export function keepOwnKey({ directory }: Pick<Cluster, 'directory'>): void {
+  if (!existsSync(directory.trialSettings)) keepSecret(directory, secretNeeds.partners)
 }

@@ -93,9 +93,11 @@ function serveJoining(routes: Express, cluster: Cluster, home: () => Promise<Hom
   )
   routes.post(
     '/v1/partners/:name/change',
-    route({ params: ofPartner, body: change }, async ({ params, body }) => ({
-      body: await joining.changePartner(await home(), params.name, body),
-    })),
+    route({ params: ofPartner, body: change }, async ({ params, body }) => {
+      const partner = await joining.changePartner(await home(), params.name, body)
+      keepOwnKey(cluster)
+      return { body: partner }
+    }),
   )
   routes.post(
     '/v1/partners/:name/remove',

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { folderForEach } from '../../platform/testing/temporary-folder.ts'
 import { ClusterDirectory, openDirectory } from '../directory.ts'
+import { keepOwnKey } from '../consortium/home.ts'
 import { keepSecret } from '../secrets/keep.ts'
 import { down } from './down.ts'
 
@@ -80,7 +81,15 @@ describe('down --purge', () => {
     expect([await purge(), await purge()]).toEqual([0, 0])
     expect(found()).toEqual(['cluster-secret', 'keep-secret'])
     expect(directory.secret()).toBe(secret)
-    expect(printed.mock.calls.join('')).toContain(`Kept its secret, because ${reason}.`)
+    expect(printed.mock.calls.join('').split(`Kept its secret, because ${reason}.`)).toHaveLength(3)
+  })
+
+  it('keeps the secret for a partner that was added by command', async () => {
+    const directory = new ClusterDirectory(folder)
+    directory.secret()
+    keepOwnKey({ directory })
+    await purge()
+    expect(printed.mock.calls.join('')).toContain('because your partners trust its key.')
   })
 
   it('says that it deletes a secret which nobody is known to need', async () => {

@@ -122,7 +122,7 @@ async function deleteData(directory: ClusterDirectory): Promise<void> {
   const hadSecret = existsSync(join(path, 'cluster-secret'))
   const need = whoNeedsSecret(directory)
   // The record that says so is deleted now.
-  if (need !== undefined) keepSecret(directory)
+  if (need !== undefined) keepSecret(directory, need)
   const kept: readonly string[] = need === undefined ? [] : secretFiles
   for (const name of replicaFolders(directory)) {
     const replica = join(path, name)
