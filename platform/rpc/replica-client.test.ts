@@ -235,6 +235,18 @@ describe('a call that fails at one replica', () => {
     expect([await ask('new'), await ask('old')]).toEqual(['the newer one', 'the older one'])
   })
 
+  it('says what to do if no replica knows a call', async () => {
+    let asked = 0
+    const older = await serve(async () => {
+      asked += 1
+      // Otherwise it would ask until its deadline.
+      if (asked === 2) client.close()
+      throw new AppError('UNAVAILABLE', { message: 'This replica does not serve /Say' })
+    })
+    const client = connect([older.port])
+    await expect(client.call('Say', {}, within(60_000))).rejects.toThrow('Upgrade all replicas')
+  })
+
   it('stays with one replica while it is healthy, and returns to it later', async () => {
     const home = await serve(heardBy('a'))
     const other = await serve(heardBy('b'))

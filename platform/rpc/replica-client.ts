@@ -218,8 +218,9 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
 
 /** Only the message says that a replica lacks the rpc. Released versions have the same words. */
 function withUpgradeNote(error: AppError): AppError {
-  const { code, message } = error
-  if (code !== 'UNAVAILABLE' || !message.startsWith(NOT_SERVED)) return error
+  const { code } = error
+  if (code !== 'UNAVAILABLE' || !error.message.startsWith(NOT_SERVED)) return error
+  const message = `${error.message}, because it runs an older version. Upgrade all replicas first`
   return new AppError(code, { message, details: { awaitsUpgrade: true } })
 }
 
