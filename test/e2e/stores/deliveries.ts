@@ -48,6 +48,7 @@ export function deliveryTests(town: () => Town): void {
     expect(readdirSync(join(b.folder, 'addresses'))).toEqual([])
     expect(readFileSync(join(b.folder, 'journal'), 'utf8')).not.toContain('Lovelace')
     await at(b, 'online')
+    await b.link.catchUp()
     expect(await addressesFor(b)).toEqual({ items: [] })
   })
 

@@ -133,6 +133,10 @@ describe('in a browser', needs(browser), () => {
     const served = await serveTillPage(store, address)
     try {
       const page = await windows.open(served.url)
+      // A busy machine may pause between two keys, which would begin a new code.
+      await page.evaluate(
+        "Object.defineProperty(KeyboardEvent.prototype, 'timeStamp', { value: 0 }); 0",
+      )
       const scan = (...codes: string[]) =>
         page.keyboard.type(codes.map((one) => `${one}\n`).join(''))
       await press(page, 'Work offline')
