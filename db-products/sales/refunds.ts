@@ -14,7 +14,7 @@ import { type Counted, countInOrders, type Repaid } from '../orders/refunds.ts'
 import { openOf } from '../orders/rows.ts'
 import { countOf, minus } from '../orders/units.ts'
 import { sender } from '../shipping/fields.ts'
-import { dropRefunded } from '../stores/orders.ts'
+import { dropRefunded } from '../stores/refunded.ts'
 import { countInSale, restock } from './restock.ts'
 import { refunds, type SaleRow } from './tables.ts'
 

@@ -3,16 +3,9 @@
  * none is ever refused: if it does not fit the books, the books give way.
  */
 import { z } from 'zod'
-import { assert } from '../../common/assert.ts'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
-import {
-  reportIdPattern,
-  reportKinds,
-  storeLimits,
-  takesBack,
-  unitsOn,
-} from '../../common/stores.ts'
+import { reportIdPattern, reportKinds, storeLimits, takesBack } from '../../common/stores.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { lastNumber } from '../../replication/state-machine/counters.ts'
@@ -23,6 +16,7 @@ import { items } from '../items/tables.ts'
 import { grantRequest } from '../orders/cancel.ts'
 import { notePartMoved } from '../orders/rows.ts'
 import { serialNumber, tillsStore, wrongKey } from './access.ts'
+import { count, takeOff } from './counting.ts'
 import { jsonReply } from './messages.ts'
 import { deliver, ordersSql, routeSome, selectOrders, withdraw } from './orders.ts'
 import { acceptAgain, deliverAgain, orderFromBefore } from './restored.ts'
@@ -39,7 +33,7 @@ import {
   storeOrders,
   stores,
 } from './tables.ts'
-import { addToItem, giveBack, shelfAt, storeAt, updateShelf, updateStore } from './units.ts'
+import { giveBack, storeAt, updateStore } from './units.ts'
 
 const tillReport = z.object({
   number: serialNumber,
@@ -230,77 +224,6 @@ async function carryOut(report: Report, lines: Lines, context: Context): Promise
     case 'hand-over':
       return await handOver(report, lines, context)
   }
-}
-
-/**
- * Units have left a shelf: the till's own ones first, then the online ones, then those of offers.
- * A hand-over takes `own` last, because the till still counts on these. An accepted order keeps its
- * units until the till gives it up: it may be handed over in the very next report.
- */
-async function takeOff(
-  key: ShelfKey,
-  { units, by }: { readonly units: number; readonly by: 'sale' | 'count' | 'hand-over' },
-  context: Context,
-): Promise<NonNullable<Lines[number]['from']>> {
-  const { tables } = context
-  const ownFirst = by === 'hand-over' ? 0 : Math.min(units, (await shelfAt(key, tables)).own)
-  await withdrawOffers(key, units - ownFirst, context)
-  const { own, online, sold, corrected } = await shelfAt(key, tables)
-  const fromOnline = Math.min(units - ownFirst, online)
-  const fromOwn = Math.min(units - fromOnline, own)
-  const inBooks = fromOwn + fromOnline
-  const after = {
-    own: own - fromOwn,
-    online: online - fromOnline,
-    sold: by === 'sale' ? sold + units : sold,
-    // A sale beyond the books has found units. What leaves without a sale is missing.
-    corrected: corrected + (by === 'sale' ? units - inBooks : -inBooks),
-  }
-  await updateShelf(key, () => after, tables)
-  if (fromOnline > 0) await addToItem(key.serial, { forSale: -fromOnline }, tables)
-  return { own: fromOwn, online: fromOnline, corrected: after.corrected }
-}
-
-/** Withdraws offers, the newest first, until the shelf has so many online units. */
-async function withdrawOffers(key: ShelfKey, units: number, { tables, withdrawn }: Context) {
-  const isEnough = async (): Promise<boolean> => {
-    const { online, promised } = await shelfAt(key, tables)
-    return online >= units || promised === 0
-  }
-  if (await isEnough()) return
-  const { orders } = await storeAt(key.store_id, tables)
-  for (const { id } of orders.toSorted((a, b) => b.id - a.id)) {
-    const order = await tables.get(storeOrders, { id })
-    assert(order !== undefined, 'orders are never deleted')
-    if (order.state !== 'offered' || !order.lines.some(({ serial }) => serial === key.serial))
-      continue
-    await withdraw(order, { why: 'gone', asksAgain: true }, tables)
-    withdrawn.add(id)
-    if (await isEnough()) return
-  }
-}
-
-/** `units`: all that lie in the store. Those that are found become the till's own. */
-async function count(
-  key: ShelfKey,
-  { units, position }: Pick<Report, 'position'> & { readonly units: number },
-  context: Context,
-): Promise<void> {
-  const { tables } = context
-  const shelf = await shelfAt(key, tables)
-  const { count_round } = await storeAt(key.store_id, tables)
-  // The seller has moved units that the till did not know of. The count may or may not have them.
-  if (position < shelf.stocked_position) {
-    return await updateShelf(key, () => ({ count_round: count_round - 1 }), tables)
-  }
-  const difference = units - unitsOn(shelf)
-  if (difference < 0) await takeOff(key, { units: -difference, by: 'count' }, context)
-  const found = Math.max(0, difference)
-  await updateShelf(
-    key,
-    ({ own, corrected }) => ({ own: own + found, corrected: corrected + found, count_round }),
-    tables,
-  )
 }
 
 /** Undefined if the store no longer has the offer that the report is about. */
