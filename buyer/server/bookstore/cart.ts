@@ -79,7 +79,7 @@ async function chooseLines(wanted: readonly Wanted[], tokenHash: Buffer, call: C
   let delivery: Delivery = null
   try {
     const { recipient } = destinationOf(body)
-    const cart = await setDelivery('delivery', { addressId: newAddressId(idempotency), recipient })
+    const cart = await setDelivery('delivery', { addressId: newAddressId(), recipient })
     delivery = cart.delivery
     return await Promise.all(wanted.map((one) => bestLine(one, cart.delivery, call)))
   } catch (error) {

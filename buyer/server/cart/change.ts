@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError, type ErrorCode } from '../../../common/errors.ts'
 import type { CartReply__Output } from '../../../db-customers/api.ts'
-import { type Idempotency, idempotencyOf } from '../../../platform/http/idempotency.ts'
+import { idempotencyOf } from '../../../platform/http/idempotency.ts'
 import type { RouteReply } from '../../../platform/http/route.ts'
 import { type Customers, writeContext, writeOnce } from '../../../roles/server/groups.ts'
 import type { Call, SessionWrite } from '../../../roles/server/writes.ts'
@@ -27,7 +27,7 @@ type Changed = {
 export async function changeCart(
   { request, deadline }: Call,
   options: BuyerOptions,
-  change: (write: SessionWrite, idempotency: Idempotency) => Promise<Changed>,
+  change: (write: SessionWrite) => Promise<Changed>,
 ): Promise<RouteReply> {
   const { groups, sessions, config } = options
   const { cart, items, write } = await sessions.command(request, deadline, async (holder) => {
@@ -37,7 +37,7 @@ export async function changeCart(
     const scope = { role: 'BUYER', accountScope, secret: config.clusterSecret }
     const idempotency = idempotencyOf(request, { ...scope, formerScope: accountId })
     const changed = await writeOnce(idempotency, 'cart', (context) =>
-      change({ context, tokenHash }, idempotency),
+      change({ context, tokenHash }),
     )
     const { replayed } = changed.cart
     if (replayed && changed.isDoneIn !== undefined) {

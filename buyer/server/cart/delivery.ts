@@ -1,4 +1,5 @@
 /** The REST operations with which buyers choose where a cart goes. */
+import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
@@ -6,7 +7,6 @@ import { recipientLimits } from '../../../common/orders/address.ts'
 import { shippingLimits } from '../../../common/orders/shipping.ts'
 import type { CartReply__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
-import type { Idempotency } from '../../../platform/http/idempotency.ts'
 import * as field from '../../../roles/api/fields.ts'
 import { address, typedIfAny } from '../../../roles/api/order-fields.ts'
 import { cart } from '../../api/bodies.ts'
@@ -67,14 +67,14 @@ export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
       problems: [...problems, 'ADDRESS_NOT_FOUND', 'STORE_NOT_FOUND'],
     },
     ({ request, body: { address, contact, addressId = '', pickup }, deadline }) =>
-      changeCart({ request, deadline }, options, async (write, idempotency) => {
+      changeCart({ request, deadline }, options, async (write) => {
         const asked = { context: {}, tokenHash: write.tokenHash }
         const { lines } = await customers.getCart(asked, { deadline })
         // During an upgrade this fails, and the cart can still be bought without a delivery.
         await products.quoteDelivery({ context: {}, lines }, { deadline })
         await requireOffered(pickup, lines, options, deadline)
         const to = address
-          ? { addressId: newAddressId(idempotency), recipient: { ...address, contact } }
+          ? { addressId: newAddressId(), recipient: { ...address, contact } }
           : { addressId }
         return { cart: await customers.setDelivery({ ...write, ...to, pickup }, { deadline }) }
       }),
@@ -88,9 +88,9 @@ export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
   )
 }
 
-/** It says nothing about the address, and a repeat of the request gets the same one. */
-export function newAddressId(idempotency: Idempotency): string {
-  return `a${idempotency.requestIdFor('address').slice(0, 22)}`
+/** Not derived from the idempotency key: once that has expired, it may come with another address. */
+export function newAddressId(): string {
+  return `a${randomBytes(16).toString('base64url')}`
 }
 
 /** STORE_NOT_FOUND. Otherwise a wrong id would have the goods shipped without a word. */

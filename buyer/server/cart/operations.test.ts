@@ -84,6 +84,24 @@ describe('the cart', () => {
     })
   })
 
+  it('never gives two addresses one id, even under a key that the group has forgotten [J6]', async () => {
+    const ids = new Set<string | undefined>()
+    const setDelivery: Customers['setDelivery'] = async ({ addressId }) => {
+      ids.add(addressId)
+      return cart([])
+    }
+    const groups = fakeGroups(
+      { ...session, getCart: async () => cart([]), setDelivery },
+      { quoteDelivery: async () => ({ quotes: [], unquoted: [] }) },
+    )
+    const { http } = await buyerServer(groups)
+    for (const city of ['Boulder', 'Salem']) {
+      const address = { name: 'Ada', line1: '12 Main Street', city, country: 'US' }
+      await http.put('/v1/cart/delivery', { address }, { headers: { 'Idempotency-Key': 'k' } })
+    }
+    expect(ids.size).toBe(2)
+  })
+
   it('adds an item at its current price', async () => {
     const addToCart = async () => cart([line('3-1', 2, 1999)])
     const getItems = async () => ({ items: [item()], nextCursor: '', counts: [] })
