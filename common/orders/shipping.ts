@@ -48,8 +48,12 @@ export function postageIn(
 
 /** The first country that the zones name twice. */
 export function repeatedCountry(zones: readonly Pick<Zone, 'countries'>[]): string | undefined {
-  const all = zones.flatMap(({ countries }) => countries)
-  return all.find((code, place) => all.indexOf(code) !== place)
+  const named = new Set<string>()
+  for (const code of zones.flatMap(({ countries }) => countries)) {
+    if (named.has(code)) return code
+    named.add(code)
+  }
+  return undefined
 }
 
 /** Who sends one order of a purchase: `7` is our seller 7, and `nord/7` that of a partner. */

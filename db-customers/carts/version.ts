@@ -1,4 +1,4 @@
-/** The version of a cart: the same for carts with the same items, units, prices and names, and the same delivery. */
+/** The version of a cart: the same for the same items, units, prices, names and delivery. */
 import { createHash } from 'node:crypto'
 import type { Delivery } from '../../common/orders/shipping.ts'
 import type { CartLine } from './tables.ts'
