@@ -34,7 +34,8 @@ export function refusalsOf({ rpc, isKeyed, request }: CalledRpc): readonly Error
   const codes = [...(call.refusals ?? [])]
   if (isKeyed) codes.push('IDEMPOTENCY_MISMATCH')
   if ('isCostly' in call) codes.push('OVERLOADED')
-  if (rpc === 'setDelivery' && !('addressId' in request)) codes.splice(codes.indexOf('ADDRESS_NOT_FOUND'), 1)
+  if (rpc === 'setDelivery' && !('addressId' in request))
+    codes.splice(codes.indexOf('ADDRESS_NOT_FOUND'), 1)
   return codes.filter((code) => code !== outOfReach[rpc])
 }
 

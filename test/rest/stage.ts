@@ -29,7 +29,11 @@ export type Failure = {
 }
 
 /** `isKeyed`: it gets the fingerprint of the request, to tell a repeat from another request. */
-export type CalledRpc = { readonly rpc: string; readonly isKeyed: boolean; readonly request: object }
+export type CalledRpc = {
+  readonly rpc: string
+  readonly isKeyed: boolean
+  readonly request: object
+}
 
 type Role = 'seller' | 'buyer'
 
