@@ -199,3 +199,6 @@ export function refuse(
 ): Outcome<never> {
   return { ok: false, code, ...options }
 }
+
+/** The `detail` of a problem that lasts until a group is upgraded. Clients know it by these words. */
+export const AWAITS_UPGRADE = 'This needs an upgrade that is under way'

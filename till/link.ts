@@ -1,8 +1,7 @@
 /** Carries the reports of a till to the seller servers, and brings back the news of its store. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type TillAnswer, type TillRequest, takesBack } from '../common/stores.ts'
-import { AWAITS_UPGRADE } from '../platform/http/problem.ts'
-import { ApiProblem } from '../roles/api/api-problem.ts'
+import { ApiProblem, awaitsUpgrade } from '../roles/api/api-problem.ts'
 import { type ApiClient, createApiClient } from '../roles/api/http-client.ts'
 import type { AddressLink } from './address-link.ts'
 import type { Connection } from './books.ts'
@@ -39,7 +38,7 @@ async function sendTimed(api: ApiClient, storeId: number, body: TillRequest) {
 
 /** How a server or a group says that it knows no voids and returns. */
 const needsUpgrade = (error: unknown): boolean =>
-  error instanceof ApiProblem && (error.status === 400 || error.detail.startsWith(AWAITS_UPGRADE))
+  error instanceof ApiProblem && (error.status === 400 || awaitsUpgrade(error))
 
 export class Link {
   /** Why the last exchange has failed. */

@@ -1,6 +1,6 @@
 /** The methods of a buyer's client for the cart. Each resolves with the cart as it is then. */
 import type { WriteOptions } from '../../roles/api/account-client.ts'
-import { type ApiClient, pathWithQuery } from '../../roles/api/http-client.ts'
+import { type ApiClient, type ApiRequest, pathWithQuery } from '../../roles/api/http-client.ts'
 import type { CartBody, OtherPurchaseBody } from './bodies.ts'
 import type { DeliveryRequest } from './delivery-bodies.ts'
 
@@ -26,7 +26,10 @@ export function cartMethods(api: ApiClient) {
     mergeCart: (options?: WriteOptions): Promise<CartBody> =>
       api.call({ method: 'post', path: '/v1/cart/merge', ...options }),
     /** A seller who does not deliver there is named in `problems`. */
-    setDelivery: (body: DeliveryRequest, options?: WriteOptions): Promise<CartBody> =>
+    setDelivery: (
+      body: DeliveryRequest,
+      options?: WriteOptions & Pick<ApiRequest, 'waitsForUpgrade'>,
+    ): Promise<CartBody> =>
       api.call({ method: 'put', path: '/v1/cart/delivery', body, ...options }),
     clearDelivery: (options?: WriteOptions): Promise<CartBody> =>
       api.call({ method: 'delete', path: '/v1/cart/delivery', ...options }),

@@ -9,6 +9,9 @@ import type { RememberedAddressBody } from './delivery-bodies.ts'
 export type ReturnRequest = { readonly reason: string; readonly lines?: OrderUnits | undefined }
 
 export function buyerOrderMethods(api: ApiClient) {
+  /** Buying works without these, so it must not wait for them during an upgrade. */
+  const getUnlessTooOld = <Body>(path: string): Promise<Body> =>
+    api.call({ method: 'get', path, waitsForUpgrade: false })
   return {
     ...orderMethods(api),
     /** ORDER_NOT_FOUND, NOT_RETURNABLE */
@@ -16,10 +19,10 @@ export function buyerOrderMethods(api: ApiClient) {
       api.call({ method: 'post', path: `/v1/orders/${id}/returns`, body, ...options }),
     /** With the stores at which buyers can collect. */
     sellerShipping: (sellerId: number): Promise<ShippingTermsBody> =>
-      api.get(`/v1/sellers/${sellerId}/shipping`),
+      getUnlessTooOld(`/v1/sellers/${sellerId}/shipping`),
     /** The one that was chosen last comes first. */
     addresses: async (): Promise<readonly RememberedAddressBody[]> =>
-      (await api.get<{ items: RememberedAddressBody[] }>('/v1/addresses')).items,
+      (await getUnlessTooOld<{ items: RememberedAddressBody[] }>('/v1/addresses')).items,
     /** Also from the orders that have it. ADDRESS_NOT_FOUND, ADDRESS_IN_USE. */
     eraseAddress: (id: string, options?: WriteOptions): Promise<void> =>
       api.call({ method: 'delete', path: `/v1/addresses/${encodeURIComponent(id)}`, ...options }),

@@ -2,10 +2,9 @@
 import type { ZodType } from 'zod'
 import { recipientLimits } from '../../common/orders/address.ts'
 import { countryIn } from '../../common/orders/country-names.ts'
-import { AWAITS_UPGRADE } from '../../platform/http/problem.ts'
 import { validateWith } from '../../platform/terminal/secrets.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
-import { ApiProblem } from '../../roles/api/api-problem.ts'
+import { isTooOld } from '../../roles/api/api-problem.ts'
 import type { ShippingTermsBody } from '../../roles/api/orders.ts'
 import { placeText } from '../../roles/cli/orders/show.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -31,12 +30,9 @@ export function termsOfSellers(client: BuyerClient, cart: CartBody): Promise<Sel
 /** For `buy`. While the marketplace is being upgraded, it leaves the cart without a delivery. */
 export async function withDelivery(client: BuyerClient, cart: CartBody): Promise<CartBody> {
   try {
-    return await client.setDelivery(await askForDelivery(client, cart))
+    return await client.setDelivery(await askForDelivery(client, cart), { waitsForUpgrade: false })
   } catch (error) {
-    const isTooOld =
-      error instanceof ApiProblem &&
-      (error.code === 'ROUTE_NOT_FOUND' || error.detail === AWAITS_UPGRADE)
-    if (!isTooOld) throw error
+    if (!isTooOld(error)) throw error
     say('This marketplace cannot take an address until its upgrade is complete.')
     return cart
   }

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
-import { AWAITS_UPGRADE } from '../../platform/http/problem.ts'
+import { AWAITS_UPGRADE } from '../../common/errors.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { type Answers, commandLine, order, usd } from '../../roles/testing/command-line.ts'
 import type { BuyerClient, CartBody } from '../api.ts'

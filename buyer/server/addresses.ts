@@ -1,5 +1,6 @@
 /** The REST operations for the addresses that a buyer has used. */
 import { z } from 'zod'
+import { unlessTooOld } from '../../common/deadline.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
@@ -29,7 +30,10 @@ function addList(api: Api, { groups, sessions }: BuyerOptions): void {
     },
     async ({ request, deadline }) => {
       const { addresses } = await sessions.checkAndRead(request, deadline, (buyerId) =>
-        groups.customers.listAddresses({ context: {}, buyerId }, { deadline }),
+        groups.customers.listAddresses(
+          { context: {}, buyerId },
+          { deadline: unlessTooOld(deadline) },
+        ),
       )
       const items = addresses.flatMap(({ id, recipient }) =>
         recipient ? { id, ...recipientFields(recipient) } : [],

@@ -1,6 +1,6 @@
 /** REST operations for finding items, and looking at them and their sellers. They need no account. */
 import { z } from 'zod'
-import type { Deadline } from '../../common/deadline.ts'
+import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
 import type { Api } from '../../platform/http/api.ts'
@@ -162,7 +162,10 @@ function addSellerShipping(api: Api, { groups, sessions, config }: BuyerOptions)
       const [, terms] = await browse(sessions, { request, deadline }, () =>
         Promise.all([
           findSeller(groups.customers, sellerId, deadline),
-          groups.products.getShipping({ context: {}, sellerId }, { deadline }),
+          groups.products.getShipping(
+            { context: {}, sellerId },
+            { deadline: unlessTooOld(deadline) },
+          ),
         ]),
       )
       return { body: shippingBody(terms, config.currency) }

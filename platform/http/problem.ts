@@ -2,6 +2,7 @@
 import type { Application, Response } from 'express'
 import {
   AppError,
+  AWAITS_UPGRADE,
   type ErrorCode,
   errorTable,
   type FieldProblem,
@@ -42,8 +43,6 @@ function problemFromError(error: AppError, detail: string, requestId: string): P
     retryable: isRetryable(error),
   }
 }
-
-export const AWAITS_UPGRADE = 'This needs an upgrade that is under way'
 
 /**
  * For strangers. The message of a 5xx error is for operators: it may name members, addresses,

@@ -1,6 +1,7 @@
 import { createConnection, createServer, type Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
+import { unlessTooOld } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
 import { listenLocally } from '../testing/listen.ts'
@@ -245,6 +246,22 @@ describe('a call that fails at one replica', () => {
     })
     const client = connect([older.port])
     await expect(client.call('Say', {}, within(60_000))).rejects.toThrow('Upgrade all replicas')
+  })
+
+  it('waits for an upgrade, unless the caller can do without the call', async () => {
+    let refusalsLeft = 2
+    const upgrading = await serve(async () => {
+      if (refusalsLeft-- > 0)
+        throw new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
+      return { heardBy: 'the upgraded one' }
+    })
+    const client = connect([upgrading.port], { attemptTimeoutMs: 60_000 })
+    const patient = within(60_000)
+    const hurried = { ...patient, deadline: unlessTooOld(patient.deadline) }
+    await expect(client.call('Say', {}, hurried)).rejects.toMatchObject({
+      details: { awaitsUpgrade: true },
+    })
+    expect(await client.call('Say', {}, patient)).toMatchObject({ heardBy: 'the upgraded one' })
   })
 
   it('stays with one replica while it is healthy, and returns to it later', async () => {

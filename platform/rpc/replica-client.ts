@@ -186,6 +186,7 @@ export function createReplicaClient<Definition extends ServiceDefinition>(
       while (!isClosed && remainingMs(deadline, Date.now()) >= ATTEMPT_MIN_MS) {
         const replica = replicas.choose(tried)
         if (replica === undefined) {
+          if (deadline.waitsForUpgrade === false && reason?.error.details.awaitsUpgrade) break
           // All have failed: wait a little and start again.
           tried.clear()
           await pause(random.integer(backoffMs / 2, backoffMs), deadline)

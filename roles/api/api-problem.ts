@@ -1,5 +1,5 @@
 /** The error of a request that a server refused, as a problem document (RFC 9457). */
-import type { FieldProblem } from '../../common/errors.ts'
+import { AWAITS_UPGRADE, type FieldProblem } from '../../common/errors.ts'
 
 export type ProblemBody = {
   readonly title?: string
@@ -35,3 +35,11 @@ export class ApiProblem extends Error {
     this.retryAfterSeconds = retryAfterSeconds
   }
 }
+
+/** A group refuses the request until all its replicas are upgraded. */
+export const awaitsUpgrade = (error: unknown): boolean =>
+  error instanceof ApiProblem && error.detail.startsWith(AWAITS_UPGRADE)
+
+/** The server or one of its groups does not know the request yet. */
+export const isTooOld = (error: unknown): boolean =>
+  awaitsUpgrade(error) || (error instanceof ApiProblem && error.code === 'ROUTE_NOT_FOUND')

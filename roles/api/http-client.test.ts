@@ -1,5 +1,6 @@
 import { createServer, type IncomingMessage, type Server } from 'node:http'
 import { afterEach, describe, expect, it } from 'vitest'
+import { AWAITS_UPGRADE } from '../../common/errors.ts'
 import { listenLocally } from '../../platform/testing/listen.ts'
 import { ApiProblem } from './api-problem.ts'
 import { createApiClient, pathWithQuery, type ServerChange } from './http-client.ts'
@@ -75,6 +76,16 @@ describe('a client of several servers', () => {
     const problem = await api.request(write).catch((error: unknown) => error)
     expect(problem).toMatchObject({ status: 409, code: 'OUT_OF_STOCK', detail: 'sold out', body })
     expect(seen).toHaveLength(1)
+    api.close()
+  })
+
+  it('waits for an upgrade, unless the caller can do without the request', async () => {
+    const refusal = { status: 503, body: { code: 'UNAVAILABLE', detail: AWAITS_UPGRADE } }
+    const refusals = [refusal, refusal]
+    const { url } = await serverThat(() => refusals.pop() ?? { status: 200 })
+    const api = createApiClient({ servers: [url] })
+    await expect(api.request({ ...write, waitsForUpgrade: false })).rejects.toThrow(AWAITS_UPGRADE)
+    expect(await api.request(write)).toMatchObject({ status: 200 })
     api.close()
   })
 

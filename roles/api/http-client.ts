@@ -3,7 +3,7 @@
  * request at another one, with the same idempotency key, until it has a final answer.
  */
 import { type AxiosInstance, type AxiosResponse, isAxiosError } from 'axios'
-import { ApiProblem, type ProblemBody } from './api-problem.ts'
+import { ApiProblem, awaitsUpgrade, type ProblemBody } from './api-problem.ts'
 import { createHttpClient, newKey, programHeaders, randomInt, sleep } from './client-runtime.ts'
 
 export type ServerChange = { readonly from: string; readonly to: string; readonly reason: string }
@@ -49,6 +49,8 @@ export type ApiRequest = {
   readonly lineMs?: number
   /** The server may wait for news before it answers, so `onCall` is not told. */
   readonly isPatient?: boolean
+  /** False: it is not repeated if a group refuses it until an upgrade, which may take hours. */
+  readonly waitsForUpgrade?: boolean
   /** For writes. Default: a new one. */
   readonly idempotencyKey?: string | undefined
 }
@@ -140,6 +142,7 @@ export function createApiClient(options: ClientOptions): ApiClient {
         currencyDecimals = decimalsIn(result) ?? currencyDecimals
         return finalAnswer<Body>(result, attempts)
       }
+      if (request.waitsForUpgrade === false && awaitsUpgrade(result)) throw result
       changeServer(index, result.detail)
       // The time in the line of a server that has then died must not count. Once is enough.
       if (mayStartOver && Date.now() - sentAtMs > ATTEMPT_TIMEOUT_MS) {

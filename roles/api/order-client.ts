@@ -2,7 +2,7 @@
 import type { OrderState } from '../../common/orders/orders.ts'
 import type { WriteOptions } from './account-client.ts'
 import type { PageBody, PageQuery } from './bodies.ts'
-import type { ApiClient } from './http-client.ts'
+import { type ApiClient, pathWithQuery } from './http-client.ts'
 import type { OrderBody, OrderUnits } from './orders.ts'
 
 export type OrderQuery = PageQuery & {
@@ -22,7 +22,8 @@ export type CancellationRequest = {
 export function orderMethods(api: ApiClient) {
   return {
     /** Newest first. */
-    listOrders: (query?: OrderQuery): Promise<PageBody<OrderBody>> => api.get('/v1/orders', query),
+    listOrders: (query: OrderQuery = {}): Promise<PageBody<OrderBody>> =>
+      api.call({ method: 'get', path: pathWithQuery('/v1/orders', query), waitsForUpgrade: false }),
     /** ORDER_NOT_FOUND */
     getOrder: (id: number): Promise<OrderBody> => api.get(`/v1/orders/${id}`),
     /** The refund follows within seconds. A buyer's may only be `requested`. ORDER_NOT_OPEN. */

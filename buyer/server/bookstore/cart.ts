@@ -1,4 +1,5 @@
 /** Fills the cart of a guest of POST /checkout: the items of these names, and their delivery. */
+import { unlessTooOld } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { groupBy } from '../../../common/group-by.ts'
 import { UNKNOWN_COUNTRY } from '../../../common/orders/countries.ts'
@@ -70,7 +71,8 @@ function lineOf(item: Item__Output, quantity: number) {
 
 /** It also gives the cart its delivery, unless a group is too old for that. */
 async function chooseLines(wanted: readonly Wanted[], tokenHash: Buffer, call: Call) {
-  const { groups, body, idempotency, deadline } = call
+  const { groups, body, idempotency } = call
+  const deadline = unlessTooOld(call.deadline)
   const setDelivery = (step: string, to: object) =>
     groups.customers.setDelivery(
       { ...to, context: writeContext(idempotency, step), tokenHash },
@@ -81,7 +83,8 @@ async function chooseLines(wanted: readonly Wanted[], tokenHash: Buffer, call: C
     const { recipient } = destinationOf(body)
     const cart = await setDelivery('delivery', { addressId: newAddressId(), recipient })
     delivery = cart.delivery
-    return await Promise.all(wanted.map((one) => bestLine(one, cart.delivery, call)))
+    const quoting = { ...call, deadline }
+    return await Promise.all(wanted.map((one) => bestLine(one, cart.delivery, quoting)))
   } catch (error) {
     if (!(error instanceof AppError && error.details.awaitsUpgrade === true)) throw error
     if (delivery !== null) await setDelivery('no delivery', {})

@@ -1,5 +1,6 @@
 /** What POST /checkout takes and answers, with groups whose answers are prepared. */
 import { describe, expect, it } from 'vitest'
+import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import type { Customers } from '../../../roles/server/groups.ts'
 import { account, fakeGroups, goneGroups, item } from '../../../roles/testing/fake-groups.ts'
@@ -42,6 +43,7 @@ describe('errors', () => {
     [400, 'INVALID_ARGUMENT', { ...order, shippingAddress: { street: '2 Side St' } }],
     [413, 'BODY_TOO_LARGE', { ...order, userComment: 'x'.repeat(9_000) }],
     [503, 'UNAVAILABLE', order],
+    [503, 'UNAVAILABLE', { ...order, shippingAddress: null }],
   ])('%i %s is also where a page reads it', async (status, code, sent) => {
     const { body } = await (await door(goneGroups())).post(sent)
     expect(body).toMatchObject({ status, code, error: { code, message: body.detail } })
@@ -73,7 +75,11 @@ describe('errors', () => {
 
 const usd = (amount: number) => ({ amount, currency: 'USD' })
 const refusing = (error: AppError) => () => Promise.reject(error)
-const tooOld = refusing(new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } }))
+/** As the client of a group: a caller that waits for the upgrade has no time left afterwards. */
+async function tooOld(_request: unknown, { deadline }: { deadline: Deadline }): Promise<never> {
+  if (deadline.waitsForUpgrade !== false) throw new AppError('DEADLINE_EXCEEDED')
+  throw new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
+}
 const answering = (reply: object) => async () => reply as never
 
 /** The purchase is never opened, so each order ends as rejected. */

@@ -1,7 +1,7 @@
 /** The REST operations with which buyers choose where a cart goes. */
 import { randomBytes } from 'node:crypto'
 import { z } from 'zod'
-import type { Deadline } from '../../../common/deadline.ts'
+import { type Deadline, unlessTooOld } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
 import { recipientLimits } from '../../../common/orders/address.ts'
 import { shippingLimits } from '../../../common/orders/shipping.ts'
@@ -71,12 +71,13 @@ export function addDeliveryOperations(api: Api, options: BuyerOptions): void {
         const asked = { context: {}, tokenHash: write.tokenHash }
         const { lines } = await customers.getCart(asked, { deadline })
         // During an upgrade this fails, and the cart can still be bought without a delivery.
-        await products.quoteDelivery({ context: {}, lines }, { deadline })
+        const hurried = { deadline: unlessTooOld(deadline) }
+        await products.quoteDelivery({ context: {}, lines }, hurried)
         await requireOffered(pickup, lines, options, deadline)
         const to = address
           ? { addressId: newAddressId(), recipient: { ...address, contact } }
           : { addressId }
-        return { cart: await customers.setDelivery({ ...write, ...to, pickup }, { deadline }) }
+        return { cart: await customers.setDelivery({ ...write, ...to, pickup }, hurried) }
       }),
   )
   api.operation(

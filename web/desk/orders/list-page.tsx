@@ -2,13 +2,14 @@
 import { Printer, X } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import { isTooOld } from '../../../roles/api/api-problem.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Button, Choice, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { OrderBadges, unitsText } from '../../kit/orders.tsx'
-import { hasCode, isolated, timeText } from '../../kit/words.ts'
+import { isolated, timeText } from '../../kit/words.ts'
 import { LiveBadge } from '../overview.tsx'
 import { news, seller } from '../seller.ts'
 import { LiveList } from '../stores/live-list.tsx'
@@ -76,7 +77,7 @@ export function Warnings() {
 function ToShip() {
   const [task, setTask] = useState<Task>()
   const waiting = inbox()
-  if (waiting.value === undefined && hasCode(waiting.error, 'ROUTE_NOT_FOUND')) {
+  if (waiting.value === undefined && isTooOld(waiting.error)) {
     return (
       <Notice tone="plain">
         The marketplace is being upgraded, and shows orders when that is done.{' '}

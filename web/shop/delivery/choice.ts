@@ -14,9 +14,13 @@ export const isDeliverable = ({ delivery, problems }: CartBody): boolean =>
 export const ownSellerId = ({ sellerId, soldBy }: CartSellerBody): number | undefined =>
   soldBy ? undefined : (sellerId ?? undefined)
 
+/** During an upgrade, the checkout offers at once to go on without it. */
+const setDelivery = (wanted: DeliveryRequest): Promise<CartBody> =>
+  buyer.setDelivery(wanted, { waitsForUpgrade: false })
+
 export function deliver(wanted: DeliveryRequest): Promise<CartBody> {
   const isNothing = !wanted.address && !wanted.addressId && !wanted.pickup?.length
-  return changeDelivery(() => (isNothing ? buyer.clearDelivery() : buyer.setDelivery(wanted)))
+  return changeDelivery(() => (isNothing ? buyer.clearDelivery() : setDelivery(wanted)))
 }
 
 const lacksDelivery = ({ delivery, lines, purchaseId }: CartBody): boolean =>
@@ -26,7 +30,7 @@ const lacksDelivery = ({ delivery, lines, purchaseId }: CartBody): boolean =>
 function deliverUnlessChosen(wanted: DeliveryRequest): Promise<CartBody> {
   return changeDelivery(async () => {
     const now = await buyer.cart()
-    return lacksDelivery(now) ? await buyer.setDelivery(wanted) : now
+    return lacksDelivery(now) ? await setDelivery(wanted) : now
   })
 }
 

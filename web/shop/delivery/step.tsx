@@ -4,9 +4,10 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useId, useRef, useState } from 'preact/hooks'
 import type { CartBody, RememberedAddressBody } from '../../../buyer/api.ts'
 import type { CartSellerBody } from '../../../buyer/api/delivery-bodies.ts'
+import { isTooOld } from '../../../roles/api/api-problem.ts'
 import { Button, Notice } from '../../kit/components.tsx'
 import { Loaded } from '../../kit/loading.tsx'
-import { formProblem, hasCode, isUndecided } from '../../kit/words.ts'
+import { formProblem, isUndecided } from '../../kit/words.ts'
 import { deliveryProblem, TakeOut } from '../cart/sellers.tsx'
 import { AddressForm } from './address-form.tsx'
 import { AddressText, EraseButton, shortName } from './addresses.tsx'
@@ -210,7 +211,7 @@ function Obstacle({ seen, seller, delivering }: Props & SellerProps) {
 const withoutAddress = 'The sellers will not know where to ship, and may cancel your orders.'
 
 function Failure({ seen, delivering: { error, skip } }: Props) {
-  const isUnable = isUndecided(error) || hasCode(error, 'ROUTE_NOT_FOUND')
+  const isUnable = isUndecided(error) || isTooOld(error)
   if (isUnable && !seen.delivery) {
     return (
       <Notice tone="bad" action={<Button onClick={skip}>Buy without an address</Button>}>
