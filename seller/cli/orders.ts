@@ -5,6 +5,7 @@ import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
+import { shippable, waitingReturns } from '../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import {
@@ -21,12 +22,7 @@ import {
   unitsOperand,
   type WithOrders,
 } from '../../roles/cli/orders/commands.ts'
-import {
-  deliveryLines,
-  openUnitsOf,
-  unitsText,
-  waitingReturns,
-} from '../../roles/cli/orders/show.ts'
+import { deliveryLines, unitsText } from '../../roles/cli/orders/show.ts'
 import { figure, moneyColumn, printResult, say, shownTime } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { ReturnDecision, SellerClient } from '../api.ts'
@@ -177,9 +173,7 @@ function addSlip(orders: Command, run: WithOrders<Shipper>): void {
 
 /** As `ship` does, it leaves out only what a store has accepted. */
 function usualUnits(order: OrderBody): OrderUnits {
-  const parts = order.parts.filter(({ state }) => state === 'accepted')
-  const open = openUnitsOf({ ...order, parts }, 'sellers')
-  const units = namedUnits(open) ?? order.shipments.at(-1)?.lines
+  const units = namedUnits(shippable(order)) ?? order.shipments.at(-1)?.lines
   if (units !== undefined) return units
   const detail = `You have nothing to pack for order ${order.id}.`
   throw new ApiProblem(409, { code: 'ORDER_NOT_OPEN', detail })

@@ -1,9 +1,10 @@
 /** The parts of an order that the shop and the desk show alike: its address, state and units. */
 import { addressLines } from '../../common/orders/address.ts'
 import { countryCodes, countryName } from '../../common/orders/countries.ts'
+import { progressText, requestTexts } from '../../roles/api/order-progress.ts'
 import type { AddressBody, OrderBody, OrderUnits } from '../../roles/api/orders.ts'
-import { Badge, type Tone } from './components.tsx'
-import { isolated, listed } from './words.ts'
+import { Badge } from './components.tsx'
+import { capitalized, isolated, listed } from './words.ts'
 
 /** As on an envelope. Each line keeps its own direction. */
 export function Address({ address }: { readonly address: AddressBody }) {
@@ -24,32 +25,31 @@ export function countryOptions(): (readonly [code: string, name: string])[] {
   return options.sort(([, a], [, b]) => a.localeCompare(b, 'en'))
 }
 
-function stateOf({ state, lines, delivery }: OrderBody): readonly [text: string, tone: Tone] {
-  const left = delivery === 'pickup' ? 'Collected' : 'Shipped'
-  if (state === 'cancelled') return ['Cancelled', 'bad']
-  if (state === 'shipped') return [left, 'good']
-  const hasBegun = lines.some(({ shipped }) => shipped > 0)
-  return [hasBegun ? `Partly ${left.toLowerCase()}` : 'Open', 'plain']
-}
+const tones = { open: 'plain', shipped: 'good', cancelled: 'bad' } as const
 
 /** Its state, and the requests that wait for an answer. Put it into a `row`. */
 export function OrderBadges({ order }: { readonly order: OrderBody }) {
-  const [text, tone] = stateOf(order)
   return (
     <>
-      <Badge tone={tone}>{text}</Badge>
-      {order.cancellation?.state === 'requested' && (
-        <Badge tone="warning">Cancellation requested</Badge>
-      )}
-      {order.returns.some(({ state }) => state === 'requested') && (
-        <Badge tone="warning">Return requested</Badge>
-      )}
+      <Badge tone={tones[order.state]}>{capitalized(progressText(order))}</Badge>
+      {requestTexts(order).map((text) => (
+        <Badge key={text} tone="warning">
+          {capitalized(text)}
+        </Badge>
+      ))}
     </>
   )
 }
 
-/** `2 × Shirt and 1 × Cap`. */
-export function unitsText({ lines }: Pick<OrderBody, 'lines'>, units: OrderUnits): string {
+/** The lines of an order or of a purchase. */
+export type NamedLines = readonly { readonly itemId: string; readonly name: string | null }[]
+
+/** `2 × Shirt`, for each item. */
+export function unitsTexts(lines: NamedLines, units: OrderUnits): string[] {
   const nameOf = (id: string): string => lines.find(({ itemId }) => itemId === id)?.name ?? id
-  return listed(units.map(({ itemId, quantity }) => `${quantity} × ${isolated(nameOf(itemId))}`))
+  return units.map(({ itemId, quantity }) => `${quantity} × ${isolated(nameOf(itemId))}`)
 }
+
+/** `2 × Shirt and 1 × Cap`. */
+export const unitsText = ({ lines }: Pick<OrderBody, 'lines'>, units: OrderUnits): string =>
+  listed(unitsTexts(lines, units))

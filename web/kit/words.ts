@@ -44,11 +44,13 @@ export function abridged(name: string): string {
 /** `careInstructions` becomes `Care instructions`. */
 export function labelOf(field: string): string {
   const words = field.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
-  return words.charAt(0).toUpperCase() + words.slice(1)
+  return capitalized(words)
 }
 
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1)
+
 export function sentence(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?!]$/.test(text) ? '' : '.')
+  return capitalized(text) + (/[.?!]$/.test(text) ? '' : '.')
 }
 
 /** The marketplace has not said yes or no. A write may have taken effect, or still may. */

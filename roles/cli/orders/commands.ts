@@ -5,6 +5,7 @@ import { type OrderState, orderStates } from '../../../common/orders/orders.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import type { OrderQuery, orderMethods } from '../../api/order-client.ts'
+import { openOf } from '../../api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../api/orders.ts'
 import { asTyped, type CliContext } from '../context.ts'
 import { ifInDoubt } from '../failures.ts'
@@ -12,7 +13,7 @@ import { limitOption } from '../lists.ts'
 import { printResult, printTable, type ShownColumn, say, shownTime } from '../output.ts'
 import { wholeNumber } from '../program.ts'
 import type { SeenIds } from '../seen-ids.ts'
-import { describeOrder, openUnitsOf, stateText, unitsText } from './show.ts'
+import { describeOrder, stateText, unitsText } from './show.ts'
 
 export type OrderClient = ReturnType<typeof orderMethods>
 
@@ -176,7 +177,7 @@ export async function changeOrder(
 
 /** Empty if nothing is. */
 export function stillOpenText(order: OrderBody): string {
-  const left = openUnitsOf(order, 'all')
+  const left = openOf(order)
   return left.length > 0 ? ` Still open: ${unitsText(order, left)}.` : ''
 }
 

@@ -3,6 +3,7 @@ import { formatMoney } from '../../../common/money.ts'
 import { addressLines } from '../../../common/orders/address.ts'
 import { OTHER_COUNTRIES } from '../../../common/orders/shipping.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
+import { progressText, requestTexts, shipmentText, toPack } from '../../api/order-progress.ts'
 import type { OrderBody, OrderUnits, PickupPlaceBody, ShippingTermsBody } from '../../api/orders.ts'
 import { describeFields, moneyColumn, type ShownColumn, shownTime } from '../output.ts'
 
@@ -12,42 +13,14 @@ export function unitsText({ lines }: OrderBody, units: OrderUnits): string {
   return units.map(({ itemId, quantity }) => `${quantity} × ${nameOf(itemId)}`).join('; ')
 }
 
-/** The open units that no store has been asked for, or with `all`, every open unit. */
-export function openUnitsOf({ lines, parts }: OrderBody, which: 'all' | 'sellers'): OrderUnits {
-  const atStores = which === 'all' ? [] : parts.flatMap((part) => part.lines)
-  return lines.flatMap(({ itemId, open }) => {
-    const taken = atStores.filter((line) => line.itemId === itemId)
-    const quantity = taken.reduce((left, line) => left - line.quantity, open)
-    return quantity > 0 ? { itemId, quantity } : []
-  })
-}
-
 export function placeText({ storeId, name, where }: PickupPlaceBody): string {
   return `${name} (store ${storeId})${where && `, ${where}`}`
 }
 
-export const waitingReturns = ({ returns }: OrderBody): OrderBody['returns'] =>
-  returns.filter(({ state }) => state === 'requested')
-
 /** With what waits for a decision. */
 export function stateText(order: OrderBody): string {
-  const { state, shipments, cancellation, delivery } = order
-  if (order.isUntracked && state === 'open') return 'not tracked'
-  const left = delivery === 'pickup' ? 'collected' : 'shipped'
-  const open = shipments.length > 0 ? `partly ${left}` : 'open'
-  return [
-    { open, shipped: left, cancelled: 'cancelled' }[state],
-    ...(cancellation?.state === 'requested' ? ['cancellation requested'] : []),
-    ...(waitingReturns(order).length > 0 ? ['return requested'] : []),
-  ].join(', ')
-}
-
-function shipmentText(order: OrderBody, shipment: OrderBody['shipments'][number]): string {
-  const { carrier, trackingNumber, storeName } = shipment
-  if (storeName !== null) return `handed over by ${storeName}`
-  const how = [carrier, trackingNumber].filter(Boolean).join(' ')
-  if (how !== '') return `shipped with ${how}`
-  return order.delivery === 'pickup' ? 'collected' : 'shipped'
+  if (order.isUntracked && order.state === 'open') return 'not tracked'
+  return [progressText(order), ...requestTexts(order)].join(', ')
 }
 
 function partText(order: OrderBody, { state, storeName }: OrderBody['parts'][number]): string {
@@ -60,14 +33,14 @@ type Parcel = { readonly lines: OrderUnits; readonly where: string; readonly not
 
 /** Where each unit is that was not cancelled. */
 export function parcelsOf(order: OrderBody): Parcel[] {
-  const left = openUnitsOf(order, 'sellers')
+  const left = toPack(order)
   if (order.isUntracked)
     return left.length > 0 ? [{ lines: left, where: `ask ${order.soldBy}` }] : []
   const notYet = order.pickup ? `to be collected at ${order.pickup.name}` : 'not shipped yet'
   return [
     ...order.shipments.map((one) => ({
       lines: one.lines,
-      where: shipmentText(order, one),
+      where: [shipmentText(order, one), one.trackingNumber].filter(Boolean).join(' '),
       note: shownTime(one.shippedAt),
     })),
     ...order.parts.map((one) => ({

@@ -1,6 +1,7 @@
 /** An order with all that a seller needs to pack it, and the buttons that decide about it. */
 import { Check, Printer, Truck } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
+import { shippable, toPack, waitingReturns } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge, Button, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -10,7 +11,6 @@ import { CancelDialog } from './cancel.tsx'
 import { Destination, Lines, Wishes, Words } from './facts.tsx'
 import { type ReturnAnswer, ReturnDialog } from './return.tsx'
 import { ShipDialog } from './ship.tsx'
-import { shippable, toPack } from './units.ts'
 import { ageText } from './words.ts'
 
 /** A pressed button. The page holds it, because its dialog must outlast the order's card. */
@@ -88,7 +88,7 @@ function Actions({ order, onTask }: Props) {
 
 /** What waits for an answer, or must be known before packing. */
 function Requests({ order, onTask }: Props) {
-  const { cancellation, isRestored, returns, parts, pickup } = order
+  const { cancellation, isRestored, parts, pickup } = order
   const button = (text: string, to: Task['to']) => (
     <Button onClick={() => onTask({ seen: order, to })}>{text}</Button>
   )
@@ -114,22 +114,20 @@ function Requests({ order, onTask }: Props) {
           when the buyer collects it.
         </p>
       )}
-      {returns
-        .filter(({ state }) => state === 'requested')
-        .map((asked) => (
-          <Notice
-            key={asked.number}
-            tone="warning"
-            action={
-              <span class="row">
-                {button('Refund', { asked, state: 'refunded' })}
-                {button('Decline', { asked, state: 'declined' })}
-              </span>
-            }
-          >
-            The buyer wants to return {unitsText(order, asked.lines)}. <Words text={asked.reason} />
-          </Notice>
-        ))}
+      {waitingReturns(order).map((asked) => (
+        <Notice
+          key={asked.number}
+          tone="warning"
+          action={
+            <span class="row">
+              {button('Refund', { asked, state: 'refunded' })}
+              {button('Decline', { asked, state: 'declined' })}
+            </span>
+          }
+        >
+          The buyer wants to return {unitsText(order, asked.lines)}. <Words text={asked.reason} />
+        </Notice>
+      ))}
     </>
   )
 }

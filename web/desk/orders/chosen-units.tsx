@@ -1,8 +1,8 @@
 /** The fields in which a seller chooses some of the units of an order. */
 import { useState } from 'preact/hooks'
+import { countOf, type OrderLine, unitsBy } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 import { isolated } from '../../kit/words.ts'
-import { countOf, type OrderLine, unitsBy } from './units.ts'
 
 type Row = { readonly line: OrderLine; readonly text: string; readonly most: number }
 

@@ -1,10 +1,10 @@
 /** What an order says: where it goes, what is in it, and what has happened to it. */
+import { countOf, type OrderLine, shipmentText, toPack } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Badge } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { Address, unitsText } from '../../kit/orders.tsx'
-import { isolated, timeText } from '../../kit/words.ts'
-import { countOf, type OrderLine, toPack } from './units.ts'
+import { capitalized, isolated, timeText } from '../../kit/words.ts'
 import { cancellerTexts, partText } from './words.ts'
 
 type Props = { readonly order: OrderBody }
@@ -105,12 +105,9 @@ function Whereabouts({ order, line, isPacked }: LineProps) {
   )
 }
 
-export function shipmentText(order: OrderBody, shipment: OrderBody['shipments'][number]): string {
-  const { storeName, carrier, trackingNumber } = shipment
-  if (storeName !== null) return `Handed over by ${isolated(storeName)}`
-  if (order.delivery === 'pickup') return 'Collected'
-  const by = carrier === null ? 'Shipped' : `Shipped with ${isolated(carrier)}`
-  return trackingNumber === null ? by : `${by}, ${isolated(trackingNumber)}`
+export function parcelText(order: OrderBody, shipment: OrderBody['shipments'][number]): string {
+  const how = capitalized(shipmentText(order, shipment, isolated))
+  return shipment.trackingNumber ? `${how}, ${isolated(shipment.trackingNumber)}` : how
 }
 
 export function History({ order }: Props) {
@@ -125,7 +122,7 @@ export function History({ order }: Props) {
       </li>
       {shipments.map((shipment, place) => (
         <li key={`shipment ${place}`} class="stack tight">
-          <strong>{shipmentText(order, shipment)}</strong>
+          <strong>{parcelText(order, shipment)}</strong>
           {unitsText(order, shipment.lines)}
           <small class="muted">
             {timeText(shipment.shippedAt)} ·{' '}

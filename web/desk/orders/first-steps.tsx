@@ -1,10 +1,10 @@
 /** Stands in place of the open orders when there are none. A new seller learns what to do first. */
 import { Circle, CircleCheck, PackageCheck } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
+import { isAnywhereForFree } from '../../../seller/api/orders.ts'
 import { Empty } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { news, seller, session } from '../seller.ts'
-import { isAnywhereForFree } from '../shipping/draft.ts'
 
 async function progress() {
   const [items, orders, terms] = await Promise.all([
@@ -15,7 +15,7 @@ async function progress() {
   return {
     hasItems: items.items.length > 0,
     hasOrders: orders.items.length > 0,
-    hasTerms: !isAnywhereForFree(terms),
+    hasTerms: !isAnywhereForFree(terms.zones) || terms.pickup.length > 0,
   }
 }
 

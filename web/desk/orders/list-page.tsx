@@ -3,6 +3,7 @@ import { Printer, X } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import { isTooOld } from '../../../roles/api/api-problem.ts'
+import { toPack, waitingReturns } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Button, Choice, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
@@ -14,10 +15,10 @@ import { LiveBadge } from '../overview.tsx'
 import { news, seller } from '../seller.ts'
 import { LiveList } from '../stores/live-list.tsx'
 import { OrderCard, type Task, TaskDialog } from './card.tsx'
-import { shipmentText } from './facts.tsx'
+import { parcelText } from './facts.tsx'
 import { NothingToShip } from './first-steps.tsx'
 import { type Inbox, inbox, loadOlder, warnings } from './inbox.ts'
-import { needsSeller, toPack } from './units.ts'
+import { needsSeller } from './units.ts'
 
 const tabs = [
   ['open', 'To ship'],
@@ -100,7 +101,7 @@ const sections = ['Waiting for your answer', 'To pack', 'With your stores'] as c
 
 function sectionOf(order: OrderBody): (typeof sections)[number] {
   if (!needsSeller(order)) return 'With your stores'
-  const isAsked = order.isRestored || order.returns.some(({ state }) => state === 'requested')
+  const isAsked = order.isRestored || waitingReturns(order).length > 0
   return isAsked ? 'Waiting for your answer' : 'To pack'
 }
 
@@ -155,7 +156,7 @@ function EndedOrder({ order }: { readonly order: OrderBody }) {
   const { id, address, shipments, total, refunded, placedAt } = order
   const facts = [
     timeText(placedAt),
-    ...shipments.slice(-1).map((shipment) => shipmentText(order, shipment)),
+    ...shipments.slice(-1).map((shipment) => parcelText(order, shipment)),
     ...(refunded.amount > 0 ? [`${moneyText(refunded)} refunded`] : []),
   ]
   return (

@@ -1,6 +1,7 @@
 /** The dialog in which a seller refunds or declines a return. */
 import { useState } from 'preact/hooks'
 import { orderLimits } from '../../../common/orders/orders.ts'
+import { countOf, unitsBy } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Button, Choice, Field, Form } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -9,7 +10,7 @@ import { fates } from '../refund.tsx'
 import { seller } from '../seller.ts'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 import { Words } from './facts.tsx'
-import { countOf, unitsBy, worthOf } from './units.ts'
+import { worthOf } from './units.ts'
 
 export type ReturnAnswer = {
   readonly asked: OrderBody['returns'][number]

@@ -1,5 +1,6 @@
 /** The dialog in which a seller says that a parcel has left, or that the buyer has collected it. */
 import { orderLimits } from '../../../common/orders/orders.ts'
+import { countOf, openOf, shippable, toPack } from '../../../roles/api/order-progress.ts'
 import { Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { unitsText } from '../../kit/orders.tsx'
 import { stored } from '../../kit/settings.ts'
@@ -7,7 +8,6 @@ import { seller } from '../seller.ts'
 import { UnitFields, useChosenUnits } from './chosen-units.tsx'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
 import { Destination } from './facts.tsx'
-import { countOf, shippable, toPack, unitsBy } from './units.ts'
 
 const lastCarrier = stored<string>('carrier')
 
@@ -17,7 +17,7 @@ export function ShipDialog(props: DecisionProps) {
   const [own, most] = [toPack(order), shippable(order)]
   const chosen = useChosenUnits(order, { usual: toPack(props.seen).length > 0 ? own : most, most })
   const lines = chosen.units
-  const later = unitsBy(order, ({ itemId, open }) => open - countOf(itemId, lines))
+  const later = openOf(order, lines)
   const isPickup = order.delivery === 'pickup'
   const ship = (text: (name: string) => string) => {
     const parcel = { lines, carrier: text('carrier'), trackingNumber: text('trackingNumber') }

@@ -3,6 +3,7 @@ import { PackageCheck, Printer } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
+import { shippable, toPack } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { Button, Empty, Field, Notice } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
@@ -15,7 +16,6 @@ import { inbox, loadOlder } from './inbox.ts'
 import { Warnings } from './list-page.tsx'
 import { LiveOrder } from './order-page.tsx'
 import { type Sender, Slip } from './slip.tsx'
-import { shippable, toPack } from './units.ts'
 
 export function AllSlipsPage() {
   return (

@@ -1,9 +1,9 @@
 /** A packing slip: one sheet for a parcel. It has no prices, because it may be a gift. */
+import { countOf, unitsBy } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
 import { unitsText } from '../../kit/orders.tsx'
 import { counted } from '../../kit/words.ts'
 import { Destination } from './facts.tsx'
-import { countOf, unitsBy } from './units.ts'
 import './slip.css'
 
 export type Sender = { readonly name: string; readonly address: string }

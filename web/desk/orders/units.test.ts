@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
+import { shippable, toPack } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { changesOf, needsSeller, refundOf, shippable, takenFromStores, toPack } from './units.ts'
+import { changesOf, needsSeller, refundOf, takenFromStores } from './units.ts'
 
 const units = (quantity: number) => [{ itemId: '1-1', quantity }]
 const part = (state: string, quantity: number) => ({ state, lines: units(quantity) })

@@ -1,44 +1,22 @@
-/** Who has to deliver which units of an order, what cancelling refunds, and what has changed. */
+/** Which orders wait for their seller, what cancelling takes and refunds, and what has changed. */
+import {
+  acceptedOf,
+  countOf,
+  shippable,
+  toPack,
+  unitsBy,
+  waitingReturns,
+} from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
-
-export type OrderLine = OrderBody['lines'][number]
-
-export const countOf = (itemId: string, units: OrderUnits): number =>
-  units.reduce((sum, one) => sum + (one.itemId === itemId ? one.quantity : 0), 0)
-
-/** So many units of each line. Lines without any are left out. */
-export function unitsBy({ lines }: OrderBody, quantityOf: (line: OrderLine) => number): OrderUnits {
-  return lines
-    .map((line) => ({ itemId: line.itemId, quantity: quantityOf(line) }))
-    .filter(({ quantity }) => quantity > 0)
-}
-
-const acceptedOf = ({ parts }: OrderBody): OrderUnits =>
-  parts.flatMap(({ state, lines }) => (state === 'accepted' ? lines : []))
-
-export const openOf = (order: OrderBody): OrderUnits => unitsBy(order, ({ open }) => open)
-
-/** The open units that are in no part of a store. */
-export function toPack(order: OrderBody): OrderUnits {
-  const inParts = order.parts.flatMap(({ lines }) => lines)
-  return unitsBy(order, ({ itemId, open }) => open - countOf(itemId, inParts))
-}
-
-/** The seller may also ship what no store has accepted yet, if the warehouse has it. */
-export function shippable(order: OrderBody): OrderUnits {
-  return unitsBy(order, ({ itemId, open }) => open - countOf(itemId, acceptedOf(order)))
-}
 
 /** Those of `units` that a cancellation takes from a store that has accepted them. */
 export function takenFromStores(order: OrderBody, units: OrderUnits): OrderUnits {
-  return unitsBy(order, ({ itemId }) => countOf(itemId, units) - countOf(itemId, shippable(order)))
+  return unitsBy(order, ({ itemId }) => countOf(itemId, units), shippable(order))
 }
 
 /** A restored order counts even if stores have it: only its seller can say how it goes on. */
 export const needsSeller = (order: OrderBody): boolean =>
-  toPack(order).length > 0 ||
-  order.isRestored === true ||
-  order.returns.some(({ state }) => state === 'requested')
+  toPack(order).length > 0 || order.isRestored === true || waitingReturns(order).length > 0
 
 /** In minor units. */
 export const worthOf = ({ lines }: OrderBody, units: OrderUnits): number =>
@@ -57,7 +35,7 @@ const requestedOf = ({ cancellation }: OrderBody): OrderUnits => cancellation?.l
 /** The units to which something has happened between two looks at an order. */
 export function changesOf(before: OrderBody, now: OrderBody) {
   const more = (unitsOf: (order: OrderBody) => OrderUnits): OrderUnits =>
-    unitsBy(now, ({ itemId }) => countOf(itemId, unitsOf(now)) - countOf(itemId, unitsOf(before)))
+    unitsBy(now, ({ itemId }) => countOf(itemId, unitsOf(now)), unitsOf(before))
   return {
     cancelled: more((order) => unitsBy(order, ({ cancelled }) => cancelled)),
     shipped: more((order) => unitsBy(order, ({ shipped }) => shipped)),

@@ -1,6 +1,5 @@
 /** Shipping terms as the form holds them, and as the server takes them. */
 import { type Money, parseAmount } from '../../../common/money.ts'
-import { OTHER_COUNTRIES } from '../../../common/orders/shipping.ts'
 import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
 import type { ShippingRequest } from '../../../seller/api/orders.ts'
 import { amountText, exampleAmount, settings } from '../../kit/market.ts'
@@ -18,15 +17,6 @@ export type Draft = {
 }
 
 export const newZone: ZoneDraft = { countries: [], first: '', further: amountText(0), freeFrom: '' }
-
-/** So are the terms of a seller who has set none. */
-export function isAnywhereForFree({ zones, pickup }: ShippingTermsBody): boolean {
-  const isFree = zones.every(
-    ({ countries, first, further }) =>
-      countries.includes(OTHER_COUNTRIES) && first.amount + further.amount === 0,
-  )
-  return isFree && pickup.length === 0
-}
 
 export function draftOf({ zones, pickup }: ShippingTermsBody): Draft {
   return {

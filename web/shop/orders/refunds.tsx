@@ -1,20 +1,13 @@
 /** The money that has gone back to the buyer, or is on its way. */
 import type { PurchaseBody } from '../../../buyer/api.ts'
-import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
+import type { OrderBody } from '../../../roles/api/orders.ts'
 import { refundFailure } from '../../../roles/api/refunds.ts'
 import { Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { isolated, listed, timeText } from '../../kit/words.ts'
+import { type NamedLines, unitsTexts } from '../../kit/orders.tsx'
+import { listed, timeText } from '../../kit/words.ts'
 
 export type Refund = PurchaseBody['refunds'][number]
-type Named = readonly { readonly itemId: string; readonly name: string | null }[]
-
-/** `2 × Red shoe`, for each item. */
-const unitsTexts = (units: OrderUnits, lines: Named): string[] =>
-  units.map(
-    ({ itemId, quantity }) =>
-      `${quantity} × ${isolated(lines.find((line) => line.itemId === itemId)?.name ?? itemId)}`,
-  )
 
 /** The operator can refund the lines of several orders at once. That is about none of them. */
 export const isAbout = ({ lines }: Refund, order: OrderBody): boolean =>
@@ -29,7 +22,7 @@ const refundWords = {
 
 type Props = {
   readonly refunds: readonly Refund[]
-  readonly lines: Named
+  readonly lines: NamedLines
   /** An order gives the reasons itself. */
   readonly withReasons?: boolean
 }
@@ -38,7 +31,7 @@ export function Refunds({ refunds, lines, withReasons }: Props) {
   return refunds.map((refund) => {
     const { id, state, total, createdAt, postage, reason } = refund
     const { tone, verb } = refundWords[state]
-    const what = [...unitsTexts(refund.lines, lines), ...(postage ? ['the postage'] : [])]
+    const what = [...unitsTexts(lines, refund.lines), ...(postage ? ['the postage'] : [])]
     return (
       <Notice key={id} tone={tone}>
         {moneyText(total)} {verb} to your card, for {listed(what)}. {withReasons && reason}{' '}

@@ -55,6 +55,7 @@ it('says what can be collected, and that a cancellation came too late', () => {
   const order = orderWith(
     { open: 7, shipped: 2 },
     {
+      delivery: 'pickup',
       pickup: { storeId: 3, name: 'Harbour', where: '' },
       shipments: [{ ...handedOver, storeId: null, storeName: null }],
       parts: [{ id: 1, state: 'accepted', ...harbour, lines: units(3) }],

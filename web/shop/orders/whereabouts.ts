@@ -1,6 +1,13 @@
 /** Says where the units of an order are, and what the buyer has asked for. */
+import {
+  openOf,
+  shipmentText,
+  toPack,
+  unitsBy,
+  waitingReturns,
+} from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
-import { isolated } from '../../kit/words.ts'
+import { capitalized, isolated } from '../../kit/words.ts'
 
 export type Whereabouts = {
   readonly kind: 'waiting' | 'store' | 'shipped' | 'cancelled' | 'return'
@@ -12,23 +19,12 @@ export type Whereabouts = {
   readonly at?: string
 }
 
-type Line = OrderBody['lines'][number]
-
-/** The count of each line, without the units that are `taken`. */
-function unitsOf({ lines }: OrderBody, count: (line: Line) => number, taken: OrderUnits = []) {
-  return lines.flatMap((line) => {
-    const own = taken.filter(({ itemId }) => itemId === line.itemId)
-    const quantity = own.reduce((left, one) => left - one.quantity, count(line))
-    return quantity > 0 ? { itemId: line.itemId, quantity } : []
-  })
-}
-
 export const cancellable = (order: OrderBody): OrderUnits =>
-  unitsOf(order, ({ open }) => open, order.cancellation?.lines)
+  openOf(order, order.cancellation?.lines)
 
 export function returnable(order: OrderBody): OrderUnits {
-  const asked = order.returns.flatMap(({ state, lines }) => (state === 'requested' ? lines : []))
-  return unitsOf(order, ({ shipped, returned }) => shipped - returned, asked)
+  const asked = waitingReturns(order).flatMap(({ lines }) => lines)
+  return unitsBy(order, ({ shipped, returned }) => shipped - returned, asked)
 }
 
 export function whereaboutsOf(order: OrderBody): Whereabouts[] {
@@ -39,8 +35,7 @@ export function whereaboutsOf(order: OrderBody): Whereabouts[] {
       { kind: 'waiting', title: 'This partner tells nothing of its shipments', units: [], notes },
     ]
   }
-  const inStores = parts.flatMap(({ lines }) => lines)
-  const withSeller = unitsOf(order, ({ open }) => open, inStores)
+  const withSeller = toPack(order)
   const title = pickup ? `The seller brings it to ${isolated(pickup.name)}` : 'Not shipped yet'
   const waiting: Whereabouts = { kind: 'waiting', title, units: withSeller }
   return [
@@ -52,12 +47,10 @@ export function whereaboutsOf(order: OrderBody): Whereabouts[] {
   ]
 }
 
-function ofShipment(shipment: OrderBody['shipments'][number], { pickup }: OrderBody): Whereabouts {
-  const { lines: units, carrier, trackingNumber, storeName, shippedAt: at } = shipment
-  const shipped = { kind: 'shipped', units, trackingNumber, at } as const
-  if (carrier) return { ...shipped, title: `Shipped with ${isolated(carrier)}` }
-  if (storeName) return { ...shipped, title: `Handed over by ${isolated(storeName)}` }
-  return { ...shipped, title: pickup && !trackingNumber ? 'Collected' : 'Shipped' }
+function ofShipment(shipment: OrderBody['shipments'][number], order: OrderBody): Whereabouts {
+  const { lines: units, trackingNumber, shippedAt: at } = shipment
+  const title = capitalized(shipmentText(order, shipment, isolated))
+  return { kind: 'shipped', title, units, trackingNumber, at }
 }
 
 function ofPart(part: OrderBody['parts'][number], { pickup }: OrderBody): Whereabouts {
@@ -74,7 +67,7 @@ const quoted = (who: string, words: string | null): string[] =>
   words ? [`${who}: “${isolated(words)}”`] : []
 
 function ofCancellations(order: OrderBody): Whereabouts[] {
-  const units = unitsOf(order, ({ cancelled }) => cancelled)
+  const units = unitsBy(order, ({ cancelled }) => cancelled)
   const done: Whereabouts = { kind: 'cancelled', title: 'Cancelled', units }
   const earlier = units.length > 0 ? [done] : []
   if (order.cancellation === null) return earlier

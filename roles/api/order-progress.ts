@@ -1,0 +1,64 @@
+/** Where the units of an order are, and how far it is. The pages and the command lines share it. */
+import type { OrderBody, OrderUnits } from './orders.ts'
+
+export type OrderLine = OrderBody['lines'][number]
+
+export const countOf = (itemId: string, units: OrderUnits): number =>
+  units.reduce((sum, one) => sum + (one.itemId === itemId ? one.quantity : 0), 0)
+
+/** So many units of each line, without those that are `taken`. Lines without any are left out. */
+export function unitsBy(
+  { lines }: OrderBody,
+  quantityOf: (line: OrderLine) => number,
+  taken: OrderUnits = [],
+): OrderUnits {
+  return lines.flatMap((line) => {
+    const quantity = quantityOf(line) - countOf(line.itemId, taken)
+    return quantity > 0 ? { itemId: line.itemId, quantity } : []
+  })
+}
+
+export const openOf = (order: OrderBody, taken?: OrderUnits): OrderUnits =>
+  unitsBy(order, ({ open }) => open, taken)
+
+/** By stores. */
+export const acceptedOf = ({ parts }: OrderBody): OrderUnits =>
+  parts.flatMap(({ state, lines }) => (state === 'accepted' ? lines : []))
+
+/** The open units that are in no part of a store. */
+export function toPack(order: OrderBody): OrderUnits {
+  const inParts = order.parts.flatMap(({ lines }) => lines)
+  return openOf(order, inParts)
+}
+
+/** The seller may also ship what no store has accepted yet, if the warehouse has it. */
+export const shippable = (order: OrderBody): OrderUnits => openOf(order, acceptedOf(order))
+
+export const waitingReturns = ({ returns }: OrderBody): OrderBody['returns'] =>
+  returns.filter(({ state }) => state === 'requested')
+
+/** Its state, as people are told: `partly shipped`, `collected`. */
+export function progressText({ state, lines, delivery }: OrderBody): string {
+  const left = delivery === 'pickup' ? 'collected' : 'shipped'
+  const open = lines.some(({ shipped }) => shipped > 0) ? `partly ${left}` : 'open'
+  return { open, shipped: left, cancelled: 'cancelled' }[state]
+}
+
+/** What waits for an answer. */
+export function requestTexts(order: OrderBody): string[] {
+  return [
+    ...(order.cancellation?.state === 'requested' ? ['cancellation requested'] : []),
+    ...(waitingReturns(order).length > 0 ? ['return requested'] : []),
+  ]
+}
+
+/** `shipped with USPS`, without the tracking number. `quoted` gets the names that people chose. */
+export function shipmentText(
+  { delivery }: OrderBody,
+  { storeName, carrier, trackingNumber }: OrderBody['shipments'][number],
+  quoted: (name: string) => string = String,
+): string {
+  if (storeName) return `handed over by ${quoted(storeName)}`
+  if (carrier) return `shipped with ${quoted(carrier)}`
+  return delivery === 'pickup' && !trackingNumber ? 'collected' : 'shipped'
+}
