@@ -22,6 +22,13 @@ describe('orders', () => {
     expect(said).toMatch(/1 × Mug \("Bad.+\\u001b\[2J"\)\. To agree: .*orders refund-return 12 1\n/)
   })
 
+  it('suggests cancelling only the units that the buyer asks for', async () => {
+    const cancellation = { state: 'requested', by: 'buyer', reason: null, lines: oneMug }
+    const items = [{ ...order, cancellation }]
+    const { run } = await seller({ 'GET /v1/orders': { items, next: null } })
+    expect((await run('orders')).said).toMatch(/to cancel 1 × Mug\. .*orders cancel 12 2-1=1\n/)
+  })
+
   it('follows the pages up to the limit', async () => {
     const page = { items: [order], next: '/v1/orders?state=shipped&cursor=a%2Bb' }
     const { run, sent } = await seller({ 'GET /v1/orders': page })

@@ -84,10 +84,14 @@ function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
   const atStores = parts.flatMap(({ state, lines, storeName }) =>
     state === 'accepted' ? `${storeName} hands over ${unitsText(order, lines)}.` : [],
   )
-  const asked =
-    cancellation?.state === 'requested'
-      ? [`The buyer asks to cancel. If it has not left: ${typed(`orders cancel ${id}`)}`]
-      : []
+  // Without its units, the command would cancel all that is open.
+  const operands = cancellation?.lines?.map(({ itemId, quantity }) => `${itemId}=${quantity}`) ?? []
+  const asked = cancellation?.lines
+    ? [
+        `The buyer asks to cancel ${unitsText(order, cancellation.lines)}. ` +
+          `If that has not left: ${typed(`orders cancel ${id} ${operands.join(' ')}`)}`,
+      ]
+    : []
   const returns = waitingReturns(order).map(
     ({ number, lines, reason }) =>
       `The buyer wants to return ${unitsText(order, lines)} ("${reason}"). ` +
