@@ -112,6 +112,9 @@ export function deskOrderTests(visit: () => Visit): void {
     const { page, seller, buyer, smock, order } = await openDesk()
     const [bare, unwanted, sent] = [await order(), await order(anna), await order(anna)]
     await see(page, 'You may cancel this order.')
+    // The warning comes even if the first look at the cancelled order fails.
+    const limited = { status: 429, json: { code: 'RATE_LIMITED' } }
+    await page.route(`**/v1/orders/${bare}`, (route) => route.fulfill(limited), { times: 1 })
     await buyer.cancelOrder(bare)
     await seeLater(page, `The buyer has cancelled order ${bare}. Do not ship it.`)
 

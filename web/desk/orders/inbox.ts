@@ -7,6 +7,7 @@ import type { OrderQuery } from '../../../roles/api/order-client.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { sleep } from '../../kit/client-runtime.ts'
 import type { Loading } from '../../kit/loading.tsx'
+import { hasCode } from '../../kit/words.ts'
 import { news, seller, session } from '../seller.ts'
 import { needsSeller } from './units.ts'
 import { cancelledText } from './words.ts'
@@ -82,6 +83,12 @@ async function listAll(query: OrderQuery): Promise<Inbox> {
   return { orders, hasOlder: next !== null }
 }
 
+export function findOrder(id: number): Promise<OrderBody | null> {
+  return seller
+    .getOrder(id)
+    .catch((error) => (hasCode(error, 'ORDER_NOT_FOUND') ? null : Promise.reject(error)))
+}
+
 /** It includes the orders that have just ended, to tell whether they were cancelled. */
 async function load(): Promise<Inbox> {
   const lists = await Promise.all([listAll({ state: 'open' }), listAll({ returns: 'requested' })])
@@ -89,8 +96,8 @@ async function load(): Promise<Inbox> {
   const ids = new Set(orders.map(({ id }) => id))
   const gone = (loaded.value?.orders ?? []).filter(({ id }) => !ids.has(id))
   for (const { id } of gone.slice(0, WARNINGS_MAX)) {
-    // A restore may have lost it.
-    const now = await seller.getOrder(id).catch(() => undefined)
+    // A restore may have lost it. After other failures it must stay, or its warning would be lost.
+    const now = await findOrder(id)
     if (now && now.state !== 'open') orders.push(now)
   }
   return { orders, hasOlder: lists.some(({ hasOlder }) => hasOlder) }

@@ -8,10 +8,10 @@ import { Empty } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
-import { hasCode } from '../../kit/words.ts'
 import { news, seller, session } from '../seller.ts'
 import { OrderCard, type Task, TaskDialog } from './card.tsx'
 import { History } from './facts.tsx'
+import { findOrder } from './inbox.ts'
 
 type IdProps = { readonly id: string }
 
@@ -19,15 +19,10 @@ type IdProps = { readonly id: string }
 export function LiveOrder(
   props: IdProps & { readonly children: (order: OrderBody) => ComponentChildren },
 ) {
-  const order = useLoad(String(news.orders.value), () => findOrder(props.id))
+  const order = useLoad(String(news.orders.value), async () =>
+    /^[1-9]\d{0,14}$/.test(props.id) ? await session.call(() => findOrder(Number(props.id))) : null,
+  )
   return <Loaded from={order}>{(found) => (found ? props.children(found) : <NotFound />)}</Loaded>
-}
-
-async function findOrder(id: string): Promise<OrderBody | null> {
-  if (!/^[1-9]\d{0,14}$/.test(id)) return null
-  return await session
-    .call(() => seller.getOrder(Number(id)))
-    .catch((error) => (hasCode(error, 'ORDER_NOT_FOUND') ? null : Promise.reject(error)))
 }
 
 export function OrderPage({ id }: IdProps) {
