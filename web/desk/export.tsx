@@ -5,7 +5,7 @@ import { toast, toastProblem } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { serverInUse, settings } from '../kit/market.ts'
 import { counted } from '../kit/words.ts'
-import { loadOwnItems } from './import-run.ts'
+import { loadOwnItems } from './import/run.ts'
 import { loadFormats } from './load-formats.ts'
 
 /** A browser may ask where to save the file before it reads it. */

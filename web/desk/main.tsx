@@ -2,7 +2,7 @@
 import { FileUp, Globe, Package, ReceiptText, Store, Truck } from 'lucide-preact'
 import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
-import { ImportPage, useDroppedFiles } from './import.tsx'
+import { ImportPage, useDroppedFiles } from './import/page.tsx'
 import { EditItemPage } from './item/edit-page.tsx'
 import { NewItemPage } from './item/new-page.tsx'
 import { ItemsPage } from './items.tsx'

@@ -1,13 +1,13 @@
 /** Reads a catalogue file with the reader of the command line. */
-import { itemLimits } from '../../common/listings.ts'
+import { itemLimits } from '../../../common/listings.ts'
 import {
   type Catalogue,
   type Column,
   MissingColumns,
   type ReadOptions,
-} from '../../seller/import/read/catalogue.ts'
-import { settings } from '../kit/market.ts'
-import { loadFormats } from './load-formats.ts'
+} from '../../../seller/import/read/catalogue.ts'
+import { settings } from '../../kit/market.ts'
+import { loadFormats } from '../load-formats.ts'
 
 /** What the seller can say about how a file is read. */
 export type Reading = Pick<ReadOptions, 'map' | 'sheet' | 'decimalMark'>

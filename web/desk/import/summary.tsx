@@ -1,12 +1,12 @@
 /** What an import will do, or has done, in the words of the command line. */
-import { variantName } from '../../common/listings.ts'
-import type { NewItem } from '../../seller/import/plan/types.ts'
-import type { Problem } from '../../seller/import/read/catalogue.ts'
-import type { Outcome } from '../../seller/import/run.ts'
-import { type Finding, problemsToShow, sectionsOf } from '../../seller/import/summary.ts'
-import { Notice } from '../kit/components.tsx'
-import { categoryName, moneyText } from '../kit/market.ts'
-import { counted } from '../kit/words.ts'
+import { variantName } from '../../../common/listings.ts'
+import type { NewItem } from '../../../seller/import/plan/types.ts'
+import type { Problem } from '../../../seller/import/read/catalogue.ts'
+import type { Outcome } from '../../../seller/import/run.ts'
+import { type Finding, problemsToShow, sectionsOf } from '../../../seller/import/summary.ts'
+import { Notice } from '../../kit/components.tsx'
+import { categoryName, moneyText } from '../../kit/market.ts'
+import { counted } from '../../kit/words.ts'
 
 export function Problems({ problems }: { readonly problems: readonly Problem[] }) {
   if (problems.length === 0) return null

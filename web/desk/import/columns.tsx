@@ -1,7 +1,7 @@
 /** The mapping step of an import: which column of the file is which field. */
 import { useState } from 'preact/hooks'
-import { type Column, mappableFields } from '../../seller/import/read/catalogue.ts'
-import { Select } from '../kit/components.tsx'
+import { type Column, mappableFields } from '../../../seller/import/read/catalogue.ts'
+import { Select } from '../../kit/components.tsx'
 import type { Reading } from './check-file.ts'
 
 type Props = {

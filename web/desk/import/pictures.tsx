@@ -1,10 +1,10 @@
 /** The pictures of an import. A page may not load addresses, so the seller chooses the files. */
-import { groupBy } from '../../common/group-by.ts'
-import { countToLoad, type LoadPicture, NoPicture } from '../../seller/import/pictures/send.ts'
-import type { Gallery } from '../../seller/import/plan/types.ts'
-import { Field } from '../kit/components.tsx'
-import { counted, isolated } from '../kit/words.ts'
-import { shrink } from './pictures.tsx'
+import { groupBy } from '../../../common/group-by.ts'
+import { countToLoad, type LoadPicture, NoPicture } from '../../../seller/import/pictures/send.ts'
+import type { Gallery } from '../../../seller/import/plan/types.ts'
+import { Field } from '../../kit/components.tsx'
+import { counted, isolated } from '../../kit/words.ts'
+import { shrink } from '../pictures.tsx'
 
 export type PictureFiles = { readonly has: (source: string) => boolean; readonly load: LoadPicture }
 

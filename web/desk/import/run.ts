@@ -1,16 +1,16 @@
 /** Carries out an import at the desk, remembers what it has put up, and takes that back. */
 import { signal } from '@preact/signals'
-import { parseItemId } from '../../common/ids.ts'
-import type { CatalogueItem as OwnItem, SellerClient } from '../../seller/api.ts'
-import { sendPictures } from '../../seller/import/pictures/send.ts'
-import type { Plan } from '../../seller/import/plan/types.ts'
-import type { Catalogue } from '../../seller/import/read/catalogue.ts'
-import { ImportRun, listOwnItems, type Outcome } from '../../seller/import/run.ts'
-import { batchLimits } from '../../roles/api/batch-limits.ts'
-import { stored } from '../kit/settings.ts'
-import { counted } from '../kit/words.ts'
-import type { PictureFiles } from './import-pictures.tsx'
-import { news, seller, session } from './seller.ts'
+import { parseItemId } from '../../../common/ids.ts'
+import type { CatalogueItem as OwnItem, SellerClient } from '../../../seller/api.ts'
+import { sendPictures } from '../../../seller/import/pictures/send.ts'
+import type { Plan } from '../../../seller/import/plan/types.ts'
+import type { Catalogue } from '../../../seller/import/read/catalogue.ts'
+import { ImportRun, listOwnItems, type Outcome } from '../../../seller/import/run.ts'
+import { batchLimits } from '../../../roles/api/batch-limits.ts'
+import { stored } from '../../kit/settings.ts'
+import { counted } from '../../kit/words.ts'
+import type { PictureFiles } from './pictures.tsx'
+import { news, seller, session } from '../seller.ts'
 
 export type Import = {
   readonly fileName: string
