@@ -54,7 +54,7 @@ export const order = z
       ...place,
       country: line.meta(countryAbout),
     }),
-    shippingAddress: shippingAddress.nullish(),
+    shippingAddress: shippingAddress.optional(),
     shippingMethod: anything('The sellers see it. It does not change the postage.', 'Express'),
     clientCard: anything('Premium, Basic or None: the tier, if the operator allows it.', 'None'),
     termsAccepted: accepted.meta({ examples: [true] }),
