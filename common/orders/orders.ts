@@ -59,3 +59,18 @@ export function parseOrderRefundId(
   const [, orderId, number] = /^order-(\d+)-(\d+)$/.exec(id) ?? []
   return orderId === undefined ? undefined : { orderId: Number(orderId), number: Number(number) }
 }
+
+/** None looks or sounds like another, and without vowels they spell no word. */
+const PICKUP_SIGNS = '2345679CFHJKLMQRWXY'
+
+/**
+ * What a buyer says when collecting, so that nobody gets another order by mistake. No secret.
+ * Buyers keep it and tills work it out on their own, so it must never change.
+ */
+export function pickupCode(purchaseId: string): string {
+  // FNV-1a, because a browser has no synchronous hash.
+  let hash = 0x811c9dc5
+  for (const sign of purchaseId) hash = Math.imul(hash ^ sign.charCodeAt(0), 0x01000193) >>> 0
+  const base = PICKUP_SIGNS.length
+  return [3, 2, 1, 0].map((at) => PICKUP_SIGNS[Math.floor(hash / base ** at) % base]).join('')
+}
