@@ -133,6 +133,8 @@ export type TillOrder = Part & {
   readonly delivery?: 'shipping' | 'pickup' | 'none' | undefined
   /** The buyer wants to cancel its units. The till agrees by giving it up. */
   readonly cancelRequest?: 'all' | 'some' | undefined
+  /** Of a pickup: what its buyer must still get, but not from this store. */
+  readonly fromSeller?: readonly OrderLine[] | undefined
 }
 
 /** Where an accepted order goes. It is never part of the news, which tills keep for long. */

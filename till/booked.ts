@@ -21,6 +21,8 @@ export type Notes = {
   readonly counts?: readonly Units[]
   /** In one entry with its sale, so that no crash can part them. */
   readonly file?: FileRun
+  /** In an answer to a later part of an order: the number that its buyer knows. */
+  readonly orderId?: number
 }
 
 export type Booked = Report & { readonly notes?: Notes }

@@ -57,6 +57,8 @@ type Facts = Pick<TillNews, 'name' | 'epoch' | 'position' | 'lastReport' | 'coun
   readonly latestMs: number
   /** By item id: the names of what the store had before the latest restore, and not after it. */
   readonly lostNames: Readonly<Record<string, string>>
+  /** By item id: the receipt whose void has made the marketplace ask for a count. */
+  readonly voidsInDoubt: Readonly<Record<string, number>>
 }
 
 /**
@@ -107,6 +109,7 @@ export class Books {
     clockAheadMs: 0,
     latestMs: 0,
     lostNames: {},
+    voidsInDoubt: {},
   }
   /** The reports that are not taken yet, oldest first. */
   pending: Booked[] = []
@@ -203,12 +206,26 @@ export class Books {
 
     const { name, epoch, position, lastReport, countRound, orders, isWhole } = news
     if (epoch !== this.facts.epoch) this.#noteLost(news.shelves)
+    this.#noteDoubts(answered, news)
     // During an upgrade, some replicas tell no codes. The known ones stay.
     const told = news.shelves.map((shelf) => ({ ...this.#shelves.get(shelf.itemId), ...shelf }))
     if (isWhole) this.#shelves.clear()
     for (const shelf of told) this.#shelves.set(shelf.itemId, shelf)
     this.#note({ name, epoch, position, lastReport, countRound, orders })
     this.#note({ lastNumber: Math.max(lastNumber, lastReport) })
+  }
+
+  /** A new round of counting has other causes, and is for all shelves. */
+  #noteDoubts(answered: readonly Booked[], { shelves, countRound }: TillNews): void {
+    const voids = answered.filter(({ kind }) => kind === 'void')
+    const voidsInDoubt = countRound === this.facts.countRound ? { ...this.facts.voidsInDoubt } : {}
+    for (const { itemId, countRound: counted } of shelves) {
+      const cause = voids.find(({ lines }) => lines.some((line) => line.itemId === itemId))
+      const wasCounted = this.#shelves.get(itemId)?.countRound === countRound
+      if (counted >= countRound) delete voidsInDoubt[itemId]
+      else if (wasCounted && cause?.receipt) voidsInDoubt[itemId] = cause.receipt.number
+    }
+    this.#note({ voidsInDoubt })
   }
 
   /** Only the till still knows what it has sold under these ids. */

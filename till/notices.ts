@@ -9,14 +9,18 @@ export type Notice = {
   readonly order: Part
   /**
    * `buyer`: the till has agreed to a cancellation. `seller`: an accepted order was cancelled or
-   * refunded. `withdrawn`: the news does not say why, as for an offer or after a restore.
+   * refunded. `unaccepted`: an offer has ended. `withdrawn`: the news does not say why, as when
+   * the till has accepted too late, or after a restore.
    */
-  readonly cause: 'buyer' | 'seller' | 'withdrawn'
+  readonly cause: 'buyer' | 'seller' | 'unaccepted' | 'withdrawn'
   /** The units that stay in the store. */
   readonly lines: readonly OrderLine[]
   /** The buyer still gets some units of it. */
   readonly isPartial?: true
 }
+
+/** Nobody has taken the units of a mere offer from their shelf. */
+export const isToPutBack = ({ cause }: Notice): boolean => cause !== 'unaccepted'
 
 const NOTICES_KEPT = 50
 
@@ -46,22 +50,30 @@ export function lossesOf(
     })
     if (lines.length === 0) return []
     const isSure = order.state === 'accepted' && !order.isRestored && !isRestored
-    const notice = noticeAbout(order, isSure ? 'seller' : 'withdrawn')
+    const isMereOffer = order.state === 'offered' && !order.isAccepting
+    const notice = noticeAbout(order, isSure ? 'seller' : isMereOffer ? 'unaccepted' : 'withdrawn')
     return { ...notice, lines, ...(now && { isPartial: true as const }) }
   })
 }
 
 /** `nameOf`: what a page or a terminal makes of the name of an item. */
+export const unitsText = (lines: readonly OrderLine[], nameOf: (name: string) => string): string =>
+  lines.map(({ quantity, name }) => `${quantity} × ${nameOf(name)}`).join('; ')
+
 export function noticeText(
   { order, cause, lines, isPartial }: Notice,
   nameOf: (name: string) => string,
 ): string {
   const named = `${isPartial ? 'units of ' : ''}order ${orderNumber(order)}`
+  const units = unitsText(lines, nameOf)
+  if (cause === 'unaccepted') {
+    const ended = isPartial ? `no longer includes ${units}` : 'has ended before you accepted it'
+    return `The offer of order ${orderNumber(order)} ${ended}. There is nothing to put back.`
+  }
   const happened = {
     buyer: `The buyer has cancelled ${named}.${isPartial ? ' The rest is offered anew.' : ''}`,
     seller: `The seller has cancelled ${named}.`,
     withdrawn: `This store has lost ${named}: cancelled, shipped by the seller or passed on.`,
   }[cause]
-  const units = lines.map(({ quantity, name }) => `${quantity} × ${nameOf(name)}`).join('; ')
   return `${happened} Do not hand over, but put back: ${units}.`
 }

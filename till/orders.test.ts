@@ -1,6 +1,7 @@
 import { appendFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
+import { pickupCode } from '../common/orders/orders.ts'
 import type { TillOrder } from '../common/stores.ts'
 import { folderForEach } from '../platform/testing/temporary-folder.ts'
 import { openTill } from './connect.ts'
@@ -81,7 +82,7 @@ describe('the address of an order', () => {
 
   it.each<[TillOrder, string]>([
     [offered, 'follows once it is accepted'],
-    [{ ...accepted, delivery: 'pickup' }, 'asks for order 12.'],
+    [{ ...accepted, delivery: 'pickup' }, `asks for order 12 with the code ${pickupCode('p1')}.`],
     [{ ...accepted, delivery: undefined }, 'It has no address.'],
   ])('is not kept for other orders (%#)', (order, text) => {
     tillWith(order)
@@ -136,6 +137,28 @@ describe('the cashier', () => {
     expect(told()).toEqual([])
     answerWith(till, { orders: [offered] })
     answerWith(till)
-    expect(told()).toEqual([expect.stringContaining('shipped by the seller or passed on')])
+    expect(told()).toEqual([
+      'The offer of order 12 (part 15) has ended before you accepted it. There is nothing to put back.',
+    ])
+  })
+
+  it('who has accepted too late is told to put the units back', () => {
+    const till = tillWith(offered)
+    till.answer('accept', offered)
+    answerWith(till)
+    expect(told()).toEqual([expect.stringContaining('passed on. Do not hand over, but put back')])
+  })
+
+  it.each([
+    ['hand-over', 'handed over'],
+    ['refuse', 'refused'],
+  ] as const)('is reminded of an earlier %s, by either number', (action, done) => {
+    const till = tillWith(accepted)
+    till.answer(action, accepted)
+    const reminder = `This till has already ${done} order 12 (part 15).`
+    expect(() => till.answer('hand-over', { id: 15 })).toThrow(reminder)
+    answerWith(till)
+    expect(() => till.answer('hand-over', { id: 12 })).toThrow(reminder)
+    expect(() => till.answer('hand-over', { id: 13 })).toThrow('has no order 13')
   })
 })

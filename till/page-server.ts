@@ -15,7 +15,7 @@ import * as field from '../roles/api/fields.ts'
 import { tokenHash } from '../roles/server/sessions.ts'
 import type { OpenTill } from './connect.ts'
 import { findSale } from './returns.ts'
-import { receiptsOf, shelvesOf, statusOf, type TillView } from './view.ts'
+import { countReason, receiptsOf, shelvesOf, statusOf, type TillView } from './view.ts'
 
 const RECEIPTS_SHOWN = 20
 
@@ -58,6 +58,7 @@ function serveView(routes: Express, { till, orders: ordersNow, warnings }: OpenT
       const view: TillView = {
         version,
         status,
+        countReason: countReason(books),
         shelves: shelvesOf(books),
         orders,
         receipts: receiptsOf(books, RECEIPTS_SHOWN),

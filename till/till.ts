@@ -3,10 +3,8 @@
  * method returns. Nothing here waits for the network: link.ts sends the reports later.
  */
 import { randomBytes } from 'node:crypto'
-import { AppError } from '../common/errors.ts'
 import { QUANTITY_MAX } from '../common/money.ts'
 import {
-  orderNumber,
   storeLimits,
   type TillAnswer,
   type TillRequest,
@@ -17,6 +15,7 @@ import { asSent, asSentBeforeUpgrade, type Booked, type Draft } from './booked.t
 import type { Books, Connection, Entry } from './books.ts'
 import type { FloorOrder } from './floor.ts'
 import { lossesOf, type Notice, noticeAbout, withNotices } from './notices.ts'
+import { noOrder, requireAccepted } from './order-refusals.ts'
 import { returnOf } from './returns.ts'
 import { addedUp, countOf, givingUp, type SaleOptions, saleOf } from './sales.ts'
 import { type Receipt, receiptOf } from './view.ts'
@@ -108,7 +107,9 @@ export class Till {
       if (action === 'hand-over') requireAccepted(order)
       const handed = action === 'hand-over' ? order.lines : []
       const lines = handed.map(({ itemId, quantity }) => ({ itemId, quantity }))
-      return this.#reports(books, { kind: action, lines, order: { id, offer: order.offer } })
+      const { orderId = id } = order
+      const draft = { kind: action, lines, order: { id, offer: order.offer } }
+      return this.#reports(books, orderId === id ? draft : { ...draft, notes: { orderId } })
     })
     return order as FloorOrder
   }
@@ -245,22 +246,4 @@ const requestedIn = ({ floor }: Books): FloorOrder[] =>
 function noting(added: readonly Notice[], { facts }: Books): Entry[] {
   if (added.length === 0) return []
   return [{ type: 'facts', facts: { notices: withNotices(facts.notices, added) } }]
-}
-
-function noOrder(id: number, { facts }: Books): AppError {
-  const lost = facts.notices.findLast(({ order }) => order.id === id || order.orderId === id)
-  const message = lost
-    ? `This store no longer has order ${orderNumber(lost.order)} as you have seen it.`
-    : `This store has no order ${id}. It may be handed over, refunded or passed on.`
-  return new AppError('ORDER_NOT_FOUND', { message })
-}
-
-/** Until the marketplace has confirmed it, another store may have the order by now. */
-function requireAccepted(order: FloorOrder): void {
-  if (order.state === 'accepted') return
-  const id = orderNumber(order)
-  const message = order.isAccepting
-    ? `The marketplace has not confirmed order ${id} yet. Hand it over when the till is online.`
-    : `Accept order ${id} first.`
-  throw new AppError('ILLEGAL_TRANSITION', { message })
 }

@@ -1,6 +1,7 @@
 /** The books of a till as people see them, at the prompt and on the page. */
 import { type Money, unitsIn } from '../common/money.ts'
 import { type Address, addressLines } from '../common/orders/address.ts'
+import { pickupCode } from '../common/orders/orders.ts'
 import {
   mustCount,
   type OrderLine,
@@ -12,7 +13,7 @@ import {
 } from '../common/stores.ts'
 import type { Books } from './books.ts'
 import type { FloorOrder } from './floor.ts'
-import type { Notice } from './notices.ts'
+import { type Notice, unitsText } from './notices.ts'
 
 export type Receipt = Pick<Report, 'number' | 'id' | 'atMs'> & {
   readonly lines: readonly (OrderLine & {
@@ -57,7 +58,10 @@ export const isNew = ({ state, isAccepting }: FloorOrder): boolean =>
 /** To whom an order goes: a heading, and the lines below it. */
 export function destinationOf(order: ShownOrder): readonly [string, ...string[]] {
   const { id, orderId = id, state, delivery, address, contact, shippingMethod } = order
-  if (delivery === 'pickup') return [`The buyer collects it, and asks for order ${orderId}.`]
+  if (delivery === 'pickup') {
+    const code = pickupCode(order.purchaseId)
+    return [`The buyer collects it, and asks for order ${orderId} with the code ${code}.`]
+  }
   if (delivery !== 'shipping') return ['It has no address. Ask the seller where it goes.']
   if (state === 'offered') return ['To be shipped. The address follows once it is accepted.']
   if (address === null) return ['To be shipped. The marketplace has not sent the address yet.']
@@ -67,6 +71,29 @@ export function destinationOf(order: ShownOrder): readonly [string, ...string[]]
     ...(contact ? [`Contact: ${contact}`] : []),
     ...(shippingMethod ? [`Shipping method: ${shippingMethod}`] : []),
   ]
+}
+
+/** So that no buyer leaves with a part of an order. `nameOf`: as for noticeText(). */
+export function restText(
+  { fromSeller = [] }: FloorOrder,
+  nameOf: (name: string) => string,
+): string | undefined {
+  if (fromSeller.length === 0) return undefined
+  const units = unitsText(fromSeller, nameOf)
+  return `Tell the buyer: more of this order comes from the seller, who marks it collected: ${units}.`
+}
+
+/** Why the cashier is asked to count. */
+export function countReason({ facts, floor }: Books): string {
+  const due = [...floor.shelves.values()].filter((one) => mustCount(one, facts.countRound))
+  const [first] = due
+  if (first === undefined || due.some(({ itemId }) => !(itemId in facts.voidsInDoubt))) {
+    return 'The stock in the books may be wrong: reports were lost, or units moved during a count.'
+  }
+  return (
+    `The void of receipt ${facts.voidsInDoubt[first.itemId]} may have left the stock wrong: ` +
+    'since that sale, units were sold beyond the books, or handed over for a cancelled order.'
+  )
 }
 
 export type Status = {
@@ -92,6 +119,7 @@ export type TillView = {
   /** Differs whenever something else here does. */
   readonly version: string
   readonly status: Status
+  readonly countReason: string
   readonly shelves: readonly Shelf[]
   readonly orders: readonly ShownOrder[]
   readonly receipts: readonly Receipt[]

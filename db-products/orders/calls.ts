@@ -17,7 +17,7 @@ import {
 import { askOwner, cancelForBuyer, cancelNow } from './cancel.ts'
 import { orderReply, type OrderView, viewOf } from './messages.ts'
 import { sendable, sendUnits, withParts } from './parts.ts'
-import { openOf, putOrder, withShipment } from './rows.ts'
+import { notePickupChanged, openOf, putOrder, withShipment } from './rows.ts'
 import type { SellerOrderRow } from './tables.ts'
 import { minus } from './units.ts'
 
@@ -84,6 +84,7 @@ async function shipOrder(
   }
   await sendUnits(placed, lines, tables)
   const sent = { lines, carrier, trackingNumber, store: null, atMs: groupTimeMs }
+  await notePickupChanged(order, tables)
   return await viewOf(putOrder(withShipment(order, sent), tables), tables)
 }
 

@@ -10,6 +10,7 @@ import { partnerOfReservation } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { cancelUnits } from '../consortium/trades.ts'
 import { countInSale } from '../sales/restock.ts'
+import { updateStore } from '../stores/units.ts'
 import {
   type Cancellation,
   type OrderRefund,
@@ -67,6 +68,11 @@ export async function notePartMoved(
   putOrder(await orderAt(order_id, tables), tables)
 }
 
+/** The till of a pickup shows what else the buyer gets, so it needs news when that changes. */
+export async function notePickupChanged({ pickup }: SellerOrderRow, tables: TableSession) {
+  if (pickup !== null) await updateStore(pickup.storeId, () => ({}), tables)
+}
+
 /**
  * Like putOrder(), after withRefund(). The buyer of a partner gets the money from that partner. So
  * there is nothing to wait for here: the refund is counted at once, and lowers the trade.
@@ -76,6 +82,7 @@ export async function putOwing(
   tables: TableSession,
 ): Promise<SellerOrderRow> {
   const { purchase_id, refunds } = order
+  await notePickupChanged(order, tables)
   if (refunds.length === 0 || partnerOfReservation(purchase_id) === undefined) {
     return putOrder(order, tables)
   }

@@ -10,13 +10,30 @@ const part: StoreOrderRow = {
 
 function asking(serial: number, quantity: number): Whole {
   const cancel_request = { lines: [{ serial, quantity }], reason: '' }
-  return { id: 12, address_id: 'a1', pickup: null, is_restored: false, cancel_request }
+  return { id: 12, lines: [], address_id: 'a1', pickup: null, is_restored: false, cancel_request }
 }
 
 it('a till is asked to cancel only if giving up its part would grant something', () => {
-  expect(showOffer(part, asking(1, 3)).cancelRequest).toBe('all')
-  expect(showOffer(part, asking(1, 1)).cancelRequest).toBe('some')
-  expect(showOffer(part, asking(2, 1)).cancelRequest).toBeUndefined()
-  expect(showOffer({ ...part, state: 'offered' }, asking(1, 1)).cancelRequest).toBeUndefined()
-  expect(showOffer(part, { ...asking(1, 1), is_restored: true }).cancelRequest).toBeUndefined()
+  expect(showOffer(part, asking(1, 3), []).cancelRequest).toBe('all')
+  expect(showOffer(part, asking(1, 1), []).cancelRequest).toBe('some')
+  expect(showOffer(part, asking(2, 1), []).cancelRequest).toBeUndefined()
+  expect(showOffer({ ...part, state: 'offered' }, asking(1, 1), []).cancelRequest).toBeUndefined()
+  expect(showOffer(part, { ...asking(1, 1), is_restored: true }, []).cancelRequest).toBeUndefined()
+})
+
+it('a till hears what the buyer of a pickup gets from elsewhere', () => {
+  const line = { category: 2, sku: '', price: 1, sale: 1, cancelled: 0, returned: 0, refunded: 0 }
+  const lines = [
+    { ...line, serial: 1, name: 'Lamp', quantity: 5, shipped: 1 },
+    { ...line, serial: 2, name: 'Mug', quantity: 1, shipped: 0 },
+  ]
+  const shipped = { ...asking(1, 1), lines }
+  const whole = { ...shipped, pickup: { storeId: 3, name: 'Main Street', where: '' } }
+  const mug = { itemId: '2-2', name: 'Mug', quantity: 1 }
+  expect(showOffer(part, whole, [part, { ...part, id: 16, order_id: 16 }]).fromSeller).toEqual([
+    { itemId: '2-1', name: 'Lamp', quantity: 2 },
+    mug,
+  ])
+  expect(showOffer(part, whole, [part, { ...part, id: 16 }]).fromSeller).toEqual([mug])
+  expect(showOffer(part, shipped, [part]).fromSeller).toBeUndefined()
 })

@@ -4,6 +4,7 @@
  */
 import { itemId } from '../../common/ids.ts'
 import { unitsIn } from '../../common/money.ts'
+import { openUnits } from '../../common/orders/orders.ts'
 import type {
   OrderLine,
   ReceiptBody,
@@ -16,7 +17,7 @@ import type {
 import type { JsonList__Output, JsonReply__Output } from '../gen/index.ts'
 import type { ItemRow } from '../items/tables.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
-import { atMost } from '../orders/units.ts'
+import { atMost, countOf } from '../orders/units.ts'
 import { isOnline } from './routing.ts'
 import {
   isRestored,
@@ -132,21 +133,40 @@ const NEVER_MS = Date.UTC(9999, 11, 31)
 /** What a till needs of the order that it has a part of. */
 export type Whole = Pick<
   SellerOrderRow,
-  'id' | 'address_id' | 'pickup' | 'cancel_request' | 'is_restored'
+  'id' | 'lines' | 'address_id' | 'pickup' | 'cancel_request' | 'is_restored'
 >
 
-function showWhole({ state, lines }: StoreOrderRow, whole: Whole): Partial<TillOrder> {
+/** The open units of an order that none of these parts has. */
+function restOf({ id, lines }: Whole, parts: readonly StoreOrderRow[]): OrderLine[] {
+  const here = parts.flatMap((part) => (part.order_id === id ? part.lines : []))
+  return lines
+    .map((line) => showLine({ ...line, quantity: openUnits(line) - countOf(line.serial, here) }))
+    .filter(({ quantity }) => quantity > 0)
+}
+
+function showWhole(
+  { state, lines }: StoreOrderRow,
+  whole: Whole,
+  atStore: readonly StoreOrderRow[],
+): Partial<TillOrder> {
   // After a restore, giving it up would grant nothing (orders/cancel.ts), and it would come back.
   const wanted = state === 'accepted' && !whole.is_restored ? whole.cancel_request?.lines : []
   const units = unitsIn(atMost(lines, wanted ?? []))
+  const fromSeller = whole.pickup ? restOf(whole, atStore) : []
   return {
     orderId: whole.id,
     delivery: whole.pickup ? 'pickup' : whole.address_id ? 'shipping' : 'none',
     ...(units > 0 && { cancelRequest: units < unitsIn(lines) ? 'some' : 'all' }),
+    ...(fromSeller.length > 0 && { fromSeller }),
   }
 }
 
-export function showOffer(order: StoreOrderRow, whole: Whole | undefined): TillOrder {
+/** `atStore`: all parts that its store has. */
+export function showOffer(
+  order: StoreOrderRow,
+  whole: Whole | undefined,
+  atStore: readonly StoreOrderRow[],
+): TillOrder {
   const { id, offer, due_at_ms } = order
   return {
     id,
@@ -156,7 +176,7 @@ export function showOffer(order: StoreOrderRow, whole: Whole | undefined): TillO
     lines: order.lines.map(showLine),
     answerBy: order.state === 'accepted' ? null : timeOf(due_at_ms ?? NEVER_MS),
     ...(isRestored(order) && { isRestored: true }),
-    ...(whole && showWhole(order, whole)),
+    ...(whole && showWhole(order, whole, atStore)),
   }
 }
 

@@ -15,7 +15,14 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { cancelUnits } from '../consortium/trades.ts'
 import { items } from '../items/tables.ts'
-import { noteCancellation, notePartMoved, orderAt, putOrder, withShipment } from '../orders/rows.ts'
+import {
+  noteCancellation,
+  notePartMoved,
+  notePickupChanged,
+  orderAt,
+  putOrder,
+  withShipment,
+} from '../orders/rows.ts'
 import { unitsBy } from '../orders/units.ts'
 import { saleAt } from '../sales/restock.ts'
 import { type SaleRow, sales } from '../sales/tables.ts'
@@ -239,7 +246,8 @@ export async function putDelivered(
   const store = id === null ? null : { id, name: (await storeAt(id, tables)).name }
   const lines = unitsBy(part.lines, ({ quantity }) => quantity)
   const shipment = { lines, carrier: '', trackingNumber: '', store, atMs: groupTimeMs }
-  putOrder(withShipment(await orderAt(part.order_id, tables), shipment), tables)
+  const order = putOrder(withShipment(await orderAt(part.order_id, tables), shipment), tables)
+  await notePickupChanged(order, tables)
 }
 
 /** Every other command waits while orders are routed. So one command routes only so many lines. */

@@ -137,7 +137,7 @@ const newsSql = `
        AND ($2 > 0 OR NOT item.is_removed OR own + online + promised > 0)) AS changed,
     parts.open,
     (SELECT coalesce(jsonb_agg(whole), '[]') FROM (
-       SELECT id, address_id, pickup, cancel_request, is_restored
+       SELECT id, lines, address_id, pickup, cancel_request, is_restored
        FROM state.seller_orders WHERE id = ANY (parts.order_ids)
      ) AS whole) AS wholes
   FROM state.stores AS store
@@ -168,7 +168,7 @@ async function readNews(
     countRound: now.count_round,
     isWhole: since === 0,
     shelves: now.changed.map((shelf) => showShelf(shelf, currency)),
-    orders: now.open.map((part) => showOffer(part, wholeOf(part, now))),
+    orders: now.open.map((part) => showOffer(part, wholeOf(part, now), now.open)),
   }
 }
 

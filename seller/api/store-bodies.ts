@@ -232,6 +232,10 @@ export const tillAnswer = z.object({
             .enum(['all', 'some'])
             .meta({ description: 'The buyer wants to cancel its units. `give-up` agrees.' })
             .optional(),
+          fromSeller: z
+            .array(orderLine)
+            .meta({ description: 'Of a pickup: what its buyer still gets from the seller.' })
+            .optional(),
         }),
       ),
     })

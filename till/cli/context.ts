@@ -6,7 +6,8 @@ import { oneLine, styled } from '../../platform/terminal/style.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { CliEnvironment } from '../../roles/cli/run.ts'
 import type { OpenTill } from '../connect.ts'
-import { counted, lostSales, type Status, statusOf } from '../view.ts'
+import { isToPutBack } from '../notices.ts'
+import { counted, countReason, lostSales, type Status, statusOf } from '../view.ts'
 
 export type Context = Pick<CliEnvironment, 'locate'> & {
   readonly storeId: number
@@ -87,7 +88,7 @@ export function sayTasks(context: Context): void {
   }
   if (itemsToCount > 0) {
     const todo = `Please count ${counted(itemsToCount, 'item')}: ${context.typed('count')}`
-    say(`The stock in the books may be wrong. ${todo}`)
+    say(`${countReason(context.open().till.books)} ${todo}`)
   }
 }
 
@@ -102,11 +103,12 @@ export function promptText({
   warnings,
 }: Status) {
   const troubles = [...new Set(warnings.map(({ code }) => code.split('-')[0]))].join(' and ')
+  const toPutBack = notices.filter(isToPutBack).length
   const parts = [
     `${styled('stderr', 'bold', `till ${storeId}`)} ${name}`,
     styled('stderr', isOnline ? 'green' : 'red', text),
     ...(offers > 0 ? [styled('stderr', 'bold', counted(offers, 'offer'))] : []),
-    ...(notices.length > 0 ? [styled('stderr', 'red', `${notices.length} to put back`)] : []),
+    ...(toPutBack > 0 ? [styled('stderr', 'red', `${toPutBack} to put back`)] : []),
     ...(itemsToCount > 0 ? [`${itemsToCount} to count`] : []),
     ...(troubles === '' ? [] : [styled('stderr', 'red', `check the ${troubles}`)]),
   ]

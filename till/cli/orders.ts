@@ -1,6 +1,7 @@
 /** The commands for online orders, and what the cashier is told about them unasked. */
 import type { Command } from 'commander'
 import { AppError } from '../../common/errors.ts'
+import { pickupCode } from '../../common/orders/orders.ts'
 import { orderNumber } from '../../common/stores.ts'
 import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
@@ -9,9 +10,16 @@ import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult, printTable, say, shownTime } from '../../roles/cli/output.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
 import type { FloorOrder } from '../floor.ts'
-import { noticeText } from '../notices.ts'
+import { isToPutBack, noticeText } from '../notices.ts'
 import type { OrderAction } from '../till.ts'
-import { counted, destinationOf, isNew, restoredWarning, type ShownOrder } from '../view.ts'
+import {
+  counted,
+  destinationOf,
+  isNew,
+  restoredWarning,
+  restText,
+  type ShownOrder,
+} from '../view.ts'
 import { type Context, catchUp, linesText, refresh, sayNeeds } from './context.ts'
 
 function orderState({ isAccepting, answerBy, isRestored }: FloorOrder): string {
@@ -27,8 +35,10 @@ const orderColumns: readonly Column<FloorOrder>[] = [
   { title: 'purchase', value: ({ purchaseId }) => purchaseId, mayDrop: true },
 ]
 
+const restLines = (order: FloorOrder): string[] => [restText(order, oneLine) ?? []].flat()
+
 const destinationText = (order: ShownOrder): string =>
-  destinationOf(order).map(oneLine).join('\n  ')
+  [...destinationOf(order).map(oneLine), ...restLines(order)].join('\n  ')
 
 const actions: Readonly<Record<OrderAction, string>> = {
   accept: 'say that this store will deliver an order',
@@ -91,8 +101,14 @@ async function answer(action: OrderAction, number: number, context: Context): Pr
   const name = `Order ${orderNumber(order)}`
   if (action === 'accept') printAccepted(order, context)
   else if (action === 'refuse') printResult(context, order, `${name} is refused.`)
-  else printResult(context, order, `${name} is handed over: ${linesText(order)}.`)
+  else printResult(context, order, handedOverText(order))
   if (!context.inPrompt) sayNeeds(context)
+}
+
+function handedOverText(order: FloorOrder): string {
+  const name = `${order.fromSeller ? 'A part of order' : 'Order'} ${orderNumber(order)}`
+  const code = order.delivery === 'pickup' ? ` (code ${pickupCode(order.purchaseId)})` : ''
+  return [`${name}${code} is handed over: ${linesText(order)}.`, ...restLines(order)].join('\n')
 }
 
 /** Throws ORDER_NOT_FOUND if it was too late. */
@@ -135,9 +151,10 @@ export function newAlerts(context: Context, said: Set<string>): string[] {
       `New order ${orderNumber(order)}: ${linesText(order)}. ` +
       `Refuse it, or: ${context.typed(`accept ${order.id}`)}`,
   )
+  const when = notices.some(isToPutBack) ? 'When that is done' : 'To hear no more of it'
   return [
     ...notices.map((notice) => noticeText(notice, oneLine)),
-    ...(notices.length > 0 ? [`When that is done: ${context.typed('dismiss')}`] : []),
+    ...(notices.length > 0 ? [`${when}: ${context.typed('dismiss')}`] : []),
     ...(offers.length > OFFERS_NAMED
       ? [`${counted(offers.length, 'new order')} to answer: ${context.typed('orders')}`]
       : named),

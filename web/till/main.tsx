@@ -40,7 +40,7 @@ const withNotices = (Page: ComponentType<{ readonly view: TillView }>) => () => 
       )}
       {itemsToCount > 0 && (
         <Notice tone="warning" action={Page !== StockPage && toStock}>
-          The stock in the books may be wrong. Please count {counted(itemsToCount, 'item')}.
+          {view.value?.countReason} Please count {counted(itemsToCount, 'item')}.
         </Notice>
       )}
       {view.value && <Page view={view.value} />}

@@ -8,12 +8,14 @@ import {
   destinationOf,
   isNew,
   restoredWarning,
+  restText,
   type ShownOrder,
   type TillView,
 } from '../../till/view.ts'
 import { Badge, Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading, toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
+import { isolated } from '../kit/words.ts'
 import { act, clockText, toastTrouble } from './till.ts'
 
 export function OrdersPage({ view: { orders, status } }: { readonly view: TillView }) {
@@ -55,13 +57,17 @@ function afterRefusal({ isRestored, delivery }: FloorOrder): string {
 
 function Destination({ order }: { readonly order: ShownOrder }) {
   const [heading, ...lines] = destinationOf(order)
+  const rest = restText(order, isolated)
   return (
-    <p class="destination">
-      <strong>{heading}</strong>
-      {lines.map((line) => (
-        <bdi key={line}>{line}</bdi>
-      ))}
-    </p>
+    <>
+      <p class="destination">
+        <strong>{heading}</strong>
+        {lines.map((line) => (
+          <bdi key={line}>{line}</bdi>
+        ))}
+      </p>
+      {rest && <Notice tone="warning">{rest}</Notice>}
+    </>
   )
 }
 
@@ -74,7 +80,9 @@ function Order({ order }: { readonly order: ShownOrder }) {
   const answer = (action: OrderAction, done?: string) =>
     run(async () => {
       await act('/v1/answers', { action, id, offer })
-      if (done) toast(`Order ${number} is ${done}.`)
+      const rest = action === 'hand-over' ? restText(order, isolated) : undefined
+      if (rest) toast(`A part of order ${number} is ${done}. ${rest}`, 'warning')
+      else if (done) toast(`Order ${number} is ${done}.`)
     })
   const isOffer = isNew(order)
   return (

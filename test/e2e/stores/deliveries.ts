@@ -3,6 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import type { RunningStore } from '../../../bench/stores/street.ts'
+import { pickupCode } from '../../../common/orders/orders.ts'
 import { usd } from '../../../demo/people.ts'
 import { until } from '../../../platform/until.ts'
 import { clientFor } from '../../../till/link.ts'
@@ -98,20 +99,27 @@ export function deliveryTests(town: () => Town): void {
     await answer(store, 'accept')
     await seller.cancelOrder(id)
     await store.link.catchUp()
-    expect(causesAt(store)).toEqual(['withdrawn', 'seller'])
+    expect(causesAt(store)).toEqual(['unaccepted', 'seller'])
   })
 
   it('goes only to the store at which it is collected, under one number [T22]', async () => {
-    const { open, order, seller, placesOf } = await town().newTrade(5)
+    const { open, order, seller, placesOf, itemId } = await town().newTrade(6)
     const [, chosen] = [await open({ online: 3 }), await open({ online: 1 })]
     const zones = [{ countries: ['US'], first: usd(500), further: usd(0) }]
     await seller.setShipping({ zones, pickup: [{ storeId: chosen.id }] })
-    const { id, purchaseId } = await order(2, { pickup: [chosen.id] })
+    const { id, purchaseId } = await order(3, { pickup: [chosen.id] })
     expect(await placesOf(purchaseId)).toEqual([`offered ${chosen.id}`, 'warehouse'])
     expect((await seller.listStoreOrders()).items).toMatchObject([{ orderId: id }, { orderId: id }])
     await answer(chosen, 'accept')
-    expect((await at(chosen, 'orders')).stdout).toContain(`asks for order ${id}.`)
-    await answer(chosen, 'hand-over')
+    const { stdout } = await at(chosen, 'orders')
+    expect(stdout).toContain(`asks for order ${id} with the code ${pickupCode(purchaseId)}.`)
+    expect(stdout).toContain('who marks it collected: 2 × Desk Lamp.')
+    await seller.shipOrder(id, { lines: [{ itemId, quantity: 1 }] })
+    await until(() => chosen.orders()[0]?.fromSeller?.[0]?.quantity === 1, 'the till hears of it')
+    expect((await at(chosen, `hand-over ${id}`)).stdout).toMatch(
+      /^A part of order .* is handed over.*\n.*who marks it collected: 1 × Desk Lamp/,
+    )
+    await chosen.link.catchUp()
     expect((await seller.shipOrder(id)).state).toBe('shipped')
   })
 

@@ -13,7 +13,7 @@ import { reports, shelves, stores } from '../../../db-products/stores/tables.ts'
 import { publicMessage } from '../../../platform/http/problem.ts'
 import { Link } from '../../../till/link.ts'
 import { Till } from '../../../till/till.ts'
-import { statusOf } from '../../../till/view.ts'
+import { countReason, statusOf } from '../../../till/view.ts'
 import { idOf, Street } from './street.ts'
 import { MemoryDisk } from './tills.ts'
 
@@ -73,6 +73,10 @@ describe('a void [T17]', () => {
     till.takeBack(receipt)
     await street.hear(till)
     expect(statusOf(till.books, 0).itemsToCount).toBe(1)
+    expect(countReason(till.books)).toContain(`The void of receipt ${receipt} may have`)
+    till.count(lamps(5))
+    await street.hear(till)
+    expect(till.books.facts.voidsInDoubt).toEqual({})
   })
 
   it('counts once after a restore of the marketplace, with or without its sale', async () => {
