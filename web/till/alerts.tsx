@@ -2,15 +2,17 @@
  * Makes new and cancelled orders hard to miss: with a banner, the title of the tab and a sound.
  * None of them takes the focus, because a scanner may be typing.
  */
-import { Volume2, VolumeX } from 'lucide-preact'
+import { Volume2, VolumeX, X } from 'lucide-preact'
 import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import { orderNumber } from '../../common/stores.ts'
-import { noticeText } from '../../till/notices.ts'
+import { unknownCode } from '../../till/codes.ts'
+import { isToPutBack, noticeText } from '../../till/notices.ts'
 import { isNew, type ShownOrder, type TillView } from '../../till/view.ts'
 import { Button, Notice } from '../kit/components.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { counted, isolated } from '../kit/words.ts'
+import { forgetMissed, missed } from './basket.ts'
 import { chime, isSoundOn, switchSound } from './chime.ts'
 import { act, clockText, toastTrouble, view } from './till.ts'
 
@@ -23,17 +25,33 @@ function offersText([first, ...others]: readonly ShownOrder[]): string {
   return `New order ${orderNumber(first)}.${until}`
 }
 
+/** One at a time, the urgent ones first, so that the banner leaves room to sell. */
+function NextNotice({ notices }: Pick<TillView['status'], 'notices'>) {
+  const { isBusy, run } = useAction(toastTrouble)
+  const notice = notices.find(isToPutBack) ?? notices[0]
+  if (notice === undefined) return null
+  const dismiss = () => run(() => act('/v1/dismissals', { ids: [notice.id] }))
+  const button = (
+    <Button isOff={isBusy} onClick={dismiss}>
+      {isToPutBack(notice) ? 'It is put back' : 'OK'}
+    </Button>
+  )
+  return (
+    <Notice key={notice.id} tone={isToPutBack(notice) ? 'bad' : 'plain'} action={button}>
+      {noticeText(notice, isolated)} {notices.length > 1 && <b>(1 of {notices.length})</b>}
+    </Notice>
+  )
+}
+
 export function Banner({ view: { orders, status } }: { readonly view: TillView }) {
   const { path } = useLocation()
-  const { run } = useAction(toastTrouble)
   const offers = orders.filter(isNew)
-  if (offers.length + status.notices.length === 0) return null
+  if (offers.length + status.notices.length === 0 && !missed.value) return null
   const toOrders = (
     <a class="button primary" href="/orders">
       Answer
     </a>
   )
-  const dismiss = (id: string) => run(() => act('/v1/dismissals', { ids: [id] }))
   return (
     <section class="banner stack tight" aria-label="Alerts">
       {offers.length > 0 && (
@@ -41,15 +59,15 @@ export function Banner({ view: { orders, status } }: { readonly view: TillView }
           <strong>{offersText(offers)}</strong>
         </Notice>
       )}
-      {status.notices.map((notice) => (
+      <NextNotice notices={status.notices} />
+      {missed.value && (
         <Notice
-          key={notice.id}
           tone="bad"
-          action={<Button onClick={() => dismiss(notice.id)}>It is put back</Button>}
+          action={<Button look="quiet" icon={X} label="Dismiss" onClick={forgetMissed} />}
         >
-          {noticeText(notice, isolated)}
+          {unknownCode(missed.value.code)}
         </Notice>
-      ))}
+      )}
     </section>
   )
 }
@@ -88,7 +106,7 @@ function useChime(keys: readonly string[]): void {
 /** It stands in the header, and so outlasts a change of the page. */
 export function SoundSwitch() {
   const offers = view.value?.orders.filter(isNew) ?? []
-  const notices = view.value?.status.notices ?? []
+  const notices = view.value?.status.notices.filter(isToPutBack) ?? []
   const toPutBack = notices.length > 0 ? `${notices.length} to put back` : ''
   useTitleAlert(offers.length > 0 ? counted(offers.length, 'new order') : toPutBack)
   useChime([...offers.map(({ offer }) => `${offer}`), ...notices.map(({ id }) => id)])

@@ -17,6 +17,15 @@ export const basket = signal(newBasket())
 export const printed = signal<Receipt | undefined>(undefined)
 export const warning = signal<string | undefined>(undefined)
 
+/** The latest scan that has found no item, and the page that was open. */
+export const missed = signal<{ readonly code: string; readonly path: string } | undefined>(
+  undefined,
+)
+
+export function forgetMissed(): void {
+  missed.value = undefined
+}
+
 export function add(itemId: string, more: number): void {
   if (basket.value.isInDoubt) return
   const units = new Map(basket.value.units)

@@ -4,11 +4,10 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
-import { itemsWithCode, unknownCode } from '../../till/codes.ts'
+import { itemsWithCode } from '../../till/codes.ts'
 import type { Shelf } from '../../till/view.ts'
 import { Button, Dialog } from '../kit/components.tsx'
-import { toast } from '../kit/frame.tsx'
-import { addScanned, scanTaker } from './basket.ts'
+import { addScanned, forgetMissed, missed, scanTaker } from './basket.ts'
 import { setCounting } from './stock.tsx'
 import { moneyText, view } from './till.ts'
 
@@ -63,7 +62,7 @@ function listenForCodes(onCode: (code: string) => void): () => void {
 }
 
 export function Scanner() {
-  const { route } = useLocation()
+  const { path, route } = useLocation()
   /** Codes that several items have. Scanning goes on while the cashier is asked. */
   const [unclear, setUnclear] = useState<readonly string[]>([])
   const take = (shelf: Shelf): void => {
@@ -79,12 +78,16 @@ export function Scanner() {
     () =>
       listenForCodes((code) => {
         const [only, other] = itemsWith(code)
-        if (only === undefined) toast(unknownCode(code), 'bad')
+        if (only === undefined) missed.value = { code, path: location.pathname }
         else if (other === undefined) take(only)
         else setUnclear((before) => [...before, code])
       }),
     [],
   )
+  useEffect(() => {
+    // A scan may have come since the page has changed.
+    if (missed.value?.path !== location.pathname) forgetMissed()
+  }, [path])
   const [code] = unclear
   if (code === undefined) return null
   const next = (): void => setUnclear((before) => before.slice(1))

@@ -1,12 +1,14 @@
 /** Selling: tap items into the basket, then sell them with one button. */
-import { Minus, Plus, ShoppingBasket } from 'lucide-preact'
+import { ChevronDown, ChevronUp, Minus, Plus, ShoppingBasket } from 'lucide-preact'
+import { useState } from 'preact/hooks'
+import { unitsIn } from '../../common/money.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { Receipt, Shelf, TillView } from '../../till/view.ts'
 import { Button, Dialog, Empty, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { abridged, hasCode, isUndecided, isolated } from '../kit/words.ts'
-import { add, basket, doubt, newBasket, printed, warning } from './basket.ts'
+import { add, basket, doubt, forgetMissed, newBasket, printed, warning } from './basket.ts'
 import { Finder } from './finder.tsx'
 import { ReceiptDialog } from './receipts.tsx'
 import { act, moneyText, troubleText } from './till.ts'
@@ -56,6 +58,8 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
     if (!isUndecided(error)) doubt.end({ ...basket.value, isInDoubt: false })
     if (error instanceof ApiProblem && hasCode(error, 'OUT_OF_STOCK')) warning.value = error.detail
   })
+  // Only a narrow screen ever hides the lines.
+  const [isOpen, setOpen] = useState(false)
   const lines = [...basket.value.units].flatMap(([id, quantity]) => {
     const shelf = shelves.find(({ itemId }) => itemId === id)
     return shelf ? [{ ...shelf, quantity }] : []
@@ -63,10 +67,12 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
   const sell = (anyway: boolean) =>
     run(async () => {
       warning.value = undefined
+      forgetMissed()
       doubt.begin()
       const sold = lines.map(({ itemId, quantity }) => ({ itemId, quantity }))
       printed.value = await act<Receipt>('/v1/sales', { id: basket.value.id, lines: sold, anyway })
       doubt.end(newBasket())
+      setOpen(false)
     })
   const dismiss = (): void => {
     warning.value = undefined
@@ -75,7 +81,7 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
   const amount = lines.reduce((sum, { price, quantity }) => sum + price.amount * quantity, 0)
   const isOff = basket.value.isInDoubt
   return (
-    <section class="card stack basket" aria-label="Basket">
+    <section class={`card stack basket ${isOpen ? '' : 'folded'}`} aria-label="Basket">
       <div class="row spread">
         <h2>Basket</h2>
         {lines.length > 0 && (
@@ -117,9 +123,25 @@ function Basket({ shelves }: { readonly shelves: readonly Shelf[] }) {
           {troubleText(error)} {isOff && 'Press Sell again. It will not be sold twice.'}
         </Notice>
       )}
-      <Button look="primary" isBusy={isBusy} isOff={lines.length === 0} onClick={() => sell(false)}>
-        Sell {lines[0] && moneyText({ ...lines[0].price, amount })}
-      </Button>
+      <div class="basket-end">
+        <button
+          type="button"
+          class="button fold"
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          {isOpen ? <ChevronDown size={18} /> : <ChevronUp size={18} />}
+          Basket {lines.length > 0 && <span class="count">{unitsIn(lines)}</span>}
+        </button>
+        <Button
+          look="primary"
+          isBusy={isBusy}
+          isOff={lines.length === 0}
+          onClick={() => sell(false)}
+        >
+          Sell {lines[0] && moneyText({ ...lines[0].price, amount })}
+        </Button>
+      </div>
       {warning.value && (
         <Dialog title="Sell it anyway?" onClose={dismiss}>
           {warning.value.split('\n').map((line) => (

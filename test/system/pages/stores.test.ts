@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { serveTillPage } from '../../../till/page-server.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
-import { follow, logIn, look, press, see, seeLater, useWindows } from './browser.ts'
+import { follow, logIn, look, phone, press, see, seeLater, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { lamp, usd } from '../../../demo/people.ts'
@@ -118,6 +118,13 @@ describe('in a browser', needs(browser), () => {
       await press(page, 'Accept')
       await see(page, '12 Pearl Street')
       await look(page, 'till-cancelled')
+      await page.setViewportSize({ ...phone, height: 740 })
+      await follow(page, /^Sell/)
+      const tile = await page.getByRole('button', { name: /^Desk Lamp/ }).boundingBox()
+      const sell = await page.getByRole('button', { name: /^Sell/ }).boundingBox()
+      expect(tile && sell && tile.y + tile.height < sell.y && sell.y + sell.height <= 740).toBe(
+        true,
+      )
       await press(page, 'It is put back')
       await expect.poll(() => store.till.books.facts.notices).toEqual([])
       expect(await page.evaluate('tones')).toBe(0)
