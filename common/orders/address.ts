@@ -54,12 +54,25 @@ const codeComesLast: ReadonlySet<string> = new Set(
   'AU BD CA GB GG HK ID IE IM IN JE JP KR MT NG NZ PH PK PR SG TH TW US VN ZA'.split(' '),
 )
 
-/** As on an envelope. */
-export function addressLines(address: Address): string[] {
+/** In their own scripts, these go from the largest place to the name. In Latin letters they do not. */
+const largestComesFirst: ReadonlySet<string> = new Set(['CN', 'HK', 'JP', 'KR', 'TW'])
+const eastAsianLetter = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u
+
+const spaced = (...words: readonly (string | undefined)[]): string =>
+  words.filter(Boolean).join(' ')
+
+function linesAtHome(address: Address): (string | undefined)[] {
   const { name, line1, line2, city, region, postalCode, country } = address
+  if (largestComesFirst.has(country) && eastAsianLetter.test(city + line1)) {
+    const lines = [spaced(region, city), line1, line2, name]
+    return country === 'KR' ? [...lines, postalCode] : [postalCode, ...lines]
+  }
   const place = codeComesLast.has(country) ? [city, region, postalCode] : [postalCode, city, region]
-  const last = country === UNKNOWN_COUNTRY ? '' : countryName(country)
-  return [name, line1, line2 ?? '', place.filter(Boolean).join(' '), last].filter(
-    (line) => line !== '',
-  )
+  return [name, line1, line2, spaced(...place)]
+}
+
+/** As on an envelope. The name is not always the first line. */
+export function addressLines(address: Address): string[] {
+  const last = address.country === UNKNOWN_COUNTRY ? '' : countryName(address.country)
+  return [...linesAtHome(address), last].flatMap((line) => line || [])
 }

@@ -21,7 +21,8 @@ export const shortName = ({ name, line1 }: Address): string => inOneLine([name, 
 type Props = { readonly entry: RememberedAddressBody }
 
 export function AddressText({ entry: { address, contact } }: Props) {
-  const [name, ...place] = addressLines(address)
+  const { name } = address
+  const place = addressLines({ ...address, name: '' })
   return (
     <span class="described">
       <strong>
