@@ -75,7 +75,7 @@ export const errorTable = {
   PURCHASE_NOT_FOUND: row('notFound', 404, 'There is no such purchase'),
   SALE_NOT_FOUND: row('notFound', 404, 'You have no such sale'),
   REFUND_NOT_FOUND: row('notFound', 404, 'There is no such refund'),
-  STORE_NOT_FOUND: row('notFound', 404, 'You have no such store'),
+  STORE_NOT_FOUND: row('notFound', 404, 'There is no such store'),
   CLIENT_NOT_FOUND: row('notFound', 404, 'There is no such client'),
   ORDER_NOT_FOUND: row('notFound', 404, 'There is no such order'),
   ADDRESS_NOT_FOUND: row('notFound', 404, 'You have no such address'),

@@ -109,8 +109,12 @@ export async function reserveDelivery(
   const risen = quotes.find(
     (one) => one.postage > ceilingFor(senderOf(one.sellerId), wanted.postage),
   )
-  if (risen)
-    return refuse('PRICE_CHANGED', { message: `The postage for ${named(risen)} has risen.` })
+  if (risen) {
+    const message =
+      `The seller of ${named(risen)} asks more postage for your order than the cart showed. ` +
+      'Accept the new postage in the cart, and buy again.'
+    return refuse('PRICE_CHANGED', { message })
+  }
   const sellers = quotes.map(({ sellerId, postage, pickup }) => ({
     sellerId,
     postage,

@@ -19,10 +19,16 @@ export const PASSWORD_LENGTH_MAX = 128
 export const PAGE_LIMIT_MAX = 100
 const PAGE_LIMIT = 20
 
+/** The argument of z.string(). */
+export const notText = {
+  error: ({ input }: { readonly input?: unknown }): string =>
+    input === undefined ? 'is missing' : 'must be a string',
+}
+
 /** Text that others will see, of `min` to `max` code points. */
 export function text(min: number, max: number) {
   return z
-    .string({ error: 'must be a string' })
+    .string(notText)
     .overwrite(tidyName)
     .refine(...without((value) => textProblem(value, min, max)))
     .meta({ minLength: min, maxLength: max })
@@ -61,7 +67,7 @@ function isBetween(value: number, min: number, max: number): boolean {
 /** Of an account. */
 export const name = text(1, NAME_LENGTH_MAX).meta({ examples: ['Ada Lovelace'] })
 export const username = z
-  .string({ error: 'must be a string' })
+  .string(notText)
   .overwrite(withPlainSpaces)
   .refine(...without(usernameProblem))
   .meta({ minLength: 1, maxLength: NAME_LENGTH_MAX, examples: ['ada'] })
@@ -70,7 +76,7 @@ export const username = z
  * Not trimmed. Normalised, because keyboards produce different code points for the same letter.
  */
 export const password = z
-  .string({ error: 'must be a string' })
+  .string(notText)
   .overwrite(nfc)
   .refine((value) => isBetween(codePointLength(value), 8, PASSWORD_LENGTH_MAX), {
     error: 'must be 8 to 128 characters',
@@ -84,7 +90,7 @@ export const password = z
 
 /** Less strict than for a new one: a password that is too short is wrong, not invalid. */
 export const presentPassword = z
-  .string({ error: 'must be a string' })
+  .string(notText)
   .overwrite(nfc)
   .refine((value) => codePointLength(value) <= PASSWORD_LENGTH_MAX, {
     error: `must be at most ${PASSWORD_LENGTH_MAX} characters`,
@@ -122,7 +128,7 @@ export const unitsChange = integer(-QUANTITY_MAX, QUANTITY_MAX)
   .meta({ not: { const: 0 }, examples: [-3] })
 
 export const itemId = z
-  .string({ error: 'must be a string' })
+  .string(notText)
   .refine((value) => parseItemId(value) !== undefined, {
     error: 'must be an item id, as in 3-1042',
   })

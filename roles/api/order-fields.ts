@@ -19,7 +19,7 @@ const inOneLine = (value: string, separator: string): string =>
 /** Words that people type into a form. */
 export function typed([min, max]: readonly [number, number], example: string, separator = ' ') {
   return z
-    .string({ error: 'must be a string' })
+    .string(field.notText)
     .overwrite((value) => inOneLine(value, separator))
     .refine(...field.without((value) => textProblem(value, min, max)))
     .meta({ minLength: min, maxLength: max, examples: [example] })
@@ -33,7 +33,7 @@ export function typedIfAny(max: number, example: string, separator?: string) {
 }
 
 export const country = z
-  .string({ error: 'must be a string' })
+  .string(field.notText)
   .overwrite((code) => code.trim().toUpperCase())
   .refine(...field.without(countryProblem))
   .meta({ description: 'Its code in ISO 3166-1.', examples: ['US'] })

@@ -14,6 +14,11 @@ const anything = (description: string, example: string) =>
     .optional()
     .meta({ description, examples: [example] })
 const ignored = z.unknown().optional().meta({ description: 'Accepted, and not used.' })
+/** A form's field sends it as a text. */
+const quantity = z.preprocess(
+  (value) => (typeof value === 'string' && /^\d+$/.test(value.trim()) ? Number(value) : value),
+  field.units,
+)
 
 const place = {
   state: anything('The region.', 'Tartumaa'),
@@ -43,7 +48,7 @@ export const order = z
     }),
     creditCard: z.object({ number, expirationDate: expiration, cvv: securityCode }),
     items: z
-      .array(z.object({ name: line.meta({ examples: ['Red shoe'] }), quantity: field.units }), {
+      .array(z.object({ name: line.meta({ examples: ['Red shoe'] }), quantity }), {
         error: 'must be a list',
       })
       .min(1, { error: 'must not be empty' })

@@ -42,7 +42,9 @@ describe('errors', () => {
     [400, 'INVALID_ARGUMENT', { ...order, termsAccepted: undefined }],
     [400, 'INVALID_ARGUMENT', { ...order, shippingAddress: { street: '2 Side St' } }],
     [413, 'BODY_TOO_LARGE', { ...order, userComment: 'x'.repeat(9_000) }],
+    [400, 'INVALID_ARGUMENT', { ...order, items: [{ name: 'Red shoe', quantity: '1.5' }] }],
     [503, 'UNAVAILABLE', order],
+    [503, 'UNAVAILABLE', { ...order, items: [{ name: 'Red shoe', quantity: '1' }] }],
     [503, 'UNAVAILABLE', { ...order, shippingAddress: null }],
   ])('%i %s is also where a page reads it', async (status, code, sent) => {
     const { body } = await (await door(goneGroups())).post(sent)
