@@ -1,6 +1,6 @@
 /** The checkout: the delivery first, then the cart as it is bought, and the card last. */
 import { LockKeyhole } from 'lucide-preact'
-import { useRef, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../buyer/api.ts'
 import type { Card } from '../../common/card.ts'
@@ -9,8 +9,8 @@ import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { Button, Field, Form, Notice, Select } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
-import { fieldProblem, formProblem, hasCode } from '../kit/words.ts'
-import { session } from './buyer.ts'
+import { fieldProblem } from '../kit/words.ts'
+import { cart, session } from './buyer.ts'
 import { buy, isUnanswered } from './buying.ts'
 import { wantedAgain } from './cart/other-purchases.tsx'
 import { isBlocked, Total, totalText, WithCart } from './cart/page.tsx'
@@ -18,6 +18,7 @@ import { Sellers } from './cart/sellers.tsx'
 import { takesDelivery } from './delivery/choice.ts'
 import { DeliveryStep } from './delivery/step.tsx'
 import { type Delivering, useDelivery } from './delivery/use-delivery.ts'
+import { explain, isAboutCart, isMended } from './refusals.ts'
 
 export function CheckoutPage() {
   return <WithCart title="Checkout">{(seen) => <Steps seen={seen} />}</WithCart>
@@ -68,6 +69,19 @@ const cardOptions = [...testCards].map(
   ([number, card]) => [inFours(number), `${whatHappens(card)} (…${number.slice(-4)})`] as const,
 )
 
+/** A refusal because of the cart leads to the note that says why, and stands until that is mended. */
+function useRefusal(seen: CartBody) {
+  const [refused, setRefused] = useState<{ readonly cart: CartBody }>()
+  const stands = refused !== undefined && !isMended(refused.cart, seen)
+  useEffect(() => {
+    if (!stands) return setRefused(undefined)
+    // On a phone, the note is far above the button that was pressed.
+    const note = document.querySelector('.checkout .notice.warning button')?.closest('.notice')
+    note?.scrollIntoView({ block: 'center' })
+  }, [refused, stands])
+  return { stands, note: () => setRefused({ cart: cart.value ?? seen }) }
+}
+
 type PaymentProps = { readonly seen: CartBody; readonly delivering: Delivering }
 
 function Payment({ seen, delivering }: PaymentProps) {
@@ -78,8 +92,10 @@ function Payment({ seen, delivering }: PaymentProps) {
     securityCode: '123',
   })
   const { route } = useLocation()
-  // By now its lines have left the cart, and this page with them.
+  const refusal = useRefusal(seen)
   const { isBusy, error, run } = useAction((error) => {
+    if (isAboutCart(error)) refusal.note()
+    // By now its lines have left the cart, and this page with them.
     if (!(error instanceof ApiProblem) || error.code !== 'ALREADY_BOUGHT') return
     toast('This was already bought, so you have not paid for it a second time.')
     route(`/purchases/${error.body.purchaseId}`, true)
@@ -103,7 +119,8 @@ function Payment({ seen, delivering }: PaymentProps) {
       setCard({ ...card, [name]: event.currentTarget.value }),
   })
   const isRepeat = !isBusy && isUnanswered(seen)
-  const problem = isRepeat ? noAnswer : explain(error)
+  const isOver = isAboutCart(error) && !refusal.stands
+  const problem = isRepeat ? noAnswer : explain(isOver ? undefined : error, seen)
   const isOff = isBusy || ((isBlocked(seen) || delivering.isBusy) && !isRepeat)
   if (!delivering.isSettled && !isRepeat && !isBusy) {
     return (
@@ -154,22 +171,3 @@ function Payment({ seen, delivering }: PaymentProps) {
 
 const noAnswer =
   'The marketplace has not answered, so we do not know yet whether you have bought this. It is safe to try again: you cannot be charged twice.'
-
-const refusals: Readonly<Record<string, string>> = {
-  OUT_OF_STOCK: 'Somebody else was faster, and there are not enough units left.',
-  PRICE_CHANGED: 'A seller has just raised a price or the postage, or changed an item.',
-  UNDELIVERABLE: 'A seller can no longer deliver this way.',
-  CART_CHANGED: 'Your cart has changed since this page showed it. Please check it again.',
-}
-
-function explain(error: unknown): string | undefined {
-  if (hasCode(error, 'IDEMPOTENCY_MISMATCH'))
-    return 'Your earlier attempt went through: see your orders. Pay again only if you want all this twice.'
-  if (hasCode(error, 'PURCHASE_IN_PROGRESS'))
-    return 'There is another purchase of this cart, so it was not paid for a second time.'
-  if (hasCode(error, 'PARTNER_UNAVAILABLE')) return `${formProblem(error)} You were not charged.`
-  const known = error instanceof ApiProblem ? refusals[error.code] : undefined
-  const text = known ?? formProblem(error)
-  const isRefused = known !== undefined || (error instanceof ApiProblem && error.status === 402)
-  return isRefused ? `${text} You were not charged.` : text
-}

@@ -1,0 +1,20 @@
+import { expect, it } from 'vitest'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
+import { explain, isMended } from './refusals.ts'
+
+const postage = { itemId: '2-1', code: 'PRICE_ROSE', message: '', delivery: true } as const
+const risen = { version: 'a', problems: [postage] }
+const clear = { version: 'a', problems: [] }
+
+it('names the postage if only that has risen', () => {
+  expect(explain(new ApiProblem(409, { code: 'PRICE_CHANGED', detail: '' }), risen)).toMatch(
+    /^A seller has just raised the postage\. .* You were not charged\.$/,
+  )
+})
+
+it('ends a refusal when the cart has changed, and nothing is in its way', () => {
+  expect(isMended(risen, clear)).toBe(true)
+  expect(isMended(risen, { ...risen, version: 'b' })).toBe(false)
+  // Units that another purchase holds are not a problem of the cart.
+  expect(isMended(clear, clear)).toBe(false)
+})

@@ -1,0 +1,49 @@
+/** What the checkout says when a purchase is refused, and for how long. */
+import type { CartBody } from '../../buyer/api.ts'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
+import { formProblem, hasCode } from '../kit/words.ts'
+
+type Cart = Pick<CartBody, 'version' | 'problems'>
+
+const ofCart: Readonly<Record<string, string>> = {
+  OUT_OF_STOCK: 'Somebody else was faster, and there are not enough units left.',
+  PRICE_CHANGED: 'A seller has just raised a price or the postage, or changed an item.',
+  UNDELIVERABLE: 'A seller can no longer deliver this way.',
+  CART_CHANGED: 'Your cart has changed since this page showed it. Please check it again.',
+}
+
+export const isAboutCart = (error: unknown): boolean =>
+  error instanceof ApiProblem && error.code in ofCart
+
+/** Whether the cart has changed since a refusal, so that nothing is in the way any more. */
+export function isMended(refused: Cart, now: Cart): boolean {
+  const isSame = now.version === refused.version && now.problems.length === refused.problems.length
+  return !isSame && now.problems.every(({ code }) => code === 'PRICE_FELL')
+}
+
+/** Undefined if the cart shows no such change. */
+function changesIn({ problems }: Cart): string | undefined {
+  const changes = problems
+    .filter(({ code }) => code === 'PRICE_ROSE')
+    .map(({ delivery, renamed }) =>
+      delivery ? 'raised the postage' : renamed ? 'changed an item' : 'raised a price',
+    )
+  if (changes.length === 0) return undefined
+  const what = [...new Set(changes)].join(' and ')
+  return `A seller has just ${what}. You can accept that under “What you buy”.`
+}
+
+/** `now`: the cart as it was loaded after the refusal. */
+export function explain(error: unknown, now: Cart): string | undefined {
+  if (hasCode(error, 'IDEMPOTENCY_MISMATCH'))
+    return 'Your earlier attempt went through: see your orders. Pay again only if you want all this twice.'
+  if (hasCode(error, 'PURCHASE_IN_PROGRESS'))
+    return 'There is another purchase of this cart, so it was not paid for a second time.'
+  if (error instanceof ApiProblem && isAboutCart(error)) {
+    const changes = error.code === 'PRICE_CHANGED' ? changesIn(now) : undefined
+    return `${changes ?? ofCart[error.code]} You were not charged.`
+  }
+  const isRefused =
+    hasCode(error, 'PARTNER_UNAVAILABLE') || (error instanceof ApiProblem && error.status === 402)
+  return isRefused ? `${formProblem(error)} You were not charged.` : formProblem(error)
+}
