@@ -101,6 +101,23 @@ describe('orders', () => {
     )
   })
 
+  it('say what the seller has yet to bring to a pickup, and its code', async () => {
+    const byHand = { ...order.shipments[0], carrier: null, trackingNumber: null }
+    const collected = {
+      ...{ ...order, delivery: 'pickup', pickupCode: 'K7QF' },
+      pickup: { storeId: 3, name: 'Quay', where: '' },
+      shipments: [byHand, { ...byHand, storeName: 'Quay' }, { ...byHand, trackingNumber: '1' }],
+    }
+    const { run } = await buyer({
+      'GET /v1/orders/12': collected,
+      'GET /v1/orders': { items: [collected], next: null },
+    })
+    expect((await run('orders show 12')).said).toMatch(
+      /code K7QF.*(collected at Quay.*){2}shipped, tracking number 1 .*the seller brings it to Quay/s,
+    )
+    expect((await run('orders')).said).toContain('K7QF')
+  })
+
   it('do not call a request a cancellation', async () => {
     const cancellation = { state: 'requested', by: 'buyer', reason: null, lines: oneMug }
     const { run } = await buyer({ 'POST /v1/orders/12/cancellation': { ...order, cancellation } })

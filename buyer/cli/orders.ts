@@ -8,19 +8,22 @@ import {
   addListAndShow,
   changeOrder,
   inSession,
-  namedUnits,
   orderColumn,
   type OrderList,
   orderOperand,
-  unitsOperand,
 } from '../../roles/cli/orders/commands.ts'
 import { parcelsOf, unitsText } from '../../roles/cli/orders/show.ts'
+import { namedUnits, unitsOperand } from '../../roles/cli/orders/units.ts'
 import { moneyColumn } from '../../roles/cli/output.ts'
 import { examples } from '../../roles/cli/program.ts'
 import type { BuyerClient } from '../api.ts'
 
-const whereText = (order: OrderBody): string =>
-  [...new Set(parcelsOf(order).map(({ where }) => where))].join('; ')
+function whereText(order: OrderBody): string {
+  const { state, pickupCode } = order
+  const places = new Set(parcelsOf(order).map(({ where }) => where))
+  const code = pickupCode && state === 'open' ? [`pickup code ${pickupCode}`] : []
+  return [...places, ...code].join('; ')
+}
 
 const list: OrderList = {
   description: 'list your orders, newest first (the default)',
@@ -55,7 +58,7 @@ export function addOrdersCommand(program: Command, context: () => CliContext<Buy
   orders
     .command('return')
     .argument(...orderOperand)
-    .addArgument(unitsOperand('all that was shipped'))
+    .addArgument(unitsOperand('buyer', 'all that was shipped'))
     .description('ask the seller to take back units that were shipped')
     .requiredOption('--reason <text>', 'why; the seller sees it')
     .action((id: number, units: OrderUnits, { reason }) =>

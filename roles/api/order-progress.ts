@@ -34,6 +34,11 @@ export function toPack(order: OrderBody): OrderUnits {
 /** The seller may also ship what no store has accepted yet, if the warehouse has it. */
 export const shippable = (order: OrderBody): OrderUnits => openOf(order, acceptedOf(order))
 
+/** Those of `units` that a cancellation takes from a store that has accepted them. */
+export function takenFromStores(order: OrderBody, units: OrderUnits): OrderUnits {
+  return unitsBy(order, ({ itemId }) => countOf(itemId, units), shippable(order))
+}
+
 export const waitingReturns = ({ returns }: OrderBody): OrderBody['returns'] =>
   returns.filter(({ state }) => state === 'requested')
 
@@ -54,11 +59,11 @@ export function requestTexts(order: OrderBody): string[] {
 
 /** `shipped with USPS`, without the tracking number. `quoted` gets the names that people chose. */
 export function shipmentText(
-  { delivery }: OrderBody,
+  { pickup }: OrderBody,
   { storeName, carrier, trackingNumber }: OrderBody['shipments'][number],
   quoted: (name: string) => string = String,
 ): string {
+  if (pickup && !carrier && !trackingNumber) return `collected at ${quoted(pickup.name)}`
   if (storeName) return `handed over by ${quoted(storeName)}`
-  if (carrier) return `shipped with ${quoted(carrier)}`
-  return delivery === 'pickup' && !trackingNumber ? 'collected' : 'shipped'
+  return carrier ? `shipped with ${quoted(carrier)}` : 'shipped'
 }

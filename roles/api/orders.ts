@@ -145,6 +145,9 @@ export const order = z
     contact: contact.optional(),
     shippingMethod: text('Express').optional().meta({ description: 'A wish of the buyer.' }),
     pickup: orNull(pickupPlace),
+    pickupCode: text('K7QF').optional().meta({
+      description: 'Only for `pickup`. The buyer says it when collecting. It is no secret.',
+    }),
     parts: z.array(orderPart).meta({
       description: 'Open units that a store delivers. The seller ships all other open units.',
     }),

@@ -3,7 +3,7 @@ import { assert } from '../../common/assert.ts'
 import type { Deadline } from '../../common/deadline.ts'
 import type { Money } from '../../common/money.ts'
 import { addressIn, type Recipient } from '../../common/orders/address.ts'
-import { openUnits } from '../../common/orders/orders.ts'
+import { openUnits, pickupCode } from '../../common/orders/orders.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { Order__Output, ShippingTerms__Output } from '../../db-products/api.ts'
 import type { OrderBody, ShippingTermsBody } from '../api/orders.ts'
@@ -54,6 +54,7 @@ export function orderBody(order: Order__Output, recipient: Recipient | undefined
     delivery: pickup ? 'pickup' : order.addressId ? 'shipping' : 'none',
     ...(recipient ? recipientFields(recipient) : { address: null }),
     pickup,
+    ...(pickup && { pickupCode: pickupCode(purchaseId) }),
     parts: order.parts.map((part) => ({
       ...part,
       ...storeOf(part),

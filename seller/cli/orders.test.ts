@@ -8,6 +8,8 @@ const oneMug = [{ itemId: '2-1', quantity: 1 }]
 const asked = (number: number, reason = 'Too small') => {
   return { number, state: 'requested', lines: oneMug, reason, answer: null }
 }
+const part = (state: string) => ({ id: 1, state, storeId: 3, storeName: 'Quay', lines: oneMug })
+const pickup = { pickup: { storeId: 3, name: 'Quay', where: '' }, pickupCode: 'K7QF' }
 
 describe('orders', () => {
   it('lists what is open and what waits for a decision, each once', async () => {
@@ -24,9 +26,35 @@ describe('orders', () => {
 
   it('suggests cancelling only the units that the buyer asks for', async () => {
     const cancellation = { state: 'requested', by: 'buyer', reason: null, lines: oneMug }
-    const items = [{ ...order, cancellation }]
+    const items = [{ ...order, cancellation, isRestored: true }]
     const { run } = await seller({ 'GET /v1/orders': { items, next: null } })
     expect((await run('orders')).said).toMatch(/to cancel 1 × Mug\. .*orders cancel 12 2-1=1\n/)
+  })
+
+  it('says what each store has to do, and leaves a request to the till', async () => {
+    const cancellation = { state: 'requested', by: 'buyer', reason: null, lines: oneMug }
+    const items = [
+      { ...order, parts: [part('accepted')], cancellation },
+      { ...order, id: 13, parts: [part('offered'), part('waiting')] },
+      { ...order, id: 14, ...pickup },
+    ]
+    const { said } = await (await seller({ 'GET /v1/orders': { items, next: null } })).run('orders')
+    expect(said).toContain('to cancel 1 × Mug. The till agrees by itself')
+    expect(said).not.toContain('orders cancel')
+    expect(said).toContain('13: Quay has yet to accept 1 × Mug.\nOrder 13: No store has taken 1')
+    expect(said).toMatch(/K7QF.*Order 14: Bring 2 × Mug to Quay\./s)
+  })
+
+  it.each([
+    ['12', true],
+    ['12 2-1=1', false],
+  ])('cancel %s warns of units that a till may have handed over: %s', async (words, warns) => {
+    const { run } = await seller({
+      'GET /v1/orders/12': { ...order, parts: [part('accepted')] },
+      'POST /v1/orders/12/cancellation': order,
+    })
+    const { code, said } = await run(`orders cancel ${words}`)
+    expect([code, said.includes('A store has accepted 1 × Mug, and may')]).toEqual([0, warns])
   })
 
   it('follows the pages up to the limit', async () => {
@@ -43,6 +71,12 @@ describe('orders', () => {
       'POST /v1/orders/12/shipments',
       { lines: oneMug, carrier: 'USPS', trackingNumber: '007' },
     ],
+    [
+      'ship 12 M1=1 --tracking 9400 --again',
+      'POST /v1/orders/12/shipments',
+      { lines: oneMug, trackingNumber: '9400' },
+    ],
+    ['cancel 12 M1=1', 'POST /v1/orders/12/cancellation', { lines: oneMug }],
     ['cancel 12 --reason Broken', 'POST /v1/orders/12/cancellation', { reason: 'Broken' }],
     [
       'refund-return 12 --restock',
@@ -68,7 +102,10 @@ describe('orders', () => {
     const { run, sent } = await seller({
       'GET /v1/orders/12': { ...order, returns: [asked(1), asked(2)] },
     })
-    for (const words of ['refund-return 12', 'ship 12 2-1', 'cancel 12 2-1=0', '--all --shipped']) {
+    for (const words of [
+      ...['refund-return 12', 'ship 12 2-1', 'cancel 12 2-1=0', '--all --shipped'],
+      ...['ship 12 M2=1', "ship 12 --tracking '94 00'"],
+    ]) {
       expect([words, (await run(`orders ${words}`)).code]).toEqual([words, 2])
     }
     expect(sent.filter(({ body }) => body)).toEqual([])
@@ -76,6 +113,7 @@ describe('orders', () => {
 
   it('does not invite a second shipment when the outcome is unknown', async () => {
     const { run } = await seller({
+      'GET /v1/orders/12': order,
       'POST /v1/orders/12/shipments': { status: 500, code: 'INTERNAL' },
     })
     expect((await run('orders ship 12 2-1=1')).said).toMatch(/Check first: .*orders show 12/)
@@ -90,6 +128,14 @@ describe('orders', () => {
     const { said } = await run('orders slip 12')
     expect(said).toMatch(/From Ann\n\nAda.+From Eve\n1 Main St\nBoston 02108\nUnited States\n/)
     expect(said).toMatch(/\n +2 +2-1 +Mug +M1\n$/)
+  })
+
+  it('prints the pickup code on a slip', async () => {
+    const { run } = await seller({
+      'GET /v1/orders/12': { ...order, ...pickup },
+      'GET /v1/me': { name: 'Ann' },
+    })
+    expect((await run('orders slip 12 M1=1')).said).toContain('(store 3)\npickup code K7QF\n')
   })
 })
 

@@ -5,24 +5,23 @@ import { wrap } from '../../platform/terminal/fit.ts'
 import { oneLine } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import { shippable, waitingReturns } from '../../roles/api/order-progress.ts'
+import { shippable, toPack, waitingReturns } from '../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../roles/api/orders.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import {
   addCancel,
   addListAndShow,
   changeOrder,
-  namedUnits,
   type OrderClient,
   orderColumn,
   type OrderContext,
   type OrderList,
   orderOperand,
   stillOpenText,
-  unitsOperand,
   type WithOrders,
 } from '../../roles/cli/orders/commands.ts'
 import { deliveryLines, unitsText } from '../../roles/cli/orders/show.ts'
+import { namedUnits, unitsOf, unitsOperand } from '../../roles/cli/orders/units.ts'
 import { figure, moneyColumn, printResult, say, shownTime } from '../../roles/cli/output.ts'
 import { examples, wholeNumber } from '../../roles/cli/program.ts'
 import type { ReturnDecision, SellerClient } from '../api.ts'
@@ -56,8 +55,8 @@ export function addOrdersCommand(program: Command, run: WithOrders<Shipper>): Co
 }
 
 function destinationText(order: OrderBody): string {
-  const { address, pickup } = order
-  if (pickup) return `pickup at ${pickup.name}`
+  const { address, pickup, pickupCode } = order
+  if (pickup) return `pickup at ${pickup.name}, code ${pickupCode}`
   if (address === null) return deliveryLines(order).join()
   const { name, city, region, country } = address
   return [name, city, country === UNKNOWN_COUNTRY ? region : countryName(country)].join(', ')
@@ -80,24 +79,30 @@ const list: OrderList = {
 
 /** What the table has no room for: who has to act, and how. */
 function notesAbout(order: OrderBody, { typed }: OrderContext): string[] {
-  const { id, parts, cancellation } = order
-  const atStores = parts.flatMap(({ state, lines, storeName }) =>
-    state === 'accepted' ? `${storeName} hands over ${unitsText(order, lines)}.` : [],
-  )
+  const { id, parts, pickup, cancellation, isRestored } = order
+  const atStores = parts.map(({ state, lines, storeName }) => {
+    const units = unitsText(order, lines)
+    if (state === 'waiting') return `No store has taken ${units} yet.`
+    if (state === 'offered') return `${storeName} has yet to accept ${units}.`
+    return `${storeName} hands over ${units}.`
+  })
+  const own = toPack(order)
+  const toBring =
+    pickup && own.length > 0 ? [`Bring ${unitsText(order, own)} to ${pickup.name}.`] : []
   // Without its units, the command would cancel all that is open.
   const operands = cancellation?.lines?.map(({ itemId, quantity }) => `${itemId}=${quantity}`) ?? []
+  const answer = isRestored
+    ? `If that has not left: ${typed(`orders cancel ${id} ${operands.join(' ')}`)}`
+    : 'The till agrees by itself when it is online, unless it has handed that over.'
   const asked = cancellation?.lines
-    ? [
-        `The buyer asks to cancel ${unitsText(order, cancellation.lines)}. ` +
-          `If that has not left: ${typed(`orders cancel ${id} ${operands.join(' ')}`)}`,
-      ]
+    ? [`The buyer asks to cancel ${unitsText(order, cancellation.lines)}. ${answer}`]
     : []
   const returns = waitingReturns(order).map(
     ({ number, lines, reason }) =>
       `The buyer wants to return ${unitsText(order, lines)} ("${reason}"). ` +
       `To agree: ${typed(`orders refund-return ${id} ${number}`)}`,
   )
-  return [...atStores, ...asked, ...returns].map((note) => `Order ${id}: ${note}`)
+  return [...atStores, ...toBring, ...asked, ...returns].map((note) => `Order ${id}: ${note}`)
 }
 
 function addShip(orders: Command, run: WithOrders<Shipper>): void {
@@ -109,16 +114,32 @@ function addShip(orders: Command, run: WithOrders<Shipper>): void {
   orders
     .command('ship')
     .argument(...orderOperand)
-    .addArgument(unitsOperand('all that you can ship'))
+    .addArgument(unitsOperand('seller', 'all that you can ship'))
     .description('say that units have left, or that the buyer has collected them from you')
     .option('--carrier <name>', 'who carries the parcel')
     .option('--tracking <number>', "the carrier's number for it")
-    .action((id: number, units: OrderUnits, { carrier, tracking: trackingNumber }) =>
-      run((context) => {
-        const shipment = { lines: namedUnits(units), carrier, trackingNumber }
-        return changeOrder(context, { id, change: context.client.shipOrder(id, shipment) }, news)
+    .option('--again', 'also if a shipment of the order has this tracking number')
+    .action((id: number, units: OrderUnits, { carrier, tracking: trackingNumber, again }) =>
+      run(async (context) => {
+        const order = await context.client.getOrder(id)
+        if (trackingNumber && !again) requireNewNumber(order, trackingNumber)
+        const shipment = { lines: unitsOf(order, units), carrier, trackingNumber }
+        await changeOrder(context, { id, change: context.client.shipOrder(id, shipment) }, news)
       }),
     )
+}
+
+/** The same number again is most likely a repeated command, and no shipment can be taken back. */
+function requireNewNumber(order: OrderBody, trackingNumber: string): void {
+  const plain = (text: string): string => text.replace(/\s/g, '').toUpperCase()
+  const earlier = order.shipments.find(
+    (one) => one.trackingNumber && plain(one.trackingNumber) === plain(trackingNumber),
+  )
+  if (earlier === undefined) return
+  throw new UsageError(
+    `Order ${order.id} has a shipment with this tracking number already: ` +
+      `${oneLine(unitsText(order, earlier.lines))}. If more units leave under it, add --again.`,
+  )
 }
 
 function addDecisions(orders: Command, run: WithOrders<Shipper>): void {
@@ -161,7 +182,7 @@ function addSlip(orders: Command, run: WithOrders<Shipper>): void {
   orders
     .command('slip')
     .argument(...orderOperand)
-    .addArgument(unitsOperand('what you have to ship, or else the last shipment'))
+    .addArgument(unitsOperand('seller', 'what you have to ship, or else the last shipment'))
     .description('print a packing slip, without prices')
     .action((id: number, units: OrderUnits) =>
       run(async (context) => {
@@ -169,7 +190,7 @@ function addSlip(orders: Command, run: WithOrders<Shipper>): void {
           context.client.getOrder(id),
           context.client.me(),
         ])
-        const slip = slipOf(order, name, namedUnits(units) ?? usualUnits(order))
+        const slip = slipOf(order, name, unitsOf(order, units) ?? usualUnits(order))
         printResult(context, slip, slipText(slip))
       }),
     )

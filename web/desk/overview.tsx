@@ -7,7 +7,7 @@ import { isLive, news, seller, session } from './seller.ts'
 export function Rating() {
   const { value } = useLoad(String(news.rating.value), () => session.call(() => seller.rating()))
   const figures = [
-    ['Units sold', value?.itemsSold.toLocaleString()],
+    ['Sold online', value?.itemsSold.toLocaleString()],
     ['Votes', value && (value.up + value.down).toLocaleString()],
     ['Votes up', value && shareUp(value)],
   ]

@@ -1,19 +1,19 @@
 /** The commands below `orders` that sellers, buyers and the operator share: list, show and cancel. */
-import { Argument, type Command, InvalidArgumentError, Option } from 'commander'
-import { parseItemId } from '../../../common/ids.ts'
+import { type Command, Option } from 'commander'
 import { type OrderState, orderStates } from '../../../common/orders/orders.ts'
 import { wrap } from '../../../platform/terminal/fit.ts'
 import { oneLine } from '../../../platform/terminal/style.ts'
 import type { OrderQuery, orderMethods } from '../../api/order-client.ts'
-import { openOf } from '../../api/order-progress.ts'
+import { openOf, takenFromStores } from '../../api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../api/orders.ts'
 import { asTyped, type CliContext } from '../context.ts'
-import { ifInDoubt } from '../failures.ts'
+import { ifInDoubt, UsageError } from '../failures.ts'
 import { limitOption } from '../lists.ts'
 import { printResult, printTable, type ShownColumn, say, shownTime } from '../output.ts'
 import { wholeNumber } from '../program.ts'
 import type { SeenIds } from '../seen-ids.ts'
 import { describeOrder, stateText, unitsText } from './show.ts'
+import { namedUnits, unitsOf, unitsOperand } from './units.ts'
 
 export type OrderClient = ReturnType<typeof orderMethods>
 
@@ -49,23 +49,6 @@ export function inSession<Client extends OrderClient & CliContext['client']>(
 }
 
 export const orderOperand = ['<order>', 'the number that "orders" shows', wholeNumber(1)] as const
-
-/** Without any, the command gets undefined. */
-export function unitsOperand(otherwise: string): Argument {
-  const add = (text: string, before: OrderUnits = []): OrderUnits => {
-    const [, itemId = '', units = ''] = /^(.*)=(.*)$/.exec(text) ?? []
-    if (parseItemId(itemId) === undefined) {
-      throw new InvalidArgumentError('Expected an item and its units, as in 2-1=3.')
-    }
-    return [...before, { itemId, quantity: wholeNumber(1)(units) }]
-  }
-  return new Argument('[units...]', `ITEM=UNITS, as in 2-1=3 (default: ${otherwise})`).argParser(
-    add,
-  )
-}
-
-export const namedUnits = (units: OrderUnits | undefined): OrderUnits | undefined =>
-  units?.length ? units : undefined
 
 export const orderColumn = {
   number: { title: 'order', value: ({ id }) => String(id), align: 'right', idOf: 'order' },
@@ -196,13 +179,35 @@ export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'bu
   orders
     .command('cancel')
     .argument(...orderOperand)
-    .addArgument(unitsOperand('all that has not left'))
+    .addArgument(unitsOperand(role, 'all that has not left'))
     .description('cancel units that have not left; they are refunded, and for sale again')
     .option('--reason <text>', `why; the ${role === 'buyer' ? 'seller' : 'buyer'} sees it`)
     .action((id: number, units: OrderUnits, { reason }) =>
-      run((context) => {
-        const change = context.client.cancelOrder(id, { lines: namedUnits(units), reason })
-        return changeOrder(context, { id, change }, news)
+      run(async (context) => {
+        const lines = role === 'seller' ? await meantUnits(context, id, units) : namedUnits(units)
+        const change = context.client.cancelOrder(id, { lines, reason })
+        await changeOrder(context, { id, change }, news)
       }),
     )
+}
+
+/** A seller's cancellation does not wait for a till. So it warns, and in a terminal it asks. */
+async function meantUnits(
+  { client, json }: OrderContext,
+  id: number,
+  typed: OrderUnits,
+): Promise<OrderUnits | undefined> {
+  const order = await client.getOrder(id)
+  const units = unitsOf(order, typed)
+  const accepted = takenFromStores(order, units ?? openOf(order))
+  if (accepted.length === 0) return units
+  say(
+    `A store has accepted ${oneLine(unitsText(order, accepted))}, and may have handed that over ` +
+      'while offline. Ask the store: the buyer is refunded either way.',
+  )
+  if (json || process.stdin.isTTY !== true) return units
+  const { confirm } = await import('@inquirer/prompts')
+  const question = { message: 'Cancel and refund anyway?', default: false }
+  if (await confirm(question, { output: process.stderr })) return units
+  throw new UsageError('Nothing was cancelled.')
 }

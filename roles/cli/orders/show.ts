@@ -29,6 +29,11 @@ function partText(order: OrderBody, { state, storeName }: OrderBody['parts'][num
   return `${order.delivery === 'pickup' ? 'ready at' : 'accepted by'} ${storeName}`
 }
 
+function trackingText({ carrier, trackingNumber }: OrderBody['shipments'][number]): string {
+  if (!trackingNumber) return ''
+  return carrier ? ` ${trackingNumber}` : `, tracking number ${trackingNumber}`
+}
+
 type Parcel = { readonly lines: OrderUnits; readonly where: string; readonly note?: string }
 
 /** Where each unit is that was not cancelled. */
@@ -36,11 +41,11 @@ export function parcelsOf(order: OrderBody): Parcel[] {
   const left = toPack(order)
   if (order.isUntracked)
     return left.length > 0 ? [{ lines: left, where: `ask ${order.soldBy}` }] : []
-  const notYet = order.pickup ? `to be collected at ${order.pickup.name}` : 'not shipped yet'
+  const notYet = order.pickup ? `the seller brings it to ${order.pickup.name}` : 'not shipped yet'
   return [
     ...order.shipments.map((one) => ({
       lines: one.lines,
-      where: [shipmentText(order, one), one.trackingNumber].filter(Boolean).join(' '),
+      where: shipmentText(order, one) + trackingText(one),
       note: shownTime(one.shippedAt),
     })),
     ...order.parts.map((one) => ({
@@ -52,8 +57,8 @@ export function parcelsOf(order: OrderBody): Parcel[] {
   ]
 }
 
-export function deliveryLines({ delivery, pickup, address }: OrderBody): string[] {
-  if (pickup) return [`pickup at ${placeText(pickup)}`]
+export function deliveryLines({ delivery, pickup, pickupCode, address }: OrderBody): string[] {
+  if (pickup) return [`pickup at ${placeText(pickup)}`, `pickup code ${pickupCode}`]
   if (address) return addressLines(address)
   return [delivery === 'none' ? 'no address' : 'address erased']
 }
@@ -104,7 +109,7 @@ function cancellationLines(
 ): string[] {
   const what = {
     requested: `requested by the ${by}: ${unitsText(order, lines)}`,
-    done: `by the ${by}`,
+    done: `the latest was by the ${by}`,
     declined: 'declined, because the units had left',
   }
   return [what[state], ...(reason === null ? [] : [`reason: ${reason}`])]

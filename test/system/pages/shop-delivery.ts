@@ -5,7 +5,7 @@ import { AWAITS_UPGRADE } from '../../../common/errors.ts'
 import { usd } from '../../../demo/people.ts'
 import { offer } from '../../e2e/checkout/market.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
-import { follow, logIn, look, press, see, type Visit } from './browser.ts'
+import { follow, logIn, look, phone, press, see, type Visit } from './browser.ts'
 import { giveAddress, newUsername, withCart } from './shopping.ts'
 
 const zone = (first: number) => ({ countries: ['US'], first: usd(first), further: usd(100) })
@@ -57,6 +57,7 @@ export function deliveryTests(visit: () => Visit): void {
     await press(page, 'Back')
     await press(page, /^Pay/)
     await see(page, /Pickup at .Harbour., .3 Quay Road/)
+    await see(page, /Pickup code \w{4}/)
     await see(page, line1)
     expect((await local.listOrders()).items).toMatchObject([{ delivery: 'pickup', address: null }])
     const [order] = (await anywhere.listOrders()).items
@@ -98,10 +99,14 @@ export function deliveryTests(visit: () => Visit): void {
     await follow(page, 'Check out')
     await see(page, 'Pay $26.00')
     await seller.setShipping({ zones: [zone(700)] })
+    await page.setViewportSize(phone)
     await press(page, 'Pay $26.00')
-    await see(page, 'The postage has risen from $6.00 to $8.00.')
+    await see(page, 'A seller has just raised the postage.')
+    const note = page.getByText('The postage has risen from $6.00 to $8.00.')
+    await expect.poll(async () => (await note.boundingBox())?.y).toBeGreaterThan(0)
     await press(page, 'Accept the new postage')
     const pay = page.getByRole('button', { name: 'Pay $28.00', disabled: false })
+    await page.getByText('You were not charged.').waitFor({ state: 'detached' })
 
     // Another tab has the same session. The click that returns from it also loads the cart anew.
     await pay.hover()

@@ -1,13 +1,13 @@
 /** The dialog in which a seller cancels open units. It says what the buyer gets back. */
 import { orderLimits } from '../../../common/orders/orders.ts'
-import { openOf } from '../../../roles/api/order-progress.ts'
+import { openOf, takenFromStores } from '../../../roles/api/order-progress.ts'
 import { Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { unitsText } from '../../kit/orders.tsx'
 import { seller } from '../seller.ts'
 import { UnitFields, useChosenUnits } from './chosen-units.tsx'
 import { DecisionDialog, DecisionProblem, type DecisionProps, useDecision } from './decision.tsx'
-import { refundOf, takenFromStores } from './units.ts'
+import { refundOf } from './units.ts'
 
 export function CancelDialog(props: DecisionProps) {
   const decision = useDecision(props)

@@ -10,7 +10,7 @@ import { cancellerTexts, partText } from './words.ts'
 type Props = { readonly order: OrderBody }
 
 export function Destination({ order }: Props) {
-  const { address, pickup, delivery, state } = order
+  const { address, pickup, pickupCode, delivery, state } = order
   if (address !== null) return <Address address={address} />
   if (pickup !== null) {
     return (
@@ -19,6 +19,9 @@ export function Destination({ order }: Props) {
           Pickup at <bdi>{pickup.name}</bdi>
         </div>
         <bdi>{pickup.where}</bdi>
+        <div>
+          Pickup code <strong class="figure">{pickupCode}</strong>
+        </div>
       </div>
     )
   }
@@ -106,6 +109,8 @@ function Whereabouts({ order, line, isPacked }: LineProps) {
 }
 
 export function parcelText(order: OrderBody, shipment: OrderBody['shipments'][number]): string {
+  // For the buyer a pickup is just collected, but the seller wants to know from whom.
+  if (shipment.storeName) return `Handed over by ${isolated(shipment.storeName)}`
   const how = capitalized(shipmentText(order, shipment, isolated))
   return shipment.trackingNumber ? `${how}, ${isolated(shipment.trackingNumber)}` : how
 }
@@ -135,7 +140,7 @@ export function History({ order }: Props) {
           <strong>
             {cancellation.state === 'declined'
               ? 'The buyer wanted to cancel, but the units had left'
-              : `${cancellerTexts[cancellation.by]} cancelled ${order.state === 'cancelled' ? 'it' : 'a part'}`}
+              : `${cancellerTexts[cancellation.by]} cancelled ${order.state === 'cancelled' ? 'all that was open' : 'a part'}`}
           </strong>
           <Words text={cancellation.reason} />
         </li>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { shippable, toPack } from '../../../roles/api/order-progress.ts'
+import { shippable, takenFromStores, toPack } from '../../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
-import { changesOf, needsSeller, refundOf, takenFromStores } from './units.ts'
+import { changesOf, needsSeller, refundOf } from './units.ts'
 
 const units = (quantity: number) => [{ itemId: '1-1', quantity }]
 const part = (state: string, quantity: number) => ({ state, lines: units(quantity) })

@@ -1,18 +1,12 @@
-/** Which orders wait for their seller, what cancelling takes and refunds, and what has changed. */
+/** Which orders wait for their seller, what cancelling refunds, and what has changed. */
 import {
   acceptedOf,
   countOf,
-  shippable,
   toPack,
   unitsBy,
   waitingReturns,
 } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
-
-/** Those of `units` that a cancellation takes from a store that has accepted them. */
-export function takenFromStores(order: OrderBody, units: OrderUnits): OrderUnits {
-  return unitsBy(order, ({ itemId }) => countOf(itemId, units), shippable(order))
-}
 
 /** A restored order counts even if stores have it: only its seller can say how it goes on. */
 export const needsSeller = (order: OrderBody): boolean =>

@@ -1,5 +1,5 @@
 /** One order: where its units are, what it has, and what the buyer can still do. */
-import { CircleX, Clock, Copy, MapPin, Store, Truck, Undo2 } from 'lucide-preact'
+import { CircleX, Clock, Copy, MapPin, Store, Ticket, Truck, Undo2 } from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
 import { addressLines } from '../../../common/orders/address.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
@@ -27,6 +27,7 @@ export function Order({
   const [asked, setAsked] = useState<RequestKind>()
   const mayCancel = !order.isUntracked && cancellable(order).length > 0
   const mayReturn = !order.isUntracked && returnable(order).length > 0
+  const ownRefunds = refunds.filter((refund) => isAbout(refund, order))
   return (
     <section class="order stack" aria-label={`Order ${id}`}>
       <div class="row spread">
@@ -40,15 +41,18 @@ export function Order({
         )}
       </div>
       <ul class="whereabouts">
-        {whereaboutsOf(order).map((entry, place) => (
+        {whereaboutsOf(order, ownRefunds).map((entry, place) => (
           <Entry key={place} entry={entry} order={order} />
         ))}
         {order.state !== 'cancelled' && !order.isUntracked && <Destination order={order} />}
+        {order.state === 'open' && order.pickupCode && <PickupCode code={order.pickupCode} />}
       </ul>
       <ul class="lines">
-        {lines.map(({ itemId, name, quantity, cancelled, price }) => (
+        {lines.map(({ itemId, name, quantity, shipped, cancelled, price }) => (
           <Line key={itemId} {...{ itemId, name, quantity }} amount={price.amount}>
-            {cancelled < quantity && <Vote itemId={itemId} />}
+            {cancelled < quantity && (
+              <Vote itemId={itemId} isEarly={shipped === 0 && !order.isUntracked} />
+            )}
           </Line>
         ))}
       </ul>
@@ -57,7 +61,7 @@ export function Order({
           Postage <strong class="figure">{moneyText(postage)}</strong>
         </p>
       )}
-      <Refunds refunds={refunds.filter((refund) => isAbout(refund, order))} lines={lines} />
+      <Refunds refunds={ownRefunds} lines={lines} />
       {(mayCancel || mayReturn) && (
         <div class="row">
           {mayCancel && <Button onClick={() => setAsked('cancel')}>Cancel items</Button>}
@@ -115,6 +119,18 @@ function TrackingNumber({ text }: { readonly text: string }) {
       </code>
       <Button look="quiet" icon={Copy} label="Copy the tracking number" onClick={copy} />
     </div>
+  )
+}
+
+function PickupCode({ code }: { readonly code: string }) {
+  return (
+    <li class="with-icon">
+      <Ticket size={20} />
+      <div class="described">
+        <strong>Pickup code {code}</strong>
+        <small class="muted">Say it when you collect the order.</small>
+      </div>
+    </li>
   )
 }
 

@@ -9,7 +9,10 @@ import { buyer, session } from '../buyer.ts'
 /** An item may be in several purchases, and they all show its one vote. */
 const votesCast = signal(0)
 
-export function Vote({ itemId }: { readonly itemId: string }) {
+/** `isEarly`: no unit has left the seller yet. */
+type Props = { readonly itemId: string; readonly isEarly?: boolean }
+
+export function Vote({ itemId, isEarly }: Props) {
   const { value: vote, isBusy: isLoading } = useLoad(`${itemId} ${votesCast.value}`, () =>
     session.call(() => buyer.ownVote(itemId)),
   )
@@ -27,12 +30,15 @@ export function Vote({ itemId }: { readonly itemId: string }) {
     isOff: isBusy || isLoading || Boolean(vote),
     onClick: () => cast(own),
   })
+  const invitation = isEarly
+    ? 'Your one vote can wait until you have it.'
+    : 'How is it? You have one vote.'
   return (
     <div class="row below">
       <Button icon={ThumbsUp} label="Vote up" {...button('up')} />
       <Button icon={ThumbsDown} label="Vote down" {...button('down')} />
       <small class="muted" aria-live="polite">
-        {vote ? `You voted ${vote}.` : vote === null && 'How is it? You have one vote.'}
+        {vote ? `You voted ${vote}.` : vote === null && invitation}
       </small>
     </div>
   )

@@ -63,11 +63,20 @@ it('says what can be collected, and that a cancellation came too late', () => {
     },
   )
   expect(said(order)).toEqual([
-    '2 Collected',
+    '2 Collected at Harbour',
     '3 Ready for you at Harbour',
     '4 The seller brings it to Harbour',
     '0 Too late to cancel',
   ])
+})
+
+it.each([
+  [3, 'Cancelled by the seller'],
+  [1, 'Cancelled'],
+])('credits 3 cancelled units to one side only if one refund has them: %i', (refunded, title) => {
+  const cancellation = { state: 'done', by: 'seller', reason: null } as const
+  const order = orderWith({ cancelled: 3 }, { cancellation })
+  expect(whereaboutsOf(order, [{ lines: units(refunded) }])).toMatchObject([{ title }])
 })
 
 it('offers a return only of units that are neither refunded nor asked for', () => {

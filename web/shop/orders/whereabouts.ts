@@ -1,4 +1,6 @@
 /** Says where the units of an order are, and what the buyer has asked for. */
+import { unitsIn } from '../../../common/money.ts'
+import { RETURN_REASON } from '../../../common/orders/orders.ts'
 import {
   openOf,
   shipmentText,
@@ -27,7 +29,10 @@ export function returnable(order: OrderBody): OrderUnits {
   return unitsBy(order, ({ shipped, returned }) => shipped - returned, asked)
 }
 
-export function whereaboutsOf(order: OrderBody): Whereabouts[] {
+type Refund = { readonly lines: OrderUnits; readonly reason?: string | null | undefined }
+
+/** `refunds`: those of this order. */
+export function whereaboutsOf(order: OrderBody, refunds: readonly Refund[] = []): Whereabouts[] {
   const { pickup, parts, shipments, returns } = order
   if (order.isUntracked) {
     const notes = ['It has no address of yours, and takes no cancellations or returns here.']
@@ -42,7 +47,7 @@ export function whereaboutsOf(order: OrderBody): Whereabouts[] {
     ...shipments.map((shipment) => ofShipment(shipment, order)),
     ...parts.map((part) => ofPart(part, order)),
     ...(withSeller.length > 0 ? [waiting] : []),
-    ...ofCancellations(order),
+    ...ofCancellations(order, refunds),
     ...returns.map(ofReturn),
   ]
 }
@@ -66,7 +71,7 @@ function ofPart(part: OrderBody['parts'][number], { pickup }: OrderBody): Wherea
 const quoted = (who: string, words: string | null): string[] =>
   words ? [`${who}: “${isolated(words)}”`] : []
 
-function ofCancellations(order: OrderBody): Whereabouts[] {
+function ofCancellations(order: OrderBody, refunds: readonly Refund[]): Whereabouts[] {
   const units = unitsBy(order, ({ cancelled }) => cancelled)
   const done: Whereabouts = { kind: 'cancelled', title: 'Cancelled', units }
   const earlier = units.length > 0 ? [done] : []
@@ -84,7 +89,13 @@ function ofCancellations(order: OrderBody): Whereabouts[] {
   }
   if (by === 'marketplace') return [{ ...done, notes: reason ? [reason] : [] }]
   const [who, says] = by === 'buyer' ? ['you', 'You'] : ['the seller', 'The seller']
-  return [{ ...done, title: `Cancelled by ${who}`, notes: quoted(says, reason) }]
+  const notes = quoted(says, reason)
+  // An order knows only its latest cancellation. A refund of fewer units shows that it had others.
+  const hadOthers = refunds.some(
+    (refund) => refund.reason !== RETURN_REASON && unitsIn(refund.lines) < unitsIn(units),
+  )
+  if (hadOthers) return [{ ...done, notes: [`The latest cancellation was by ${who}.`, ...notes] }]
+  return [{ ...done, title: `Cancelled by ${who}`, notes }]
 }
 
 const returnTitles = {

@@ -73,7 +73,11 @@ export function orderContract(market: () => Market): void {
     await report([{ ...accepted, order: { id, offer } }])
     expect(await buy('cancelOrder', { params: await newest() })).toMatchObject({
       status: 202,
-      body: { pickup: { storeId }, cancellation: { state: 'requested' } },
+      body: {
+        pickup: { storeId },
+        pickupCode: expect.stringMatching(/^\w{4}$/),
+        cancellation: { state: 'requested' },
+      },
     })
   })
 

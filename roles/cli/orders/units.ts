@@ -1,0 +1,35 @@
+/** The units that a command names: `2-1=3`. Sellers may also name an item by its SKU. */
+import { Argument, InvalidArgumentError } from 'commander'
+import { parseItemId, skuPattern } from '../../../common/ids.ts'
+import type { OrderBody, OrderUnits } from '../../api/orders.ts'
+import type { Role } from '../context.ts'
+import { UsageError } from '../failures.ts'
+import { wholeNumber } from '../program.ts'
+
+/** A seller's units must go through unitsOf(), because an `itemId` may still be a SKU. */
+export function unitsOperand(role: Role, otherwise: string): Argument {
+  const takesSku = role === 'seller'
+  const add = (text: string, before: OrderUnits = []): OrderUnits => {
+    const [, itemId = '', units = ''] = /^(.*)=(.*)$/.exec(text) ?? []
+    if (takesSku ? !skuPattern.test(itemId) : parseItemId(itemId) === undefined) {
+      throw new InvalidArgumentError('Expected an item and its units, as in 2-1=3.')
+    }
+    return [...before, { itemId, quantity: wholeNumber(1)(units) }]
+  }
+  const forms = takesSku ? 'ITEM=UNITS or SKU=UNITS' : 'ITEM=UNITS'
+  return new Argument('[units...]', `${forms}, as in 2-1=3 (default: ${otherwise})`).argParser(add)
+}
+
+export const namedUnits = (units: OrderUnits | undefined): OrderUnits | undefined =>
+  units?.length ? units : undefined
+
+/** With item ids in place of SKUs. An id wins over a SKU that looks like it. Undefined: none. */
+export function unitsOf({ id, lines }: OrderBody, typed: OrderUnits): OrderUnits | undefined {
+  return namedUnits(typed)?.map(({ itemId: name, quantity }) => {
+    const line =
+      lines.find(({ itemId }) => itemId === name) ?? lines.find(({ sku }) => sku === name)
+    if (line) return { itemId: line.itemId, quantity }
+    const known = lines.map(({ itemId, sku }) => (sku ? `${itemId} (${sku})` : itemId))
+    throw new UsageError(`Order ${id} has no item or SKU ${name}. It has ${known.join(', ')}.`)
+  })
+}
