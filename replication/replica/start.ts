@@ -10,7 +10,7 @@ import { feedService } from '../feed/service.ts'
 import { openSharedDatabase } from '../shared-database/engine.ts'
 import { groupProto, groupService } from '../operator/service.ts'
 import { type GroupClock, startGroupClock } from '../state-machine/group-clock.ts'
-import { inGroupVersion } from '../state-machine/versions.ts'
+import { submitInGroupVersion } from '../state-machine/versions.ts'
 import { Batching } from './batching.ts'
 import { type Engine, type EngineOptions, StopList } from './engine.ts'
 import type { ReplicaPlan, ServiceContext } from './plan.ts'
@@ -74,6 +74,7 @@ async function serve<Body extends { readonly type: string }, M>(
   const time: { clock?: GroupClock } = {}
   const onTime = <T>(deadline: Deadline, work: () => Promise<T>): Promise<T> =>
     time.clock?.untilCurrent(deadline)?.then(work) ?? work()
+  const submitting = { log: ordered, stateMachine, application: plan.application }
   const context: ServiceContext<Body> = {
     self,
     members,
@@ -82,10 +83,7 @@ async function serve<Body extends { readonly type: string }, M>(
     log: {
       submit: (command, deadline) =>
         onTime(deadline, () =>
-          batching.run(() => {
-            const { group } = stateMachine.versions()
-            return ordered.submit(inGroupVersion(command, group, plan.application), deadline)
-          }),
+          batching.run(() => submitInGroupVersion(command, deadline, submitting)),
         ),
       barrier: (deadline) => onTime(deadline, () => ordered.barrier(deadline)),
       administer: (action, deadline) => ordered.administer(action, deadline),

@@ -1,6 +1,6 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import type { Command } from './application.ts'
-import { inGroupVersion, stateVersion } from './versions.ts'
+import { inGroupVersion, stateVersion, submitInGroupVersion } from './versions.ts'
 
 type Body = { readonly type: 'add' | 'new'; readonly seen?: string | undefined; note?: string }
 
@@ -35,6 +35,23 @@ describe('a command', () => {
     expect(twoBack({ type: 'add', note: 'n' })).toEqual({ type: 'add' })
     expect(() => twoBack({ type: 'add', seen: 'v' })).toThrow('as soon as all replicas')
     expect(() => twoBack({ type: 'new' })).toThrow('as soon as all replicas')
+  })
+
+  it.each([
+    ['whole by a replica that only lags behind the upgrade', stateVersion - 1, stateVersion, 1],
+    ['in the older version if the upgrade is not over', stateVersion - 1, stateVersion - 1, 1],
+    ['without a barrier after the upgrade', stateVersion, stateVersion, 0],
+  ])('is submitted %s', async (_, applied, committed, barriers) => {
+    let group = applied
+    const barrier = vi.fn(async () => {
+      group = committed
+    })
+    const log = { barrier, submit: async ({ body }: Command<Body>) => body }
+    const replica = { log, stateMachine: { versions: () => ({ group }) }, application }
+    const given = command({ type: 'add', note: 'n' })
+    const { note } = await submitInGroupVersion(given, { atUnixMs: 1 }, replica)
+    expect(note).toBe(committed === stateVersion ? 'n' : undefined)
+    expect(barrier).toHaveBeenCalledTimes(barriers)
   })
 
   it('of a new type is refused until then', () => {

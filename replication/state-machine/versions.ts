@@ -4,6 +4,7 @@
  * replicas change their rows in the same way. Then a command in the log, `upgrade`, says that the
  * group is of the new version.
  */
+import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import type { MemberId } from '../../common/member.ts'
 import type { Application, Command } from './application.ts'
@@ -53,6 +54,29 @@ export function inGroupVersion<Body extends { readonly type: string }>(
     .reduce<Body | undefined>((newer, step) => newer && step.back(newer), command.body)
   if (body !== undefined) return { ...command, body }
   throw awaitsUpgrade()
+}
+
+type Submitting<Body extends { readonly type: string }, Result> = {
+  readonly log: {
+    submit(command: Command<Body>, deadline: Deadline): Promise<Result>
+    barrier(deadline: Deadline): Promise<void>
+  }
+  readonly stateMachine: { versions(): Pick<GroupVersions, 'group'> }
+  readonly application: Pick<Application<Body>, 'translations'>
+}
+
+/**
+ * A replica catches up before it takes anything out of a command. The upgrade may be over, and the
+ * caller may have made rows at another replica that need the whole command.
+ */
+export function submitInGroupVersion<Body extends { readonly type: string }, Result>(
+  command: Command<Body>,
+  deadline: Deadline,
+  { log, stateMachine, application }: Submitting<Body, Result>,
+): Promise<Result> {
+  const written = () => inGroupVersion(command, stateMachine.versions().group, application)
+  if (written().body === command.body) return log.submit(command, deadline)
+  return log.barrier(deadline).then(() => log.submit(written(), deadline))
 }
 
 export function awaitsUpgrade(): AppError {
