@@ -3,6 +3,7 @@ import { expect, it } from 'vitest'
 import type { Home, Link } from './link.ts'
 import type { StatementEntry, StatementPage } from './messages.ts'
 import { compareStatements } from './statement.ts'
+import { postageText } from './views.ts'
 
 const line = { itemId: '3-1', quantity: 2, price: 500 }
 const entry = (purchaseId: string, more: Partial<StatementEntry> = {}): StatementEntry => ({
@@ -11,9 +12,10 @@ const entry = (purchaseId: string, more: Partial<StatementEntry> = {}): Statemen
 })
 
 /** We have bought p1, p2 and p3. */
-function compareWith(page: () => StatementPage) {
+function compareWith(page: () => StatementPage, postage = 0) {
   const ours = ['p1', 'p2', 'p3'].map((purchase_id) => {
-    return { purchase_id, side: 'buying', state: 'sold', lines: [{ ...line, cancelled: 0 }] }
+    const lines = [{ ...line, cancelled: 0 }]
+    return { purchase_id, side: 'buying', state: 'sold', lines, parcels: [{ postage }] }
   })
   const books = { read: async (_: string, { after }: { after?: object }) => (after ? [] : ours) }
   const home = { currency: 'USD', books: [books], clock: { nowMs: () => 0 } }
@@ -32,6 +34,23 @@ it('names each purchase that is missing, invented, or has other terms', async ()
     ['p3', '2 of 3-1 at 5.00 USD', 'nothing'],
     ['p4', 'nothing', '2 of 3-1 at 5.00 USD'],
   ])
+})
+
+it('names other postage, however large, and says how much of ours is postage [U13]', async () => {
+  const postages = [300, 301, Number.MAX_SAFE_INTEGER]
+  const entries = postages.map((postage, place) => entry(`p${place + 1}`, { postage }))
+  const statement = await compareWith(() => ({ entries, next: null }), 300)
+  expect(statement.differences).toMatchObject([
+    {
+      ours: '2 of 3-1 at 5.00 USD, 3.00 USD postage',
+      theirs: '2 of 3-1 at 5.00 USD, 3.01 USD postage',
+    },
+    { purchaseId: 'p3' },
+  ])
+  expect(statement.ours.buying).toMatchObject({ amount: 3_900, postage: 900 })
+  expect(postageText(statement, (amount) => `${amount} cents`)).toBe(
+    'Our list includes postage: 900 cents for the sellers of nord.',
+  )
 })
 
 it.each([0, 20_000])(
