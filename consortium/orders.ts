@@ -3,7 +3,7 @@
  * An address goes from one customers group to the other, and is stored nowhere on its way.
  */
 import type { z } from 'zod'
-import type { Deadline } from '../common/deadline.ts'
+import { type Deadline, unlessTooOld } from '../common/deadline.ts'
 import { AppError } from '../common/errors.ts'
 import { groupOfItem } from '../common/product-groups.ts'
 import { addressIdOf, reservationIdOf } from '../common/trades.ts'
@@ -19,9 +19,16 @@ export type Place = { readonly home: Home; readonly shop: Shop; readonly group: 
 const local = { local: true }
 
 /** A group has no shared orders before all its replicas are upgraded. */
-function noneYet(error: unknown): { readonly orders: readonly never[] } {
-  if (error instanceof AppError && error.details.awaitsUpgrade === true) return { orders: [] }
-  throw error
+async function ordersOrNone<Order>(
+  home: Home,
+  list: (options: { deadline: Deadline }) => Promise<{ orders: Order[] }>,
+): Promise<Order[]> {
+  try {
+    return (await list({ deadline: unlessTooOld(deadlineOf(home)) })).orders
+  } catch (error) {
+    if (error instanceof AppError && error.details.awaitsUpgrade === true) return []
+    throw error
+  }
 }
 
 export async function* untoldOrders(
@@ -30,9 +37,7 @@ export async function* untoldOrders(
 ): AsyncGenerator<UntoldOrder__Output> {
   for (let afterId = 0; ; ) {
     const asked = { context: local, partner, afterId }
-    const { orders } = await group
-      .listUntoldOrders(asked, { deadline: deadlineOf(home) })
-      .catch(noneYet)
+    const orders = await ordersOrNone(home, (options) => group.listUntoldOrders(asked, options))
     const last = orders.at(-1)
     if (last === undefined) return
     afterId = last.id
@@ -120,7 +125,7 @@ export async function answerNews(
 export async function eraseAddresses({ home, shop, group }: Place): Promise<void> {
   const soon = () => ({ deadline: deadlineOf(home) })
   for (let context = local; ; context = { local: false }) {
-    const { orders } = await group.listErasable({ context }, soon()).catch(noneYet)
+    const orders = await ordersOrNone(home, (options) => group.listErasable({ context }, options))
     if (orders.length === 0) return
     const ids = orders.map(({ addressId }) => addressId)
     await shop.customers.dropAddresses({ context: unkeyedContext(), ids }, soon())
