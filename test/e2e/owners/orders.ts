@@ -29,9 +29,13 @@ export function orderTests(three: () => Three): void {
   async function buyerWith(...copies: readonly ItemBody[]): Promise<BuyerClient> {
     const buyer = await newBuyer(three().sud.report)
     for (const { id } of copies) await buyer.addToCart(id, 3)
-    await buyer.setDelivery({ address })
+    await sendHome(buyer)
     return buyer
   }
+
+  /** A cart waits only briefly for the postage of a partner, so all that needs it is repeated. */
+  const sendHome = (buyer: BuyerClient) =>
+    eventually(async () => expect((await buyer.setDelivery({ address })).problems).toEqual([]))
 
   const latestOf = async (person: SellerClient | BuyerClient): Promise<OrderBody> =>
     (await person.listOrders()).items[0] as OrderBody
@@ -42,21 +46,26 @@ export function orderTests(three: () => Three): void {
     it('a cart shows the postage of each seller of a partner, and never pays more [U13]', async () => {
       const [one, other] = await Promise.all([offer(500), offer(900)])
       const buyer = await buyerWith(one.copy, other.copy)
-      expect(await buyer.cart()).toMatchObject({
+      const shown = {
         sellers: [
           { soldBy: 'nord', itemIds: [one.copy.id], postage: usd(700) },
           { soldBy: 'nord', itemIds: [other.copy.id], postage: usd(1_100) },
         ],
         total: usd(6 * price + 1_800),
         problems: [],
+      }
+      await eventually(async () => expect(await buyer.cart()).toMatchObject(shown))
+      await eventually(async () => {
+        const { problems } = await buyer.setDelivery({ address: { ...address, country: 'FR' } })
+        expect(problems).toMatchObject([{ code: 'UNDELIVERABLE' }, { code: 'UNDELIVERABLE' }])
       })
-      const abroad = await buyer.setDelivery({ address: { ...address, country: 'FR' } })
-      expect(abroad.problems).toMatchObject([{ code: 'UNDELIVERABLE' }, { code: 'UNDELIVERABLE' }])
       await expect(buyCart(buyer)).rejects.toMatchObject({ code: 'UNDELIVERABLE' })
-      await buyer.setDelivery({ address })
+      await sendHome(buyer)
       await one.terms(501)
       await expect(buyCart(buyer)).rejects.toMatchObject({ code: 'PRICE_CHANGED' })
-      await buyer.acceptPrices(await buyer.cart())
+      await eventually(async () => {
+        expect((await buyer.acceptPrices(await buyer.cart())).problems).toEqual([])
+      })
       expect((await buyCart(buyer)).total).toEqual(usd(6 * price + 1_801))
       await shows(other.seller, { postage: usd(1_100), boughtAt: 'sud' })
     })
