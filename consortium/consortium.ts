@@ -1,10 +1,10 @@
 /** A buyer server's part in the consortium: what its purchases call, and what runs beside them. */
 import { AppError } from '../common/errors.ts'
 import { Follower } from './follow.ts'
-import { type Granted, type Hold, holdAt } from './hold.ts'
+import { type Granted, type Hold, holdAt } from './trade/hold.ts'
 import { deadlineOf, firstBooks, type Home, Link, type Shop } from './link.ts'
-import { eraseAddresses } from './orders.ts'
-import { type PartnerQuote, quoteAt, type QuoteRequest } from './quote.ts'
+import { eraseAddresses } from './trade/orders.ts'
+import { type PartnerQuote, quoteAt, type QuoteRequest } from './trade/quote.ts'
 import {
   keepSettling,
   type OpenRefund,
@@ -12,7 +12,7 @@ import {
   type Settling,
   type Told,
   tell,
-} from './settle.ts'
+} from './trade/settle.ts'
 
 /** The partners, as owners of units. */
 export type PartnerOwners = {

@@ -6,7 +6,7 @@ import { nameRule, type Partner, parsePartner } from './config.ts'
 import { deadlineOf, firstBooks, type Home } from './link.ts'
 import { partnerCalled, revoke } from './operator.ts'
 import { ROSTER_POLL_MS } from './roster.ts'
-import { dueTrades } from './settle.ts'
+import { dueTrades } from './trade/settle.ts'
 import type { Freed } from './views.ts'
 
 /** What a new partner is offered in our line. */

@@ -3,14 +3,14 @@
  * An address goes from one customers group to the other, and is stored nowhere on its way.
  */
 import type { z } from 'zod'
-import { type Deadline, unlessTooOld } from '../common/deadline.ts'
-import { AppError } from '../common/errors.ts'
-import { groupOfItem } from '../common/product-groups.ts'
-import { addressIdOf, reservationIdOf } from '../common/trades.ts'
-import type { ProductGroup, UntoldOrder__Output } from '../db-products/api.ts'
-import { unkeyedContext } from '../roles/server/groups.ts'
-import { deadlineOf, type Home, type Link, type Shop } from './link.ts'
-import * as messages from './messages.ts'
+import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { groupOfItem } from '../../common/product-groups.ts'
+import { addressIdOf, reservationIdOf } from '../../common/trades.ts'
+import type { ProductGroup, UntoldOrder__Output } from '../../db-products/api.ts'
+import { unkeyedContext } from '../../roles/server/groups.ts'
+import { deadlineOf, type Home, type Link, type Shop } from '../link.ts'
+import * as messages from '../messages.ts'
 
 /** Our marketplace, and one of its products groups. */
 export type Place = { readonly home: Home; readonly shop: Shop; readonly group: ProductGroup }

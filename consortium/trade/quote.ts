@@ -1,10 +1,10 @@
 /** The postage of a partner's sellers, for a cart. The hold checks it again, so it decides nothing. */
 import { z } from 'zod'
-import { type Deadline, unlessTooOld } from '../common/deadline.ts'
-import { AppError } from '../common/errors.ts'
-import { groupOfItem } from '../common/product-groups.ts'
-import type { Link, Shop } from './link.ts'
-import { quoteAnswer, type quoteRequest } from './messages.ts'
+import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { groupOfItem } from '../../common/product-groups.ts'
+import type { Link, Shop } from '../link.ts'
+import { quoteAnswer, type quoteRequest } from '../messages.ts'
 
 /** A buyer is waiting for the cart. That leaves time for a second server, if the first hangs. */
 const limits = { patienceMs: 1_500, attemptMs: 1_000 }

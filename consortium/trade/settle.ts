@@ -5,17 +5,17 @@
  * an owner that holds units asks until it knows. Whichever comes first settles the hold.
  */
 import type { z } from 'zod'
-import type { Deadline } from '../common/deadline.ts'
-import type { TradeOutcome } from '../common/trades.ts'
+import type { Deadline } from '../../common/deadline.ts'
+import type { TradeOutcome } from '../../common/trades.ts'
 import {
   type Books,
   deliveredOf,
   type DueRefund,
   postageOwed,
   type Trade,
-} from '../db-products/api.ts'
-import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
-import { inquiryAnswer, outcomeAnswer, type outcomeRequest } from './messages.ts'
+} from '../../db-products/api.ts'
+import { deadlineOf, firstBooks, type Home, type Link } from '../link.ts'
+import { inquiryAnswer, outcomeAnswer, type outcomeRequest } from '../messages.ts'
 import { type Place, tellOrder, untoldOrders } from './orders.ts'
 
 /** Opens the refund in the customers group, once. False: the purchase is not completed yet. */

@@ -1,8 +1,8 @@
 /** A partner's answer about postage, as a cart gets it. */
 import { expect, it } from 'vitest'
-import { type Home, Link } from './link.ts'
+import { type Home, Link } from '../link.ts'
 import { quoteAt } from './quote.ts'
-import { identityOf, signAnswer } from './signatures.ts'
+import { identityOf, signAnswer } from '../signatures.ts'
 
 const nord = identityOf('nord', 'the secret of nord')
 const parcel = { sellerId: 7, itemIds: ['3-1'], postage: 500 }

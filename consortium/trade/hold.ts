@@ -3,12 +3,12 @@
  * most the prices and the postage that they saw, for exactly the units that they asked for.
  */
 import type { z } from 'zod'
-import { AppError } from '../common/errors.ts'
-import { ceilingFor, type Delivery, type Postage, senderOf } from '../common/orders/shipping.ts'
-import type { HoldRefusal } from '../common/trades.ts'
-import type { Trade } from '../db-products/api.ts'
-import { deadlineOf, firstBooks, type Home, type Link } from './link.ts'
-import { currencyProblem, holdAnswer, type holdRequest, MESSAGE_MAX_BYTES } from './messages.ts'
+import { AppError } from '../../common/errors.ts'
+import { ceilingFor, type Delivery, type Postage, senderOf } from '../../common/orders/shipping.ts'
+import type { HoldRefusal } from '../../common/trades.ts'
+import type { Trade } from '../../db-products/api.ts'
+import { deadlineOf, firstBooks, type Home, type Link } from '../link.ts'
+import { currencyProblem, holdAnswer, type holdRequest, MESSAGE_MAX_BYTES } from '../messages.ts'
 import { divides } from './quote.ts'
 
 /** Enough for an election at the partner, or for two of its servers that hang. */

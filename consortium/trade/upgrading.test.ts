@@ -1,7 +1,7 @@
 /** While our own products group is being upgraded, nothing waits for the calls that it lacks. */
 import { expect, it } from 'vitest'
-import type { Deadline } from '../common/deadline.ts'
-import { AppError } from '../common/errors.ts'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
 import { eraseAddresses, type Place, untoldOrders } from './orders.ts'
 import { answerQuote } from './quote.ts'
 

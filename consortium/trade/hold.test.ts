@@ -1,13 +1,13 @@
 /** Holding units between marketplaces whose forints may have other decimals. */
 import { expect, it } from 'vitest'
-import { monthOf } from '../common/trades.ts'
-import { ConfigReader } from '../platform/config-reader.ts'
-import { answerPartner } from './answer.ts'
-import { consortiumConfig, type Partner } from './config.ts'
+import { monthOf } from '../../common/trades.ts'
+import { ConfigReader } from '../../platform/config-reader.ts'
+import { answerPartner } from '../answer.ts'
+import { consortiumConfig, type Partner } from '../config.ts'
 import { holdAt } from './hold.ts'
-import { type Home, Link, type Shop } from './link.ts'
-import { currencyProblem } from './messages.ts'
-import { identityOf } from './signatures.ts'
+import { type Home, Link, type Shop } from '../link.ts'
+import { currencyProblem } from '../messages.ts'
+import { identityOf } from '../signatures.ts'
 
 const line = { itemId: '3-1', quantity: 1 }
 const held = [{ ...line, price: 2_700 }]
