@@ -26,13 +26,6 @@ import { sellerOrders } from './tables.ts'
 const UNITS = 200
 let item: ItemReference
 
-async function reserve(purchaseId: string, units: number): Promise<void> {
-  const postage = [{ sender: String(seller), amount: 50 }]
-  const delivery = { addressId: 'a', country: 'US', pickup: [], postage }
-  const purchase = { purchaseId, buyerId: buyer, currency: 'USD', delivery }
-  await run({ type: 'reserve', ...purchase, lines: [line(item, units)] })
-}
-
 /** Order 1 has all units of the item, and a postage of 50. */
 beforeEach(async () => {
   resetWith((sql) => {
@@ -42,7 +35,10 @@ beforeEach(async () => {
   item = await putUp({ quantity: UNITS })
   const zones = [{ countries: ['US'], first: 50, further: 0 }]
   await run({ type: 'setShipping', sellerId: seller, zones, pickup: [] })
-  await reserve('p', UNITS)
+  const postage = [{ sender: String(seller), amount: 50 }]
+  const delivery = { addressId: 'a', country: 'US', pickup: [], postage }
+  const purchase = { purchaseId: 'p', buyerId: buyer, currency: 'USD', delivery }
+  await run({ type: 'reserve', ...purchase, lines: [line(item, UNITS)] })
   await run({ type: 'confirm', purchaseId: 'p', makesOrders: true })
 })
 
@@ -79,13 +75,6 @@ const countRefund = (refundId: string, units: number) =>
 const said = (outcome: Outcome<unknown>): string =>
   outcome.ok ? 'ok' : `${outcome.code}: ${outcome.message}`
 const linesNow = async () => (await orderAt(1, tables)).lines
-
-it('a delivery gets its order even if a replica that lags behind the upgrade confirms it [J1]', async () => {
-  await cancel(1)
-  await reserve('q', 1)
-  await run({ type: 'confirm', purchaseId: 'q' })
-  expect(tables.all(sellerOrders).at(-1)).toMatchObject({ purchase_id: 'q', address_id: 'a' })
-})
 
 it('other sellers and buyers cannot tell an order from one that does not exist [J1]', async () => {
   await ship(2)
@@ -129,27 +118,6 @@ it("only the cancellation of the last unit refunds the postage, and none has the
   ])
   expect((await rowOf(item)).quantity).toBe(UNITS)
 })
-
-it('the postage counts as refunded with its own refund, which a server of 0.2.0 does not say [J10]', async () => {
-  await cancel(1)
-  await cancel()
-  await countRefund('order-1-1', 1)
-  expect((await orderAt(1, tables)).postage_state).toBe('owed')
-  await countRefund('order-1-2', UNITS - 1)
-  expect((await orderAt(1, tables)).postage_state).toBe('refunded')
-})
-
-it.each([
-  [false, [{ lines: [], withPostage: true }]],
-  [true, []],
-])(
-  'a refund of all sales gives the postage back, unless the order may have left; restored: %s [J13]',
-  async (is_restored, due) => {
-    tables.put(sellerOrders, { ...(await orderAt(1, tables)), is_restored })
-    await countRefund('r', UNITS)
-    expect(await orderAt(1, tables)).toMatchObject({ state: 'cancelled', refunds: due })
-  },
-)
 
 it('after the last shipment of a part, the rest can still be shipped at once', async () => {
   for (let n = 0; n < orderLimits.shipments; n += 1) await ship(1)

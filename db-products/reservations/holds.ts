@@ -109,9 +109,7 @@ export async function confirm(
   await allowVotes(reservation, tables)
   await endTrades(reservation, 'sold', tables)
   const heldAtMs = reservation.changed_at_ms
-  // A replica that lags behind an upgrade leaves `makesOrders` out. A delivery shows that it is over.
-  const makesOrders = command.makesOrders || reservation.delivery !== null
-  if (makesOrders) await placeOrders({ reservation, sold }, tables, groupTimeMs)
+  if (command.makesOrders) await placeOrders({ reservation, sold }, tables, groupTimeMs)
   else await placeParts({ sold, heldAtMs, orderId: null }, tables, groupTimeMs)
   return succeed(put(reservation, 'confirmed', tables, groupTimeMs))
 }
