@@ -229,7 +229,9 @@ it('a store in the second group gets orders, and a cancelled one is refunded [H2
     const buyer = await newBuyer(cluster.report)
     const { id } = await buyer.buy(await cartOf(buyer, [itemId]), goodCard)
     const [order] = (await sellers[1].listStoreOrders()).items
-    expect(order).toMatchObject({ id: 2_000_000_001, state: 'offered', storeId: 2_000_000_001 })
+    const [whole] = (await sellers[1].listOrders({ purchaseId: id })).items
+    expect(order).toMatchObject({ id: whole?.id, state: 'offered', storeId: 2_000_000_001 })
+    expect(order?.id).toBeGreaterThan(2_000_000_000)
     await sellers[1].endOrder(order?.id ?? 0, 'cancelled')
     await until(async () => (await buyer.getPurchase(id)).refunds[0]?.state === 'completed')
   } finally {

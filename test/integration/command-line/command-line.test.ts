@@ -215,8 +215,9 @@ describe('the prompt', needs(pseudoTerminal), () => {
     first.type('\u0015search shoe\r')
     await first.see('Trail Shoe')
     first.type('ad\t')
-    await first.see('add ')
-    first.type('\t')
+    // Also the beginning of `addresses`.
+    await first.see('add')
+    first.type(' \t')
     await first.see('2-17 ')
     first.type('2\r')
     await first.see(/buyer bob · 2 in cart · /)
