@@ -142,7 +142,8 @@ function refusalOf(
     })
   }
   if (code === 'PRICE_CHANGED' && reasons.length === 0) {
-    return new AppError(code, { message: `The postage of ${partner} has risen.` })
+    const message = `The postage of ${partner} has risen. Accept it in the cart, and buy again.`
+    return new AppError(code, { message })
   }
   const lines = asked.flatMap(({ itemId, copyId }) => {
     const reason = reasons.find((one) => one.itemId === itemId)
