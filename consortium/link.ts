@@ -89,7 +89,7 @@ export class Link {
     const untilMs = clock.steadyMs() + (call.patienceMs ?? 0)
     for (let failures = 1; ; failures += 1) {
       const address = this.#address
-      const leftMs = failures === 1 ? Infinity : untilMs - clock.steadyMs()
+      const leftMs = failures === 1 ? Infinity : Math.ceil(untilMs - clock.steadyMs())
       const attempt = { ...call, attemptMs: Math.min(call.attemptMs ?? ATTEMPT_MS, leftMs) }
       const signed = await this.#attempt(
         this.partner.urls[address % this.partner.urls.length] ?? '',
