@@ -112,7 +112,7 @@ function unpaidOf(order: SellerOrderRow): Units[] {
 /** The refund of a sale is for shipped units first. Nobody needs to ship the others. */
 function following(order: SellerOrderRow, repaid: readonly Units[]): SellerOrderRow {
   const back = atMost(repaid, keptOf(order))
-  const returned = counting(order, 'returned', back)
+  const returned = withoutMootReturns(counting(order, 'returned', back))
   const lines = atMost(minus(repaid, back), openOf(order))
   if (lines.length === 0) return returned
   const reason = 'It was refunded before it was delivered.'
@@ -121,6 +121,16 @@ function following(order: SellerOrderRow, repaid: readonly Units[]): SellerOrder
   // Only its owner gives up the postage of a copy.
   if (order.is_restored || order.origin) return cancelled
   return withRefund(cancelled, { lines: [], isRestocked: false, reason })
+}
+
+/** A return needs no answer once all its units are refunded. A copy hears that from its owner. */
+function withoutMootReturns(order: SellerOrderRow): SellerOrderRow {
+  if (order.origin) return order
+  const returns = order.returns.map((one) => {
+    const isMoot = one.state === 'requested' && atMost(one.lines, keptOf(order)).length === 0
+    return isMoot ? { ...one, state: 'refunded' as const } : one
+  })
+  return { ...order, returns }
 }
 
 /** Repeats the cancellation or the return that a restore has lost. That has settled the postage. */
