@@ -108,7 +108,9 @@ async function printTerms(context: Context, sellerId: number | undefined): Promi
       ...pickup.map((place) => oneLine(`Pickup at ${placeText(place)}`)),
     ].join('\n'),
   )
-  const none = `The cart has nothing of our own sellers. Name one: ${asTyped(context, 'shipping SELLER')}`
+  const none =
+    'The cart has nothing of our own sellers. For the items of partners, choose an address: the ' +
+    `cart then says who ships there. Or name a seller: ${asTyped(context, 'shipping SELLER')}`
   printResult(context, sellers, texts.join('\n\n') || none)
 }
 

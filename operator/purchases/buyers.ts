@@ -20,7 +20,19 @@ export async function refund(desk: Desk, asked: Asked): Promise<void> {
   const ended = await followRefund(refundBody(opened.refund), async () =>
     refundBody((await customers.getRefund({ context: {}, refundId }, soon())).refund),
   )
-  printResult(desk, ended, refundText(ended, desk.currencyDecimals))
+  const note = ended.state === 'failed' ? '' : await partnersNote(desk, asked)
+  printResult(desk, ended, refundText(ended, desk.currencyDecimals) + note)
+}
+
+/** `--restock` does not reach the items of partners. */
+async function partnersNote({ customers }: Desk, { purchaseId }: Asked): Promise<string> {
+  const { purchase } = await customers.getPurchase({ context: {}, purchaseId }, soon())
+  const partners = new Set(purchase?.lines.flatMap(({ soldBy }) => soldBy || []))
+  const sentences = [...partners].map(
+    (name) =>
+      `\n${name} is told once it can be reached, unless it runs 0.2.0. It restocks only what has not left.`,
+  )
+  return sentences.join('')
 }
 
 /** After a restore, a purchase may be lost whose card was charged. Otherwise it throws `refusal`. */

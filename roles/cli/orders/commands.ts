@@ -170,7 +170,7 @@ export function addCancel(orders: Command, run: WithOrders, role: 'seller' | 'bu
     if (role === 'buyer' && cancellation?.state === 'requested') {
       return (
         `You have asked to cancel ${unitsText(order, cancellation.lines ?? [])}. These units may ` +
-        `have left, so a store or the seller must agree. Order ${id} will show the answer.`
+        `have left, so ${order.soldBy ?? 'a store or the seller'} must agree. Order ${id} will show the answer.`
       )
     }
     const what = state === 'cancelled' ? `Order ${id} is` : `These units of order ${id} are`

@@ -141,7 +141,7 @@ export function Total({ seen }: Props) {
         <strong class="figure">{totalText(seen)}</strong>
       </p>
       {takesDelivery(seen) && !isDeliverable(seen) && (
-        <small class="muted">Postage may be added when you have chosen the delivery.</small>
+        <small class="muted">Postage may be added once the delivery is settled.</small>
       )}
     </div>
   )
