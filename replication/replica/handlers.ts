@@ -10,6 +10,7 @@ import type { CostlyReads } from './costly-reads.ts'
 import { type AnyCommand, type AnyQuery, type Calls, shapeOf } from './declarations.ts'
 import { methodNameOf, type RpcName } from './group-client.ts'
 import type { ServiceContext } from './plan.ts'
+import type { Parser } from './requests.ts'
 import { statusReply } from './status.ts'
 
 type ReplyOf<Method> = Method extends { responseSerialize(reply: infer Reply): unknown }
@@ -50,15 +51,22 @@ export function serviceOf<
     const call = calls[methodNameOf(name)]
     assert(call !== undefined, `the rpc ${name} is declared`)
     assert(!('isCostly' in call) || costlyReads !== undefined, `${name} has costlyReads`)
-    const shape = shapeOf(call, context)
+    // Shapes are expensive to make, and many calls never come.
+    let made: z.ZodType | undefined
+    const shape: Parser<unknown> = {
+      safeParse(request) {
+        made ??= shapeOf(call, context)
+        return made.safeParse(request)
+      },
+    }
     const handler =
       'type' in call
-        ? writeCall(replica, shape as z.ZodType<Body>, (value: never, replayed) =>
+        ? writeCall(replica, shape as Parser<Body>, (value: never, replayed) =>
             call.reply(value, replayed, context),
           )
         : readCall(
             replica,
-            shape as z.ZodType<never>,
+            shape as Parser<never>,
             (source, asked) => call.answer(asked, source, context),
             call.isCostly && costlyReads,
           )

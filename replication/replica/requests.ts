@@ -4,12 +4,15 @@ import { AppError, type ErrorCode, type FieldProblem } from '../../common/errors
 import { isRequestId, REQUEST_ID_LENGTH_MAX } from '../../common/ids.ts'
 import type { AppliedResult, RequestContext } from '../state-machine/application.ts'
 
+/** What parsing needs of a shape. */
+export type Parser<Parsed> = Pick<z.ZodType<Parsed>, 'safeParse'>
+
 /**
  * Parses a gRPC request, apart from its context. Throws AppError with one entry for each invalid
  * field (`price.amount`). Its code is INVALID_ARGUMENT, or the one that all problems share (see
  * problem()).
  */
-export function parseRequest<Parsed>(shape: z.ZodType<Parsed>, request: unknown): Parsed {
+export function parseRequest<Parsed>(shape: Parser<Parsed>, request: unknown): Parsed {
   const parsed = shape.safeParse(request)
   if (parsed.success) return parsed.data
   const { issues } = parsed.error

@@ -5,7 +5,6 @@
  *   read    parse the request → wait for the barrier → query the data → reply
  */
 import type { Pool } from 'pg'
-import type { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { isTimeout, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
@@ -15,7 +14,13 @@ import { type UnaryMethod, unary } from '../../platform/rpc/unary.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
 import type { Client, CostlyReads } from './costly-reads.ts'
 import type { ServiceContext } from './plan.ts'
-import { contextOfCommand, parseRequest, resultOf, type WriteContext } from './requests.ts'
+import {
+  contextOfCommand,
+  type Parser,
+  parseRequest,
+  resultOf,
+  type WriteContext,
+} from './requests.ts'
 
 export type WriteRequest = { readonly context: WriteContext | null }
 /** `context` is the `ReadContext` of platform/rpc/shared.proto. */
@@ -26,7 +31,7 @@ export type ReadRequest = {
 /** `shape` turns the request into a command, and `reply` gets the command's value. */
 export function writeCall<Body extends { readonly type: string }, Value, Reply>(
   { log, groupTimeMs, databaseWatch, requestLog }: ServiceContext<Body>,
-  shape: z.ZodType<Body>,
+  shape: Parser<Body>,
   reply: (value: Value, replayed: boolean) => Reply,
 ): UnaryMethod<WriteRequest, Reply> {
   return unary(
@@ -51,7 +56,7 @@ export type Reader = Pick<ServiceContext<never>, 'log' | 'reads' | 'databaseWatc
  */
 export function readCall<Request extends ReadRequest, Query, Reply>(
   { log, reads, databaseWatch, requestLog }: Reader,
-  shape: z.ZodType<Query>,
+  shape: Parser<Query>,
   answer: (reads: ReadSource, query: Query) => Promise<Reply>,
   costlyReads?: CostlyReads,
 ): UnaryMethod<Request, Reply> {
