@@ -15,7 +15,7 @@ import { shelves, storeOrders } from '../../db-products/stores/tables.ts'
 import type { GroupBooks, PurchaseBooks } from '../../operator/audit/checks/books.ts'
 import { checkHolds, checkItem } from '../../operator/audit/checks/items.ts'
 import { checkPurchase } from '../../operator/audit/checks/purchase.ts'
-import { type Differences, sum } from '../../operator/audit/difference.ts'
+import { type Difference, type Differences, sum } from '../../operator/audit/difference.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import type { PaymentsModel } from './payments.ts'
 
@@ -27,22 +27,31 @@ type Market = {
   readonly payments: PaymentsModel
 }
 
-/** By the rows that were checked last. Most commands change none of them. */
-const lastSeen = new WeakMap<MemoryTables, readonly object[]>()
+/** Rows never change in place, so the same rows give the same findings. */
+type Checked = { readonly rows: readonly unknown[]; readonly found: readonly Difference[] }
+
+/** What was checked last in each market. Most commands change none of it, or one purchase. */
+const lastSeen = new WeakMap<
+  MemoryTables,
+  { readonly rows: readonly unknown[]; readonly byPurchase: Map<string, Checked> }
+>()
+
+const areSame = (some: readonly unknown[], others: readonly unknown[]): boolean =>
+  some.length === others.length && some.every((row, place) => row === others[place])
 
 /** The sentences of the audit. */
 export function auditAfter({ type }: { readonly type: string }, market: Market): string[] {
   const { customers, groups, payments } = market
   const recorded = rowsOfCustomers(customers)
   const stocks = groups.map(rowsOfProducts)
-  const rows = [
-    ...[recorded, ...stocks].flatMap((tables) => Object.values(tables).flat()),
-    ...payments.ledger.values(),
-    ...payments.repaid,
-  ]
-  const before = lastSeen.get(customers.tables) ?? []
-  if (rows.length === before.length && rows.every((row, place) => row === before[place])) return []
-  lastSeen.set(customers.tables, rows)
+  const rows: unknown[] = [...payments.ledger.values(), ...payments.repaid]
+  for (const tables of [recorded, ...stocks]) {
+    for (const some of Object.values(tables)) rows.push(...some)
+  }
+  const before = lastSeen.get(customers.tables)
+  if (areSame(rows, before?.rows ?? [])) return []
+  const byPurchase = before?.byPurchase ?? new Map<string, Checked>()
+  lastSeen.set(customers.tables, { rows, byPurchase })
 
   const ids = new Set([
     ...recorded.purchases.map(({ id }) => id),
@@ -64,12 +73,24 @@ export function auditAfter({ type }: { readonly type: string }, market: Market):
     decimals: 2,
   })
   return [
-    // The model of the payment service declines some refunds on purpose.
-    ...[...ids].flatMap((id) =>
-      checkPurchase(booksOf(id)).filter(({ kind }) => kind !== 'refund-failed'),
-    ),
+    ...[...ids].flatMap((id) => differencesIn(booksOf(id), byPurchase)),
     ...stocks.flatMap((stock) => [...checkItems(stock)]),
   ].map(({ sentence }) => `audit after ${type}: ${sentence}`)
+}
+
+function differencesIn(books: PurchaseBooks, checked: Map<string, Checked>): readonly Difference[] {
+  const { groups, refunds, payment, lostAddresses, ...others } = books
+  const rows: unknown[] = [JSON.stringify([payment, lostAddresses]), ...Object.values(others)]
+  rows.push(...refunds)
+  for (const group of groups) {
+    for (const some of Object.values(group)) rows.push(...(Array.isArray(some) ? some : [some]))
+  }
+  const last = checked.get(books.id)
+  if (last !== undefined && areSame(rows, last.rows)) return last.found
+  // The model of the payment service declines some refunds on purpose.
+  const found = checkPurchase(books).filter(({ kind }) => kind !== 'refund-failed')
+  checked.set(books.id, { rows, found })
+  return found
 }
 
 const rowsOfCustomers = ({ tables }: Group) => ({

@@ -55,6 +55,36 @@ export type GroupOptions<Body extends { readonly type: string }> = {
 /** Carries one call to the group, or loses it: see network.ts. */
 export type Carry = <T>(deadline: Deadline, effect: () => Promise<T>) => Promise<T>
 
+type Method = { readonly name: string; readonly invoke: (request: unknown) => Promise<unknown> }
+
+/** A run makes thousands of clients of the same services. */
+const methodsByService = new WeakMap<RpcService, readonly Method[]>()
+
+function methodsOf(service: RpcService): readonly Method[] {
+  const known = methodsByService.get(service)
+  if (known !== undefined) return known
+  const { definition, implementation } = service
+  const methods = Object.entries(definition as ServiceDefinition).map(([name, method]) => {
+    const handler = implementation[name] as handleUnaryCall<unknown, unknown>
+    const invoke = (request: unknown): Promise<unknown> =>
+      new Promise((resolve, reject) => {
+        const arrived = {
+          request: method.requestDeserialize(method.requestSerialize(request)),
+          metadata: new Metadata(),
+          getDeadline: () => Number.POSITIVE_INFINITY,
+          getPath: () => method.path,
+        }
+        handler(arrived as unknown as Parameters<typeof handler>[0], (error, reply) => {
+          if (error) reject(errorFromStatus(error as Parameters<typeof errorFromStatus>[0]))
+          else resolve(method.responseDeserialize(method.responseSerialize(reply)))
+        })
+      })
+    return { name: name.charAt(0).toLowerCase() + name.slice(1), invoke }
+  })
+  methodsByService.set(service, methods)
+  return methods
+}
+
 export class Group<Body extends { readonly type: string }> {
   readonly tables: MemoryTables = new MemoryTables((sql, values) => ({
     rows: this.#answer(sql, values) as Record<string, unknown>[],
@@ -85,10 +115,7 @@ export class Group<Body extends { readonly type: string }> {
           find: <Row extends object, Key extends keyof Row & string>(
             table: Table<Row, Key>,
             key: Pick<Row, Key>,
-          ) => {
-            const isFound = (row: Row) => table.key.every((column) => row[column] === key[column])
-            return { row: this.tables.all(table).find(isFound) }
-          },
+          ) => ({ row: this.tables.find(table, key) }),
         },
         pool: {
           waitingCount: 0,
@@ -104,27 +131,12 @@ export class Group<Body extends { readonly type: string }> {
 
   /** One method per rpc. Messages and errors are encoded and decoded as on the wire. */
   clientOver<Client>(carry: Carry, service: RpcService = this.service): Client {
-    const { definition, implementation } = service
-    const methods = Object.entries(definition as ServiceDefinition).map(([name, method]) => {
-      const handler = implementation[name] as handleUnaryCall<unknown, unknown>
-      const invoke = (request: unknown): Promise<unknown> =>
-        new Promise((resolve, reject) => {
-          const arrived = {
-            request: method.requestDeserialize(method.requestSerialize(request)),
-            metadata: new Metadata(),
-            getDeadline: () => Number.POSITIVE_INFINITY,
-            getPath: () => method.path,
-          }
-          handler(arrived as unknown as Parameters<typeof handler>[0], (error, reply) => {
-            if (error) reject(errorFromStatus(error as Parameters<typeof errorFromStatus>[0]))
-            else resolve(method.responseDeserialize(method.responseSerialize(reply)))
-          })
-        })
-      const call = (request: unknown, { deadline }: { deadline: Deadline }) =>
+    const client: Record<string, unknown> = {}
+    for (const { name, invoke } of methodsOf(service)) {
+      client[name] = (request: unknown, { deadline }: { deadline: Deadline }) =>
         carry(deadline, () => invoke(request))
-      return [name.charAt(0).toLowerCase() + name.slice(1), call]
-    })
-    return Object.fromEntries(methods) as Client
+    }
+    return client as Client
   }
 
   /** Applies a command directly, without the network. */

@@ -89,8 +89,12 @@ export function call<T>(
 ): Promise<T> {
   return new Promise((resolve, reject) => {
     if (!server.pass()) return
+    let isSettled = false
     const answer = (settle: () => void): void => {
-      if (server.pass()) settle()
+      // Most time-outs come after the answer, and an error is expensive to make.
+      if (!server.pass() || isSettled) return
+      isSettled = true
+      settle()
     }
     const refuse = (code: ErrorCode, definite: boolean): void =>
       answer(() => reject(new AppError(code, { definite, message: `${code} of the model` })))

@@ -8,7 +8,8 @@ type Event = { readonly atMs: number; readonly order: number; readonly run: () =
 
 export class VirtualTime {
   #nowMs = 0
-  #events: Event[] = []
+  /** The next one is the last. */
+  readonly #events: Event[] = []
   readonly #random: Random
 
   constructor(random: Random) {
@@ -20,30 +21,22 @@ export class VirtualTime {
   }
 
   after(delayMs: number, run: () => void): void {
-    this.#events.push({ atMs: this.#nowMs + delayMs, order: this.#random.next(), run })
+    const event = { atMs: this.#nowMs + delayMs, order: this.#random.next(), run }
+    let place = this.#events.length
+    while (place > 0 && !isEarlier(event, this.#events[place - 1] as Event)) place -= 1
+    this.#events.splice(place, 0, event)
   }
 
   /** Runs all events up to `untilMs`. Before each, all promises that can settle have settled. */
   async run(untilMs: number): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setImmediate(resolve))
-      const next = this.#takeNext(untilMs)
-      if (next === undefined) return
+      const next = this.#events.at(-1)
+      if (next === undefined || next.atMs > untilMs) return
+      this.#events.pop()
       this.#nowMs = next.atMs
       next.run()
     }
-  }
-
-  #takeNext(untilMs: number): Event | undefined {
-    let first = 0
-    for (const [index, event] of this.#events.entries()) {
-      const best = this.#events[first]
-      if (best !== undefined && isEarlier(event, best)) first = index
-    }
-    const next = this.#events[first]
-    if (next === undefined || next.atMs > untilMs) return undefined
-    this.#events.splice(first, 1)
-    return next
   }
 }
 
