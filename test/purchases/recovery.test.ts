@@ -25,7 +25,7 @@ it('works off a backlog of refunds without pausing between its pages', async () 
       return { ...refund, state: 'completed' }
     },
   }
-  const reservations = { countRefund: async () => undefined, listOrdersToRefund: async () => [] }
+  const reservations = { countRefund: async () => undefined, listDueRefunds: async () => [] }
   const ports = { clock, random, records, reservations } as unknown as Ports
   const report = (_: string, error: unknown) => expect.fail(String(error))
   startRecovery({
@@ -33,7 +33,7 @@ it('works off a backlog of refunds without pausing between its pages', async () 
     turns: {} as Turns,
     claimedBy: 'me',
     report,
-    onError: expect.fail as never,
+    onError: (error) => expect.fail(String(error)),
   })
   await time.run(RECOVERY_INTERVAL_MS + 1_000)
   expect(open.size).toBe(0)
