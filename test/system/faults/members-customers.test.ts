@@ -68,8 +68,12 @@ it('members die, return and lose their disks, and no call fails', async () => {
   expect(gone).toMatchObject({ problem: expect.stringContaining('ECONNREFUSED') })
   const missing = async () => (await member(2)).notHeardBy.map(({ id }) => id)
   await until(async () => String(await missing()) === '0,1', 'neither of them hears it', seldom)
-  const shown = JSON.parse((await succeeds('members', 'customers', '--json')).stdout)
-  expect(shown).toMatchObject({ group: 'customers', writable: true, views: [{ entered: [0, 1] }] })
+  // The command waits only a moment for each member.
+  await eventually(async () => {
+    const shown = JSON.parse((await succeeds('members', 'customers', '--json')).stdout)
+    const views = [{ entered: [0, 1] }]
+    expect(shown).toMatchObject({ group: 'customers', writable: true, views })
+  })
 
   // It loses its disk while it is held down. It returns by itself once it is started.
   expect((await succeeds('wipe', 'customers-2')).stderr).toContain('It stays down')
