@@ -2,7 +2,7 @@
 import { afterAll, expect, it } from 'vitest'
 import { type Answer, type CallOptions, newSession } from '../../../rest/caller.ts'
 import { tokenHash } from '../../../../roles/server/sessions.ts'
-import { until } from '../../../../platform/until.ts'
+import { eventually, until } from '../../../../platform/until.ts'
 import { withDatabase } from '../../../../torture/cluster/databases.ts'
 import { goodCard, lamp } from '../../../../demo/people.ts'
 import { type Market, newKey, outcomeOf, type Sided, statusOf } from './market.ts'
@@ -127,10 +127,17 @@ export function outageContract(market: () => Market): void {
     })
   })
 
-  // Not for longer than a round: after 15 s, the connections are closed and the answer is 503.
+  // A keepalive may close a connection during a round, and the answer is then 503. It stays so
+  // until the replicas have had the time to accept a new one.
   it('the operation of tills gives up in time when the products group is silent', async () => {
-    unused = await market().leaveSessionsAlone()
+    const { sell, goodOptions, leaveSessionsAlone } = market()
+    const report = (server: number) =>
+      statusOf(sell('sendReports', { ...goodOptions('sendReports'), server }))
     await expectFromAll('504 DEADLINE_EXCEEDED', operationsOf('tills'), async (round) => {
+      await eventually(async () => {
+        expect(await Promise.all([0, 1].map(report))).toEqual([200, 200])
+      })
+      unused = await leaveSessionsAlone()
       signalAll(products, 'SIGSTOP')
       return await round().finally(() => signalAll(products, 'SIGCONT'))
     })
