@@ -4,7 +4,7 @@ import { AppError } from '../../common/errors.ts'
 import type { ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
 import { parse } from '../calls.fixture.ts'
 import type { Context } from '../declare.ts'
-import type { ListOrdersRequest } from '../gen/index.ts'
+import type { FindOrdersRequest } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
 import { orderQueries } from './queries.ts'
 
@@ -33,7 +33,7 @@ function groupWith(orders: readonly (readonly [number, number])[], text = ''): P
     return { rows: older.slice(0, limit) }
   }
   const source = { pool: { query } } as unknown as ReadSource
-  const listBuyerOrders = (request: ListOrdersRequest) =>
+  const listBuyerOrders = (request: FindOrdersRequest) =>
     list.answer(parse(list, request), source, { currency: 'USD' } as Context)
   return { listBuyerOrders } as unknown as ProductGroup
 }

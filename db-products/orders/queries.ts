@@ -9,7 +9,7 @@ import { pageLimit } from '../../replication/replica/requests.ts'
 import { decodeCursor, encodeCursor } from '../cursor.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
-import type { ListOrdersRequest, Order__Output, OrderList__Output } from '../gen/index.ts'
+import type { FindOrdersRequest, Order__Output, OrderList__Output } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
 import { addressId } from '../shipping/fields.ts'
 import { jsonList, showOrder } from '../stores/messages.ts'
@@ -131,7 +131,7 @@ async function listOrders(pool: Pool, asked: Listed): Promise<OrderList__Output>
   return pageOf(orders, found.length > orders.length, asked)
 }
 
-type Filters = Pick<ListOrdersRequest, 'state' | 'hasOpenReturn' | 'purchaseId' | 'addressId'>
+type Filters = Pick<FindOrdersRequest, 'state' | 'hasOpenReturn' | 'purchaseId' | 'addressId'>
 
 function filtersOf({
   state = '',
@@ -154,7 +154,7 @@ const newestFirst = (a: Order__Output, b: Order__Output): number =>
 /** It needs all groups: a list that lacks some orders would look complete. */
 async function listInAllGroups(
   groups: readonly ProductGroup[],
-  request: ListOrdersRequest,
+  request: FindOrdersRequest,
   deadline: Deadline,
 ): Promise<OrderList__Output> {
   const pages = await Promise.all(groups.map((one) => one.listBuyerOrders(request, { deadline })))

@@ -1,12 +1,5 @@
-import { once } from 'node:events'
 import { createServer } from 'node:net'
-import {
-  type Client,
-  Metadata,
-  type MethodDefinition,
-  type ServiceError,
-  status,
-} from '@grpc/grpc-js'
+import { type Client, Metadata, type ServiceError, status } from '@grpc/grpc-js'
 import { service as health } from 'grpc-health-check'
 import descriptor from 'protobufjs/ext/descriptor/index.js'
 import { describe, expect, it, onTestFinished } from 'vitest'
@@ -16,9 +9,9 @@ import { listenLocally } from '../testing/listen.ts'
 import { CallStream } from './call-stream.ts'
 import { createClient } from './channel.ts'
 import { errorFromStatus } from './errors.ts'
-import { loadService } from './proto.ts'
 import type { RpcServer } from './server.ts'
 import { echoDefinition, SECRET, type Say, startEcho } from './testing/echo.ts'
+import { reflect } from './testing/reflect.ts'
 
 async function start(say: Say): Promise<{ server: RpcServer; client: Client }> {
   const server = await startEcho(say)
@@ -221,25 +214,15 @@ it('names the address when it is in use', async () => {
   await expect(startEcho(repeat, { port: server.port })).rejects.toThrow(`127.0.0.1:${server.port}`)
 })
 
-async function reflect(version: string, request: object) {
-  const { client } = await start(async () => ({}))
-  const { path, requestSerialize, responseDeserialize } = loadService(
-    `node_modules/@grpc/reflection/build/proto/grpc/reflection/${version}/reflection.proto`,
-    `grpc.reflection.${version}.ServerReflection`,
-  ).ServerReflectionInfo as MethodDefinition<object, object>
-  const stream = client.makeBidiStreamRequest(path, requestSerialize, responseDeserialize)
-  stream.end(request)
-  const [[reply]] = await Promise.all([once(stream, 'data'), once(stream, 'end')])
-  return reply
-}
-
 it.each(['v1', 'v1alpha'])('reflection %s lists the services', async (version) => {
-  const reply = await reflect(version, { listServices: '*' })
+  const { client } = await start(repeat)
+  const reply = await reflect(client, version, { listServices: '*' })
   expect(reply.listServicesResponse.service).toContainEqual({ name: 'agora.echo.v1.Echo' })
 })
 
 it('reflection describes imports and maps as protoc would', async () => {
-  const reply = await reflect('v1', { fileContainingSymbol: 'agora.echo.v1.Echo' })
+  const { client } = await start(repeat)
+  const reply = await reflect(client, 'v1', { fileContainingSymbol: 'agora.echo.v1.Echo' })
   const files = (reply.fileDescriptorResponse.fileDescriptorProto as Buffer[]).map((bytes) =>
     descriptor.FileDescriptorProto.decode(bytes),
   )

@@ -20,6 +20,7 @@ import { usd } from '../../../demo/people.ts'
 import { loadConfig } from '../../../platform/config.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { RpcClient } from '../../../platform/rpc/client.ts'
+import { listServices } from '../../../platform/rpc/testing/reflect.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import { backupDefinition } from '../../../replication/backup/service.ts'
 import { type Replica, startReplica } from '../../../replication/replica/start.ts'
@@ -132,6 +133,11 @@ test('a pause for a backup delays calls, and ends none', async () => {
   const reply = await once.call(customersDefinition().CreateAccount, newAccount('Late'), deadline)
   expect(reply.account?.username).toBe('Late')
   once.close()
+})
+
+test('reflection lists the services', async () => {
+  const listed = await listServices(port, { secret, group: 'customers' })
+  expect(listed).toContain('agora.customers.v1.Customers')
 })
 
 describe('accounts', () => {

@@ -11,6 +11,7 @@ import {
 } from '../../../db-products/api.ts'
 import { usd } from '../../../demo/people.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
+import { listServices } from '../../../platform/rpc/testing/reflect.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
 import type { Replica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
@@ -40,6 +41,13 @@ async function stop(): Promise<void> {
 
 beforeAll(() => start())
 afterAll(() => stop())
+
+// It loads all .proto files together, so a name that two of them define would break it.
+test('reflection lists the services', async () => {
+  const own = ['Products', 'Partners', 'Consortium'].map((name) => `agora.products.v1.${name}`)
+  const listed = await listServices(replica.port, { secret, group: 'products' })
+  expect(listed).toEqual(expect.arrayContaining(own))
+})
 
 function once(requestId?: string) {
   requests += 1
