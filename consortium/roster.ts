@@ -3,6 +3,7 @@
  * For a name that is in both, the roster counts: it is the same on all machines.
  */
 import { isDeepStrictEqual } from 'node:util'
+import type { Deadline } from '../common/deadline.ts'
 import type { Roster, RosterEntry } from '../db-products/api.ts'
 import type { Partner } from './config.ts'
 import { deadlineOf, firstBooks, type Home } from './link.ts'
@@ -38,8 +39,11 @@ function partnerOf({ name, urls, publicKey, unitsMax, hasOurDecimals }: RosterEn
 }
 
 /** With the partners of this moment. */
-export async function currentHome(configured: Home): Promise<Home> {
-  return homeWith(configured, await firstBooks(configured).readRoster(deadlineOf(configured)))
+export async function currentHome(
+  configured: Home,
+  deadline: Deadline = deadlineOf(configured),
+): Promise<Home> {
+  return homeWith(configured, await firstBooks(configured).readRoster(deadline))
 }
 
 /** As often as the recovery of purchases asks, and at the same moments: replicas wake only once. */

@@ -1,5 +1,6 @@
 /** This marketplace as a member of a consortium, for the operator's commands and pages. */
 import { existsSync } from 'node:fs'
+import type { Deadline } from '../../common/deadline.ts'
 import type { Partner } from '../../consortium/config.ts'
 import { openHome } from '../../consortium/http.ts'
 import { usualUnitsMax } from '../../consortium/joining.ts'
@@ -13,11 +14,18 @@ import { keepSecret, secretNeeds } from '../secrets/keep.ts'
 
 type Configured = Pick<Cluster, 'config'>
 
-/** `work` gets the partners of this moment. Rejects if the first products group does not answer. */
-export async function withHome<T>({ config }: Configured, work: (home: Home) => Promise<T>) {
+/**
+ * `work` gets the partners of this moment. Rejects if the first products group has not named them
+ * by the deadline. Default: in a few seconds.
+ */
+export async function withHome<T>(
+  { config }: Configured,
+  work: (home: Home) => Promise<T>,
+  deadline?: Deadline,
+) {
   const configured = openHome(config, createLogger({ name: 'operator', level: 'silent' }))
   try {
-    return await work(await currentHome(configured))
+    return await work(await currentHome(configured, deadline))
   } finally {
     configured.close()
   }

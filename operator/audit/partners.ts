@@ -5,6 +5,7 @@ import { AppError } from '../../common/errors.ts'
 import { monthOf, reservationIdOf } from '../../common/trades.ts'
 import type { Home } from '../../consortium/link.ts'
 import { readStatement } from '../../consortium/operator.ts'
+import { pageTimeoutMs } from '../../replication/audit/service.ts'
 import type { Difference } from './difference.ts'
 import type { Look, Subject } from './subjects.ts'
 
@@ -14,19 +15,18 @@ export function statements(
   traded: ReadonlySet<string>,
   skip: (sentence: string) => void,
 ): Subject {
+  const atHome = <T>(work: (home: Home) => Promise<T>): Promise<T> =>
+    withHome(cluster, work, { atUnixMs: Date.now() + pageTimeoutMs })
   return {
     async *pages() {
       // After a restore, only the partner may know of this month's trades.
-      const listed = await withHome(cluster, async (home) => [
-        ...home.partners,
-        ...(home.paused ?? []),
-      ])
+      const listed = await atHome(async (home) => [...home.partners, ...(home.paused ?? [])])
       const latest = listed.map(({ name }) => `${name} ${monthOf(Date.now())}`)
       const keys = new Set([...traded, ...latest])
       if (keys.size > 0) yield [...keys].sort()
     },
     look: (some) =>
-      withHome(cluster, async (home) => {
+      atHome(async (home) => {
         const looks: Look[] = []
         for (const key of some) looks.push(await compare(home, key, skip))
         return looks

@@ -1,5 +1,8 @@
 /** The rules of docs/using/rules.md about stores, import and export, on one small cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { operatorCluster } from '../../cluster/cluster.ts'
+import { withHome } from '../../cluster/consortium/home.ts'
+import { statements } from '../../operator/audit/partners.ts'
 import { expectNoDifferences } from './audit.ts'
 import { importTests, itemsMax } from './import.ts'
 import { customersOutageTest, deliveryTests } from './stores/deliveries.ts'
@@ -23,6 +26,22 @@ describe.concurrent('meanwhile', () => {
 })
 
 customersOutageTest(() => town)
+
+it('the audit waits for the list of partners for longer than other commands do', async () => {
+  const cluster = operatorCluster(town.cluster.report.dataDir)
+  const subject = statements(cluster, new Set(), () => undefined)
+  town.cluster.signal('products-0', 'SIGSTOP')
+  const reads = Promise.allSettled([
+    subject.pages()[Symbol.asyncIterator]().next(),
+    subject.look([]),
+  ])
+  try {
+    await expect(withHome(cluster, async () => undefined)).rejects.toThrow()
+  } finally {
+    town.cluster.signal('products-0', 'SIGCONT')
+  }
+  expect(await reads).toMatchObject([{ status: 'fulfilled' }, { status: 'fulfilled' }])
+})
 
 it('in the end, the audit finds no difference in items, stores and their orders [E4]', async () => {
   expect((await expectNoDifferences(town.cluster)).storeOrders).toBeGreaterThan(0)

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { measureTill } from '../../../bench/stores/measures.ts'
 import { clientFor, send } from '../../../till/link.ts'
+import { expectNoDifferences } from '../audit.ts'
 import { command } from '../commands.ts'
 import { password } from '../../../demo/people.ts'
 import { uniqueName } from '../people.ts'
@@ -92,7 +93,7 @@ export function tillTests(town: () => Town): void {
       { lines: [{ quantity: 3, returned: 1 }] },
       { isVoid: true },
     ])
-    expect(await command(town().cluster, 'audit')).toMatchObject({ status: 0 })
+    await expectNoDifferences(town().cluster)
   })
 
   it('restored from a backup counts no sale twice, and is asked to count [T5, T6]', async () => {
