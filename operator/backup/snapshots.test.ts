@@ -51,3 +51,25 @@ it('each snapshot has the version of its replica, also if that is upgraded meanw
     { exportId: 'of 9', stateVersion: 9 },
   ])
 })
+
+it('a group that is slow to connect is waited for, and one that is down is not', async () => {
+  const probes: number[] = []
+  const snapshotsWith = (code: 'DEADLINE_EXCEEDED' | 'UNAVAILABLE') => {
+    probes.length = 0
+    const group = {
+      members: [{ id: memberId(0), host: '127.0.0.1', port: 1 }],
+      stateVersionOf: async (_member: unknown, timeoutMs: number) => {
+        if (probes.push(timeoutMs) === 1) throw new AppError(code)
+        return 9
+      },
+      ask: async () => ({ exportId: 'e', index: 5, tooEarly: false }),
+    }
+    const ledger = { open: async () => ({ payments: Promise.resolve([]) }) }
+    const sources = { groups: [group], ledger } as unknown
+    return takeSnapshots(sources as Parameters<typeof takeSnapshots>[0])
+  }
+  expect((await snapshotsWith('DEADLINE_EXCEEDED')).groups).toMatchObject([{ exportId: 'e' }])
+  expect(probes.slice(0, 2)).toEqual([3_000, 10_000])
+  await expect(snapshotsWith('UNAVAILABLE')).rejects.toMatchObject({ code: 'UNAVAILABLE' })
+  expect(probes).toHaveLength(1)
+})

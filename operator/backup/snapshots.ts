@@ -37,6 +37,8 @@ type Sources = {
 const pauseMaxMs = 2_000
 const attemptsMax = 5
 const probeTimeoutMs = 3_000
+/** If no member has answered a probe. On a busy machine, connecting alone can take seconds. */
+const lastProbeTimeoutMs = 10_000
 
 /** Rejects with an AppError. */
 export async function takeSnapshots(sources: Sources): Promise<Snapshots> {
@@ -65,17 +67,29 @@ export async function takeSnapshots(sources: Sources): Promise<Snapshots> {
 
 /** So that the group does not pause for a member that is down. */
 async function answering(calls: GroupCalls): Promise<readonly Chosen[]> {
+  const first = await probe(calls, probeTimeoutMs)
+  const isSlow = first.up.length === 0 && first.errors.some(isTimeout)
+  const { up, errors } = isSlow ? await probe(calls, lastProbeTimeoutMs) : first
+  if (up.length > 0) return up
+  throw errors[0]
+}
+
+const isTimeout = (error: unknown): boolean =>
+  error instanceof AppError && error.code === 'DEADLINE_EXCEEDED'
+
+async function probe(
+  calls: GroupCalls,
+  timeoutMs: number,
+): Promise<{ readonly up: readonly Chosen[]; readonly errors: readonly unknown[] }> {
   const answers = await Promise.all(
     calls.members.map((member) =>
-      calls.stateVersionOf(member, probeTimeoutMs).then(
+      calls.stateVersionOf(member, timeoutMs).then(
         (stateVersion) => ({ up: [{ of: calls, member, stateVersion }], error: undefined }),
         (error: unknown) => ({ up: [], error }),
       ),
     ),
   )
-  const up = answers.flatMap((answer) => answer.up)
-  if (up.length > 0) return up
-  throw answers[0]?.error
+  return { up: answers.flatMap(({ up }) => up), errors: answers.map(({ error }) => error) }
 }
 
 /** Versions only rise. So one that a member has before and after its snapshot is the snapshot's. */
