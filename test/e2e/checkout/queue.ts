@@ -18,10 +18,15 @@ export function queueRules(market: () => Market): void {
     expect(stdout).toContain(`is now a ${tier} buyer`)
     expect((await buyer.me()).tier).toBe(tier)
     const cart = await buyer.addToCart(itemId, 1)
-    return {
-      buyer,
-      join: async () => ({ buyer, purchase: await buyer.startPurchase(cart, goodCard) }),
+    const join = async () => {
+      const purchase = await buyer.startPurchase(cart, goodCard)
+      // A busy server answers while the purchase is still on its way into the queue.
+      await eventually(async () => {
+        expect((await buyer.getPurchase(purchase.id)).state).toBe('queued')
+      })
+      return { buyer, purchase }
     }
+    return { buyer, join }
   }
 
   /** At the first server, and without a repeat. */
