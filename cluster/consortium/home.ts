@@ -15,8 +15,8 @@ import { keepSecret, secretNeeds } from '../secrets/keep.ts'
 type Configured = Pick<Cluster, 'config'>
 
 /**
- * `work` gets the partners of this moment. Rejects if the first products group has not named them
- * by the deadline. Default: in a few seconds.
+ * `work` gets the current partners. Rejects if the first products group does not answer by the
+ * deadline, which is a few seconds away by default.
  */
 export async function withHome<T>(
   { config }: Configured,
