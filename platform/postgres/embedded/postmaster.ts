@@ -126,6 +126,22 @@ async function removeStaleFiles(location: ClusterLocation): Promise<void> {
   await removeSocketDirectory(location, stale.socketDir)
 }
 
+/** A server that is starting at this moment has written its lock files by then. */
+const writtenWithinMs = 2_000
+
+/**
+ * A power cut or a kill can leave a lock file that PostgreSQL has created, but not yet written. It
+ * never starts again while such a file is there.
+ */
+async function removeIfBlank(lockFile: string): Promise<void> {
+  const isSound = (): Promise<boolean> =>
+    readFile(lockFile, 'utf8').then(
+      (text) => /^-?[1-9]/.test(text),
+      () => true,
+    )
+  if (!(await waitFor(isSound, { timeoutMs: writtenWithinMs }))) await rm(lockFile, { force: true })
+}
+
 /** The server's log. The supervisor keeps it short. */
 export function postgresLogPath({ dataDir }: Pick<ClusterLocation, 'dataDir'>): string {
   return join(dataDir, 'postgres.log')
@@ -146,6 +162,8 @@ export async function startPostmaster(
   const { cluster, user } = location
   await refuseHiddenServer(location)
   await removeStaleFiles(location)
+  const lockFiles = [join(cluster, 'postmaster.pid'), join(socketDir, `${socketFile}.lock`)]
+  await Promise.all(lockFiles.map(removeIfBlank))
   const log = await open(postgresLogPath(location), 'a', 0o600)
   const logStartBytes = (await log.stat()).size
   const child = spawn(binaries.postgres, ['-D', cluster, '-k', socketDir], {

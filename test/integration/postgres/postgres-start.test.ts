@@ -54,7 +54,8 @@ async function killedServer(places: Places) {
   process.kill(postgres.serverPid ?? 0, 'SIGKILL')
   await until(() => !isAlive(postgres.serverPid ?? 0))
   const leavesProcessId = (pid: number) => writeFile(pidFile, [pid, ...lines.slice(1)].join('\n'))
-  return { dataDir, owner: process.getuid?.() === 0 ? { uid, gid } : {}, leavesProcessId }
+  const owner = process.getuid?.() === 0 ? { uid, gid } : {}
+  return { dataDir, cluster, owner, leavesProcessId }
 }
 
 describe('a running server', () => {
@@ -330,6 +331,13 @@ describe.concurrent('a crash of the server', () => {
     } finally {
       await kill(stranger)
     }
+  })
+
+  it('may leave lock files without content', async ({ places }) => {
+    const { dataDir, cluster } = await killedServer(places)
+    await writeFile(join(cluster, 'postmaster.pid'), '')
+    await writeFile(join(cluster, '.s.PGSQL.5432.lock'), Buffer.alloc(64))
+    expect(await valueIn(await places.start(dataDir), 'SELECT 1')).toBe(1)
   })
 
   it('may leave a zombie', async ({ places }) => {
