@@ -93,7 +93,6 @@ export const itemQueries = {
   listCatalogue: query({
     callers: ['sellers', 'buyers'],
     route: 'seller',
-    refusals: ['TOO_BROAD'],
     shape: pageOfCatalogue,
     isCostly: true,
     answer: async (asked, { pool }, { currency }) =>
@@ -180,7 +179,9 @@ async function listSellerItems(
     `seller's items ${filters.availability}`,
     text,
     values,
-  ).catch(refuseTooBroad)
+  ).catch((error: unknown) => {
+    throw filters.availability === 'ALL' ? error : tooBroadIfSlow(error)
+  })
   const { page, last } = cutPage(found, limit)
   return { items: page, nextCursor: last ? encodeCursor(filters, [last.serial]) : '' }
 }
@@ -198,7 +199,7 @@ async function listCatalogue(
     SELECT * FROM state.items WHERE seller_id = $1 AND serial > $2 AND NOT is_removed
     ORDER BY serial LIMIT $3`
   const values = [filters.catalogueOf, after, cataloguePageRows + 1]
-  const found = await selectRows<ItemRow>(pool, 'catalogue', text, values).catch(refuseTooBroad)
+  const found = await selectRows<ItemRow>(pool, 'catalogue', text, values)
   let length = 0
   const fitting = found.filter((item) => {
     length += JSON.stringify(item).length
@@ -208,8 +209,11 @@ async function listCatalogue(
   return { items: page, nextCursor: last ? encodeCursor(filters, [last.serial]) : '' }
 }
 
-/** It would take as long at every replica, so no other one is asked. */
-function refuseTooBroad(cause: unknown): never {
+/**
+ * A filter that skips many items would take as long at every replica, so no other one is asked. A
+ * page without a filter is slow only on a busy replica.
+ */
+function tooBroadIfSlow(cause: unknown): unknown {
   const message = 'Finding this takes too long. Ask for something more specific'
-  throw isTimeout(cause) ? new AppError('TOO_BROAD', { message, cause }) : cause
+  return isTimeout(cause) ? new AppError('TOO_BROAD', { message, cause }) : cause
 }

@@ -20,7 +20,6 @@ export function addCatalogue(api: Api, { groups, sessions, config }: SellerOptio
       session: true,
       query: z.strictObject({ cursor: field.page.cursor }),
       replies: { 200: { description: 'Up to 250 items', schema: page(catalogueItem) } },
-      problems: ['TOO_BROAD'],
     },
     async ({ request, query: { cursor = '' }, deadline }) => {
       const address = clientAddressOf(request)

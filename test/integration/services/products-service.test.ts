@@ -13,6 +13,7 @@ import { usd } from '../../../demo/people.ts'
 import { createLogger } from '../../../platform/observability/log.ts'
 import { listServices } from '../../../platform/rpc/testing/reflect.ts'
 import { errorOf } from '../../../platform/testing/errors.ts'
+import { until } from '../../../platform/until.ts'
 import type { Replica } from '../../../replication/replica/start.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
@@ -202,10 +203,15 @@ describe('items', () => {
 
 describe('costly reads', () => {
   /** While this runs, whatever reads the table takes as long as it may. */
-  async function whileLocked(table: string, work: () => Promise<void>): Promise<void> {
+  async function whileLocked(
+    table: string,
+    work: (waitingSince: () => Promise<string[]>) => Promise<void>,
+  ): Promise<void> {
+    const waiting = `SELECT waitstart::text FROM pg_locks
+      WHERE relation = '${table}'::regclass AND waitstart IS NOT NULL`
     await withDatabase(dataDir, 'products-0', async (connection) => {
       await connection.query(`BEGIN; LOCK TABLE ${table}`)
-      await work()
+      await work(async () => (await connection.query(waiting)).rows.map((row) => row.waitstart))
     })
   }
   /** Resolves when all have been answered, whatever the answer. */
@@ -219,10 +225,27 @@ describe('costly reads', () => {
   test('a list that takes too long is answered, and not repeated', async () => {
     await whileLocked('state.items', async () => {
       const tooBroad = { code: 'TOO_BROAD', definite: true }
-      const listing = client.listSellerItems({ sellerId: seller }, soon())
+      const listing = client.listSellerItems({ sellerId: seller, availability: 'SOLD_OUT' }, soon())
       expect(await refusal(listing)).toMatchObject(tooBroad)
     })
   })
+
+  test.each(['listSellerItems', 'listCatalogue'] as const)(
+    'a page of %s without a filter is asked for again when the database was busy',
+    async (method) => {
+      const { id } = await putUp({})
+      let page: ReturnType<(typeof client)[typeof method]> | undefined
+      await whileLocked('state.items', async (waitingSince) => {
+        page = client[method]({ sellerId: seller }, soon())
+        const attempts = new Set()
+        await until(async () => {
+          for (const since of await waitingSince()) attempts.add(since)
+          return attempts.size > 1
+        }, 'the first attempt has timed out, and the second one waits')
+      })
+      expect((await page)?.items.map((item) => item.id)).toContain(id)
+    },
+  )
 
   test('whoever sends hundreds at once waits for itself, and others can search [Q10]', async () => {
     const { id } = await putUp({ category: 31 })

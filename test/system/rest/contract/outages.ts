@@ -120,8 +120,8 @@ export function outageContract(market: () => Market): void {
     await locked(products, async () => {
       // A search needs no SQL for the newest item.
       expect(await statusOf(buy('searchItems', { query: 'limit=1' }))).toBe(200)
-      expect(outcomeOf(await sell('listItems'))).toBe('422 TOO_BROAD')
-      expect(outcomeOf(await sell('listCatalogue'))).toBe('422 TOO_BROAD')
+      const soldOut = { query: 'availability=soldOut' }
+      expect(outcomeOf(await sell('listItems', soldOut))).toBe('422 TOO_BROAD')
       // All replicas still count as well.
       expect(await statusOf(sell('showRating'))).toBe(200)
     })
