@@ -7,7 +7,11 @@ import { join } from 'node:path'
 import { Command } from 'commander'
 import { addAuditCommand } from '../../operator/audit/command-line.ts'
 import { addPurchaseCommands } from '../../operator/purchases/command-line.ts'
+import { existingCluster } from '../../cluster/cluster.ts'
 import type { ClusterDirectory } from '../../cluster/directory.ts'
+import { formatStatus } from '../../cluster/status/format-status.ts'
+import { withPurchases } from '../../cluster/status/purchases.ts'
+import { readStatus } from '../../cluster/status/status.ts'
 import { findCurrency, findServers } from '../../cluster/servers.ts'
 import { addConsortiumCommands } from '../../operator/consortium/command-line.ts'
 import type { ServerFlags } from '../../roles/cli/run.ts'
@@ -53,6 +57,12 @@ export async function command(
       : asOperator(directory.path, [name, ...words]),
   )
   return { status, ...output }
+}
+
+/** The text of `./agora status`. */
+export async function statusOf({ directory }: Running): Promise<string> {
+  const cluster = existingCluster(directory.path)
+  return formatStatus(await withPurchases(await readStatus(cluster), cluster))
 }
 
 async function asUser(dataDir: string, name: PromptName, words: readonly string[]) {

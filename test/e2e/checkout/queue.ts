@@ -2,7 +2,7 @@
 import axios from 'axios'
 import { expect, it } from 'vitest'
 import type { BuyerClient } from '../../../buyer/api.ts'
-import { command } from '../commands.ts'
+import { command, statusOf } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
 import { goodCard, usd } from '../../../demo/people.ts'
 import { newBuyer, newSeller, uniqueName } from '../people.ts'
@@ -37,7 +37,7 @@ export function queueRules(market: () => Market): void {
   }
 
   it('buyers see their place, and another server serves them without the card [W1, W2, W3, W4, W5, W6, P18]', async () => {
-    const { report, agora, agoraMeanwhile } = market()
+    const { report, agora } = market()
     const seller = await newSeller(report)
     const item = await offer(seller, { price: usd(1_000), quantity: 10 })
     const of = (tier: string) => buyerOf(tier, item.id)
@@ -46,11 +46,12 @@ export function queueRules(market: () => Market): void {
     const late = [await of('standard'), await of('premium')]
     await seller.changePrice(item.id, usd(800))
 
-    // The first purchase takes the only turn, and cannot get its units.
+    // The first purchase takes the only turn, and cannot get its units. It keeps the turn for
+    // DRIVE_WITHIN_MS, so no process is started until its server is killed.
     kill(market(), 'buyer-1')
     expect(agora(['pause', 'products-0']).status).toBe(0)
     const lost = buyOnce(stuck.buyer).catch(() => undefined)
-    await until(async () => /drives 1 purchase/.test((await agoraMeanwhile(['status'])).stdout))
+    await until(async () => /drives 1 purchase/.test(await statusOf(market())))
     await expect(buyOnce(leaving.buyer, 1_000)).rejects.toThrow()
     const queued = []
     for (const pair of [early, late]) {
@@ -60,9 +61,10 @@ export function queueRules(market: () => Market): void {
     expect((await Promise.all(now)).map(({ state, place }) => `${state} ${place}`)).toEqual(
       [2, 3, 4, 1].map((place) => `queued ${place}`),
     )
-    await eventually(() =>
-      expect(agora(['status']).stdout).toContain('4 in the queue (1 premium, 2 standard, 1 guest)'),
-    )
+    await eventually(async () => {
+      const status = await statusOf(market())
+      expect(status).toContain('4 in the queue (1 premium, 2 standard, 1 guest)')
+    })
     const ids = queued.map(({ purchase }) => purchase.id)
     const [id = ''] = ids
     expect(await paymentOf(market(), id)).toMatchObject({ status: 'AUTHORIZED', amount: 1_000 })
