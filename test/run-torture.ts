@@ -1,7 +1,7 @@
 /** Runs `./agora torture` for a test. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { assetPath } from '../platform/assets.ts'
@@ -25,8 +25,19 @@ export async function torture(words: readonly string[]): Promise<TortureReport> 
     })
   }
   const [code] = await once(child, 'close')
-  if (code !== 0) throw new Error(`./agora torture has ended with the code ${code}:\n${said}`)
-  const report = JSON.parse(readFileSync(join(out, 'report.json'), 'utf8'))
-  rmSync(out, { recursive: true })
-  return report
+  const path = join(out, 'report.json')
+  const report: TortureReport | undefined = existsSync(path)
+    ? JSON.parse(readFileSync(path, 'utf8'))
+    : undefined
+  if (code === 0 && report !== undefined) {
+    rmSync(out, { recursive: true })
+    return report
+  }
+  throw new Error(`./agora torture has ended with the code ${code}: ${gist(report, said)}\n${said}`)
+}
+
+/** One line, for the summary of a CI run: the first finding of each check, or the last words. */
+function gist(report: TortureReport | undefined, said: string): string {
+  const texts = report?.checks.flatMap(({ findings }) => findings[0]?.text ?? [])
+  return (texts?.join('; ') ?? said.slice(-300)).replaceAll('\n', ' ')
 }

@@ -63,7 +63,7 @@ function failuresOf(module: TestModule): string[] {
 }
 
 function firstLineOf(errors: readonly { readonly message: string }[] = []): string {
-  return errors[0]?.message.split('\n')[0]?.slice(0, 300) ?? 'no error is given'
+  return errors[0]?.message.split('\n')[0]?.slice(0, 600) ?? 'no error is given'
 }
 
 function reasonOf(test: TestCase): string | undefined {
