@@ -211,7 +211,7 @@ async function listCatalogue(
 
 /**
  * A filter that skips many items would take as long at every replica, so no other one is asked. A
- * page without a filter is slow only on a busy replica.
+ * slow page without a filter usually means that this replica is busy.
  */
 function tooBroadIfSlow(cause: unknown): unknown {
   const message = 'Finding this takes too long. Ask for something more specific'

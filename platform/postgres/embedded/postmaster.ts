@@ -130,8 +130,8 @@ async function removeStaleFiles(location: ClusterLocation): Promise<void> {
 const writtenWithinMs = 2_000
 
 /**
- * A power cut or a kill can leave a lock file that PostgreSQL has created, but not yet written. It
- * never starts again while such a file is there.
+ * A power cut or a kill can leave a lock file that PostgreSQL has created, but not yet written.
+ * PostgreSQL refuses to start while such a file is there.
  */
 async function removeIfBlank(lockFile: string): Promise<void> {
   const isSound = (): Promise<boolean> =>
