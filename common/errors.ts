@@ -66,6 +66,8 @@ export const errorTable = {
   BAD_CREDENTIALS: row('unauthenticated', 401, 'Wrong username or password'),
   WRONG_PASSWORD: row('permissionDenied', 403, 'The current password is wrong'),
   FORBIDDEN: row('permissionDenied', 403, 'This is not allowed'),
+  ACCOUNT_RESTRICTED: row('permissionDenied', 403, 'This account cannot trade now'),
+  LINK_INVALID: row('failedPrecondition', 410, 'This link has expired, or was used already'),
   RATE_LIMITED: row('resourceExhausted', 429, 'Too many attempts', 'later'),
 
   // Something does not exist, or is not in the state that the request needs.
@@ -79,6 +81,7 @@ export const errorTable = {
   CLIENT_NOT_FOUND: row('notFound', 404, 'There is no such client'),
   ORDER_NOT_FOUND: row('notFound', 404, 'There is no such order'),
   ADDRESS_NOT_FOUND: row('notFound', 404, 'You have no such address'),
+  PAGE_NOT_FOUND: row('notFound', 404, 'There is no such page'),
   ID_TAKEN: row('alreadyExists', 409, 'This id is taken'),
   MEMBERSHIP_REFUSED: row('failedPrecondition', 409, 'The group cannot make this change now'),
   NOT_IN_CART: row('notFound', 404, 'This item is not in the cart'),

@@ -4,15 +4,25 @@ import { accountCalls } from './accounts/calls.ts'
 import { passwordCalls } from './accounts/passwords.ts'
 import { addressCalls } from './addresses/calls.ts'
 import { cartCalls } from './carts/calls.ts'
+import { deletionCalls } from './deletion/calls.ts'
+import { linkCalls } from './mail/links.ts'
+import { sendingCalls } from './mail/sending.ts'
+import { managedAccountQueries } from './office/accounts.ts'
+import { actionCalls } from './office/actions.ts'
+import { operatorCalls } from './office/operators.ts'
+import { overviewQueries } from './office/overview.ts'
+import { standingCalls } from './office/standing.ts'
 import { advanceCalls } from './purchases/advance.ts'
 import { claimCalls } from './purchases/claims.ts'
 import { openCalls } from './purchases/open.ts'
 import { purchaseQueries } from './purchases/queries.ts'
 import { queueCalls } from './queue/calls.ts'
 import { refundCalls } from './refunds/calls.ts'
+import { reportCalls } from './reports/calls.ts'
 import { screeningCalls } from './screening/calls.ts'
 import { sessionCalls } from './sessions/calls.ts'
 import { sessionQueries } from './sessions/queries.ts'
+import { settingsCalls } from './settings/calls.ts'
 
 export const customersCalls = {
   ...accountCalls,
@@ -28,6 +38,16 @@ export const customersCalls = {
   ...screeningCalls,
   ...queueCalls,
   ...refundCalls,
+  ...deletionCalls,
+  ...linkCalls,
+  ...sendingCalls,
+  ...reportCalls,
+  ...settingsCalls,
+  ...operatorCalls,
+  ...overviewQueries,
+  ...managedAccountQueries,
+  ...standingCalls,
+  ...actionCalls,
 }
 
 /** What stands in the log, as JSON. */

@@ -6,6 +6,7 @@ import { z } from 'zod'
 import { type ItemId, type PurchaseId, parseItemId, parsePurchaseId } from '../common/ids.ts'
 import { itemLimits } from '../common/listings.ts'
 import { isAmount, isCurrency, QUANTITY_MAX } from '../common/money.ts'
+import { isEmail } from '../common/office/mail.ts'
 import {
   codePointLength,
   isPlainText,
@@ -96,6 +97,27 @@ export const tokenHash = z
 
 /** How a call names the session that it acts for. */
 export const ownSession = z.object({ role, tokenHash })
+
+/**
+ * For what needs the password, too. `checkedHash`: what it was checked against. Empty if the request
+ * was answered before.
+ */
+export const provenSession = ownSession.extend({ checkedHash: ascii(0, 512) })
+
+export const accountKey = z.object({ role, id: accountId })
+
+export const email = z.string().refine(isEmail, { error: 'must be an e-mail address' })
+
+const serialCursor = z
+  .string()
+  .regex(/^(|[1-9]\d{0,14})$/, { error: 'must be empty or a cursor from an earlier page' })
+
+/** The last serial of the page before, in a list that has the newest first. Empty: the first page. */
+export const beforeSerial = serialCursor.transform(
+  (last) => Number(last) || Number.MAX_SAFE_INTEGER,
+)
+/** The same, with the oldest first. */
+export const afterSerial = serialCursor.transform(Number)
 
 export const itemId = z
   .string()

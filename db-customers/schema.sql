@@ -22,8 +22,14 @@ CREATE TABLE IF NOT EXISTS state.accounts (
   items_purchased bigint NOT NULL CHECK (items_purchased >= 0),
   created_at_ms   bigint NOT NULL,
   tier            text   COLLATE "C" NOT NULL,
+  standing        jsonb,
+  deletion        text   COLLATE "C",
   PRIMARY KEY (role, id)
 );
+CREATE INDEX IF NOT EXISTS accounts_with_standing ON state.accounts (role, id)
+  WHERE standing IS NOT NULL;
+CREATE INDEX IF NOT EXISTS accounts_to_delete ON state.accounts (role, id)
+  WHERE deletion IN ('waiting', 'erasing');
 
 -- Makes usernames unique within a role, and finds an account by its username.
 CREATE TABLE IF NOT EXISTS state.usernames (
@@ -33,8 +39,8 @@ CREATE TABLE IF NOT EXISTS state.usernames (
   PRIMARY KEY (role, username_key)
 );
 
--- Counts for rate limits: accounts created per address, and failed logins per address and per
--- username and address. Key columns that do not apply are empty.
+-- Counts for rate limits: of new accounts, failed logins and mails with a link. Key columns that do
+-- not apply are empty.
 CREATE TABLE IF NOT EXISTS state.attempts (
   kind              text   COLLATE "C" NOT NULL,
   address           text   COLLATE "C" NOT NULL,
@@ -168,3 +174,111 @@ CREATE TABLE IF NOT EXISTS state.refunds (
 CREATE INDEX IF NOT EXISTS refunds_by_purchase ON state.refunds (purchase_id, serial);
 CREATE INDEX IF NOT EXISTS refunds_open ON state.refunds (serial)
   WHERE state IN ('pending', 'repaid');
+
+-- The mails that are due. replication/mail/rows.ts explains the columns.
+CREATE TABLE IF NOT EXISTS state.mails (
+  id           bigint  PRIMARY KEY,
+  role         text    COLLATE "C" NOT NULL,
+  account_id   bigint  NOT NULL,
+  cause        jsonb   NOT NULL,
+  caused_at_ms bigint  NOT NULL,
+  attempts     integer NOT NULL,
+  due_at_ms    bigint  NOT NULL,
+  problem      text    COLLATE "C" NOT NULL
+);
+CREATE INDEX IF NOT EXISTS mails_due ON state.mails (due_at_ms, id);
+
+-- mail/tables.ts explains this table and the next two.
+CREATE TABLE IF NOT EXISTS state.emails (
+  role       text   COLLATE "C" NOT NULL,
+  account_id bigint NOT NULL,
+  address    text   COLLATE "C",
+  pending    text   COLLATE "C",
+  revision   bigint NOT NULL,
+  PRIMARY KEY (role, account_id)
+);
+CREATE INDEX IF NOT EXISTS emails_by_address ON state.emails (role, lower(address), account_id);
+
+CREATE TABLE IF NOT EXISTS state.mail_claim (
+  one              boolean PRIMARY KEY CHECK (one),
+  holder           text    COLLATE "C" NOT NULL,
+  claimed_until_ms bigint  NOT NULL
+) WITH (fillfactor = 10);
+
+CREATE TABLE IF NOT EXISTS state.outbox (
+  message_id  text    COLLATE "C" PRIMARY KEY,
+  serial      bigint  NOT NULL,
+  role        text    COLLATE "C" NOT NULL,
+  account_id  bigint  NOT NULL,
+  is_given_up boolean NOT NULL,
+  sealed      text    COLLATE "C" NOT NULL,
+  kept_at_ms  bigint  NOT NULL
+);
+
+CREATE TABLE IF NOT EXISTS state.item_reports (
+  item_id        text   COLLATE "C" NOT NULL,
+  buyer_id       bigint NOT NULL,
+  serial         bigint NOT NULL,
+  reason         text   COLLATE "C" NOT NULL,
+  reported_at_ms bigint NOT NULL,
+  PRIMARY KEY (item_id, buyer_id)
+);
+CREATE INDEX IF NOT EXISTS item_reports_by_age ON state.item_reports (serial);
+CREATE INDEX IF NOT EXISTS item_reports_by_buyer ON state.item_reports (buyer_id);
+
+-- At most one row. settings/tables.ts explains this table and the next two.
+CREATE TABLE IF NOT EXISTS state.settings (
+  one                   boolean PRIMARY KEY CHECK (one),
+  name                  text    COLLATE "C" NOT NULL,
+  colour                text    COLLATE "C" NOT NULL,
+  categories            jsonb   NOT NULL,
+  sellers_need_approval boolean NOT NULL,
+  logo_hash             text    COLLATE "C" NOT NULL,
+  pages                 jsonb   NOT NULL
+);
+
+CREATE TABLE IF NOT EXISTS state.logos (
+  hash  text  COLLATE "C" PRIMARY KEY,
+  type  text  COLLATE "C" NOT NULL,
+  bytes bytea NOT NULL
+);
+
+CREATE TABLE IF NOT EXISTS state.legal_pages (
+  slug  text COLLATE "C" PRIMARY KEY,
+  title text COLLATE "C" NOT NULL,
+  text  text COLLATE "C" NOT NULL
+);
+
+-- office/tables.ts explains this table and the rest.
+CREATE TABLE IF NOT EXISTS state.operators (
+  username_key  text   COLLATE "C" PRIMARY KEY,
+  username      text   COLLATE "C" NOT NULL,
+  password_hash text   COLLATE "C" NOT NULL,
+  created_at_ms bigint NOT NULL
+);
+
+CREATE TABLE IF NOT EXISTS state.operator_sessions (
+  token_hash    text   COLLATE "C" PRIMARY KEY,
+  username_key  text   COLLATE "C" NOT NULL,
+  expires_at_ms bigint NOT NULL
+);
+
+CREATE TABLE IF NOT EXISTS state.actions (
+  serial     bigint  PRIMARY KEY,
+  at_ms      bigint  NOT NULL,
+  operator   text    COLLATE "C" NOT NULL,
+  action     text    COLLATE "C" NOT NULL,
+  subject    text    COLLATE "C" NOT NULL,
+  note       text    COLLATE "C" NOT NULL,
+  role       text    COLLATE "C",
+  account_id bigint,
+  is_done    boolean NOT NULL
+);
+CREATE INDEX IF NOT EXISTS actions_by_account ON state.actions (role, account_id, serial);
+
+CREATE TABLE IF NOT EXISTS state.sales_by_hour (
+  start_ms  bigint PRIMARY KEY,
+  purchases bigint NOT NULL,
+  amount    bigint NOT NULL,
+  refunded  bigint NOT NULL
+);

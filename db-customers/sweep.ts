@@ -9,6 +9,8 @@ import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import type { AttemptKey } from './accounts/attempts.ts'
 import { attempts } from './accounts/tables.ts'
 import { carts } from './carts/tables.ts'
+import { mailClaim } from './mail/tables.ts'
+import { operatorSessions } from './office/tables.ts'
 import { purchases } from './purchases/tables.ts'
 import { activity } from './screening/tables.ts'
 import { type SessionRow, sessions } from './sessions/tables.ts'
@@ -58,11 +60,13 @@ const postponeSql = [
   `UPDATE state.purchases
    SET stepped_at_ms = stepped_at_ms + $1, claim_expires_at_ms = claim_expires_at_ms + $1
    WHERE state NOT IN ('completed', 'failed')`,
+  'UPDATE state.operator_sessions SET expires_at_ms = expires_at_ms + $1',
+  'UPDATE state.mail_claim SET claimed_until_ms = claimed_until_ms + $1',
 ]
 
 /** Lets everything that waits for a group time end `byMs` later. */
 export async function postpone(tables: TableSession, byMs: number): Promise<void> {
   for (const sql of postponeSql) {
-    await tables.execute(sql, [byMs], [sessions, attempts, purchases])
+    await tables.execute(sql, [byMs], [sessions, attempts, purchases, operatorSessions, mailClaim])
   }
 }

@@ -53,6 +53,31 @@ export const migrations: readonly Migration[] = [
       ALTER TABLE state.purchases ADD COLUMN delivery jsonb, ADD COLUMN postage jsonb;
       ALTER TABLE IF EXISTS state.refunds ADD COLUMN postage jsonb`,
   },
+  {
+    to: 13,
+    // Accounts can be suspended and deleted. The sales of each hour are added up.
+    sql: `
+      ALTER TABLE state.accounts ADD COLUMN standing jsonb, ADD COLUMN deletion text COLLATE "C";
+      CREATE TABLE state.sales_by_hour (
+        start_ms bigint PRIMARY KEY,
+        purchases bigint NOT NULL,
+        amount bigint NOT NULL,
+        refunded bigint NOT NULL
+      );
+      INSERT INTO state.sales_by_hour
+        SELECT stepped_at_ms - stepped_at_ms % 3600000, count(*),
+          least(sum((total ->> 'amount')::bigint), 9007199254740991), 0
+        FROM state.purchases WHERE state = 'completed' GROUP BY 1;
+      DO $$ BEGIN
+        IF to_regclass('state.refunds') IS NOT NULL THEN
+          INSERT INTO state.sales_by_hour
+            SELECT opened_at_ms - opened_at_ms % 3600000, 0, 0,
+              least(sum((total ->> 'amount')::bigint), 9007199254740991)
+            FROM state.refunds WHERE state = 'completed' GROUP BY 1
+          ON CONFLICT (start_ms) DO UPDATE SET refunded = excluded.refunded;
+        END IF;
+      END $$`,
+  },
 ]
 
 /** Only for new fields. A new command needs none: its `since` keeps it from older replicas. */

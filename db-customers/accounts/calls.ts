@@ -14,10 +14,11 @@ import { counters, nextNumber } from '../../replication/state-machine/counters.t
 import { command, type Context, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { CreationLimit__Output } from '../gen/index.ts'
+import { settingsIn } from '../settings/calls.ts'
 import { accountCreationKey, countAttempt, currentCount, findAllowance } from './attempts.ts'
 import { accountReply } from './messages.ts'
 import { type AccountView, accountView } from './outcomes.ts'
-import { type AccountRow, accounts, attempts, usernames } from './tables.ts'
+import { type AccountRow, accounts, attempts, type Standing, usernames } from './tables.ts'
 
 const newAccount = z
   .object({
@@ -45,6 +46,8 @@ const plannedAccount = z.object({
   role: field.role.optional().catch(undefined),
   usernameKey: field.usernameKey.or(z.literal('')),
 })
+
+const unapproved: Standing = { state: 'unapproved', reason: '', revision: 0, isUntold: false }
 
 export const accountCalls = {
   createAccount: command('createAccount', {
@@ -119,6 +122,7 @@ async function createAccount(
     })
   }
 
+  const needsApproval = role === 'seller' && (await settingsIn(tables)).sellers_need_approval
   const account: AccountRow = {
     ...name,
     id: await nextNumber(role, tables),
@@ -128,6 +132,8 @@ async function createAccount(
     items_purchased: 0,
     created_at_ms: groupTimeMs,
     tier: body.tier ?? 'standard',
+    standing: needsApproval ? unapproved : null,
+    deletion: null,
   }
   tables.put(accounts, account)
   tables.put(usernames, { ...name, account_id: account.id })

@@ -15,11 +15,16 @@ const accountColumns = [
   'created_at_ms',
 ] as const
 
-/** Without the tier if it is `standard`. During an upgrade, all replicas must store the same. */
+/** Without the last three if they are as usual. During an upgrade, all replicas must store the same. */
 export type AccountView = Pick<AccountRow, (typeof accountColumns)[number]> &
-  Partial<Pick<AccountRow, 'tier'>>
+  Partial<Pick<AccountRow, 'tier' | 'standing' | 'deletion'>>
 
 export function accountView(account: AccountRow): AccountView {
-  const { tier } = account
-  return { ...columnsOf(account, accountColumns), ...(tier !== 'standard' && { tier }) }
+  const { tier, standing, deletion } = account
+  return {
+    ...columnsOf(account, accountColumns),
+    ...(tier !== 'standard' && { tier }),
+    ...(standing && { standing }),
+    ...(deletion && { deletion }),
+  }
 }

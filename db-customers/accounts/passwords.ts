@@ -33,11 +33,7 @@ const passwordCheck = login.extend({
   requestId: field.ascii(0, REQUEST_ID_LENGTH_MAX),
 })
 
-const newPassword = field.ownSession.extend({
-  /** What the current password was checked against. Empty if the request was answered before. */
-  checkedHash: field.ascii(0, 512),
-  passwordHash: field.passwordHash,
-})
+const newPassword = field.provenSession.extend({ passwordHash: field.passwordHash })
 
 export const passwordCalls = {
   getCredentials: query({
@@ -101,18 +97,34 @@ async function isAnswered(pool: Pool, requestId: string): Promise<boolean> {
   return answers.length > 0
 }
 
-/** Ends all other sessions. WRONG_PASSWORD when the password has changed since it was checked. */
+/**
+ * The account of a session whose holder has just given the password. UNAUTHENTICATED,
+ * SESSION_EXPIRED, and WRONG_PASSWORD when the password has changed since it was checked.
+ */
+export async function provenAccount(
+  body: z.output<typeof field.provenSession>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<AccountRow>> {
+  const found = await liveSession(body, tables, groupTimeMs)
+  if (!found.ok) return found
+  const account = await accountAt(body.role, found.value.account_id, tables)
+  if (account.password_hash !== body.checkedHash) return refuse('WRONG_PASSWORD')
+  recordActivity(found.value, tables, groupTimeMs)
+  return succeed(account)
+}
+
+/** Ends all other sessions. */
 async function changePassword(
   body: z.output<typeof newPassword>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<SessionsEnded>> {
-  const found = await liveSession(body, tables, groupTimeMs)
+  const found = await provenAccount(body, tables, groupTimeMs)
   if (!found.ok) return found
-  const account = await accountAt(body.role, found.value.account_id, tables)
-  if (account.password_hash !== body.checkedHash) return refuse('WRONG_PASSWORD')
-  const ended = await removeOtherSessions(found.value, tables, groupTimeMs)
-  recordActivity(found.value, tables, groupTimeMs)
+  const account = found.value
+  const own = { role: account.role, account_id: account.id, token_hash: body.tokenHash }
+  const ended = await removeOtherSessions(own, tables, groupTimeMs)
   tables.put(accounts, { ...account, password_hash: body.passwordHash })
   return succeed({ ended })
 }

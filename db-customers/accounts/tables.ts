@@ -1,9 +1,20 @@
 /** The tables of accounts, of their usernames, and of the attempts that rate limits count. */
 import { assert } from '../../common/assert.ts'
 import type { Tier } from '../../common/fair-queue.ts'
+import type { AccountRole, DeletionState, StandingState } from '../../common/office/standing.ts'
 import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 
-export type Role = 'seller' | 'buyer'
+export type Role = AccountRole
+
+export type Standing = {
+  readonly state: StandingState
+  /** The holder sees it. */
+  readonly reason: string
+  /** Rises with each decision of an operator, so that a products group can tell which is the latest. */
+  readonly revision: number
+  /** The seller's products group has yet to hear of this revision. */
+  readonly isUntold: boolean
+}
 
 export type AccountRow = {
   role: Role
@@ -16,6 +27,13 @@ export type AccountRow = {
   items_purchased: number
   created_at_ms: number
   tier: Tier
+  /** Null: it is active, and no operator has decided anything about it. */
+  standing: Standing | null
+  deletion: DeletionState | null
+}
+
+export function isErased({ deletion }: Pick<AccountRow, 'deletion'>): boolean {
+  return deletion === 'erasing' || deletion === 'done'
 }
 
 export const accounts = defineTable<AccountRow>()({
@@ -31,6 +49,8 @@ export const accounts = defineTable<AccountRow>()({
     items_purchased: 'bigint',
     created_at_ms: 'bigint',
     tier: 'text',
+    standing: 'jsonb',
+    deletion: 'text',
   },
 })
 
@@ -50,7 +70,15 @@ export const usernames = defineTable<UsernameRow>()({
 })
 
 export type AttemptRow = {
-  kind: 'account_created' | 'login_failed_at_address' | 'login_failed_for_username'
+  kind:
+    | 'account_created'
+    | 'login_failed_at_address'
+    | 'login_failed_for_username'
+    | 'operator_login_failed'
+    | 'link_asked_at_address'
+    | 'links_in_hour'
+    | 'links_in_day'
+  /** For links, a digest of the mailbox (mail/rows.ts). */
   address: string
   /** Empty, as username_key is, in counts per address. */
   role: Role | ''

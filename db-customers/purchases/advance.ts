@@ -18,6 +18,9 @@ import { getSavedLines, putCart, putSavedLines } from '../carts/rows.ts'
 import { carts } from '../carts/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
+import { emailKey, mailAccount } from '../mail/rows.ts'
+import { emails } from '../mail/tables.ts'
+import { addToSales } from '../office/overview.ts'
 import { getQueue, joinQueue } from '../queue/rows.ts'
 import { countDecline } from '../screening/activity.ts'
 import { prefetchAccount } from '../sessions/rows.ts'
@@ -108,11 +111,12 @@ export const advanceCalls = {
     ],
     shape: purchaseStep,
     prefetch: prefetchPurchase,
-    async prefetchFound({ purchaseId }, keys, tables) {
+    async prefetchFound({ purchaseId, to }, keys, tables) {
       const purchase = await tables.get(purchases, { id: purchaseId })
       if (purchase === undefined) return
       prefetchAccount('buyer', purchase.buyer_id, keys)
       keys.add(carts, { token_hash: purchase.token_hash })
+      if (to === 'completed') keys.add(emails, emailKey({ role: 'buyer', id: purchase.buyer_id }))
     },
     apply: advancePurchase,
     reply: purchaseReply,
@@ -161,7 +165,7 @@ async function advancePurchase(
   if (stepped.state === 'releasing' && stepped.failure_code === 'PAYMENT_DECLINED') {
     await countDecline(stepped, tables, groupTimeMs)
   }
-  if (stepped.state === 'completed') await recordBoughtUnits(stepped, tables)
+  if (stepped.state === 'completed') await recordSale(stepped, tables, groupTimeMs)
   if (!isOpen(stepped.state)) await unlockCart(stepped, tables)
   return succeed(await afterStep(stepped, tables))
 }
@@ -244,10 +248,16 @@ function failedBecause(step: Step, purchase: PurchaseRow): Outcome<Recorded> {
   return succeed({ failure_code: step.failureCode, failure_message: message })
 }
 
-/** Counts the units for the buyer, and takes them out of the saved cart. */
-async function recordBoughtUnits(purchase: PurchaseRow, tables: TableSession): Promise<void> {
-  const { buyer_id, lines } = purchase
+/** Counts it, tells the buyer, and takes its units out of the saved cart. */
+async function recordSale(
+  purchase: PurchaseRow,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<void> {
+  const { id, buyer_id, lines, total } = purchase
   const buyer = await accountAt('buyer', buyer_id, tables)
+  await addToSales(groupTimeMs, { purchases: 1, amount: total.amount }, tables)
+  await mailAccount(buyer, { kind: 'purchase', about: id }, tables, groupTimeMs)
   tables.put(accounts, { ...buyer, items_purchased: buyer.items_purchased + unitsIn(lines) })
   const saved = await getSavedLines(buyer_id, tables)
   if (saved.length > 0) putSavedLines(buyer_id, savedAfter(purchase, saved), tables)

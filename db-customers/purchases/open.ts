@@ -9,6 +9,7 @@ import { sumOfPostage } from '../../common/orders/shipping.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { unlessEmpty } from '../../replication/replica/requests.ts'
 import { counters, nextNumber } from '../../replication/state-machine/counters.ts'
+import { refuseRestricted } from '../accounts/restriction.ts'
 import { addresses } from '../addresses/tables.ts'
 import { MARKS_MAX, markCopies, otherPurchases, refuseAgain } from '../carts/copies.ts'
 import { totalOfLines } from '../carts/lines.ts'
@@ -50,6 +51,7 @@ export const openCalls = {
     refusals: [
       'UNAUTHENTICATED',
       'SESSION_EXPIRED',
+      'ACCOUNT_RESTRICTED',
       'PURCHASE_IN_PROGRESS',
       'CART_EMPTY',
       'CART_CHANGED',
@@ -83,6 +85,8 @@ async function openPurchase(
   const { tokenHash, purchaseId, inAdditionTo } = body
   const found = await liveSession({ role: 'buyer', tokenHash }, tables, groupTimeMs)
   if (!found.ok) return found
+  const restricted = await refuseRestricted(found.value, tables)
+  if (restricted) return restricted
   const cart = await unlockedCart(tokenHash, tables)
   if (!cart.ok) return cart
   const { lines, delivery } = cart.value

@@ -23,13 +23,11 @@ import {
 } from './messages.ts'
 import { type PurchaseRow, purchases } from './tables.ts'
 
-/** The serial of a purchase; empty for the first page. */
-const cursor = z
-  .string()
-  .regex(/^(|[1-9]\d{0,14})$/, { error: 'must be empty or a cursor from an earlier page' })
-  .transform((value) => (value === '' ? Number.MAX_SAFE_INTEGER : Number(value)))
-
-const buyerPage = z.object({ buyerId: field.accountId, cursor, limit: pageLimit })
+const buyerPage = z.object({
+  buyerId: field.accountId,
+  cursor: field.beforeSerial,
+  limit: pageLimit,
+})
 
 const operatorPage = z.object({
   which: z.enum(['ALL', 'SCREENED', 'UNDER_REVIEW']),

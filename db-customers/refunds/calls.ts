@@ -16,6 +16,8 @@ import { accountAt, accounts } from '../accounts/tables.ts'
 import { sender } from '../addresses/fields.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
+import { mailAccount } from '../mail/rows.ts'
+import { addToSales } from '../office/overview.ts'
 import { markingRefunded, postageLeft } from '../purchases/postage.ts'
 import { prefetchPurchase } from '../purchases/rows.ts'
 import { type PurchaseLine, type PurchaseRow, purchases } from '../purchases/tables.ts'
@@ -24,9 +26,9 @@ import { refundView, type RefundView } from './outcomes.ts'
 import { type RefundRow, refunds } from './tables.ts'
 
 /**
- * Without lines and postage: all that is left of the purchase. sellerId 0: the operator. Only the
- * servers give a `reason`, for what an owner has cancelled or taken back: the lines and the postage
- * then count as far as they are left.
+ * Without lines and postage: all that is left of the purchase. sellerId 0: the operator. With a
+ * `reason`, such as for what an owner has cancelled or taken back, the lines and the postage count
+ * as far as they are left.
  */
 const newRefund = z
   .object({
@@ -175,6 +177,7 @@ function linesToRefund(
 async function advanceRefund(
   { refundId: id, to, failure }: z.output<typeof refundStep>,
   tables: TableSession,
+  groupTimeMs: number,
 ): Promise<Outcome<RefundView>> {
   const refund = await tables.get(refunds, { id })
   if (!refund) return refuse('REFUND_NOT_FOUND')
@@ -186,6 +189,8 @@ async function advanceRefund(
     const buyer = await accountAt('buyer', purchase.buyer_id, tables)
     const items_purchased = buyer.items_purchased - unitsIn(refund.lines)
     tables.put(accounts, { ...buyer, items_purchased })
+    await addToSales(refund.opened_at_ms, { refunded: refund.total.amount }, tables)
+    await mailAccount(buyer, { kind: 'refund', about: id }, tables, groupTimeMs)
   }
   const advanced = { ...refund, state: to, failure: failure ?? null }
   tables.put(refunds, advanced)

@@ -7,7 +7,7 @@ import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { accountView } from '../accounts/outcomes.ts'
-import { accountAt, accounts } from '../accounts/tables.ts'
+import { accountAt, accounts, isErased } from '../accounts/tables.ts'
 import { copySavedCart } from '../carts/copies.ts'
 import { getSavedLines, putCart } from '../carts/rows.ts'
 import { command } from '../declare.ts'
@@ -37,7 +37,7 @@ const newSession = z.object({
   role: field.role,
   accountId: field.accountId,
   tokenHash: field.tokenHash,
-  idleTimeoutSeconds: integer(1, 86_400),
+  idleTimeoutSeconds: integer(1, 366 * 86_400),
   /** What the password was checked against. Servers of version 1 do not say. */
   checkedHash: field.ascii(0, 512).optional(),
   address: field.clientAddress.optional(),
@@ -144,7 +144,7 @@ async function createSession(
 ): Promise<Outcome<SessionOutcome>> {
   const { role, accountId, tokenHash, idleTimeoutSeconds, checkedHash = '', address } = body
   const account = await tables.get(accounts, { role, id: accountId })
-  if (!account) {
+  if (!account || isErased(account)) {
     return refuse('ACCOUNT_NOT_FOUND', { message: `There is no ${role} ${accountId}` })
   }
   if (checkedHash !== '' && checkedHash !== account.password_hash) return refuse('BAD_CREDENTIALS')

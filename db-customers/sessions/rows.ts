@@ -63,7 +63,7 @@ export const sessionsOfAccountSql = `
   WHERE role = $1 AND account_id = $2 ORDER BY started_at_ms, id`
 
 export async function sessionsOfAccount(
-  { role, account_id }: SessionRow,
+  { role, account_id }: Pick<SessionRow, 'role' | 'account_id'>,
   tables: TableSession,
 ): Promise<FoundSession[]> {
   const { rows } = await tables.select(sessionsOfAccountSql, [role, account_id])
@@ -80,7 +80,7 @@ export function removeSession(
 
 /** Returns how many there were, without those that had expired. */
 export async function removeOtherSessions(
-  session: SessionRow,
+  session: Pick<SessionRow, 'role' | 'account_id' | 'token_hash'>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<number> {

@@ -38,6 +38,17 @@ export const accountFields = {
   username: z.string().meta({ examples: ['ada'] }),
   name: z.string().meta({ examples: ['Ada Lovelace'] }),
   createdAt: time,
+  standing: z
+    .object({
+      state: z.enum(['unapproved', 'suspended']),
+      reason: z.string().meta({ description: "The operator's words. It may be empty." }),
+    })
+    .optional()
+    .meta({ description: 'Only if the operator keeps this account from trading.' }),
+  isBeingDeleted: z
+    .literal(true)
+    .optional()
+    .meta({ description: 'The account is erased as soon as its open orders have ended.' }),
 }
 
 export const account = z.object(accountFields).meta({ id: 'Account' })

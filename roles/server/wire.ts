@@ -41,8 +41,14 @@ export function timeOf(unixMs: number): string {
   return new Date(unixMs).toISOString()
 }
 
-export function accountBody({ id, username, name, createdAtMs }: Account__Output): AccountBody {
-  return { id, username, name, createdAt: timeOf(createdAtMs) }
+export function accountBody(account: Account__Output): AccountBody {
+  const { id, username, name, createdAtMs, standing: state, standingReason: reason } = account
+  const isKept = state === 'unapproved' || state === 'suspended'
+  return {
+    ...{ id, username, name, createdAt: timeOf(createdAtMs) },
+    ...(isKept && { standing: { state, reason } }),
+    ...(account.deletion === 'waiting' && { isBeingDeleted: true }),
+  }
 }
 
 export function listedSessionBody(session: ListedSession__Output): ListedSessionBody {

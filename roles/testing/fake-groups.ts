@@ -59,6 +59,9 @@ export function account(fields: Partial<Account__Output> = {}): Account__Output 
     name: 'Ada',
     itemsPurchased: 0,
     tier: 'standard',
+    standing: 'active',
+    standingReason: '',
+    deletion: '',
     createdAtMs: 1_000,
     ...fields,
   }

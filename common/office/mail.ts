@@ -1,0 +1,56 @@
+/** E-mail addresses, and what a mail can be about. */
+
+/** RFC 5321, 4.5.3.1. */
+export const EMAIL_LENGTH_MAX = 254
+
+const atom = "[a-z0-9!#$%&'*+/=?^_`{|}~-]+"
+const label = '[a-z0-9](?:[a-z0-9-]{0,61}[a-z0-9])?'
+const email = new RegExp(`^(?=[^@]{1,64}@)${atom}(?:\\.${atom})*@(?:${label}\\.)+${label}$`, 'i')
+
+/** One plain address in ASCII, without a name, a comment or quotes. So it is safe in a header. */
+export function isEmail(text: string): boolean {
+  return text.length <= EMAIL_LENGTH_MAX && email.test(text)
+}
+
+/** The same for all spellings that may reach one mailbox. Only for limits. */
+export function mailboxOf(address: string): string {
+  const [local = '', domain = ''] = address.toLowerCase().split('@')
+  return `${local.replace(/\+.*/, '').replaceAll('.', '')}@${domain}`
+}
+
+export type LinkKind = 'confirm' | 'reset'
+
+/**
+ * | kind         | for    | about       | also                                  |
+ * | ------------ | ------ | ----------- | ------------------------------------- |
+ * | confirm      | both   | the stamp   |                                       |
+ * | reset        | both   | the stamp   |                                       |
+ * | standing     | both   | the new one | text: the reason                      |
+ * | purchase     | buyer  | its id      |                                       |
+ * | refund       | buyer  | its id      |                                       |
+ * | shipment     | buyer  | the order   | number: of the shipment, from 1       |
+ * | cancellation | both   | the order   | lines, by, text: the reason           |
+ * | order        | seller | the order   |                                       |
+ * | return       | seller | the order   | number: of the return, from 1         |
+ * | hidden       | seller | the item    | text: the reason                      |
+ */
+export type MailKind =
+  | LinkKind
+  | 'standing'
+  | 'purchase'
+  | 'refund'
+  | 'shipment'
+  | 'cancellation'
+  | 'order'
+  | 'return'
+  | 'hidden'
+
+/** It has only what the sender could not look up later. */
+export type MailCause = {
+  readonly kind: MailKind
+  readonly about: string
+  readonly number?: number
+  readonly lines?: readonly { readonly itemId: string; readonly quantity: number }[]
+  readonly by?: string
+  readonly text?: string
+}

@@ -1,0 +1,18 @@
+/** The limits of what the operator can set while the marketplace runs. */
+
+export const DEFAULT_SHOP_NAME = 'Agora'
+
+/** A logo or a page is one command of the customers group, which takes 256 KiB of JSON. */
+export const settingLimits = {
+  name: 40,
+  categoryName: 40,
+  logoBytes: 128 * 1024,
+  pages: 10,
+  pageTitle: 60,
+  pageBytes: 100 * 1024,
+} as const
+
+export const colourPattern = /^#[0-9a-f]{6}$/
+
+/** The last part of a legal page's address, such as `terms`. */
+export const slugPattern = /^[a-z0-9](?:[a-z0-9-]{0,30}[a-z0-9])?$/

@@ -1,0 +1,142 @@
+/**
+ * Deletes accounts (docs/internals/decisions/0053). Any buyer server drives the steps, and may repeat each:
+ *
+ *   waiting   the holder or the operator has asked. The account can only finish its open orders.
+ *   erasing   nothing is open any more, and `eraseAccount` has erased its rows here.
+ *   done      the products groups have erased theirs, and `eraseTraces` the copies here.
+ */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import {
+  cutPage,
+  type ReadSource,
+  selectRows,
+} from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { pageLimit } from '../../replication/replica/requests.ts'
+import { rewriteTraces, traceCursor } from '../../replication/state-machine/traces.ts'
+import { accountKeyMessage } from '../accounts/messages.ts'
+import { provenAccount } from '../accounts/passwords.ts'
+import { type AccountRow, accounts } from '../accounts/tables.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { Deletions__Output } from '../gen/index.ts'
+import { eraseRows } from './erase.ts'
+import { tracesOf } from './traces.ts'
+
+const oneAccount = z.object({ account: field.accountKey })
+
+const deletionPage = z.object({
+  cursor: z
+    .string()
+    .regex(/^(|(buyer|seller)-\d{1,15})$/, { error: 'must be empty or an earlier cursor' }),
+  limit: pageLimit,
+})
+
+const erasure = z.object({ accounts: z.array(field.accountKey).max(100), cursor: traceCursor })
+
+const isPayingSql = (buyerId: string): string => `(
+  EXISTS (
+    SELECT FROM state.purchases WHERE buyer_id = ${buyerId} AND state NOT IN ('completed', 'failed')
+  ) OR EXISTS (
+    SELECT FROM state.refunds JOIN state.purchases ON purchases.id = purchase_id
+    WHERE buyer_id = ${buyerId} AND refunds.state IN ('pending', 'repaid')
+  ))`
+
+const deletionsSql = `
+  SELECT role, id, deletion, role = 'buyer' AND ${isPayingSql('accounts.id')} AS is_paying
+  FROM state.accounts WHERE deletion IN ('waiting', 'erasing') AND (role, id) > ($1, $2)
+  ORDER BY role, id LIMIT $3`
+
+export const deletionCalls = {
+  askForDeletion: command('askForDeletion', {
+    since: 13,
+    callers: ['sellers', 'buyers'],
+    refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'WRONG_PASSWORD'],
+    shape: field.provenSession,
+    async apply(body, tables, groupTimeMs) {
+      const found = await provenAccount(body, tables, groupTimeMs)
+      return found.ok ? beginDeletion(found.value, tables) : found
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  deleteAccount: command('deleteAccount', {
+    since: 13,
+    callers: [],
+    refusals: ['ACCOUNT_NOT_FOUND'],
+    shape: oneAccount,
+    async apply({ account }, tables) {
+      const found = await tables.get(accounts, account)
+      return found ? beginDeletion(found, tables) : refuse('ACCOUNT_NOT_FOUND')
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  listDeletions: query({ callers: ['buyers'], shape: deletionPage, answer: listDeletions }),
+
+  /** The caller has found no open order. A restricted account cannot get a new one. */
+  eraseAccount: command('eraseAccount', {
+    since: 13,
+    callers: ['buyers'],
+    refusals: ['FORBIDDEN', 'PURCHASE_IN_PROGRESS'],
+    shape: oneAccount,
+    async apply({ account: key }, tables) {
+      const account = await tables.get(accounts, key)
+      if (!account?.deletion) return refuse('FORBIDDEN', { message: 'Nobody has asked for this' })
+      if (account.deletion !== 'waiting') return succeed({})
+      const { rows } = await tables.select(`SELECT ${isPayingSql('$1')} AS is_paying`, [key.id])
+      if (key.role === 'buyer' && rows[0]?.is_paying) return refuse('PURCHASE_IN_PROGRESS')
+      await eraseRows(account, tables)
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  eraseTraces: command('eraseTraces', {
+    since: 13,
+    callers: ['buyers'],
+    shape: erasure,
+    apply: eraseTraces,
+    reply: ({ nextCursor }) => ({ nextCursor }),
+  }),
+}
+
+function beginDeletion(account: AccountRow, tables: TableSession): Outcome<object> {
+  if (account.deletion === null) tables.put(accounts, { ...account, deletion: 'waiting' })
+  return succeed({})
+}
+
+async function listDeletions(
+  { cursor, limit }: z.output<typeof deletionPage>,
+  { pool }: ReadSource,
+): Promise<Deletions__Output> {
+  const [role = '', id = 0] = cursor.split('-')
+  type Found = Pick<AccountRow, 'role' | 'id'> & { deletion: string; is_paying: boolean }
+  const found = await selectRows<Found>(pool, 'deletions', deletionsSql, [role, id, limit + 1])
+  const { page, last } = cutPage(found, limit)
+  return {
+    deletions: page.map((row) => {
+      return { account: accountKeyMessage(row), deletion: row.deletion, isPaying: row.is_paying }
+    }),
+    nextCursor: last ? `${last.role}-${last.id}` : '',
+  }
+}
+
+/** Only for accounts that are `erasing`. The last round makes them `done`. */
+async function eraseTraces(
+  { accounts: keys, cursor }: z.output<typeof erasure>,
+  tables: TableSession,
+): Promise<Outcome<{ nextCursor: string }>> {
+  const erasing: AccountRow[] = []
+  for (const key of keys) {
+    const account = await tables.get(accounts, key)
+    if (account?.deletion === 'erasing') erasing.push(account)
+  }
+  if (erasing.length === 0) return succeed({ nextCursor: '' })
+  const nextCursor = await rewriteTraces(cursor, tracesOf(erasing), tables)
+  if (nextCursor === '') {
+    for (const account of erasing) tables.put(accounts, { ...account, deletion: 'done' })
+  }
+  return succeed({ nextCursor })
+}

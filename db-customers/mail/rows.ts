@@ -1,0 +1,72 @@
+/** Writes the mails of this group, and decides which links work. */
+import { createHash } from 'node:crypto'
+import { type LinkKind, type MailCause, mailboxOf } from '../../common/office/mail.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type Addressee, writeMail } from '../../replication/mail/rows.ts'
+import { type AttemptKey, countAttempt, currentCount } from '../accounts/attempts.ts'
+import { type AccountRow, attempts } from '../accounts/tables.ts'
+import { type EmailRow, emails } from './tables.ts'
+
+export const emailKey = ({ role, id }: Addressee): Pick<EmailRow, 'role' | 'account_id'> => ({
+  role,
+  account_id: id,
+})
+
+/** Does nothing unless the account has a confirmed address. */
+export async function mailAccount(
+  to: Addressee,
+  cause: MailCause,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<void> {
+  const email = await tables.get(emails, emailKey(to))
+  if (email?.address) await writeMail(to, cause, tables, groupTimeMs)
+}
+
+const digestOf = (...parts: readonly unknown[]): string =>
+  createHash('sha256').update(JSON.stringify(parts)).digest('base64url').slice(0, 22)
+
+/**
+ * A link works while it has this stamp, so no link has to be stored. Using it changes the stamp, and
+ * so does a new password or address. Empty: no link of this kind works.
+ */
+export function stampOf(kind: LinkKind, account: AccountRow, email: EmailRow | undefined): string {
+  const address = kind === 'confirm' ? email?.pending : email?.address
+  return address ? digestOf(kind, address, email?.revision, account.password_hash) : ''
+}
+
+/** One count of attempts, and what it allows. */
+export type Limit = {
+  readonly key: AttemptKey
+  readonly max: number
+  readonly windowSeconds: number
+}
+
+/** However many accounts name a mailbox. The kinds count apart, so neither can block the other. */
+export function limitsOfMailbox(kind: LinkKind, address: string): Limit[] {
+  const key = { address: digestOf(mailboxOf(address)), role: '', username_key: kind } as const
+  return [
+    { key: { ...key, kind: 'links_in_hour' }, max: 3, windowSeconds: 3_600 },
+    { key: { ...key, kind: 'links_in_day' }, max: 6, windowSeconds: 86_400 },
+  ]
+}
+
+/** Counts one attempt for all limits, or for none. Returns how long to wait: 0 if it has counted. */
+export async function takeAttempt(
+  limits: readonly Limit[],
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<number> {
+  let waitMs = 0
+  for (const { key, max } of limits) {
+    const row = await tables.get(attempts, key)
+    if (row && currentCount(row, groupTimeMs) >= max) {
+      waitMs = Math.max(waitMs, row.window_ends_at_ms - groupTimeMs)
+    }
+  }
+  if (waitMs > 0) return waitMs
+  for (const { key, windowSeconds } of limits) {
+    await countAttempt(key, windowSeconds, tables, groupTimeMs)
+  }
+  return 0
+}

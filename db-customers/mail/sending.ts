@@ -1,0 +1,132 @@
+/** What the sender of mails needs of this group: addresses, its claim, and the outbox. */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import {
+  cutPage,
+  findRows,
+  type ReadSource,
+  selectRows,
+} from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { listMails, settleMails } from '../../replication/mail/calls.ts'
+import type { Addressee } from '../../replication/mail/rows.ts'
+import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { accountKeyMessage, accountMessage } from '../accounts/messages.ts'
+import { accounts } from '../accounts/tables.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { Contact__Output, OutboxMail__Output } from '../gen/index.ts'
+import { emailKey, stampOf } from './rows.ts'
+import { emails, mailClaim, outbox, type OutboxRow } from './tables.ts'
+
+/** The outbox has only the latest mails. */
+const OUTBOX_MAX = 200
+/** A command must stay below 256 KiB. */
+const SEALED_LENGTH_MAX = 200_000
+/** So that a page fits into a message. */
+const OUTBOX_PAGE_MAX = 15
+
+const keptMail = z.object({
+  messageId: field.ascii(1, 400),
+  account: field.accountKey,
+  isGivenUp: z.boolean(),
+  sealed: field.ascii(1, SEALED_LENGTH_MAX),
+})
+
+const trimOutboxSql = 'DELETE FROM state.outbox WHERE serial <= $1'
+
+export const sendingCalls = {
+  listMails: query(listMails),
+  settleMails: command('settleMails', settleMails),
+
+  getContacts: query({
+    callers: ['sellers', 'buyers'],
+    shape: z.object({ accounts: z.array(field.accountKey).max(500) }),
+    answer: async (asked, source) => ({ contacts: await findContacts(asked.accounts, source) }),
+  }),
+
+  claimMail: command('claimMail', {
+    since: 13,
+    callers: ['buyers'],
+    refusals: ['STALE_CLAIM'],
+    shape: z.object({ holder: field.processName, claimMs: integer(0, 600_000) }),
+    async apply({ holder, claimMs }, tables, groupTimeMs) {
+      const before = await tables.get(mailClaim, { one: true })
+      if (before && before.holder !== holder && before.claimed_until_ms > groupTimeMs) {
+        return refuse('STALE_CLAIM', { message: `${before.holder} sends the mails` })
+      }
+      tables.put(mailClaim, { one: true, holder, claimed_until_ms: groupTimeMs + claimMs })
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  /** A mail that is there already stays as it is. */
+  keepMail: command('keepMail', {
+    since: 13,
+    callers: ['buyers'],
+    shape: z.object({ mail: keptMail }),
+    apply: ({ mail }, tables, groupTimeMs) => keepMail(mail, tables, groupTimeMs),
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  listOutbox: query({
+    callers: [],
+    shape: z.object({ cursor: field.beforeSerial, limit: pageLimit }),
+    async answer(asked, { pool }) {
+      const limit = Math.min(asked.limit, OUTBOX_PAGE_MAX)
+      const text = 'SELECT * FROM state.outbox WHERE serial < $1 ORDER BY serial DESC LIMIT $2'
+      const found = await selectRows<OutboxRow>(pool, 'outbox', text, [asked.cursor, limit + 1])
+      const { page, last } = cutPage(found, limit)
+      return { mails: page.map(outboxMessage), nextCursor: String(last?.serial ?? '') }
+    },
+  }),
+}
+
+async function findContacts(
+  wanted: readonly Addressee[],
+  source: ReadSource,
+): Promise<Contact__Output[]> {
+  const rows = await findRows(source, emails, wanted.map(emailKey))
+  const found = rows.flatMap((row) => (row?.address || row?.pending ? row : []))
+  const keys = found.map(({ role, account_id }) => ({ role, id: account_id }))
+  const holders = await findRows(source, accounts, keys)
+  return found.flatMap((email, place) => {
+    const account = holders[place]
+    if (account === undefined) return []
+    return {
+      account: accountMessage(account),
+      email: email.address ?? '',
+      pendingEmail: email.pending ?? '',
+      confirmStamp: stampOf('confirm', account, email),
+      resetStamp: stampOf('reset', account, email),
+    }
+  })
+}
+
+async function keepMail(
+  { messageId: message_id, account, isGivenUp, sealed }: z.output<typeof keptMail>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  // Without that row, the account was erased after the sender had read it.
+  const isWanted = await tables.get(emails, emailKey(account))
+  if (!isWanted || (await tables.get(outbox, { message_id }))) return succeed({})
+  const serial = await nextNumber('outbox', tables)
+  await tables.execute(trimOutboxSql, [serial - OUTBOX_MAX], [outbox])
+  const kept = { serial, is_given_up: isGivenUp, sealed, kept_at_ms: groupTimeMs }
+  tables.put(outbox, { message_id, ...emailKey(account), ...kept })
+  return succeed({})
+}
+
+function outboxMessage(row: OutboxRow): OutboxMail__Output {
+  return {
+    messageId: row.message_id,
+    account: accountKeyMessage({ role: row.role, id: row.account_id }),
+    isGivenUp: row.is_given_up,
+    sealed: row.sealed,
+    serial: row.serial,
+    keptAtMs: row.kept_at_ms,
+  }
+}

@@ -1,0 +1,98 @@
+/** Finds accounts for the office. Each way has an index, so the number of accounts does not matter. */
+import { z } from 'zod'
+import { AppError } from '../../common/errors.ts'
+import {
+  cutPage,
+  findRows,
+  type ReadSource,
+  selectRows,
+} from '../../platform/postgres/tables/committed-rows.ts'
+import { pageLimit } from '../../replication/replica/requests.ts'
+import { accountMessage } from '../accounts/messages.ts'
+import { type AccountRow, accounts } from '../accounts/tables.ts'
+import { query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { ManagedAccount__Output, ManagedAccounts__Output } from '../gen/index.ts'
+import { emailKey } from '../mail/rows.ts'
+import { emails } from '../mail/tables.ts'
+
+const conditions = {
+  ALL_ACCOUNTS: 'true',
+  UNAPPROVED: "standing IS NOT NULL AND standing ->> 'state' = 'unapproved'",
+  SUSPENDED: "standing IS NOT NULL AND standing ->> 'state' = 'suspended'",
+  UNTOLD: "standing IS NOT NULL AND standing ->> 'isUntold' = 'true'",
+} as const
+
+const search = z.object({
+  role: field.role,
+  which: z.enum(['ALL_ACCOUNTS', 'UNAPPROVED', 'SUSPENDED', 'UNTOLD']),
+  usernameKey: field.usernameKey.or(z.literal('')),
+  email: field.email.or(z.literal('')),
+  cursor: field.beforeSerial,
+  limit: pageLimit,
+})
+
+/** Its cursor is an account, too. The next page begins after that account's username. */
+const byUsernameSql = `
+  SELECT accounts.* FROM state.usernames
+  JOIN state.accounts ON accounts.role = usernames.role AND accounts.id = usernames.account_id
+  WHERE usernames.role = $1 AND usernames.username_key >= $4
+    AND usernames.username_key < $4 || chr(1114111)
+    AND usernames.username_key >
+      coalesce((SELECT username_key FROM state.accounts WHERE role = $1 AND id = $2), '')
+  ORDER BY usernames.username_key LIMIT $3`
+
+const byEmailSql = `
+  SELECT accounts.* FROM state.emails
+  JOIN state.accounts ON accounts.role = emails.role AND accounts.id = emails.account_id
+  WHERE emails.role = $1 AND lower(address) = lower($4 COLLATE "C") AND account_id < $2
+  ORDER BY account_id DESC LIMIT $3`
+
+const newestSql = (condition: string): string => `
+  SELECT * FROM state.accounts WHERE role = $1 AND id < $2 AND ${condition}
+  ORDER BY id DESC LIMIT $3`
+
+export const managedAccountQueries = {
+  getManagedAccount: query({
+    callers: [],
+    refusals: ['ACCOUNT_NOT_FOUND'],
+    shape: z.object({ account: field.accountKey }),
+    async answer({ account }, source) {
+      const [row] = await findRows(source, accounts, [account])
+      const [managed] = row ? await withEmails([row], source) : []
+      if (managed === undefined) throw new AppError('ACCOUNT_NOT_FOUND')
+      return managed
+    },
+  }),
+
+  findAccounts: query({ callers: [], shape: search, answer: findAccounts }),
+}
+
+async function findAccounts(
+  { role, which, usernameKey, email, cursor, limit }: z.output<typeof search>,
+  source: ReadSource,
+): Promise<ManagedAccounts__Output> {
+  const select = (name: string, text: string, ...more: string[]): Promise<AccountRow[]> =>
+    selectRows(source.pool, `accounts: ${name}`, text, [role, cursor, limit + 1, ...more])
+  const find = (): Promise<AccountRow[]> => {
+    if (email !== '') return select('by email', byEmailSql, email)
+    if (usernameKey !== '') return select('by username', byUsernameSql, usernameKey)
+    return select(which, newestSql(conditions[which]))
+  }
+  const { page, last } = cutPage(await find(), limit)
+  return { accounts: await withEmails(page, source), nextCursor: String(last?.id ?? '') }
+}
+
+async function withEmails(
+  rows: readonly AccountRow[],
+  source: ReadSource,
+): Promise<ManagedAccount__Output[]> {
+  const found = await findRows(source, emails, rows.map(emailKey))
+  return rows.map((account, place) => ({
+    account: accountMessage(account),
+    email: found[place]?.address ?? '',
+    pendingEmail: found[place]?.pending ?? '',
+    revision: account.standing?.revision ?? 0,
+    isUntold: account.standing?.isUntold ?? false,
+  }))
+}

@@ -1,0 +1,77 @@
+/**
+ * The record of who did what. An action may be decided by any group, or by a partner. So it is
+ * written down before it begins, and marked when it has ended: none can take effect unrecorded.
+ */
+import { z } from 'zod'
+import { succeed } from '../../common/errors.ts'
+import { cutPage, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { accountKeyMessage } from '../accounts/messages.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { Action__Output } from '../gen/index.ts'
+import { type ActionRow, actions } from './tables.ts'
+
+const newAction = z.object({
+  operator: field.text(0, 32),
+  action: field.text(1, 40),
+  subject: field.text(0, 200),
+  note: field.text(0, 1_000),
+  account: field.accountKey.nullable(),
+})
+
+const pageSql = (condition: string): string =>
+  `SELECT * FROM state.actions WHERE serial < $1 AND ${condition} ORDER BY serial DESC LIMIT $2`
+
+export const actionCalls = {
+  beginAction: command('beginAction', {
+    since: 13,
+    callers: [],
+    shape: z.object({ action: newAction }),
+    async apply({ action: { account, ...told } }, tables, groupTimeMs) {
+      const serial = await nextNumber('action', tables)
+      const concerns = { role: account?.role ?? null, account_id: account?.id ?? null }
+      tables.put(actions, { serial, at_ms: groupTimeMs, ...told, ...concerns, is_done: false })
+      return succeed({ serial })
+    },
+    reply: ({ serial }) => ({ serial }),
+  }),
+
+  /** What is done stays in the record for ever. */
+  endAction: command('endAction', {
+    since: 13,
+    callers: [],
+    shape: z.object({ serial: integer(1, Number.MAX_SAFE_INTEGER), isDone: z.boolean() }),
+    async apply({ serial, isDone }, tables) {
+      const action = await tables.get(actions, { serial })
+      if (action === undefined || action.is_done) return succeed({})
+      if (isDone) tables.put(actions, { ...action, is_done: true })
+      else tables.remove(actions, { serial })
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  listActions: query({
+    callers: [],
+    shape: z.object({
+      account: field.accountKey.nullable(),
+      cursor: field.beforeSerial,
+      limit: pageLimit,
+    }),
+    async answer({ account, cursor, limit }, { pool }) {
+      const values = [cursor, limit + 1, ...(account ? [account.role, account.id] : [])]
+      const text = pageSql(account ? 'role = $3 AND account_id = $4' : 'true')
+      const name = account ? 'actions of an account' : 'actions'
+      const { page, last } = cutPage(await selectRows<ActionRow>(pool, name, text, values), limit)
+      return { actions: page.map(actionMessage), nextCursor: String(last?.serial ?? '') }
+    },
+  }),
+}
+
+function actionMessage(row: ActionRow): Action__Output {
+  const { serial, operator, action, subject, note, role, account_id: id } = row
+  const account = role === null || id === null ? null : accountKeyMessage({ role, id })
+  return { serial, operator, action, subject, note, account, atMs: row.at_ms, isDone: row.is_done }
+}

@@ -1,0 +1,57 @@
+/** The office's first page. The sales are added up as they happen, so it reads no purchase. */
+import { z } from 'zod'
+import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { query } from '../declare.ts'
+import type { Overview__Output, SalesOfHour__Output } from '../gen/index.ts'
+import { type HourRow, salesByHour } from './tables.ts'
+
+const HOUR_MS = 3_600_000
+const HOURS_MAX = 370 * 24
+const COUNTED_MAX = 1_000
+
+const countOf = (rows: string): string =>
+  `(SELECT count(*) FROM (SELECT FROM ${rows} LIMIT ${COUNTED_MAX}) AS counted)`
+
+const waitingSql = `
+  SELECT ${countOf("state.purchases WHERE state = 'review'")} AS reviews,
+    ${countOf('state.item_reports')} AS reports,
+    ${countOf("state.accounts WHERE standing IS NOT NULL AND standing ->> 'state' = 'unapproved'")}
+      AS "unapprovedSellers",
+    ${countOf('state.outbox WHERE is_given_up')} AS "mailsGivenUp"`
+
+const hoursSql = `
+  SELECT start_ms AS "startMs", purchases, amount, refunded FROM state.sales_by_hour
+  WHERE start_ms >= $1 ORDER BY start_ms LIMIT ${HOURS_MAX}`
+
+export const overviewQueries = {
+  getOverview: query({
+    callers: [],
+    shape: z.object({ fromMs: integer(0, Number.MAX_SAFE_INTEGER) }),
+    async answer({ fromMs }, { pool }) {
+      type Waiting = Omit<Overview__Output, 'hours'>
+      const [waiting] = await selectRows<Waiting>(pool, 'waiting', waitingSql, [])
+      const hours = await selectRows<SalesOfHour__Output>(pool, 'hours', hoursSql, [fromMs])
+      return { ...waiting, hours }
+    },
+  }),
+}
+
+/** The migration to version 13 (upgrade.ts) must arrive at the same sums. */
+export async function addToSales(
+  atMs: number,
+  { purchases = 0, amount = 0, refunded = 0 }: Partial<Omit<HourRow, 'start_ms'>>,
+  tables: TableSession,
+): Promise<void> {
+  const start_ms = atMs - (atMs % HOUR_MS)
+  const before = await tables.get(salesByHour, { start_ms })
+  // A larger number could not be stored, and would stop every replica.
+  const sum = (a = 0, b = 0): number => Math.min(a + b, Number.MAX_SAFE_INTEGER)
+  tables.put(salesByHour, {
+    start_ms,
+    purchases: sum(before?.purchases, purchases),
+    amount: sum(before?.amount, amount),
+    refunded: sum(before?.refunded, refunded),
+  })
+}

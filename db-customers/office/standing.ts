@@ -1,0 +1,63 @@
+/**
+ * Suspends, reinstates and approves accounts. This group decides. A seller's goods are in a products
+ * group, so the account stays marked until the operator's program has told that group.
+ */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { accounts, isErased } from '../accounts/tables.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { mailAccount } from '../mail/rows.ts'
+
+const decision = z.object({
+  account: field.accountKey,
+  standing: z.enum(['active', 'suspended']),
+  reason: field.text(0, REASON_LENGTH_MAX),
+})
+
+export const standingCalls = {
+  setStanding: command('setStanding', {
+    since: 13,
+    callers: [],
+    refusals: ['ACCOUNT_NOT_FOUND'],
+    shape: decision,
+    apply: setStanding,
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  /** Changes nothing if there is a later revision by now. */
+  noteStandingTold: command('noteStandingTold', {
+    since: 13,
+    callers: [],
+    shape: z.object({ sellerId: field.accountId, revision: integer(1, Number.MAX_SAFE_INTEGER) }),
+    async apply({ sellerId: id, revision }, tables) {
+      const seller = await tables.get(accounts, { role: 'seller', id })
+      if (seller?.standing?.revision === revision) {
+        tables.put(accounts, { ...seller, standing: { ...seller.standing, isUntold: false } })
+      }
+      return succeed({})
+    },
+    reply: (_, replayed) => ({ replayed }),
+  }),
+}
+
+async function setStanding(
+  { account: key, standing: state, reason }: z.output<typeof decision>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  const account = await tables.get(accounts, key)
+  if (account === undefined || isErased(account)) return refuse('ACCOUNT_NOT_FOUND')
+  const before = account.standing
+  // Not just one more: after a salvage, the products group may know revisions that this one lost.
+  const revision = Math.max((before?.revision ?? 0) + 1, groupTimeMs)
+  const standing = { state, reason, revision, isUntold: key.role === 'seller' }
+  tables.put(accounts, { ...account, standing })
+  if (state !== (before?.state ?? 'active')) {
+    await mailAccount(key, { kind: 'standing', about: state, text: reason }, tables, groupTimeMs)
+  }
+  return succeed({})
+}

@@ -1,0 +1,105 @@
+/** Buyers report items to the operator. The seller is not told. */
+import { z } from 'zod'
+import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
+import { cutPage, type ReadSource } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer, pageLimit, problem } from '../../replication/replica/requests.ts'
+import { nextNumber } from '../../replication/state-machine/counters.ts'
+import { refuseRestricted } from '../accounts/restriction.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { ItemReports__Output } from '../gen/index.ts'
+import { recordActivity } from '../sessions/idle.ts'
+import { liveSession, prefetchSession } from '../sessions/rows.ts'
+import { type ItemReportRow, itemReports } from './tables.ts'
+
+/** Open reports of one buyer. */
+export const REPORTS_MAX = 20
+
+const newReport = z.object({
+  tokenHash: field.tokenHash,
+  itemId: field.itemId,
+  reason: field.text(1, REASON_LENGTH_MAX),
+})
+
+const reportPage = z.object({
+  itemId: field.itemId.or(z.literal('')),
+  buyerId: integer(0, Number.MAX_SAFE_INTEGER),
+  cursor: field.afterSerial,
+  limit: pageLimit,
+})
+
+const countSql = 'SELECT count(*) FROM state.item_reports WHERE buyer_id = $1'
+const closeSql = 'DELETE FROM state.item_reports WHERE item_id = $1 RETURNING buyer_id'
+
+export const reportCalls = {
+  reportItem: command('reportItem', {
+    since: 13,
+    callers: ['buyers'],
+    refusals: ['UNAUTHENTICATED', 'SESSION_EXPIRED', 'ACCOUNT_RESTRICTED', 'QUANTITY_LIMIT'],
+    shape: newReport,
+    prefetch: prefetchSession,
+    apply: reportItem,
+    reply: (_, replayed) => ({ replayed }),
+  }),
+
+  listItemReports: query({ callers: [], shape: reportPage, answer: listReports }),
+
+  /** For the download of a buyer's data. */
+  listOwnItemReports: query({
+    callers: ['buyers'],
+    shape: reportPage.refine(({ buyerId }) => buyerId > 0, problem('FORBIDDEN', 'needs a buyer')),
+    answer: listReports,
+  }),
+
+  closeItemReports: command('closeItemReports', {
+    since: 13,
+    callers: [],
+    shape: z.object({ itemId: field.itemId }),
+    async apply({ itemId }, tables) {
+      const { rows } = await tables.execute(closeSql, [itemId], [itemReports])
+      return succeed({ closed: rows.length })
+    },
+    reply: ({ closed }) => ({ closed }),
+  }),
+}
+
+async function reportItem(
+  { tokenHash, itemId: item_id, reason }: z.output<typeof newReport>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<object>> {
+  const found = await liveSession({ role: 'buyer', tokenHash }, tables, groupTimeMs)
+  if (!found.ok) return found
+  const restricted = await refuseRestricted(found.value, tables)
+  if (restricted) return restricted
+  const key = { item_id, buyer_id: found.value.account_id }
+  const earlier = await tables.get(itemReports, key)
+  const [open] = (await tables.select(countSql, [key.buyer_id])).rows
+  if (earlier === undefined && Number(open?.count) >= REPORTS_MAX) {
+    const message = `The marketplace has yet to look at ${REPORTS_MAX} of your reports`
+    return refuse('QUANTITY_LIMIT', { message })
+  }
+  const serial = earlier?.serial ?? (await nextNumber('report', tables))
+  tables.put(itemReports, { ...key, serial, reason, reported_at_ms: groupTimeMs })
+  recordActivity(found.value, tables, groupTimeMs)
+  return succeed({})
+}
+
+async function listReports(
+  { itemId, buyerId, cursor, limit }: z.output<typeof reportPage>,
+  { pool }: ReadSource,
+): Promise<ItemReports__Output> {
+  const text = `
+    SELECT * FROM state.item_reports
+    WHERE serial > $1 AND ($3 = '' OR item_id = $3) AND ($4::bigint = 0 OR buyer_id = $4)
+    ORDER BY serial LIMIT $2`
+  // Without a name, it is planned for its values, and so uses the index of the filter.
+  const { rows } = await pool.query<ItemReportRow>(text, [cursor, limit + 1, itemId, buyerId])
+  const { page, last } = cutPage(rows, limit)
+  const reports = page.map(({ serial, item_id, buyer_id, reason, reported_at_ms }) => {
+    return { serial, itemId: item_id, buyerId: buyer_id, reason, reportedAtMs: reported_at_ms }
+  })
+  return { reports, nextCursor: String(last?.serial ?? '') }
+}

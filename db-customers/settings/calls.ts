@@ -1,0 +1,188 @@
+/** The marketplace's name, colour, logo, categories and legal pages. Servers poll them. */
+import { createHash } from 'node:crypto'
+import { z } from 'zod'
+import { AppError, type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { CATEGORY_MAX } from '../../common/ids.ts'
+import { colourPattern, settingLimits, slugPattern } from '../../common/office/settings.ts'
+import { pictureTypes } from '../../common/pictures.ts'
+import { isPlainText } from '../../common/unicode.ts'
+import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { Settings__Output } from '../gen/index.ts'
+import { legalPages, logos, settings, type SettingsRow, theOne } from './tables.ts'
+
+const defaults: SettingsRow = {
+  ...theOne,
+  name: '',
+  colour: '',
+  categories: [],
+  sellers_need_approval: false,
+  logo_hash: '',
+  pages: [],
+}
+
+const categories = z
+  .array(
+    z.object({ id: integer(0, CATEGORY_MAX), name: field.text(1, settingLimits.categoryName) }),
+  )
+  .refine((all) => new Set(all.map(({ id }) => id)).size === all.length, {
+    error: 'must not name a number twice',
+  })
+
+const change = z.object({
+  name: field.text(0, settingLimits.name).optional(),
+  colour: z.string().regex(colourPattern).or(z.literal('')).optional(),
+  categories: z.object({ names: categories }).nullable(),
+  sellersNeedApproval: z.boolean().optional(),
+})
+
+const logo = z
+  .object({
+    type: z.enum(pictureTypes),
+    bytes: z.instanceof(Buffer).refine(({ length }) => length <= settingLimits.logoBytes, {
+      error: `must be at most ${settingLimits.logoBytes} bytes`,
+    }),
+  })
+  .transform(({ type, bytes }) => ({
+    hash: createHash('sha256').update(bytes).digest('hex'),
+    type,
+    base64: bytes.toString('base64'),
+  }))
+
+const slug = z.string().regex(slugPattern, { error: 'must be a word such as terms' })
+
+const page = z.object({
+  slug,
+  title: field.text(1, settingLimits.pageTitle),
+  text: z
+    .string()
+    .refine((text) => text.split('\n').every(isPlainText), { error: 'must be plain text' })
+    .refine((text) => text !== '' && Buffer.byteLength(text) <= settingLimits.pageBytes, {
+      error: `must be 1 to ${settingLimits.pageBytes} bytes`,
+    }),
+})
+
+export const settingsCalls = {
+  getSettings: query({
+    callers: ['sellers', 'buyers'],
+    shape: z.object({}),
+    async answer(_, source) {
+      const [row = defaults] = await findRows(source, settings, [theOne])
+      return settingsMessage(row)
+    },
+  }),
+
+  changeSettings: command('changeSettings', {
+    since: 13,
+    callers: [],
+    shape: change,
+    async apply({ name, colour, categories, sellersNeedApproval }, tables) {
+      const before = await settingsIn(tables)
+      const row = {
+        ...before,
+        name: name ?? before.name,
+        colour: colour ?? before.colour,
+        categories: categories?.names.toSorted((a, b) => a.id - b.id) ?? before.categories,
+        sellers_need_approval: sellersNeedApproval ?? before.sellers_need_approval,
+      }
+      return stored(row, tables)
+    },
+    reply: (message) => message,
+  }),
+
+  setLogo: command('setLogo', {
+    since: 13,
+    callers: [],
+    shape: z.object({ logo: logo.nullable() }),
+    async apply({ logo }, tables) {
+      const before = await settingsIn(tables)
+      if (before.logo_hash !== '') tables.remove(logos, { hash: before.logo_hash })
+      if (logo !== null) {
+        const { hash, type, base64 } = logo
+        tables.put(logos, { hash, type, bytes: Buffer.from(base64, 'base64') })
+      }
+      return stored({ ...before, logo_hash: logo?.hash ?? '' }, tables)
+    },
+    reply: (message) => message,
+  }),
+
+  getLogo: query({
+    callers: ['sellers', 'buyers'],
+    refusals: ['PAGE_NOT_FOUND'],
+    shape: z.object({ hash: field.ascii(1, 64) }),
+    async answer(key, source) {
+      const [found] = await findRows(source, logos, [key])
+      if (!found) throw new AppError('PAGE_NOT_FOUND', { message: 'There is no such logo' })
+      return { type: found.type, bytes: found.bytes }
+    },
+  }),
+
+  setLegalPage: command('setLegalPage', {
+    since: 13,
+    callers: [],
+    refusals: ['QUANTITY_LIMIT'],
+    shape: z.object({ page }),
+    async apply({ page }, tables) {
+      const before = await settingsIn(tables)
+      const listed = { slug: page.slug, title: page.title }
+      const place = before.pages.findIndex((one) => one.slug === page.slug)
+      const pages = place < 0 ? [...before.pages, listed] : before.pages.with(place, listed)
+      if (pages.length > settingLimits.pages) {
+        const message = `There can be at most ${settingLimits.pages} pages`
+        return refuse('QUANTITY_LIMIT', { message })
+      }
+      tables.put(legalPages, page)
+      return stored({ ...before, pages }, tables)
+    },
+    reply: (message) => message,
+  }),
+
+  removeLegalPage: command('removeLegalPage', {
+    since: 13,
+    callers: [],
+    refusals: ['PAGE_NOT_FOUND'],
+    shape: z.object({ slug }),
+    async apply({ slug }, tables) {
+      const before = await settingsIn(tables)
+      const pages = before.pages.filter((one) => one.slug !== slug)
+      if (pages.length === before.pages.length) return refuse('PAGE_NOT_FOUND')
+      tables.remove(legalPages, { slug })
+      return stored({ ...before, pages }, tables)
+    },
+    reply: (message) => message,
+  }),
+
+  getLegalPage: query({
+    callers: ['sellers', 'buyers'],
+    refusals: ['PAGE_NOT_FOUND'],
+    shape: z.object({ slug }),
+    async answer(key, source) {
+      const [found] = await findRows(source, legalPages, [key])
+      if (found === undefined) throw new AppError('PAGE_NOT_FOUND')
+      return found
+    },
+  }),
+}
+
+export async function settingsIn(tables: TableSession): Promise<SettingsRow> {
+  return (await tables.get(settings, theOne)) ?? defaults
+}
+
+function stored(row: SettingsRow, tables: TableSession): Outcome<Settings__Output> {
+  tables.put(settings, row)
+  return succeed(settingsMessage(row))
+}
+
+function settingsMessage(row: SettingsRow): Settings__Output {
+  return {
+    name: row.name,
+    colour: row.colour,
+    categories: [...row.categories],
+    sellersNeedApproval: row.sellers_need_approval,
+    logoHash: row.logo_hash,
+    pages: row.pages.map((one) => ({ ...one, text: '' })),
+  }
+}

@@ -1,0 +1,79 @@
+/**
+ * Rewrites the copies that a group keeps of its rows: stored results, and the changes of the feed.
+ * They stay in place, so a repeated request still has no effect, and the feed has no gap. No index
+ * leads to them, so one command looks at a few, and its caller goes on from the cursor.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { z } from 'zod'
+import type { Outcome } from '../../common/errors.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type ChangeRow, changes, extent, theOne } from '../feed/feed.ts'
+import { type ResultRow, resultsTable } from './state-tables.ts'
+
+/** Both functions must be deterministic, and leave alone what is not meant. */
+export type Traces = {
+  /** A regular expression of PostgreSQL. Results whose JSON does not match it are skipped. */
+  readonly resultsWith: string
+  result(outcome: Outcome<unknown>): Outcome<unknown>
+  /** Changes that have neither one of these keys nor one of these owners are skipped. */
+  readonly changesOf: { readonly keys: readonly string[]; readonly owners: readonly number[] }
+  /** Returns its `data`. */
+  change(change: ChangeRow): string
+}
+
+/** Empty to begin. Then `r` and a request id, or `c` and the number of a change. */
+export const traceCursor = z
+  .string()
+  .regex(/^(|r[\x21-\x7e]{1,200}|c\d{1,15})$/, { error: 'must be empty or an earlier cursor' })
+
+/** Each bounds the time for which one command holds up the others. */
+const RESULTS_MAX = 1_000
+const CHANGES_MAX = 10_000
+
+const resultsSql = `
+  SELECT request_id, outcome::text ~ $2 AS matches FROM state.results
+  WHERE request_id > $1 ORDER BY request_id LIMIT ${RESULTS_MAX}`
+
+const changesSql = `
+  SELECT * FROM state.changes
+  WHERE number > $1 AND number <= $2 AND (key = ANY($3::text[]) OR owner = ANY($4::bigint[]))
+  ORDER BY number`
+
+/** Returns the next cursor. It is empty when all is done. */
+export async function rewriteTraces(
+  cursor: string,
+  traces: Traces,
+  tables: TableSession,
+): Promise<string> {
+  if (cursor.startsWith('c')) return await rewriteChanges(Number(cursor.slice(1)), traces, tables)
+  const { rows } = await tables.select(resultsSql, [cursor.slice(1), traces.resultsWith])
+  const looked = rows as (Pick<ResultRow, 'request_id'> & { matches: boolean })[]
+  const keys = looked.filter(({ matches }) => matches).map(({ request_id }) => ({ request_id }))
+  await tables.prefetch(resultsTable, keys)
+  for (const key of keys) {
+    const stored = (await tables.get(resultsTable, key)) as ResultRow
+    const outcome = traces.result(stored.outcome)
+    if (!isDeepStrictEqual(outcome, stored.outcome))
+      tables.put(resultsTable, { ...stored, outcome })
+  }
+  if (looked.length === RESULTS_MAX) return `r${looked.at(-1)?.request_id}`
+  return await rewriteChanges(0, traces, tables)
+}
+
+async function rewriteChanges(
+  after: number,
+  traces: Traces,
+  tables: TableSession,
+): Promise<string> {
+  const kept = await tables.get(extent, theOne)
+  if (kept === undefined) return ''
+  const from = Math.max(after, kept.first - 1)
+  const to = from + CHANGES_MAX
+  const { keys, owners } = traces.changesOf
+  const { rows } = await tables.select(changesSql, [from, to, keys, owners])
+  for (const change of rows as ChangeRow[]) {
+    const data = traces.change(change)
+    if (data !== change.data) tables.put(changes, { ...change, data })
+  }
+  return to < kept.last ? `c${to}` : ''
+}
