@@ -15,7 +15,7 @@ const pureCore = ['common', 'replication/protocol', 'replication/replicated-log'
 /** What those need who start and operate the marketplace. */
 const marketplace = [
   ...[...base, 'replication', ...databases, ...payments],
-  ...['roles', 'buyer', 'seller', 'consortium', 'portals', 'till'],
+  ...['roles', 'buyer', 'seller', 'consortium', 'mail', 'portals', 'till', 'office'],
 ]
 
 /** From the bottom up. The longest name that fits a file counts. */
@@ -30,10 +30,12 @@ export const mayImport = {
   'payment-soap': base,
   roles: [...base, ...databases],
   consortium: [...base, 'db-products/api', 'roles'],
+  mail: [...base, ...databases, 'roles'],
   seller: [...base, ...databases, 'roles'],
-  buyer: [...base, ...databases, ...payments, 'roles', 'consortium'],
+  buyer: [...base, ...databases, ...payments, 'roles', 'consortium', 'mail'],
   portals: [...base, ...databases, 'roles'],
   till: [...base, 'roles'],
+  office: [...base, ...databases, ...payments, 'roles', 'consortium', 'mail', 'seller', 'buyer'],
   demo: [...base, 'roles', 'seller'],
   cluster: [...marketplace, 'demo'],
   operator: [...marketplace, 'cluster', 'payment-soap/ledger-copy', 'payment-soap/ledger-pages'],
@@ -44,7 +46,7 @@ export const mayImport = {
   // It runs in a browser, so it imports no platform.
   web: [
     ...['common', ...clients, 'seller/import', 'payment-soap/card', 'consortium/views', 'till'],
-    ...['cluster/page', 'replication/recording', 'docs'],
+    ...['cluster/page', 'replication/recording', 'office/api', 'docs'],
   ],
   index: ['common', ...clients],
   scripts: ['platform/testing'],
