@@ -12,6 +12,7 @@ const sites = {
   desk: { title: "Seller's desk · Agora", description: 'Your orders, items and sales on Agora.' },
   cluster: { title: 'Cluster · Agora', description: 'Both database groups of Agora at work.' },
   till: { title: 'Till · Agora', description: 'The till of a store.' },
+  office: { title: 'Office · Agora', description: 'Where operators run the marketplace.' },
   consortium: {
     title: 'Partners · Agora',
     description: 'The marketplaces that trade with this one.',
