@@ -4,11 +4,13 @@
  */
 import { type AccountClient, createAccountClient } from '../roles/api/account-client.ts'
 import { type ClientOptions, createApiClient } from '../roles/api/http-client.ts'
+import { type MarketplaceClient, marketplaceMethods } from '../roles/api/marketplace-client.ts'
 import type { BuyerBody } from './api/bodies.ts'
 import { cartMethods } from './api/cart.ts'
 import { catalogMethods } from './api/catalog.ts'
 import { buyerOrderMethods } from './api/orders.ts'
 import { purchaseMethods } from './api/purchases.ts'
+import { type ReportClient, reportMethods } from './api/reports.ts'
 import { voteMethods } from './api/votes.ts'
 
 export type { BuyerBody, CartBody, CartLineBody, PurchaseBody, SearchQuery } from './api/bodies.ts'
@@ -17,8 +19,10 @@ export type { DeliveryRequest, RememberedAddressBody } from './api/delivery-bodi
 export type { ReturnRequest } from './api/orders.ts'
 
 export type BuyerClient = AccountClient<BuyerBody> &
+  MarketplaceClient &
   ReturnType<typeof catalogMethods> &
   ReturnType<typeof voteMethods> &
+  ReportClient &
   ReturnType<typeof cartMethods> &
   ReturnType<typeof purchaseMethods> &
   ReturnType<typeof buyerOrderMethods>
@@ -27,8 +31,10 @@ export function createBuyerClient(options: ClientOptions): BuyerClient {
   const api = createApiClient(options)
   // Assigned, because spreading would copy the values of `token` and `server`.
   return Object.assign(createAccountClient<BuyerBody>(api), {
+    ...marketplaceMethods(api),
     ...catalogMethods(api),
     ...voteMethods(api),
+    ...reportMethods(api),
     ...cartMethods(api),
     ...purchaseMethods(api),
     ...buyerOrderMethods(api),

@@ -4,6 +4,7 @@
  */
 import { type AccountClient, createAccountClient } from '../roles/api/account-client.ts'
 import { type ClientOptions, createApiClient } from '../roles/api/http-client.ts'
+import { type MarketplaceClient, marketplaceMethods } from '../roles/api/marketplace-client.ts'
 import type { SellerBody } from './api/bodies.ts'
 import { changeMethods } from './api/changes.ts'
 import { itemMethods } from './api/items.ts'
@@ -19,6 +20,7 @@ export type { ReturnDecision, ShipmentRequest, ShippingRequest } from './api/ord
 export type { RefundRequest } from './api/sales.ts'
 
 export type SellerClient = AccountClient<SellerBody> &
+  MarketplaceClient &
   ReturnType<typeof itemMethods> &
   ReturnType<typeof saleMethods> &
   ReturnType<typeof sellerOrderMethods> &
@@ -29,6 +31,7 @@ export function createSellerClient(options: ClientOptions): SellerClient {
   const api = createApiClient(options)
   // Assigned, because spreading would copy the values of `token` and `server`.
   return Object.assign(createAccountClient<SellerBody>(api), {
+    ...marketplaceMethods(api),
     ...itemMethods(api),
     ...saleMethods(api),
     ...sellerOrderMethods(api),

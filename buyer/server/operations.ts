@@ -10,6 +10,7 @@ import { addAddresses } from './addresses.ts'
 import { addBookstoreCheckout } from './bookstore/checkout.ts'
 import { addCartOperations } from './cart/operations.ts'
 import { addCatalogOperations } from './catalog.ts'
+import { addMyData } from './my-data.ts'
 import type { BuyerOptions } from './options.ts'
 import { addBuyerOrders } from './orders.ts'
 import { addPurchaseOperations } from './purchases.ts'
@@ -20,6 +21,7 @@ import { addVoteOperations } from './votes.ts'
 export function addBuyerOperations(api: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
   const options = { ...given, sellerName: sellerNames(given.groups.customers) }
   addAccountOperations(api, options, { body: buyerBody, schema: buyer })
+  addMyData(api, options)
   addSearch(api, options)
   addCatalogOperations(api, options)
   addCategories(api, options.config)

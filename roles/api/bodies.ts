@@ -161,6 +161,15 @@ export const item = z
       .string()
       .optional()
       .meta({ description: forSeller, examples: ['red-shoe'] }),
+    hidden: z
+      .object({
+        by: z.enum(['item', 'seller']).meta({
+          description: '`item`: the operator has hidden this item. `seller`: all of its seller.',
+        }),
+        reason: z.string().meta({ description: "The operator's words. It may be empty." }),
+      })
+      .optional()
+      .meta({ description: `Only if buyers can neither find nor buy it. ${forSeller}` }),
     listing: z
       .object({
         id: z.string().meta({ examples: ['17'] }),

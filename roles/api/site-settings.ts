@@ -1,10 +1,13 @@
 /** What a server tells its pages. It is part of their HTML. */
 import type { ItemLimits } from '../../common/listings.ts'
 import type { Currency } from '../../common/money.ts'
+import type { MarketplaceBody } from './marketplace-bodies.ts'
 
 export type SiteSettings = Currency & {
   /** The origins of the other servers of this role, as far as this browser can reach them. */
   readonly otherServers: readonly string[]
+  /** What `GET /v1/marketplace` answers. */
+  readonly brand: MarketplaceBody
   /** By number. A category may have none. */
   readonly categoryNames: Readonly<Record<number, string>>
   /** Only for buyers: the name by which partners know this marketplace, if it has one. */

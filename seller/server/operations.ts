@@ -12,6 +12,7 @@ import { addBatches } from './items/batch.ts'
 import { addCatalogue } from './items/catalogue.ts'
 import { addEdits } from './items/edits.ts'
 import { addItems } from './items/operations.ts'
+import { addMyData } from './my-data.ts'
 import type { SellerOptions } from './options.ts'
 import { addSellerOrders } from './orders.ts'
 import { addRefunds, addSales } from './sales.ts'
@@ -20,6 +21,7 @@ import { addStores } from './stores/operations.ts'
 
 export function addSellerOperations(api: Api, options: SellerOptions): void {
   addAccountOperations(api, options, { body: accountBody, schema: account })
+  addMyData(api, options)
   addItems(api, options)
   addBatches(api, options)
   addEdits(api, options)

@@ -1,6 +1,7 @@
 /** What a server has for browsers: the shop or the seller's desk, and the pictures of items. */
 import type { Express, Request } from 'express'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
+import { DEFAULT_SHOP_NAME } from '../../../common/office/settings.ts'
 import { servePages } from '../../../platform/http/pages/pages.ts'
 import type { ShopConfig } from '../../config.ts'
 import type { Products } from '../groups.ts'
@@ -30,6 +31,7 @@ export function createSite(
     const otherServers = othersThan(request.get('Host') ?? '', addressLists)
     const settings: SiteSettings = {
       otherServers,
+      brand: { name: DEFAULT_SHOP_NAME, pages: [] },
       currency,
       currencyDecimals,
       categoryNames,
