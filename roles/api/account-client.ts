@@ -1,21 +1,31 @@
 /** The operations that the clients for sellers and for buyers have in common. */
 
+import type {
+  AccountDataBody,
+  DeletionBody,
+  EmailBody,
+  EmailRequest,
+  ResetRequest,
+  SessionRequest,
+} from './account-bodies.ts'
 import { ApiProblem } from './api-problem.ts'
 import type {
   AccountRequest,
   CategoryBody,
   ListedSessionBody,
-  LoginRequest,
   PageBody,
   PageQuery,
   PasswordRequest,
   SessionBody,
   SessionsEndedBody,
 } from './bodies.ts'
-import type { ApiClient } from './http-client.ts'
+import type { ApiClient, ApiRequest } from './http-client.ts'
 
 /** Hashing a password takes time, especially when many people log in at once. */
 const slowPost = { method: 'post', attemptTimeoutMs: 15_000 } as const
+
+/** The download of a large account takes minutes. */
+const DOWNLOAD_MS = 15 * 60_000
 
 /** Default: a new key for each call. */
 export type WriteOptions = { readonly idempotencyKey?: string | undefined }
@@ -23,6 +33,9 @@ export type WriteOptions = { readonly idempotencyKey?: string | undefined }
 export type AccountClient<Account> = ReturnType<typeof createAccountClient<Account>>
 
 export function createAccountClient<Account>(api: ApiClient) {
+  const send = async (request: ApiRequest): Promise<void> => {
+    await api.call(request)
+  }
   return {
     /**
      * The session token. login() sets it and logout() removes it. Set it to continue an earlier
@@ -49,9 +62,8 @@ export function createAccountClient<Account>(api: ApiClient) {
     createAccount: (request: AccountRequest, options?: WriteOptions): Promise<Account> =>
       api.call({ ...slowPost, path: '/v1/accounts', body: request, ...options }),
     /** BAD_CREDENTIALS, RATE_LIMITED. */
-    async login(request: LoginRequest): Promise<SessionBody> {
-      const path = '/v1/sessions'
-      const session = await api.call<SessionBody>({ ...slowPost, path, body: request })
+    async login(request: SessionRequest): Promise<SessionBody> {
+      const session = await beginSession(api, request)
       api.token = session.token
       return session
     },
@@ -81,6 +93,37 @@ export function createAccountClient<Account>(api: ApiClient) {
     },
     endOtherSessions: (options?: WriteOptions): Promise<SessionsEndedBody> =>
       api.call({ method: 'delete', path: '/v1/sessions/others', ...options }),
+    email: (): Promise<EmailBody> => api.get('/v1/me/email'),
+    /** Sends a link to the address, which is pending until then. WRONG_PASSWORD, RATE_LIMITED. */
+    setEmail: (request: EmailRequest, options?: WriteOptions): Promise<void> =>
+      send({ ...slowPost, method: 'put', path: '/v1/me/email', body: request, ...options }),
+    /** Removes the confirmed and the pending address. WRONG_PASSWORD, RATE_LIMITED. */
+    removeEmail: (request: { readonly password: string }, options?: WriteOptions): Promise<void> =>
+      send({ ...slowPost, method: 'delete', path: '/v1/me/email', body: request, ...options }),
+    /** Needs no session. `token` follows `#token=` in the link. LINK_INVALID. */
+    confirmEmail: (request: { readonly token: string }, options?: WriteOptions): Promise<void> =>
+      send({ method: 'post', path: '/v1/email-confirmations', body: request, ...options }),
+    /** Needs no session. Also succeeds if there is no such account. RATE_LIMITED. */
+    askForPasswordReset: (
+      request: { readonly usernameOrEmail: string },
+      options?: WriteOptions,
+    ): Promise<void> =>
+      send({ method: 'post', path: '/v1/password-resets', body: request, ...options }),
+    /** Needs no session, and ends all sessions of the account. LINK_INVALID. */
+    resetPassword: (request: ResetRequest, options?: WriteOptions): Promise<void> =>
+      send({ ...slowPost, path: '/v1/password-resets/complete', body: request, ...options }),
+    /** All that the marketplace keeps about the account. RATE_LIMITED during another download. */
+    downloadData: (): Promise<AccountDataBody<Account>> =>
+      api.call({ method: 'get', path: '/v1/me/data', lineMs: DOWNLOAD_MS }),
+    /**
+     * Final. The account is erased once nothing is open, which ends its sessions. WRONG_PASSWORD,
+     * RATE_LIMITED.
+     */
+    deleteAccount: (
+      request: { readonly password: string },
+      options?: WriteOptions,
+    ): Promise<DeletionBody> =>
+      api.call({ ...slowPost, path: '/v1/me/deletion', body: request, ...options }),
     /** Those that have a name. */
     categories: async (): Promise<readonly CategoryBody[]> =>
       (await api.get<PageBody<CategoryBody>>('/v1/categories')).items,
@@ -88,6 +131,21 @@ export function createAccountClient<Account>(api: ApiClient) {
     nextPage: <Entry>(next: string): Promise<PageBody<Entry>> => api.get(next),
     /** Closes idle connections. */
     close: (): void => api.close(),
+  }
+}
+
+/** Servers up to 0.2.0 refuse `stayLoggedIn`. They give an ordinary session instead. */
+async function beginSession(api: ApiClient, request: SessionRequest): Promise<SessionBody> {
+  const { stayLoggedIn, ...usual } = request
+  const post = (body: SessionRequest): Promise<SessionBody> =>
+    api.call({ ...slowPost, path: '/v1/sessions', body })
+  if (!stayLoggedIn) return await post(usual)
+  try {
+    return await post(request)
+  } catch (error) {
+    const problems = error instanceof ApiProblem ? error.errors : []
+    if (!problems.some(({ path }) => path === 'stayLoggedIn')) throw error
+    return await post(usual)
   }
 }
 

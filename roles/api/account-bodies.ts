@@ -1,0 +1,55 @@
+/** The bodies for an account's e-mail address, its data and its deletion. */
+import { z } from 'zod'
+import type { AccountBody, ListedSessionBody, LoginRequest } from './bodies.ts'
+
+export const email = z
+  .object({
+    address: z
+      .string()
+      .nullable()
+      .meta({
+        description: 'The confirmed address. Mails go there.',
+        examples: ['ada@example.com'],
+      }),
+    pending: z
+      .string()
+      .nullable()
+      .meta({
+        description: 'It replaces `address` once the link that was sent to it is used.',
+        examples: ['ada@example.org'],
+      }),
+  })
+  .meta({ id: 'Email' })
+
+export const deletion = z
+  .object({
+    openOrderIds: z.array(z.string()).meta({
+      description: 'The deletion waits until these orders have ended. Of very many, only some.',
+      examples: [['17']],
+    }),
+    hasPurchasesUnderWay: z.boolean().meta({
+      description: 'It also waits for units that are reserved and not sold yet.',
+    }),
+  })
+  .meta({ id: 'Deletion' })
+
+export type EmailBody = z.infer<typeof email>
+export type DeletionBody = z.infer<typeof deletion>
+
+/** Each role adds lists of its own, such as `purchases` or `items`. */
+export type AccountDataBody<Account = AccountBody> = {
+  readonly exportedAt: string
+  readonly account: Account
+  readonly email: EmailBody
+  readonly sessions: readonly ListedSessionBody[]
+  readonly [part: string]: unknown
+}
+
+export type SessionRequest = LoginRequest & {
+  /** The session ends after 30 idle days, and not after minutes. */
+  readonly stayLoggedIn?: boolean
+}
+
+export type EmailRequest = { readonly email: string; readonly password: string }
+
+export type ResetRequest = { readonly token: string; readonly newPassword: string }
