@@ -1,5 +1,6 @@
 import { resolve } from 'node:path'
 import { consortiumConfig } from '../consortium/config.ts'
+import { mailConfig } from '../mail/config.ts'
 import { paymentConfig } from '../payment-soap/config.ts'
 import { assetPath } from '../platform/assets.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
@@ -22,6 +23,7 @@ export function buyerConfig(read: ConfigReader) {
     hasBookstoreDoor: read.oneOf('BOOKSTORE_CHECKOUT', ['yes', 'no'], 'no') === 'yes',
     trustsClientCard: read.oneOf('BOOKSTORE_CLIENT_CARD', ['yes', 'no'], 'no') === 'yes',
     ...consortiumConfig(read),
+    ...mailConfig(read),
     ...paymentConfig(read),
     ...shopConfig(read),
   }
