@@ -1,0 +1,190 @@
+/** The office's response bodies about accounts, items, purchases and orders. */
+import { z } from 'zod'
+import { tiers } from '../../common/fair-queue.ts'
+import { standings } from '../../common/office/standing.ts'
+import { type PurchaseState, purchaseTransitions } from '../../common/purchase-states.ts'
+import * as shared from '../../roles/api/bodies.ts'
+import { fromOne, fromZero, itemId, money, orNull, time } from '../../roles/api/bodies.ts'
+import * as orders from '../../roles/api/orders.ts'
+
+export const accountName = z
+  .object({
+    role: z.enum(['seller', 'buyer']),
+    id: fromOne,
+    username: z.string().meta({ description: 'Empty once the account is erased.' }),
+    name: z.string(),
+  })
+  .meta({ id: 'AccountName' })
+
+const seller = orNull(accountName).meta({
+  description: 'Null: the marketplace itself, or the partner in `soldBy`.',
+})
+
+export const missing = z.array(z.string()).meta({
+  description: 'What this answer lacks because a group has not answered, as sentences.',
+})
+
+export const action = z
+  .object({
+    serial: fromOne,
+    at: time,
+    operator: z.string().nullable().meta({ description: 'Null: the command line.' }),
+    action: z.string().meta({ examples: ['hide item'] }),
+    subject: z.string().meta({
+      description: 'Such as `item 3-1042`, `purchase pJ8s0mYV0mLr1nqXv6bTzQg` or `seller 7`.',
+    }),
+    note: z.string(),
+    account: orNull(accountName).meta({ description: 'Whom it concerns.' }),
+    isDone: z.boolean().meta({
+      description: 'False: it was begun, and may or may not have taken effect.',
+    }),
+  })
+  .meta({ id: 'Action' })
+
+export const account = accountName
+  .extend({
+    createdAt: time,
+    standing: z.enum(standings),
+    reason: z.string().meta({ description: 'Of the standing. It may be empty.' }),
+    isUntold: z.boolean().meta({
+      description: "The seller's items do not follow the standing yet. An office will see to it.",
+    }),
+    deletion: z.enum(['waiting', 'erasing', 'done']).nullable(),
+    email: z.string().nullable().meta({ description: 'Confirmed.' }),
+    pendingEmail: z.string().nullable(),
+    tier: z.enum(tiers).nullable().meta({ description: 'Null for a seller.' }),
+  })
+  .meta({ id: 'ManagedAccount' })
+
+export const item = z
+  .object({
+    ...shared.item.shape,
+    seller,
+    hidden: z
+      .object({ by: z.enum(['item', 'seller']), reason: z.string() })
+      .optional()
+      .meta({ description: '`seller`: its seller is suspended or has left.' }),
+  })
+  .meta({ id: 'ManagedItem' })
+
+export const report = z
+  .object({
+    itemId,
+    item: orNull(item).meta({ description: 'Null: it is gone, or its group has not answered.' }),
+    buyer: orNull(accountName),
+    reason: z.string(),
+    reportedAt: time,
+  })
+  .meta({ id: 'ItemReport' })
+
+const purchaseState = z.enum(Object.keys(purchaseTransitions) as PurchaseState[])
+
+const purchaseLine = z.object({
+  itemId,
+  name: z.string().nullable().meta({ description: 'Null until its units are reserved.' }),
+  seller,
+  soldBy: shared.soldBy,
+  price: money.meta({ description: 'Per unit.' }),
+  quantity: fromOne,
+  refunded: fromZero.meta({ description: 'Units in refunds that have not failed.' }),
+})
+
+const postage = z.object({
+  sender: z.string().meta({ description: 'Names it in a refund.', examples: ['7', 'nord/3'] }),
+  seller,
+  soldBy: shared.soldBy,
+  amount: money,
+  isRefunded: z.boolean(),
+})
+
+const screening = z.object({
+  rule: z.string(),
+  verdict: z.enum(['allow', 'decline', 'review']),
+  lackedFacts: z.boolean().meta({ description: 'It has fired because its facts were unknown.' }),
+  limit: z
+    .object({ at: time, approves: z.boolean() })
+    .nullable()
+    .meta({ description: 'Only under review: what happens if nobody decides.' }),
+  decidedBy: z.string().nullable().meta({ description: '`operator` or `time limit`.' }),
+  note: z.string(),
+})
+
+export const purchase = z
+  .object({
+    id: shared.purchaseId,
+    state: purchaseState,
+    buyer: orNull(accountName),
+    lines: z.array(purchaseLine),
+    postage: z.array(postage),
+    total: money,
+    refundable: money.meta({ description: 'What is left to refund. 0 unless it is completed.' }),
+    cardLast4: z.string(),
+    failure: z.object({ code: z.string(), message: z.string() }).nullable(),
+    screening: screening.nullable().meta({ description: 'Null: no rule has fired.' }),
+    refunds: z.array(shared.refund).meta({ description: 'The latest 20, oldest first.' }),
+    steps: z.array(z.object({ state: purchaseState, at: time })),
+    createdAt: time,
+  })
+  .meta({ id: 'ManagedPurchase' })
+
+export const order = z
+  .object({
+    ...orders.order.shape,
+    seller,
+    buyer: orNull(accountName).meta({ description: 'Null: a buyer of the partner in `boughtAt`.' }),
+  })
+  .meta({ id: 'ManagedOrder' })
+
+export const accountDetail = z.object({
+  account,
+  purchases: shared.page(purchase).meta({ description: 'The latest ones of a buyer.' }),
+  items: shared.page(item).meta({ description: 'The latest ones of a seller.' }),
+  orders: shared.page(order),
+  actions: shared.page(action).meta({ description: 'What operators have done about it.' }),
+  missing,
+})
+
+export const itemDetail = z.object({
+  item,
+  seller: orNull(account),
+  variants: z.array(item).meta({ description: 'All items of its listing, if it has several.' }),
+  reports: shared.page(report),
+})
+
+export const purchaseDetail = z.object({
+  purchase,
+  orders: z.array(order),
+  facts: z
+    .array(z.object({ name: z.string(), value: z.string() }))
+    .meta({ description: 'What screening rules can ask about it. Values are JSON.' }),
+  missing,
+})
+
+export const found = z.object({
+  accounts: z.array(account),
+  items: z.array(item),
+  purchases: z.array(purchase),
+  orders: z.array(order),
+  missing,
+})
+
+export const itemsChanged = z.object({
+  items: z.array(item),
+  reportsClosed: fromZero,
+})
+
+export const reportsDismissed = z.object({ reportsClosed: fromZero })
+
+export type AccountNameBody = z.infer<typeof accountName>
+export type ActionBody = z.infer<typeof action>
+export type ManagedAccountBody = z.infer<typeof account>
+export type ManagedItemBody = z.infer<typeof item>
+export type ReportBody = z.infer<typeof report>
+export type ManagedPurchaseBody = z.infer<typeof purchase>
+export type ManagedOrderBody = z.infer<typeof order>
+export type AccountDetailBody = z.infer<typeof accountDetail>
+export type ItemDetailBody = z.infer<typeof itemDetail>
+export type PurchaseDetailBody = z.infer<typeof purchaseDetail>
+export type FoundBody = z.infer<typeof found>
+export type ItemsChangedBody = z.infer<typeof itemsChanged>
+export type ReportsDismissedBody = z.infer<typeof reportsDismissed>

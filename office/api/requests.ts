@@ -1,0 +1,198 @@
+/**
+ * The input of the office's views and actions, from REST and from the command line. Each shape
+ * accepts its own output, because a route checks the input before the action does.
+ */
+import { z } from 'zod'
+import { tiers } from '../../common/fair-queue.ts'
+import { colourPattern, settingLimits, slugPattern } from '../../common/office/settings.ts'
+import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
+import { senderPattern } from '../../common/orders/shipping.ts'
+import { isPlainText, nfc } from '../../common/unicode.ts'
+import * as field from '../../roles/api/fields.ts'
+import { orderUnits, typed } from '../../roles/api/order-fields.ts'
+
+/** Paths, queries and command lines have numbers as text. Only one spelling counts. */
+const asNumber = (value: unknown): unknown =>
+  typeof value === 'string' && /^(0|[1-9]\d{0,14})$/.test(value) ? Number(value) : value
+
+const id = z.preprocess(asNumber, field.integer(1, Number.MAX_SAFE_INTEGER))
+const role = z.enum(['seller', 'buyer'], { error: 'must be seller or buyer' })
+const flag = z.boolean({ error: 'must be true or false' })
+
+const oneOf = <const Word extends string>(...words: [Word, ...Word[]]) =>
+  z.enum(words, { error: `must be one of: ${words.join(', ')}` }).default(words[0] as never)
+
+const reason = typed([1, REASON_LENGTH_MAX], 'It is a counterfeit.')
+const note = typed([0, REASON_LENGTH_MAX], 'Asked for by phone.').default('')
+
+export const page = z.strictObject({
+  cursor: field.page.cursor,
+  limit: z.preprocess(asNumber, field.integer(1, field.PAGE_LIMIT_MAX)).default(20),
+})
+
+export const accountKey = z.strictObject({ role, id })
+export const numbered = z.strictObject({ id })
+export const itemKey = field.itemParams
+export const purchaseKey = z.strictObject({ id: field.purchaseId })
+export const refundKey = z.strictObject({ id: field.refundId })
+export const operatorKey = z.strictObject({ username: field.username })
+export const accountByName = operatorKey.extend({ role })
+
+function isTimeZone(timeZone: string): boolean {
+  try {
+    return Boolean(new Intl.DateTimeFormat('en', { timeZone }))
+  } catch {
+    return false
+  }
+}
+
+export const overview = z.strictObject({
+  days: z
+    .preprocess(asNumber, z.literal([7, 30, 90, 365], { error: 'must be 7, 30, 90 or 365' }))
+    .default(30),
+  timeZone: z
+    .string(field.notText)
+    .refine(isTimeZone, { error: 'must be a time zone such as Europe/Berlin' })
+    .default('UTC'),
+})
+
+export const search = z.strictObject({ text: typed([1, 254], 'ada') })
+export const accounts = page.extend({ role, which: oneOf('all', 'unapproved', 'suspended') })
+export const items = page.extend({ which: oneOf('all', 'hidden'), sellerId: id.optional() })
+export const reports = page.extend({ itemId: field.itemId.optional() })
+
+export const purchases = page
+  .extend({ which: oneOf('all', 'screened', 'review'), buyerId: id.optional() })
+  .refine(({ which, buyerId }) => which === 'all' || buyerId === undefined, {
+    path: ['which'],
+    error: 'must be all for the purchases of one buyer',
+  })
+
+export const orders = page
+  .extend({ sellerId: id.optional(), buyerId: id.optional() })
+  .refine(({ sellerId, buyerId }) => sellerId === undefined || buyerId === undefined, {
+    path: ['buyerId'],
+    error: 'cannot be combined with sellerId',
+  })
+
+export const actions = page
+  .extend({ role: role.optional(), accountId: id.optional() })
+  .refine(({ role, accountId }) => (role === undefined) === (accountId === undefined), {
+    path: ['accountId'],
+    error: 'must be given together with role',
+  })
+
+const wholeListing = flag.default(false).meta({ description: 'Also its other variants.' })
+
+/** Its owner sees a `reason`. Only operators see a `note`. */
+export const withReason = z.strictObject({ reason })
+export const withNote = z.strictObject({ note })
+export const hiding = z.strictObject({ reason, wholeListing })
+export const unhiding = z.strictObject({ note, wholeListing })
+export const review = z.strictObject({ approve: flag, note })
+export const tier = z.strictObject({
+  tier: z.enum(tiers, { error: `must be one of: ${tiers.join(', ')}` }),
+})
+
+const sender = z.string(field.notText).regex(senderPattern, { error: 'must be a sender' })
+
+export const refund = z
+  .strictObject({
+    lines: orderUnits,
+    postageOf: z
+      .array(sender, { error: 'must be a list' })
+      .min(1, { error: 'must not be empty. Leave it out for no postage' })
+      .max(100, { error: 'must have at most 100 entries' })
+      .optional(),
+    restock: flag.default(false).meta({ description: 'Whether the units go back on sale.' }),
+    note,
+  })
+  .meta({ description: 'Without `lines` and `postageOf`: all that is left.' })
+
+export const settings = z.strictObject({
+  name: typed([0, settingLimits.name], 'Riverside Market')
+    .optional()
+    .meta({ description: 'Empty: the default.' }),
+  colour: z
+    .string(field.notText)
+    .overwrite((text) => text.trim().toLowerCase())
+    .refine((text) => text === '' || colourPattern.test(text), {
+      error: 'must be a colour such as #0b6e4f',
+    })
+    .optional()
+    .meta({ description: 'Empty: the default.', examples: ['#0b6e4f'] }),
+  categories: z
+    .array(
+      z.strictObject({ id: field.category, name: typed([1, settingLimits.categoryName], 'Books') }),
+      { error: 'must be a list' },
+    )
+    .refine((all) => new Set(all.map(({ id }) => id)).size === all.length, {
+      error: 'must not name a number twice',
+    })
+    .optional()
+    .meta({ description: 'All of them. Empty: those of CATEGORY_NAMES.' }),
+  sellersNeedApproval: flag.optional(),
+})
+
+export const logo = z.strictObject({
+  base64: z.base64({ error: 'must be the bytes of a picture, in Base64' }).meta({
+    description: `JPEG, PNG or WebP, of at most ${settingLimits.logoBytes / 1024} KiB.`,
+  }),
+})
+
+export const legalPageKey = z.strictObject({
+  slug: z.string(field.notText).regex(slugPattern, {
+    error: 'must be up to 32 small letters, digits and dashes, such as terms',
+  }),
+})
+
+/** As files and word processors have it: with any line ends, tabs, and a byte order mark. */
+const tidyPage = (text: string): string =>
+  nfc(text.replace(/\r\n?|[\f\v\u0085\u2028\u2029]/g, '\n').replaceAll('\t', ' '))
+    .split('\n')
+    .map((line) => line.trimEnd())
+    .join('\n')
+    .trim()
+
+export const legalPage = z.strictObject({
+  title: typed([1, settingLimits.pageTitle], 'Terms of sale'),
+  text: z
+    .string(field.notText)
+    .overwrite(tidyPage)
+    .min(1, { error: 'must not be empty' })
+    .refine((text) => text.split('\n').every(isPlainText), { error: 'must be plain text' })
+    .refine((text) => new TextEncoder().encode(text).length <= settingLimits.pageBytes, {
+      error: `must be at most ${settingLimits.pageBytes / 1024} KiB`,
+    })
+    .meta({ description: 'Blank lines between paragraphs, `# headings` and `- lists`.' }),
+})
+
+export const newOperator = operatorKey.extend({ password: field.password })
+export const login = operatorKey.extend({ password: field.presentPassword })
+export const passwordChange = z.strictObject({
+  currentPassword: field.presentPassword,
+  newPassword: field.password,
+})
+
+/** What has a default may be left out. */
+type Asked<Shape extends z.ZodType> = {
+  readonly [Name in keyof z.input<Shape>]: z.output<Shape>[Name & keyof z.output<Shape>] | undefined
+}
+
+export type AccountKey = z.output<typeof accountKey>
+export type CursorQuery = Asked<typeof page>
+export type OverviewQuery = Asked<typeof overview>
+export type AccountsQuery = Asked<typeof accounts>
+export type ItemsQuery = Asked<typeof items>
+export type ReportsQuery = Asked<typeof reports>
+export type PurchasesQuery = Asked<typeof purchases>
+export type OrdersQuery = Asked<typeof orders>
+export type ActionsQuery = Asked<typeof actions>
+export type ReasonRequest = z.input<typeof withReason>
+export type NoteRequest = z.input<typeof withNote>
+export type HidingRequest = z.input<typeof hiding>
+export type UnhidingRequest = z.input<typeof unhiding>
+export type ReviewRequest = z.input<typeof review>
+export type RefundRequest = z.input<typeof refund>
+export type SettingsRequest = z.input<typeof settings>
+export type LegalPageRequest = z.input<typeof legalPage>
