@@ -2,6 +2,7 @@
 import { FileUp, Globe, Package, ReceiptText, Store, Truck } from 'lucide-preact'
 import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
+import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
 import { ImportPage, useDroppedFiles } from './import/page.tsx'
 import { EditItemPage } from './item/edit-page.tsx'
 import { NewItemPage } from './item/new-page.tsx'
@@ -11,7 +12,7 @@ import { OrdersPage } from './orders/list-page.tsx'
 import { OrderOfPurchasePage, OrderPage } from './orders/order-page.tsx'
 import { AllSlipsPage, SlipPage } from './orders/slip-pages.tsx'
 import { SalesPage } from './sales.tsx'
-import { session } from './seller.ts'
+import { seller, session } from './seller.ts'
 import { ShippingPage } from './shipping/page.tsx'
 import { StoresPage } from './stores/stores.tsx'
 import './desk.css'
@@ -44,6 +45,7 @@ const pages: readonly SitePage[] = [
   { path: '/shipping', page: forSellers(ShippingPage), link: { text: 'Shipping', icon: Globe } },
   { path: '/stores', page: forSellers(StoresPage), link: { text: 'Stores', icon: Store } },
   { path: '/import', page: forSellers(ImportPage), link: { text: 'Import', icon: FileUp } },
+  legalPage(seller),
 ]
 
 function HeaderEnd() {
@@ -51,4 +53,4 @@ function HeaderEnd() {
   return <AccountMenu session={session} />
 }
 
-startSite({ name: 'Seller’s desk', pages, end: <HeaderEnd /> })
+startSite({ name: 'Seller’s desk', pages, end: <HeaderEnd />, footer: <LegalFooter /> })

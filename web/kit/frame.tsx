@@ -1,9 +1,10 @@
 /** What every site has around its pages: the header, the choice of the page, and short messages. */
 import { signal } from '@preact/signals'
-import { Compass, Landmark, type LucideIcon, X } from 'lucide-preact'
+import { Compass, type LucideIcon, X } from 'lucide-preact'
 import { type ComponentChildren, type ComponentType, render } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { LocationProvider, Route, Router, useLocation } from 'preact-iso/router'
+import { applyBrand, BrandLink, brand } from './brand/brand.tsx'
 import { Button, Empty, Notice, type Tone } from './components.tsx'
 import { problemText } from './words.ts'
 import './style.css'
@@ -29,6 +30,9 @@ type Site = {
   /** In the header, before and after the links. */
   readonly middle?: ComponentChildren
   readonly end?: ComponentChildren
+  /** Above and below every page. */
+  readonly banner?: ComponentChildren
+  readonly footer?: ComponentChildren
 }
 
 export function startSite(site: Site): void {
@@ -38,6 +42,7 @@ export function startSite(site: Site): void {
     // The router would fail at a path such as /items/%.
     history.replaceState(null, '', '/not-found')
   }
+  applyBrand(brand.value)
   render(
     <LocationProvider>
       <Frame {...site} />
@@ -54,7 +59,7 @@ function focusContent(): void {
     content()?.focus({ preventScroll: true })
 }
 
-function Frame({ name, pages, middle, end }: Site) {
+function Frame({ name, pages, middle, end, banner, footer }: Site) {
   const { path: current } = useLocation()
   return (
     <>
@@ -63,11 +68,7 @@ function Frame({ name, pages, middle, end }: Site) {
           Skip to the content
         </button>
         <div class="wrap">
-          <a class="brand" href="/">
-            <Landmark size={26} />
-            <strong>Agora</strong>
-            {name && <span>{name}</span>}
-          </a>
+          <BrandLink siteName={name} />
           {middle}
           <nav aria-label="Main">
             {pages.map(
@@ -79,6 +80,7 @@ function Frame({ name, pages, middle, end }: Site) {
         </div>
       </header>
       <main class="wrap stack wide" tabIndex={-1}>
+        {banner}
         <Router onRouteChange={focusContent}>
           {[
             ...pages.map(({ path, page }) => <Route key={path} path={path} component={page} />),
@@ -86,6 +88,7 @@ function Frame({ name, pages, middle, end }: Site) {
           ]}
         </Router>
       </main>
+      {footer}
       <Toasts />
     </>
   )
@@ -105,9 +108,10 @@ function NavLink(
 }
 
 export function useTitle(title: string): void {
+  const { name } = brand.value
   useEffect(() => {
-    document.title = `${title} · Agora`
-  }, [title])
+    document.title = `${title} · ${name}`
+  }, [title, name])
 }
 
 /** The heading of a page, with buttons beside it. */

@@ -8,6 +8,7 @@ import { type CardBehaviour, testCards } from '../../payment-soap/card.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { Button, Field, Form, Notice, Select } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
+import { LegalNote } from '../kit/legal/pages.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { fieldProblem } from '../kit/words.ts'
 import { cart, session } from './buyer.ts'
@@ -159,6 +160,7 @@ function Payment({ seen, delivering }: PaymentProps) {
         {isBlocked(seen) && !isBusy && !isRepeat && (
           <p class="muted">You can pay once the notes on this page are settled.</p>
         )}
+        <LegalNote before="you pay" />
         <div class="stack" onPointerDown={isOff ? undefined : notePress}>
           <Button type="submit" look="primary" icon={LockKeyhole} isBusy={isBusy} isOff={isOff}>
             {isBusy ? 'Paying …' : isRepeat ? 'Try again' : `Pay ${totalText(seen)}`}

@@ -1,9 +1,12 @@
 /** The shop. A new page needs a line in `pages`; with `link`, it is in the header, too. */
 import { Package, ShoppingBag } from 'lucide-preact'
+import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
+import { brand } from '../kit/brand/brand.tsx'
 import { settings } from '../kit/market.ts'
 import { AccountMenu } from '../kit/account.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
-import { session, unitsInCart } from './buyer.ts'
+import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
+import { buyer, session, unitsInCart } from './buyer.ts'
 import { CartPage } from './cart/page.tsx'
 import { CheckoutPage } from './checkout.tsx'
 import { AddressesPage } from './delivery/addresses.tsx'
@@ -26,11 +29,14 @@ const pages: readonly SitePage[] = [
   { path: '/purchases/:id', page: PurchasePage },
   { path: '/cart', page: CartPage, link: { text: 'Cart', icon: ShoppingBag, count: unitsInCart } },
   { path: '/checkout', page: CheckoutPage },
+  legalPage(buyer),
 ]
 
 startSite({
-  name: settings.marketplaceName ?? '',
+  // The name by which partners know it tells it from them, until it has one of its own.
+  name: brand.value.name === DEFAULT_SHOP_NAME ? (settings.marketplaceName ?? '') : '',
   pages,
   middle: <SearchBox />,
   end: <AccountMenu session={session} />,
+  footer: <LegalFooter />,
 })

@@ -1,6 +1,7 @@
 /** A packing slip: one sheet for a parcel. It has no prices, because it may be a gift. */
 import { countOf, unitsBy } from '../../../roles/api/order-progress.ts'
 import type { OrderBody, OrderUnits } from '../../../roles/api/orders.ts'
+import { brand } from '../../kit/brand/brand.tsx'
 import { unitsText } from '../../kit/orders.tsx'
 import { counted } from '../../kit/words.ts'
 import { Destination } from './facts.tsx'
@@ -38,7 +39,7 @@ export function Slip({ order, sender, units, after }: Props) {
       <dl class="slip-facts">
         <Fact name="Order" text={String(id)} />
         <Fact name="Ordered" text={date.format(new Date(placedAt))} />
-        <Fact name="Bought at" text={order.boughtAt} />
+        <Fact name="Bought at" text={order.boughtAt ?? brand.value.name} />
         <Fact name="Contact" text={contact} />
         <Fact name="Shipping" text={shippingMethod} />
       </dl>

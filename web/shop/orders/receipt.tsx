@@ -2,6 +2,7 @@
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
+import { brand } from '../../kit/brand/brand.tsx'
 import { Badge } from '../../kit/components.tsx'
 import type { Loading } from '../../kit/loading.tsx'
 import { moneyText } from '../../kit/market.ts'
@@ -35,7 +36,8 @@ export function Receipt({ purchase, orders, onChange }: ReceiptProps) {
         <div class="stack tight">
           <h2 class="receipt-title">{timeText(transitions[0]?.at ?? '')}</h2>
           <small class="muted">
-            Card ending in {card.last4} · Purchase <a href={`/purchases/${id}`}>{id}</a>
+            Card ending in {card.last4} · Purchase <a href={`/purchases/${id}`}>{id}</a> at{' '}
+            <bdi>{brand.value.name}</bdi>
           </small>
         </div>
         <div class="row">
