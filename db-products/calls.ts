@@ -12,10 +12,12 @@ import { consortiumQueries } from './consortium/queries.ts'
 import { tradedRefundCalls } from './consortium/refunds.ts'
 import { rosterCalls } from './consortium/roster.ts'
 import { sellingCalls } from './consortium/selling.ts'
+import { deletionCalls } from './deletion/calls.ts'
 import type { Routes, Unrouted } from './groups/route.ts'
 import { creationCalls } from './items/create.ts'
 import { editCalls } from './items/edit.ts'
 import { itemQueries } from './items/queries.ts'
+import { mailCalls } from './mail/calls.ts'
 import { orderCalls } from './orders/calls.ts'
 import { orderQueries } from './orders/queries.ts'
 import { orderRefundCalls } from './orders/refunds.ts'
@@ -60,6 +62,8 @@ export const productsCalls = {
   ...copyCalls,
   ...sharedOrderQueries,
   ...tradedRefundCalls,
+  ...mailCalls,
+  ...deletionCalls,
   ...voteCalls,
   ...sellerCalls,
   ...storeCalls,

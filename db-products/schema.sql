@@ -166,6 +166,19 @@ CREATE INDEX IF NOT EXISTS seller_orders_untold
 CREATE INDEX IF NOT EXISTS seller_orders_erasable
   ON state.seller_orders (id) WHERE state <> 'open' AND (sharing ->> 'keepsAddress') = 'true';
 
+-- The mails that are due. replication/mail/rows.ts explains the columns.
+CREATE TABLE IF NOT EXISTS state.mails (
+  id           bigint  PRIMARY KEY,
+  role         text    COLLATE "C" NOT NULL,
+  account_id   bigint  NOT NULL,
+  cause        jsonb   NOT NULL,
+  caused_at_ms bigint  NOT NULL,
+  attempts     integer NOT NULL,
+  due_at_ms    bigint  NOT NULL,
+  problem      text    COLLATE "C" NOT NULL
+);
+CREATE INDEX IF NOT EXISTS mails_due ON state.mails (due_at_ms, id);
+
 -- zones: [{countries, first, further, freeFrom}]. pickup: [{storeId, where}].
 CREATE TABLE IF NOT EXISTS state.shipping (
   seller_id bigint PRIMARY KEY,

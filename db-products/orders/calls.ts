@@ -5,6 +5,7 @@ import { orderLimits } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
+import { mailChanges } from '../mail/orders.ts'
 import {
   choose,
   findOrder,
@@ -85,7 +86,9 @@ async function shipOrder(
   await sendUnits(placed, lines, tables)
   const sent = { lines, carrier, trackingNumber, store: null, atMs: groupTimeMs }
   await notePickupChanged(order, tables)
-  return await viewOf(putOrder(withShipment(order, sent), tables), tables)
+  const shipped = putOrder(withShipment(order, sent), tables)
+  await mailChanges(order, shipped, tables)
+  return await viewOf(shipped, tables)
 }
 
 async function cancelOrder(

@@ -8,6 +8,7 @@ import { nextNumber } from '../../replication/state-machine/counters.ts'
 import type { TradeParcel } from '../consortium/tables.ts'
 import { buyingKey, sellingKeyOf, tradeAt } from '../consortium/trades.ts'
 import { itemAt } from '../items/tables.ts'
+import { mailNewOrder } from '../mail/orders.ts'
 import type { ReservationLine, ReservationRow } from '../reservations/tables.ts'
 import type { SaleRow } from '../sales/tables.ts'
 import { isFromBeforeRestore, placeParts } from '../stores/orders.ts'
@@ -35,7 +36,8 @@ export async function placeOrders(
     const order = await newOrder(reservation, tables, groupTimeMs)
     const address_id = pickup === null ? order.address_id : null
     const shared = await forPartner(reservation, seller_id, tables)
-    putOrder({ ...order, seller_id, lines, postage, pickup, address_id, ...shared }, tables)
+    const placed = { ...order, seller_id, lines, postage, pickup, address_id, ...shared }
+    await mailNewOrder(putOrder(placed, tables), tables)
     await placeParts({ sold: sales, heldAtMs, orderId: order.id }, tables, groupTimeMs)
   }
   for (const [partner, lines] of groupBy(reservation.lines, ({ origin }) => origin?.partner)) {

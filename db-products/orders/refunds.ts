@@ -9,6 +9,7 @@ import { orderRefundId, parseOrderRefundId } from '../../common/orders/orders.ts
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
+import { mailChanges } from '../mail/orders.ts'
 import {
   counting,
   keptOf,
@@ -73,6 +74,8 @@ export async function countInOrders(repaid: Repaid, tables: TableSession): Promi
   const counted: Counted[] = []
   for (const before of await ordersOfPurchase(repaid.purchaseId, tables)) {
     const { order, moved } = countedIn(before, repaid)
+    // After a restore, this may only catch up with what everybody knows.
+    if (!before.is_restored) await mailChanges(before, order, tables)
     counted.push({ order: order === before ? order : await putOwing(order, tables), moved })
   }
   return counted

@@ -6,6 +6,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
+import { mailChanges } from '../mail/orders.ts'
 import { restock } from '../sales/restock.ts'
 import {
   buyersOrder,
@@ -80,7 +81,9 @@ async function requestReturn(
   const lines = choose(order, wanted, { units, verb: 'returned' })
   if (typeof lines === 'string') return no(lines)
   const added = { state: 'requested', lines, reason, answer: '', atMs: groupTimeMs } as const
-  return await viewOf(putOrder({ ...order, returns: [...order.returns, added] }, tables), tables)
+  const asked = putOrder({ ...order, returns: [...order.returns, added] }, tables)
+  await mailChanges(order, asked, tables)
+  return await viewOf(asked, tables)
 }
 
 async function decideReturn(

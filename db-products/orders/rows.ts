@@ -9,6 +9,7 @@ import { senderOf } from '../../common/orders/shipping.ts'
 import { partnerOfReservation } from '../../common/trades.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { cancelUnits } from '../consortium/trades.ts'
+import { mailChanges } from '../mail/orders.ts'
 import { countInSale } from '../sales/restock.ts'
 import { updateStore } from '../stores/units.ts'
 import {
@@ -182,5 +183,7 @@ export async function noteCancellation(
   const { lines, by } = cancelled
   const reason = by === 'marketplace' ? cancelled.reason : `The ${by} has cancelled this order.`
   const refund = { lines, reason, isRestocked: true }
-  return await putOwing(withRefund(withCancellation(order, cancelled), refund), tables)
+  const changed = withCancellation(order, cancelled)
+  await mailChanges(order, changed, tables)
+  return await putOwing(withRefund(changed, refund), tables)
 }

@@ -15,6 +15,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { lastNumber, nextNumber } from '../../replication/state-machine/counters.ts'
 import { cancelUnits } from '../consortium/trades.ts'
 import { items } from '../items/tables.ts'
+import { mailChanges } from '../mail/orders.ts'
 import {
   noteCancellation,
   notePartMoved,
@@ -246,7 +247,9 @@ export async function putDelivered(
   const store = id === null ? null : { id, name: (await storeAt(id, tables)).name }
   const lines = unitsBy(part.lines, ({ quantity }) => quantity)
   const shipment = { lines, carrier: '', trackingNumber: '', store, atMs: groupTimeMs }
-  const order = putOrder(withShipment(await orderAt(part.order_id, tables), shipment), tables)
+  const before = await orderAt(part.order_id, tables)
+  const order = putOrder(withShipment(before, shipment), tables)
+  await mailChanges(before, order, tables)
   await notePickupChanged(order, tables)
 }
 

@@ -14,11 +14,9 @@ import { type ResultRow, resultsTable } from './state-tables.ts'
 export type Traces = {
   /** A regular expression of PostgreSQL. Results whose JSON does not match it are skipped. */
   readonly resultsWith: string
-  result(outcome: Outcome<unknown>): Outcome<unknown>
-  /** Changes that have neither one of these keys nor one of these owners are skipped. */
-  readonly changesOf: { readonly keys: readonly string[]; readonly owners: readonly number[] }
-  /** Returns its `data`. */
-  change(change: ChangeRow): string
+  result(outcome: Outcome<unknown>): Promise<Outcome<unknown>>
+  /** Unless the feed shows nothing of it. `rewrite` gets the changes with these keys. */
+  readonly changes?: { readonly keys: readonly string[]; rewrite(change: ChangeRow): string }
 }
 
 /** Empty to begin. Then `r` and a request id, or `c` and the number of a change. */
@@ -36,8 +34,21 @@ const resultsSql = `
 
 const changesSql = `
   SELECT * FROM state.changes
-  WHERE number > $1 AND number <= $2 AND (key = ANY($3::text[]) OR owner = ANY($4::bigint[]))
+  WHERE number > $1 AND number <= $2 AND key = ANY($3::text[])
   ORDER BY number`
+
+/** `value` with each object in it, at any depth, as `rewrite` returns it. Inner ones come first. */
+export async function mapObjects(
+  value: unknown,
+  rewrite: (found: object) => object | Promise<object>,
+): Promise<unknown> {
+  if (typeof value !== 'object' || value === null) return value
+  const entries: [string, unknown][] = []
+  for (const [name, one] of Object.entries(value))
+    entries.push([name, await mapObjects(one, rewrite)])
+  if (Array.isArray(value)) return entries.map(([, one]) => one)
+  return await rewrite(Object.fromEntries(entries))
+}
 
 /** Returns the next cursor. It is empty when all is done. */
 export async function rewriteTraces(
@@ -52,7 +63,7 @@ export async function rewriteTraces(
   await tables.prefetch(resultsTable, keys)
   for (const key of keys) {
     const stored = (await tables.get(resultsTable, key)) as ResultRow
-    const outcome = traces.result(stored.outcome)
+    const outcome = await traces.result(stored.outcome)
     if (!isDeepStrictEqual(outcome, stored.outcome))
       tables.put(resultsTable, { ...stored, outcome })
   }
@@ -66,13 +77,13 @@ async function rewriteChanges(
   tables: TableSession,
 ): Promise<string> {
   const kept = await tables.get(extent, theOne)
-  if (kept === undefined) return ''
+  if (kept === undefined || traces.changes === undefined) return ''
   const from = Math.max(after, kept.first - 1)
   const to = from + CHANGES_MAX
-  const { keys, owners } = traces.changesOf
-  const { rows } = await tables.select(changesSql, [from, to, keys, owners])
+  const { keys, rewrite } = traces.changes
+  const { rows } = await tables.select(changesSql, [from, to, keys])
   for (const change of rows as ChangeRow[]) {
-    const data = traces.change(change)
+    const data = rewrite(change)
     if (data !== change.data) tables.put(changes, { ...change, data })
   }
   return to < kept.last ? `c${to}` : ''

@@ -8,8 +8,9 @@ import { stateOf } from '../../../common/orders/orders.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { command } from '../../declare.ts'
 import * as field from '../../fields.ts'
+import { mailChanges } from '../../mail/orders.ts'
 import { followingRefunds, ordersOfPurchase } from '../../orders/refunds.ts'
-import { putOrder, withRequest } from '../../orders/rows.ts'
+import { orderAt, putOrder, withRequest } from '../../orders/rows.ts'
 import type { Following, OrderLine, SellerOrderRow, Shipment } from '../../orders/tables.ts'
 import { minus, unitsBy } from '../../orders/units.ts'
 import { ofTrade } from '../fields.ts'
@@ -59,6 +60,8 @@ async function takeNews(
     putOrder(followingRefunds(copy), tables)
     await refundAsTold(copy, news, tables)
   } else putOrder({ ...asked, shipments }, tables)
+  // After a restore, the first answer repeats what the buyer knows.
+  if (!found.sharing.mustAsk) await mailChanges(found, await orderAt(found.id, tables), tables)
   return succeed({ revision: Math.max(known, news.revision), shipments: shipments.length })
 }
 

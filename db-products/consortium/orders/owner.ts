@@ -5,6 +5,7 @@ import { reservationIdOf } from '../../../common/trades.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { command } from '../../declare.ts'
 import type { TakenWishes__Output } from '../../gen/index.ts'
+import { mailChanges } from '../../mail/orders.ts'
 import { cancelForBuyer } from '../../orders/cancel.ts'
 import { viewOf } from '../../orders/messages.ts'
 import { withParts } from '../../orders/parts.ts'
@@ -75,7 +76,9 @@ async function takeWishes(
   const found = orders.find(({ seller_id }) => seller_id === wishes.sellerId)
   if (!found?.sharing) return succeed({ news: null })
   if (wishes.cancellation) await takeCancellation(found, wishes.cancellation, tables)
-  if (wishes.return) takeReturn(await orderAt(found.id, tables), wishes.return, tables, groupTimeMs)
+  if (wishes.return) {
+    await takeReturn(await orderAt(found.id, tables), wishes.return, tables, groupTimeMs)
+  }
   const view = await viewOf(await orderAt(found.id, tables), tables)
   if (!view.ok) return view
   const { sharing } = view.value
@@ -104,12 +107,12 @@ async function takeCancellation(
 }
 
 /** Both sides number the returns alike. So one that is not possible is kept, as declined. */
-function takeReturn(
+async function takeReturn(
   order: SellerOrderRow,
   { number, lines: named, reason }: NonNullable<Wishes['return']>,
   tables: TableSession,
   groupTimeMs: number,
-): void {
+): Promise<void> {
   if (number !== order.returns.length + 1) return
   const wanted = unitsNamed(order, named)
   const lines = atMost(wanted, returnable(order))
@@ -122,7 +125,8 @@ function takeReturn(
           answer: 'These units are refunded, or were not shipped.',
         }
   const added = { ...decision, reason, atMs: groupTimeMs }
-  putOrder({ ...order, returns: [...order.returns, added] }, tables)
+  const asked = putOrder({ ...order, returns: [...order.returns, added] }, tables)
+  await mailChanges(order, asked, tables)
 }
 
 async function noteReceipt(

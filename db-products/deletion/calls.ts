@@ -1,0 +1,82 @@
+/** This group's part in deleting an account. db-customers/deletion/calls.ts describes the steps. */
+import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
+import { succeed } from '../../common/errors.ts'
+import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { rewriteTraces, traceCursor } from '../../replication/state-machine/traces.ts'
+import { command, query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { GetOpenBusinessRequest, OpenBusiness__Output } from '../gen/index.ts'
+import type { ProductGroup } from '../groups/route.ts'
+import { eraseRows, rowCursor } from './erase.ts'
+import { tracesOf } from './traces.ts'
+
+const account = z.object({ role: z.enum(['seller', 'buyer']), id: field.accountId })
+
+const ORDERS_NAMED_MAX = 20
+
+const openOrdersSql = (owner: string): string => `
+  SELECT coalesce(jsonb_agg(id ORDER BY id), '[]') AS "orderIds" FROM (
+    SELECT id FROM state.seller_orders
+    WHERE ${owner} = $1 AND (state = 'open' OR has_open_return OR is_due) LIMIT ${ORDERS_NAMED_MAX}
+  ) AS open`
+
+/** One statement each, so that units cannot slip through while a hold becomes an order. */
+const openBusinessSql = {
+  buyer: `SELECT *, false AS "holdsUnits" FROM (${openOrdersSql('buyer_id')}) AS orders`,
+  seller: `
+    SELECT *, "orderIds" = '[]' AND (
+      EXISTS (SELECT FROM state.items WHERE seller_id = $1 AND held > 0) OR EXISTS (
+        SELECT FROM state.store_orders
+        WHERE seller_id = $1 AND state IN ('waiting', 'offered', 'accepted', 'warehouse')
+      )) AS "holdsUnits"
+    FROM (${openOrdersSql('seller_id')}) AS orders`,
+} as const
+
+export const deletionCalls = {
+  getOpenBusiness: query({
+    callers: ['sellers', 'buyers'],
+    route: inAllGroups,
+    shape: z.object({ account }),
+    async answer({ account: { role, id } }, { pool }) {
+      const name = `open business of a ${role}`
+      const [found] = await selectRows<OpenBusiness__Output>(pool, name, openBusinessSql[role], [
+        id,
+      ])
+      return found as OpenBusiness__Output
+    },
+  }),
+
+  eraseAccount: command('eraseAccount', {
+    since: 13,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: z.object({ account, cursor: rowCursor }),
+    apply: async ({ account, cursor }, tables) =>
+      succeed({ nextCursor: await eraseRows(account, cursor, tables) }),
+    reply: ({ nextCursor }) => ({ nextCursor }),
+  }),
+
+  eraseTraces: command('eraseTraces', {
+    since: 13,
+    callers: ['buyers'],
+    route: 'chosen',
+    shape: z.object({ accounts: z.array(account).max(100), cursor: traceCursor }),
+    apply: async ({ accounts, cursor }, tables) =>
+      succeed({ nextCursor: await rewriteTraces(cursor, tracesOf(accounts, tables), tables) }),
+    reply: ({ nextCursor }) => ({ nextCursor }),
+  }),
+}
+
+/** Fails if any group does, because that one may have an open order. */
+async function inAllGroups(
+  groups: readonly ProductGroup[],
+  request: GetOpenBusinessRequest,
+  deadline: Deadline,
+): Promise<OpenBusiness__Output> {
+  const all = await Promise.all(groups.map((group) => group.getOpenBusiness(request, { deadline })))
+  return {
+    orderIds: all.flatMap(({ orderIds }) => orderIds),
+    holdsUnits: all.some(({ holdsUnits }) => holdsUnits),
+  }
+}

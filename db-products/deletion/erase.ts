@@ -1,0 +1,83 @@
+/**
+ * Erases the words of a deleted account from the rows of this group: from its orders, and a seller's
+ * stores and places of pickup. It may have very many, so each command does a part.
+ */
+import { isDeepStrictEqual } from 'node:util'
+import { z } from 'zod'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { type Addressee, dropMailsOf } from '../../replication/mail/rows.ts'
+import { lastNumber } from '../../replication/state-machine/counters.ts'
+import { type SellerOrderRow, sellerOrders } from '../orders/tables.ts'
+import { reservations } from '../reservations/tables.ts'
+import { shipping } from '../shipping/tables.ts'
+import { stores } from '../stores/tables.ts'
+import { ERASED, erasedPlace, withoutWords } from './words.ts'
+
+/** Empty to begin. Then `o` with the time and the id of an order, or `r` and a reservation. */
+export const rowCursor = z.string().regex(/^(|o\d{1,15}-\d{1,16}|r[\x21-\x7e]{0,200})$/, {
+  error: 'must be empty or an earlier cursor',
+})
+
+const ORDERS_MAX = 200
+const RESERVATIONS_MAX = 5_000
+
+const ordersSql = (owner: string): string => `
+  SELECT * FROM state.seller_orders WHERE ${owner} = $1 AND (placed_at_ms, id) > ($2, $3)
+  ORDER BY placed_at_ms, id LIMIT ${ORDERS_MAX}`
+
+/** No index leads to them, and a released one has no order. */
+const reservationsSql = `
+  SELECT purchase_id, delivery -> 'sellers' @> $2::jsonb AS has_pickup FROM state.reservations
+  WHERE purchase_id > $1 ORDER BY purchase_id LIMIT ${RESERVATIONS_MAX}`
+
+/** No key has an empty hash, so their tills are locked out. */
+const storesSql = "UPDATE state.stores SET name = $2, key_hash = '' WHERE seller_id = $1"
+
+/** Returns the next cursor. It is empty when all is done. */
+export async function eraseRows(
+  account: Addressee,
+  cursor: string,
+  tables: TableSession,
+): Promise<string> {
+  if (cursor.startsWith('r')) return await eraseInReservations(account.id, cursor.slice(1), tables)
+  const [placedAtMs = 0, id = 0] = cursor.slice(1).split('-').map(Number)
+  const values = [account.id, placedAtMs, id]
+  const { rows } = await tables.select(ordersSql(`${account.role}_id`), values)
+  const orders = rows as SellerOrderRow[]
+  for (const order of orders) {
+    const wordless = withoutWords(order, account.role)
+    if (!isDeepStrictEqual(wordless, order)) tables.put(sellerOrders, wordless)
+  }
+  const last = orders[ORDERS_MAX - 1]
+  if (last !== undefined) return `o${last.placed_at_ms}-${last.id}`
+  await dropMailsOf(account, tables)
+  return account.role === 'seller' ? await eraseStores(account.id, tables) : ''
+}
+
+async function eraseStores(seller_id: number, tables: TableSession): Promise<string> {
+  if ((await lastNumber(`stores of ${seller_id}`, tables)) === 0) return ''
+  await tables.execute(storesSql, [seller_id, ERASED], [stores])
+  const terms = await tables.get(shipping, { seller_id })
+  if (terms !== undefined) tables.put(shipping, { ...terms, pickup: [] })
+  return 'r'
+}
+
+async function eraseInReservations(
+  sellerId: number,
+  after: string,
+  tables: TableSession,
+): Promise<string> {
+  const wanted = JSON.stringify([{ sellerId, pickup: {} }])
+  const { rows } = await tables.select(reservationsSql, [after, wanted])
+  const looked = rows as { purchase_id: string; has_pickup: boolean | null }[]
+  for (const { purchase_id } of looked.filter(({ has_pickup }) => has_pickup)) {
+    const reservation = await tables.get(reservations, { purchase_id })
+    if (!reservation?.delivery) continue
+    const sellers = reservation.delivery.sellers.map((one) =>
+      one.sellerId === sellerId && one.pickup ? { ...one, pickup: erasedPlace(one.pickup) } : one,
+    )
+    tables.put(reservations, { ...reservation, delivery: { ...reservation.delivery, sellers } })
+  }
+  const last = looked[RESERVATIONS_MAX - 1]
+  return last === undefined ? '' : `r${last.purchase_id}`
+}

@@ -1,0 +1,51 @@
+/** What an order or a place of pickup looks like without the words of a deleted account. */
+import type { AccountRole } from '../../common/office/standing.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
+import type { PickupPlace } from '../shipping/tables.ts'
+
+export const ERASED = '(erased)'
+
+const erased = (text: string): string => (text === '' ? '' : ERASED)
+
+export const erasedPlace = ({ storeId }: PickupPlace): PickupPlace => ({
+  storeId,
+  name: ERASED,
+  where: '',
+})
+
+type Worded = Pick<
+  SellerOrderRow,
+  'cancel_request' | 'cancellation' | 'returns' | 'sharing' | 'pickup' | 'shipments'
+>
+
+/** The words of both sides go, because each may name the other. */
+export function withoutWords<Order extends Worded>(order: Order, deleted: AccountRole): Order {
+  const { cancel_request: request, cancellation, returns, sharing, pickup, shipments } = order
+  const isOurs = cancellation?.by === 'marketplace'
+  const wordless = {
+    ...order,
+    cancel_request: request && { ...request, reason: erased(request.reason) },
+    cancellation:
+      cancellation && !isOurs
+        ? { ...cancellation, reason: erased(cancellation.reason) }
+        : cancellation,
+    returns: returns.map((one) => ({
+      ...one,
+      reason: erased(one.reason),
+      answer: erased(one.answer),
+    })),
+    sharing:
+      sharing?.side === 'buying'
+        ? { ...sharing, wish: { ...sharing.wish, reason: erased(sharing.wish.reason) } }
+        : sharing,
+  }
+  if (deleted === 'buyer') return wordless
+  return {
+    ...wordless,
+    pickup: pickup && erasedPlace(pickup),
+    shipments: shipments.map((one) => ({
+      ...one,
+      store: one.store && { id: one.store.id, name: ERASED },
+    })),
+  }
+}

@@ -1,0 +1,60 @@
+/**
+ * The mails about orders. This group does not know who has an e-mail address, so it writes them for
+ * everybody who has an account here.
+ */
+import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
+import type { MailCause } from '../../common/office/mail.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { writeMail } from '../../replication/mail/rows.ts'
+import { groupTimeTable } from '../../replication/state-machine/state-tables.ts'
+import type { SellerOrderRow } from '../orders/tables.ts'
+
+type Cause = Omit<MailCause, 'about'>
+
+/** Not for an order that a restore has made again: its seller may have shipped it long ago. */
+export async function mailNewOrder(order: SellerOrderRow, tables: TableSession): Promise<void> {
+  if (!order.is_restored) await mail(order, { seller: [{ kind: 'order' }], buyer: [] }, tables)
+}
+
+/** Tells both sides what has been shipped, cancelled or asked for between two rows of an order. */
+export async function mailChanges(
+  before: SellerOrderRow,
+  after: SellerOrderRow,
+  tables: TableSession,
+): Promise<void> {
+  const causes: Record<'seller' | 'buyer', Cause[]> = { seller: [], buyer: [] }
+  for (let number = before.shipments.length + 1; number <= after.shipments.length; number += 1) {
+    causes.buyer.push({ kind: 'shipment', number })
+  }
+  const lines = after.lines.flatMap(({ category, serial, cancelled }, place) => {
+    const quantity = cancelled - (before.lines[place]?.cancelled ?? 0)
+    return quantity > 0 ? { itemId: itemId(category, serial), quantity } : []
+  })
+  if (lines.length > 0) {
+    const { by = 'marketplace', reason = '' } = after.cancellation ?? {}
+    // A buyer's own words are not mailed. They would outlast the deletion of the account.
+    const cause = { kind: 'cancellation', lines, by, text: by === 'buyer' ? '' : reason } as const
+    causes.buyer.push(cause)
+    if (by !== 'seller') causes.seller.push(cause)
+  }
+  if (after.returns[before.returns.length]?.state === 'requested') {
+    causes.seller.push({ kind: 'return', number: before.returns.length + 1 })
+  }
+  await mail(after, causes, tables)
+}
+
+async function mail(
+  { id, seller_id, buyer_id }: SellerOrderRow,
+  causes: Readonly<Record<'seller' | 'buyer', readonly Cause[]>>,
+  tables: TableSession,
+): Promise<void> {
+  const { unix_ms: nowMs = 0 } = (await tables.get(groupTimeTable, { one: true })) ?? {}
+  const ids = { seller: seller_id === HOUSE_SELLER ? null : seller_id, buyer: buyer_id }
+  for (const role of ['seller', 'buyer'] as const) {
+    const accountId = ids[role]
+    if (accountId === null) continue
+    for (const cause of causes[role]) {
+      await writeMail({ role, id: accountId }, { ...cause, about: String(id) }, tables, nowMs)
+    }
+  }
+}
