@@ -151,7 +151,7 @@ async function sendCatalogue({ home, cursor, deadline, onWait }: Asked) {
   const latest = new Map(page.changes.map((change) => [change.key, change]))
   const changes = [...latest.values()].map(({ key: itemId, op, data }) => {
     const shown: ShownItem = JSON.parse(data)
-    if (op === 'DELETE' || shown.quantity === 0) return { itemId }
+    if (op === 'DELETE' || shown.quantity === 0 || shown.hidden) return { itemId }
     return { itemId, item: offeredItem(shown), offer: olderOffer(shown) }
   })
   const { startsOver, phase } = page

@@ -9,6 +9,7 @@ import { type ProductsCommand, services } from './calls.ts'
 import { pausePartners } from './consortium/roster.ts'
 import { productsFeed } from './feed.ts'
 import { enterSlot, skipNumbers } from './numbers.ts'
+import { markMoreItems } from './office/marking.ts'
 import { restoreOrders } from './orders/cancel.ts'
 import { keepCounterInMemory } from './search/follower.ts'
 import { postpone, routeDueOrders } from './stores/orders.ts'
@@ -40,7 +41,8 @@ export function productsApplication(currency: string, group = 1): Application<Pr
     // Only offers to stores expire. Reservations wait for a confirm or a release.
     async groupTimeMoved(tables, groupTimeMs) {
       await keepCounterInMemory(tables)
-      return await routeDueOrders(tables, groupTimeMs)
+      const routing = await routeDueOrders(tables, groupTimeMs)
+      return (await markMoreItems(tables)) === 'more' ? 'more' : routing
     },
     groupTimeCorrected: postpone,
     audit: productsViews,

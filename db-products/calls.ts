@@ -18,6 +18,9 @@ import { creationCalls } from './items/create.ts'
 import { editCalls } from './items/edit.ts'
 import { itemQueries } from './items/queries.ts'
 import { mailCalls } from './mail/calls.ts'
+import { hidingCalls } from './office/calls.ts'
+import { managedItemQueries } from './office/items.ts'
+import { managedOrderQueries } from './office/orders.ts'
 import { orderCalls } from './orders/calls.ts'
 import { orderQueries } from './orders/queries.ts'
 import { orderRefundCalls } from './orders/refunds.ts'
@@ -70,6 +73,9 @@ export const productsCalls = {
   ...reportCalls,
   ...endingCalls,
   ...storeQueries,
+  ...hidingCalls,
+  ...managedItemQueries,
+  ...managedOrderQueries,
 } satisfies Routes
 
 /** portals/partners.proto. Its callers have a client for each group. */

@@ -64,6 +64,8 @@ export function showItem(item: ItemRow, currency: string) {
     picture: picture === undefined ? undefined : picturePath(picture),
     product: product ? { id: product.id, fields: fieldsIn(product.fields) } : undefined,
     ...(item.details && showSinceVersion10(item)),
+    // The reason is for the seller alone.
+    ...(item.hidden && { hidden: { by: item.hidden.by } }),
   }
 }
 

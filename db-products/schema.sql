@@ -41,11 +41,16 @@ CREATE TABLE IF NOT EXISTS state.items (
   product          jsonb,
   is_removed       boolean NOT NULL,
   stores           jsonb,
-  origin           jsonb
+  origin           jsonb,
+  hidden           jsonb
 ) WITH (fillfactor = 80);
 -- No index contains quantity, held, price, up or down, not even in a predicate. So sales and votes
 -- are heap-only updates.
 CREATE INDEX IF NOT EXISTS items_by_seller ON state.items (seller_id, serial);
+CREATE INDEX IF NOT EXISTS items_hidden ON state.items (serial)
+  WHERE (hidden ->> 'by') = 'item' AND NOT is_removed;
+CREATE INDEX IF NOT EXISTS items_hidden_by_seller ON state.items (seller_id, serial)
+  WHERE (hidden ->> 'by') = 'item' AND NOT is_removed;
 
 -- The sellers' own names for items (stock keeping units). An import adds each of them once.
 CREATE TABLE IF NOT EXISTS state.skus (
@@ -89,6 +94,18 @@ CREATE TABLE IF NOT EXISTS state.sellers (
   items_sold    bigint NOT NULL,
   items         bigint NOT NULL,
   picture_bytes bigint NOT NULL
+);
+
+-- Sellers that are or were suspended or closed. office/tables.ts explains this table and the next.
+CREATE TABLE IF NOT EXISTS state.standings (
+  seller_id bigint PRIMARY KEY,
+  state     text COLLATE "C" NOT NULL,
+  revision  bigint NOT NULL
+);
+
+CREATE TABLE IF NOT EXISTS state.markings (
+  one     boolean PRIMARY KEY CHECK (one),
+  sellers jsonb NOT NULL
 );
 
 -- Never deleted, so that a request that arrives late finds out how its purchase ended. A release
@@ -153,6 +170,7 @@ CREATE INDEX IF NOT EXISTS seller_orders_by_seller
   ON state.seller_orders (seller_id, placed_at_ms, id);
 CREATE INDEX IF NOT EXISTS seller_orders_by_buyer
   ON state.seller_orders (buyer_id, placed_at_ms, id);
+CREATE INDEX IF NOT EXISTS seller_orders_by_time ON state.seller_orders (placed_at_ms, id);
 CREATE INDEX IF NOT EXISTS seller_orders_by_purchase ON state.seller_orders (purchase_id);
 CREATE INDEX IF NOT EXISTS seller_orders_open
   ON state.seller_orders (seller_id, placed_at_ms, id) WHERE state = 'open';

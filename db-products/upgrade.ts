@@ -161,6 +161,11 @@ export const migrations: readonly Migration[] = [
     // Trades can have postage.
     sql: 'ALTER TABLE IF EXISTS state.trades ADD COLUMN parcels jsonb',
   },
+  {
+    to: 13,
+    // Items can be hidden.
+    sql: 'ALTER TABLE state.items ADD COLUMN hidden jsonb',
+  },
 ]
 
 export const translations: readonly Translation<ProductsCommand>[] = [

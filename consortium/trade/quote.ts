@@ -44,7 +44,7 @@ export function divides(
   return parcels.every(({ itemIds }) => itemIds.every((itemId) => left.delete(itemId)))
 }
 
-/** It leaves out the items that are not ours. */
+/** It leaves out the items that are not ours, or are hidden. */
 export async function answerQuote(
   { groups }: Shop,
   { country, lines }: QuoteRequest,
@@ -55,7 +55,7 @@ export async function answerQuote(
     groups.flatMap((group, place) => {
       const own = lines.filter(({ itemId }) => groupOfItem(itemId) === place + 1)
       if (own.length === 0) return []
-      return group.quoteDelivery({ context: {}, country, lines: own }, hurried)
+      return group.quoteDelivery({ context: {}, country, lines: own, withoutHidden: true }, hurried)
     }),
   ).catch((error: unknown) => {
     // Until our upgrade is over, we trade like an older marketplace.

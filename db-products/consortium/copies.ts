@@ -49,7 +49,8 @@ export async function takeChange(change: OfferChange, taking: Taking): Promise<v
     return countChange(row, catalogue.load, catalogue, tables)
   }
   if (row !== undefined) await withdraw(row, catalogue, tables)
-  if (offered && catalogue.copies < copiesMax) await add(change.itemId, offered, taking)
+  if (offered === undefined || catalogue.copies >= copiesMax) return
+  await add({ itemId: change.itemId, hidden: copy?.hidden ?? null }, offered, taking)
 }
 
 /** It keeps its votes, which are those of our own buyers. */
@@ -94,7 +95,12 @@ function sizeOf({ name, keywords, details }: OfferedItem | ItemRow): number {
   )
 }
 
-async function add(itemId: string, offered: OfferedItem, taking: Taking): Promise<void> {
+/** `hidden`: of the copy that it replaces. Otherwise the partner could undo that by an edit. */
+async function add(
+  { itemId, hidden }: { readonly itemId: string; readonly hidden: ItemRow['hidden'] },
+  offered: OfferedItem,
+  taking: Taking,
+): Promise<void> {
   const { catalogue, tables, groupTimeMs } = taking
   const { partner, load } = catalogue
   const serial = await nextNumber('item_serial', tables)
@@ -103,7 +109,8 @@ async function add(itemId: string, offered: OfferedItem, taking: Taking): Promis
     { ...offered, name, details: undefined },
     { serial, sellerId: HOUSE_SELLER, groupTimeMs },
   )
-  tables.put(items, await withOffer({ ...bare, origin: { partner, itemId } }, offered, taking))
+  const copy = { ...bare, origin: { partner, itemId }, hidden }
+  tables.put(items, await withOffer(copy, offered, taking))
   const key = { partner, item_id: itemId }
   const former_id = (await tables.get(offers, key))?.copy_id ?? null
   tables.put(offers, { ...key, copy_id: idOf(bare.category, serial), former_id, load, revision: 1 })

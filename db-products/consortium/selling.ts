@@ -21,6 +21,7 @@ import { lastNumber, nextNumber } from '../../replication/state-machine/counters
 import { command } from '../declare.ts'
 import { findItem } from '../items/rows.ts'
 import { type ItemRow, items } from '../items/tables.ts'
+import { asOffered } from '../office/hidden.ts'
 import {
   type Confirmation,
   confirm,
@@ -182,7 +183,8 @@ async function findWanted(
     const item = reference && (await findItem(reference, tables))
     // We do not pass on the items of other partners.
     if (item?.origin !== null) return { code: 'ITEM_NOT_FOUND', lines: [] }
-    wanted.push({ line, item, isRenamed: !isAsSeen(item, line.wordsHash) })
+    const isRenamed = !isAsSeen(item, line.wordsHash)
+    wanted.push({ line, item: await asOffered(item, tables), isRenamed })
   }
   const { code, lines: refused = [] } = shortfallOf(wanted) ?? {}
   if (code !== undefined) {

@@ -8,6 +8,7 @@ import { counters } from '../../replication/state-machine/counters.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import { command, type Context } from '../declare.ts'
 import * as field from '../fields.ts'
+import { standings } from '../office/tables.ts'
 import { sellers } from '../sellers/tables.ts'
 import { itemsOfListing, serialsOfListings } from './listings.ts'
 import { itemReply } from './messages.ts'
@@ -117,6 +118,7 @@ async function findSame(
 function prefetchCounts({ sellerId }: Single | Batch, keys: RowKeys): void {
   keys.add(counters, { name: 'item_serial' })
   keys.add(sellers, { seller_id: sellerId })
+  keys.add(standings, { seller_id: sellerId })
 }
 
 /** The items that have these SKUs already, and those of these listings. */

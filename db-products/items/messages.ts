@@ -6,6 +6,7 @@ import { itemId } from '../../common/ids.ts'
 import { detailsIn } from '../../common/item-details.ts'
 import type { Context } from '../declare.ts'
 import type {
+  Hidden__Output,
   Item__Output,
   ItemList__Output,
   ItemReply__Output,
@@ -60,7 +61,17 @@ function itemMessage(
     formerName: item.renamed?.from ?? '',
     variants: [],
     stock: null,
+    ...(item.hidden && { hidden: hiddenMessage(item.hidden) }),
   }
+}
+
+function hiddenMessage({ by, reason = '' }: { by: string; reason?: string }): Hidden__Output {
+  return { by, reason }
+}
+
+/** As the office sees it. */
+export function managedItem(item: ItemRow, currency: string, shown: Shown = {}): Item__Output {
+  return { ...itemMessage(item, currency, shown), isRemoved: item.is_removed }
 }
 
 /** The reply of a command that returns an item. */
@@ -94,5 +105,6 @@ export function variantMessage(item: ItemRow, currency: string): Variant__Output
     options: [...(item.listing?.options ?? [])],
     price: { amount: item.price, currency },
     quantity: item.quantity,
+    ...(item.hidden && { hidden: hiddenMessage(item.hidden) }),
   }
 }

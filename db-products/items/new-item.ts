@@ -9,6 +9,7 @@ import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { olderKeywords } from '../consortium/older-offer.ts'
 import * as field from '../fields.ts'
+import { markFor, stateOfSeller } from '../office/hidden.ts'
 import { countForSeller, findSeller } from '../sellers/counts.ts'
 import {
   itemsOfListing,
@@ -84,7 +85,8 @@ export async function addItem(
   await countForSeller(sellerId, { items: 1 }, tables)
   const serial = await nextNumber('item_serial', tables)
   const category = shared?.category ?? given.category
-  const alone = newRow({ ...given, category }, { serial, sellerId, groupTimeMs })
+  const hidden = markFor(await stateOfSeller(sellerId, tables), null)
+  const alone = { ...newRow({ ...given, category }, { serial, sellerId, groupTimeMs }), hidden }
   const joined = await joinListing(alone, { handle, options: options.value }, tables)
   const item = handle ? { ...withShared(joined, shared ?? sharedBy(alone)), ...neverEdited } : alone
   tables.put(items, item)
@@ -124,5 +126,6 @@ export function newRow(
     is_removed: false,
     stores: null,
     origin: null,
+    hidden: null,
   }
 }

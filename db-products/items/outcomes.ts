@@ -30,12 +30,14 @@ const sinceVersion10 = [
 export type ItemView = ReturnType<typeof itemView>
 
 export function itemView(item: ItemRow) {
-  const { pictures, origin, details } = item
+  const { pictures, origin, details, hidden } = item
   return {
     ...columnsOf(item, itemColumns),
     ...(pictures[0] !== undefined && { picture: pictures[0] }),
     ...(origin !== null && { origin }),
     ...(details !== null && columnsOf(item, sinceVersion10)),
+    // Without the reason, which would have to be erased here, too.
+    ...(hidden !== null && { hidden: { by: hidden.by } }),
   }
 }
 

@@ -19,6 +19,7 @@ import * as field from '../fields.ts'
 import type { GetItemsRequest, ItemList__Output } from '../gen/index.ts'
 import { orNothing, splitByGroup } from '../groups/ask.ts'
 import type { ProductGroup } from '../groups/route.ts'
+import { asBuyersSee, asMarked, readMarkings } from '../office/hidden.ts'
 import { catalogueList, itemList, type ItemPage, variantMessage } from './messages.ts'
 import { belongsTo } from './rows.ts'
 import { type ItemRow, items, listings } from './tables.ts'
@@ -68,13 +69,18 @@ export const itemQueries = {
     route: getFromEachGroup,
     shape: byIds,
     async answer(asked, source, { currency, groupTimeMs }) {
-      const found = await findItems(source, asked)
+      const due = await readMarkings(source)
+      const isForSeller = asked.sellerId !== 0
+      const marked = (rows: readonly ItemRow[]): ItemRow[] => rows.map((row) => asMarked(row, due))
+      const isShown = ({ hidden }: ItemRow): boolean => isForSeller || !asked.inFull || !hidden
+      const rows = marked(await findItems(source, asked)).filter(isShown)
+      const found = isForSeller ? rows : rows.map(asBuyersSee)
       const unreachable = await findUnreachable(source, found, groupTimeMs())
       const shown = { isWhole: asked.inFull, unreachable }
       const list = itemList({ items: found, nextCursor: '' }, currency, shown)
       if (!asked.inFull || found[0] === undefined) return list
-      const rows = await findVariants(source, found[0])
-      const variants = rows.map((row) => variantMessage(row, currency))
+      const listed = marked(await findVariants(source, found[0])).filter(isShown)
+      const variants = listed.map((row) => variantMessage(row, currency))
       return { ...list, items: list.items.map((item) => ({ ...item, variants })) }
     },
   }),
@@ -86,8 +92,8 @@ export const itemQueries = {
     shape: pageOfSeller,
     // Those that are sold out may be few among many.
     isCostly: true,
-    answer: async (asked, { pool }, { currency }) =>
-      itemList(await listSellerItems(pool, asked), currency),
+    answer: async (asked, source, { currency }) =>
+      itemList(await markedPage(source, () => listSellerItems(source.pool, asked)), currency),
   }),
 
   listCatalogue: query({
@@ -95,9 +101,15 @@ export const itemQueries = {
     route: 'seller',
     shape: pageOfCatalogue,
     isCostly: true,
-    answer: async (asked, { pool }, { currency }) =>
-      catalogueList(await listCatalogue(pool, asked), currency),
+    answer: async (asked, source, { currency }) =>
+      catalogueList(await markedPage(source, () => listCatalogue(source.pool, asked)), currency),
   }),
+}
+
+async function markedPage(source: ReadSource, read: () => Promise<ItemPage>): Promise<ItemPage> {
+  const due = await readMarkings(source)
+  const page = await read()
+  return { ...page, items: page.items.map((item) => asMarked(item, due)) }
 }
 
 /** With `mayLack`, the items of a group that is down are left out. */
@@ -150,7 +162,7 @@ function selectItems({ pool }: ReadSource, serials: readonly number[]): Promise<
 }
 
 /** The items of its listing, with itself. None if it is no variant. */
-async function findVariants(source: ReadSource, item: ItemRow): Promise<ItemRow[]> {
+export async function findVariants(source: ReadSource, item: ItemRow): Promise<ItemRow[]> {
   if (item.listing === null) return []
   const key = { seller_id: item.seller_id, handle: item.listing.handle }
   const [listing] = await findRows(source, listings, [key])

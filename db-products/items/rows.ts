@@ -4,6 +4,7 @@ import { itemId, parseItemId } from '../../common/ids.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { ItemReference } from '../fields.ts'
+import { asMarked, markingsIn } from '../office/hidden.ts'
 import { releasePictures } from '../pictures/uses.ts'
 import { leaveListing } from './listings.ts'
 import { type ItemView, itemView } from './outcomes.ts'
@@ -67,7 +68,7 @@ export async function edited(
   if (!changed.ok) return changed
   const next = { ...changed.value, version: item.version + 1 }
   tables.put(items, next)
-  return succeed(itemView(next))
+  return succeed(itemView(asMarked(next, await markingsIn(tables))))
 }
 
 /** Units that are held stay so: an open purchase or order can still get them. */

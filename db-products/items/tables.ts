@@ -57,7 +57,12 @@ export type ItemRow = {
   stores: InStores | null
   /** Null unless it is a copy of a partner's item (consortium/catalogue.ts). */
   origin: Origin | null
+  /** Null unless it is hidden. It may lag behind its seller's standing: ask office/hidden.ts. */
+  hidden: Hidden | null
 }
+
+/** By the operator's decision about the item, or with all items of its seller. */
+export type Hidden = { readonly by: 'item'; readonly reason: string } | { readonly by: 'seller' }
 
 export type InListing = {
   readonly id: number
@@ -120,6 +125,7 @@ export const items = defineTable<ItemRow>()({
     is_removed: 'boolean',
     stores: 'jsonb',
     origin: 'jsonb',
+    hidden: 'jsonb',
   },
 })
 

@@ -18,7 +18,7 @@ import { isOwn, noOrder, ownOrder } from './access.ts'
 import { dueRefundsOf, orderMessage, orderReply, type OrderView } from './messages.ts'
 import type { SellerOrderRow } from './tables.ts'
 
-const listed = z.object({
+export const listed = z.object({
   state: z.enum([...orderStates, '']),
   hasOpenReturn: z.boolean(),
   purchaseId: z.string().regex(/^[\w/-]{0,128}$/),
@@ -46,7 +46,7 @@ export const orderQueries = {
     route: 'seller',
     shape: listed.extend({ sellerId: field.sellerId }),
     answer: (asked, { pool }, { currency }) =>
-      listOrders(pool, { ...asked, of: ['seller_id', asked.sellerId], currency }),
+      listOrders(pool, { ...asked, of: ['seller_id', asked.sellerId] }, showIn(currency)),
   }),
 
   listBuyerOrders: query({
@@ -54,7 +54,7 @@ export const orderQueries = {
     route: listInAllGroups,
     shape: listed.extend({ buyerId: field.accountId }),
     answer: (asked, { pool }, { currency }) =>
-      listOrders(pool, { ...asked, of: ['buyer_id', asked.buyerId], currency }),
+      listOrders(pool, { ...asked, of: ['buyer_id', asked.buyerId] }, showIn(currency)),
   }),
 
   /** Oldest first. `json` has the stores' orders that are not part of an order. */
@@ -93,37 +93,46 @@ export const shownSql = `
   ) AS parts FROM state.seller_orders AS whole`
 
 type Listed = z.output<typeof listed> & {
-  readonly of: readonly ['seller_id' | 'buyer_id', number]
-  readonly currency: string
+  /** Undefined: those of everybody. */
+  readonly of?: readonly ['seller_id' | 'buyer_id', number]
 }
+
+const showIn = (currency: string) => (order: Shown) => orderMessage(order, currency)
 
 /** A message may have 4 MiB. */
 const PAGE_MAX_BYTES = 2_000_000
 
 /** Newest first. The place in this order is the same in all groups, and so is the cursor. */
-async function listOrders(pool: Pool, asked: Listed): Promise<OrderList__Output> {
-  const { of, state, hasOpenReturn, purchaseId, addressId, cursor, limit, currency } = asked
+export async function listOrders(
+  pool: Pool,
+  asked: Listed,
+  show: (order: Shown) => Order__Output,
+): Promise<OrderList__Output> {
+  const { of, state, hasOpenReturn, purchaseId, addressId, cursor, limit } = asked
   const last = Number.MAX_SAFE_INTEGER
   const before = decodeCursor(cursor, filtersOf(asked), z.tuple([z.int(), z.int()])) ?? [last, last]
   const texts = Object.entries({ purchase_id: purchaseId, address_id: addressId }).filter(
     ([, value]) => value !== '',
   )
+  // A purchase has few orders. Without statistics, the planner would take the index of the owner, or
+  // that of the time.
+  const noIndex = purchaseId === '' ? '' : ' + 0'
   // The state is part of the statement, so that its plan can use the partial index.
   const conditions = [
-    // A purchase has few orders. Without statistics, the planner would take the owner's index.
-    purchaseId === '' ? `${of[0]} = $1` : `${of[0]} + 0 = $1`,
+    ...(of ? [`${of[0]}${noIndex} = $${4 + texts.length}`] : []),
     ...(state === '' ? [] : [`state = '${state}'`]),
     ...(hasOpenReturn ? ['has_open_return'] : []),
-    ...texts.map(([column], place) => `${column} = $${5 + place}`),
+    ...texts.map(([column], place) => `${column} = $${4 + place}`),
+    `(placed_at_ms${noIndex}, id) < ($1, $2)`,
   ].join(' AND ')
-  const text = `${shownSql} WHERE ${conditions} AND (placed_at_ms, id) < ($2, $3)
-                ORDER BY placed_at_ms DESC, id DESC LIMIT $4`
-  const name = `orders ${of[0]} ${state} ${hasOpenReturn} ${texts.map(([column]) => column)}`
-  const values = [of[1], ...before, limit + 1, ...texts.map(([, value]) => value)]
+  const text = `${shownSql} WHERE ${conditions}
+                ORDER BY placed_at_ms${noIndex} DESC, id DESC LIMIT $3`
+  const name = `orders ${of?.[0]} ${state} ${hasOpenReturn} ${texts.map(([column]) => column)}`
+  const values = [...before, limit + 1, ...texts.map(([, value]) => value), ...(of ? [of[1]] : [])]
   const found = await selectRows<Shown>(pool, name, text, values)
   let bytes = 0
   const orders = found.slice(0, limit).flatMap((order) => {
-    const message = orderMessage(order, currency)
+    const message = show(order)
     if (bytes > PAGE_MAX_BYTES) return []
     bytes += Buffer.byteLength(JSON.stringify(message))
     return message
@@ -158,6 +167,14 @@ async function listInAllGroups(
   deadline: Deadline,
 ): Promise<OrderList__Output> {
   const pages = await Promise.all(groups.map((one) => one.listBuyerOrders(request, { deadline })))
+  return mergePages(pages, request)
+}
+
+/** `pages`: what each group has answered to the request. */
+export function mergePages(
+  pages: readonly OrderList__Output[],
+  request: Filters & Pick<FindOrdersRequest, 'limit'>,
+): OrderList__Output {
   const all = pages.flatMap(({ orders }) => orders).sort(newestFirst)
   // Beyond the end of a page that has a next one, that group may have orders that come first.
   const ends = pages.flatMap(({ orders, nextCursor }) => (nextCursor ? orders.slice(-1) : []))

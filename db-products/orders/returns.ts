@@ -7,6 +7,7 @@ import { integer } from '../../replication/replica/requests.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailChanges } from '../mail/orders.ts'
+import { stateOfSeller } from '../office/hidden.ts'
 import { restock } from '../sales/restock.ts'
 import {
   buyersOrder,
@@ -62,6 +63,13 @@ export function returnable(order: SellerOrderRow): Units[] {
   return minus(keptOf(order), asked)
 }
 
+/** Nobody would answer a request. */
+export async function isSellerGone(order: SellerOrderRow, tables: TableSession): Promise<boolean> {
+  return order.seller_id !== null && (await stateOfSeller(order.seller_id, tables)) === 'closed'
+}
+
+export const sellerIsGone = "The seller has left. Ask the marketplace's operator for a refund."
+
 async function requestReturn(
   { lines: wanted, reason, ...named }: z.output<typeof request>,
   tables: TableSession,
@@ -71,6 +79,7 @@ async function requestReturn(
   if (!found.ok) return found
   const order = found.value
   if (order.origin && !order.sharing) return no(untracked(order.origin.partner, 'returns'))
+  if (await isSellerGone(order, tables)) return no(sellerIsGone)
   const units = returnable(order)
   if (order.shipments.length === 0) return no(`Nothing of order ${order.id} has been shipped.`)
   if (units.length === 0)

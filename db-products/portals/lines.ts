@@ -5,6 +5,7 @@ import { AMOUNT_MAX } from '../../common/money.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { findItem } from '../items/rows.ts'
 import type { ItemRow } from '../items/tables.ts'
+import { isHidden } from '../office/hidden.ts'
 import { reservedLine } from '../reservations/holds.ts'
 import type { ReservationLine } from '../reservations/tables.ts'
 import { ORDER_LINES_MAX, type OrderedUnits } from './fields.ts'
@@ -64,7 +65,19 @@ async function resizeLine(
   if (before !== undefined && quantity <= before.quantity) return succeed({ ...before, quantity })
   // A line keeps its item, even if a new product has got its id.
   const item = await (before ? findItem(before, tables) : findProduct(productId, tables))
-  return grownLine(wanted, item, before?.quantity ?? 0)
+  return await orderedLine(wanted, item, before?.quantity ?? 0, tables)
+}
+
+/** A line that a business wants to add or to enlarge. */
+export async function orderedLine(
+  wanted: OrderedUnits,
+  item: ItemRow | undefined,
+  held: number,
+  tables: TableSession,
+): Promise<Outcome<ReservationLine>> {
+  if (item === undefined || !(await isHidden(item, tables))) return grownLine(wanted, item, held)
+  const message = `The product ${wanted.productId} is no longer for sale. Its line can only shrink`
+  return held > 0 ? refuse('ITEM_NOT_FOUND', { message }) : productNotFound(wanted.productId)
 }
 
 /**

@@ -11,7 +11,7 @@ import { confirm, hold, release } from '../reservations/holds.ts'
 import { type ReservationLine, reservations } from '../reservations/tables.ts'
 import { orderedUnits, partLines, positive, reservationOfOrder } from './fields.ts'
 import { findProduct } from './find.ts'
-import { grownLine, productIdOf } from './lines.ts'
+import { grownLine, orderedLine, productIdOf } from './lines.ts'
 import { orderParts } from './tables.ts'
 
 const givenPart = z.object({
@@ -60,7 +60,7 @@ async function holdPart(
   const grown: ReservationLine[] = []
   for (const one of wanted) {
     const item = await findProduct(one.productId, tables)
-    const line = grownLine(one, item, unitsOf(item?.serial, held))
+    const line = await orderedLine(one, item, unitsOf(item?.serial, held), tables)
     if (!line.ok) return line
     grown.push(line.value)
     const { serial, quantity } = line.value
@@ -78,7 +78,7 @@ function unitsOf(serial: number | undefined, lines: readonly ReservationLine[]):
   return lines.find((line) => line.serial === serial)?.quantity ?? 0
 }
 
-/** Only after a restore can an order have units that are not held yet. */
+/** Only after a restore can an order have units that are not held yet. Their item may be hidden. */
 async function lackOf(
   lines: readonly ReservationLine[],
   held: readonly ReservationLine[],

@@ -15,6 +15,7 @@ import { withWords } from '../items/listings.ts'
 import { addItem } from '../items/new-item.ts'
 import { removeItem } from '../items/rows.ts'
 import { items, skus } from '../items/tables.ts'
+import { asMarked, markingsIn } from '../office/hidden.ts'
 import { withUnits } from '../stores/units.ts'
 import { chosenId, putFields } from './fields.ts'
 import { findProduct, productNotFound, queryById, skuOf } from './find.ts'
@@ -63,7 +64,12 @@ export const productCalls = {
     reply: () => ({}),
   }),
 
-  getProduct: queryById(findProduct, showItem),
+  /** It does not find a hidden one. */
+  getProduct: queryById(async (id, rows) => {
+    const due = await markingsIn(rows)
+    const item = await findProduct(id, rows)
+    return item && asMarked(item, due).hidden === null ? item : undefined
+  }, showItem),
 }
 
 async function putProduct(

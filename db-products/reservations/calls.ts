@@ -13,6 +13,7 @@ import * as field from '../fields.ts'
 import type { ReservationReply__Output } from '../gen/index.ts'
 import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
+import { asOffered } from '../office/hidden.ts'
 import { sellers } from '../sellers/tables.ts'
 import { wantedDelivery } from '../shipping/fields.ts'
 import { reserveDelivery } from '../shipping/quote.ts'
@@ -188,8 +189,9 @@ async function reserve(
 
   const wanted: Wanted[] = []
   for (const line of command.lines) {
-    const item = await findItem(line.item, tables)
-    if (item === undefined) return itemNotFound(line.item)
+    const found = await findItem(line.item, tables)
+    if (found === undefined) return itemNotFound(line.item)
+    const item = await asOffered(found, tables)
     wanted.push({ line, item, isRenamed: (item.renamed?.count ?? 0) > (line.renames ?? 0) })
   }
   const refusal = refusalOf(wanted, command.currency)

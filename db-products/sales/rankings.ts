@@ -1,8 +1,7 @@
 /** The queries that rank items by their sales: bestsellers, and what is bought together. */
-import type { Pool } from 'pg'
 import { z } from 'zod'
 import type { Deadline } from '../../common/deadline.ts'
-import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { type ReadSource, selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import { pageLimit } from '../../replication/replica/requests.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
@@ -15,6 +14,7 @@ import { splitByGroup, thoseThatAnswer } from '../groups/ask.ts'
 import type { ProductGroup } from '../groups/route.ts'
 import { itemList } from '../items/messages.ts'
 import type { ItemRow } from '../items/tables.ts'
+import { readMarkings, unmarkedSellers } from '../office/hidden.ts'
 
 export const rankingQueries = {
   listBestsellers: query({
@@ -22,8 +22,8 @@ export const rankingQueries = {
     route: mergeBestsellers,
     shape: z.object({ limit: pageLimit }),
     isCostly: true,
-    answer: async ({ limit }, { pool }, { currency }) =>
-      countedList(await listBestsellers(pool, limit), currency),
+    answer: async ({ limit }, source, { currency }) =>
+      countedList(await listBestsellers(source, limit), currency),
   }),
 
   listBoughtTogether: query({
@@ -31,19 +31,23 @@ export const rankingQueries = {
     route: mergeBoughtTogether,
     shape: z.object({ ids: z.array(field.itemReference).min(1).max(100) }),
     isCostly: true,
-    answer: async ({ ids }, { pool }, { currency }) =>
-      countedList(await listBoughtTogether(pool, ids), currency),
+    answer: async ({ ids }, source, { currency }) =>
+      countedList(await listBoughtTogether(source, ids), currency),
   }),
 }
 
 /** An item, and the count by which it is ranked. */
 type Counted = ItemRow & { readonly count: number }
 
+/** `sellers`: the parameter with those whose items have yet to be marked. */
+const isForSale = (sellers: string): string =>
+  `items.quantity > 0 AND items.hidden IS NULL AND items.seller_id <> ALL (${sellers}::bigint[])`
+
 /** So the list follows what sells now, and costs the same however much was ever sold. */
 const salesCounted = 1_000
 
 /** The items with the most units among the latest sales, if they are still for sale. */
-function listBestsellers(pool: Pool, limit: number): Promise<Counted[]> {
+async function listBestsellers(source: ReadSource, limit: number): Promise<Counted[]> {
   const text = `
     SELECT items.*, sold::bigint AS count
     FROM (
@@ -53,9 +57,10 @@ function listBestsellers(pool: Pool, limit: number): Promise<Counted[]> {
     ) AS counted
     -- OFFSET 0 makes PostgreSQL look each item up, instead of walking through all of them.
     CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
-    WHERE items.quantity > 0 AND sold > 0
+    WHERE ${isForSale('$2')} AND sold > 0
     ORDER BY sold DESC, latest DESC LIMIT $1`
-  return selectRows<Counted>(pool, 'bestsellers', text, [limit])
+  const unmarked = unmarkedSellers(await readMarkings(source))
+  return await selectRows<Counted>(source.pool, 'bestsellers', text, [limit, unmarked])
 }
 
 /** The items that are asked about share them. So a long cart costs no more than one item. */
@@ -65,7 +70,10 @@ const salesCompared = 200
  * Up to three other items for sale that were in the same purchases as the latest sales of these.
  * It counts buyers, so nobody can lift an item by buying it again and again.
  */
-function listBoughtTogether(pool: Pool, items: readonly field.ItemReference[]): Promise<Counted[]> {
+async function listBoughtTogether(
+  source: ReadSource,
+  items: readonly field.ItemReference[],
+): Promise<Counted[]> {
   const text = `
     SELECT items.*, buyers AS count
     FROM (
@@ -84,11 +92,12 @@ function listBoughtTogether(pool: Pool, items: readonly field.ItemReference[]): 
       ORDER BY buyers DESC, latest DESC LIMIT 50
     ) AS counted
     CROSS JOIN LATERAL (SELECT * FROM state.items WHERE serial = counted.serial OFFSET 0) AS items
-    WHERE items.quantity > 0
+    WHERE ${isForSale('$3')}
     ORDER BY buyers DESC, latest DESC LIMIT 3`
   const serials = [...new Set(items.map(({ serial }) => serial))]
   const each = Math.ceil(salesCompared / serials.length)
-  return selectRows<Counted>(pool, 'bought together', text, [serials, each])
+  const unmarked = unmarkedSellers(await readMarkings(source))
+  return await selectRows<Counted>(source.pool, 'bought together', text, [serials, each, unmarked])
 }
 
 function countedList(items: readonly Counted[], currency: string): ItemList__Output {

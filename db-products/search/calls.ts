@@ -20,6 +20,7 @@ import type { ItemList__Output, ItemRank, SearchReply } from '../gen/index.ts'
 import { mergedSearch } from '../groups/search.ts'
 import { itemList, type ItemPage } from '../items/messages.ts'
 import { type ItemRow, items } from '../items/tables.ts'
+import { readMarkings, unmarkedSellers } from '../office/hidden.ts'
 import type { IndexFollower } from './follower.ts'
 import { type Rank, serialOf, type Sort } from './ranking.ts'
 import type { Query } from './search-index.ts'
@@ -104,10 +105,12 @@ type SearchPage = ItemPage & {
 async function searchItems(
   source: ReadSource,
   follower: IndexFollower,
-  { filters, after, weighing, limit, withRanks, speltRight }: z.output<typeof searchRequest>,
+  { filters: asked, after, weighing, limit, withRanks, speltRight }: z.output<typeof searchRequest>,
 ): Promise<SearchPage> {
   // Otherwise a queue of searches that need no SQL would keep the protocol waiting.
   await nextTurn()
+  const unmarked = unmarkedSellers(await readMarkings(source))
+  const filters = { ...asked, withoutSellers: unmarked.length > 0 ? new Set(unmarked) : undefined }
   const index = await follower.current()
   const { words, isGrouped } = filters
   const sort: Sort = filters.sort ?? 'best'
@@ -132,7 +135,7 @@ async function searchItems(
   })
   // Whoever merges pages keeps the weighing, once for all groups.
   const kept = byWords && !withRanks ? [weighingText(byWords.weighing)] : []
-  const cursorAfter = (rank: Rank): string => encodeCursor(filters, [...rank, ...kept])
+  const cursorAfter = (rank: Rank): string => encodeCursor(asked, [...rank, ...kept])
   return {
     items: found.map(({ item }) => item),
     offered: isGrouped ? found.map(({ item }) => offeredWith(item, index.variants, filters)) : [],
@@ -150,7 +153,8 @@ function isStillOffered(item: ItemRow, filters: Filters): boolean {
   const { category = item.current_category, condition = item.condition } = filters
   const { minPrice = 0, maxPrice = Infinity } = filters
   const fits = category === item.current_category && condition === item.condition
-  return fits && item.quantity > 0 && item.price >= minPrice && item.price <= maxPrice
+  const isForSale = item.quantity > 0 && item.hidden === null
+  return fits && isForSale && item.price >= minPrice && item.price <= maxPrice
 }
 
 /** Undefined for an item that is no variant, even if it has a handle. */

@@ -18,7 +18,8 @@ export type IndexedItem = Pick<
   | 'quantity'
   | 'up'
   | 'down'
-> & { readonly listing: { readonly id: number } | null }
+> &
+  Partial<Pick<ItemRow, 'hidden'>> & { readonly listing: { readonly id: number } | null }
 
 export type Filters = {
   readonly category?: number | undefined
@@ -26,6 +27,8 @@ export type Filters = {
   readonly minPrice?: number | undefined
   readonly maxPrice?: number | undefined
   readonly sellerId?: number | undefined
+  /** Their items are hidden, although their rows may not say so yet. */
+  readonly withoutSellers?: ReadonlySet<number> | undefined
 }
 
 const soldOut = -1
@@ -41,7 +44,7 @@ export class Segment {
   readonly postings = new Postings()
   /** Votes up minus votes down. */
   readonly votes = new Int32Array(segmentItems)
-  /** Or `soldOut`. */
+  /** Or `soldOut`, also for a hidden item. */
   readonly prices = new Float64Array(segmentItems)
   readonly listings = new Float64Array(segmentItems)
   /** No item is beyond these. */
@@ -74,7 +77,7 @@ export class Segment {
   /** Everything but the terms. */
   set(place: number, item: IndexedItem): void {
     const { bounds } = this
-    this.prices[place] = item.quantity > 0 ? item.price : soldOut
+    this.prices[place] = item.quantity > 0 && !item.hidden ? item.price : soldOut
     this.votes[place] = item.up - item.down
     this.listings[place] = item.listing?.id ?? noListing
     this.#categories[place] = item.current_category
@@ -90,6 +93,7 @@ export class Segment {
     const { category, condition, minPrice = 0, maxPrice, sellerId } = filters
     if (category !== undefined && this.#categories[place] !== category) return false
     if (sellerId !== undefined && this.#sellers[place] !== sellerId) return false
+    if (filters.withoutSellers?.has(this.#sellers[place] as number)) return false
     if (condition !== undefined && this.#areNew[place] !== Number(condition === 'new')) return false
     const price = this.prices[place] as number
     return price >= minPrice && (maxPrice === undefined || price <= maxPrice)

@@ -4,6 +4,7 @@ import { findRows, type ReadSource } from '../../platform/postgres/tables/commit
 import { counters } from '../../replication/state-machine/counters.ts'
 import { query } from '../declare.ts'
 import * as field from '../fields.ts'
+import { standings } from '../office/tables.ts'
 import { shipping } from '../shipping/tables.ts'
 import { newSeller } from './counts.ts'
 import { type SellerRow, sellers } from './tables.ts'
@@ -31,7 +32,8 @@ export const sellerCalls = {
       if ((await readSeller(source, sellerId)).items > 0) return { isKnown: true }
       const [opened] = await findRows(source, counters, [{ name: `stores of ${sellerId}` }])
       const [terms] = await findRows(source, shipping, [{ seller_id: sellerId }])
-      return { isKnown: opened !== undefined || terms !== undefined }
+      const [standing] = await findRows(source, standings, [{ seller_id: sellerId }])
+      return { isKnown: [opened, terms, standing].some((row) => row !== undefined) }
     },
   }),
 }

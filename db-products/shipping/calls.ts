@@ -25,6 +25,7 @@ import type {
 import { splitByGroup, thoseThatAnswer } from '../groups/ask.ts'
 import type { ProductGroup } from '../groups/route.ts'
 import { items } from '../items/tables.ts'
+import { asMarked, readMarkings } from '../office/hidden.ts'
 import { noStore, serialNumber } from '../stores/access.ts'
 import { stores } from '../stores/tables.ts'
 import { destination, postageAmount } from './fields.ts'
@@ -55,6 +56,7 @@ const wanted = destination.extend({
   lines: z
     .array(z.object({ itemId: field.itemReference, quantity: field.lineQuantity }))
     .max(field.LINES_MAX),
+  withoutHidden: z.boolean().optional(),
 })
 
 type Terms = { readonly zones: readonly Zone[]; readonly pickup: readonly PickupPlace[] }
@@ -87,14 +89,16 @@ export const shippingCalls = {
     callers: ['buyers'],
     route: quoteInGroups,
     shape: wanted,
-    async answer({ lines, ...to }, source, { groupVersion }) {
+    async answer({ lines, withoutHidden, ...to }, source, { groupVersion }) {
       // It would refuse to reserve what it has quoted.
       if (groupVersion() < 12) throw awaitsUpgrade()
+      const due = withoutHidden ? await readMarkings(source) : []
       const keys = lines.map(({ itemId: { serial } }) => ({ serial }))
       const found = await findRows(source, items, keys)
       const goods = lines.flatMap(({ itemId: { category }, quantity }, place): Goods[] => {
         const item = found[place]
-        return item?.category === category ? [{ item, quantity }] : []
+        if (item?.category !== category) return []
+        return withoutHidden && asMarked(item, due).hidden ? [] : [{ item, quantity }]
       })
       const unquoted = goods.flatMap(({ item: { category, serial, origin } }) =>
         origin ? { itemId: itemId(category, serial), idAtPartner: origin.itemId } : [],

@@ -14,6 +14,7 @@ import { itemReply } from '../items/messages.ts'
 import { type ItemView, itemView } from '../items/outcomes.ts'
 import { findItem, itemNotFound } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
+import { asBuyersSee, asMarked, markingsIn } from '../office/hidden.ts'
 import { countForSeller } from '../sellers/counts.ts'
 import { sellers } from '../sellers/tables.ts'
 import { bought } from './tables.ts'
@@ -78,5 +79,6 @@ async function vote(
   else await copyChanged(item, tables)
   // A vote is cheap, and its result is kept for a day. So it has no long text.
   const details = voted.details && detailsIn(voted.details, ({ isLong }) => !isLong)
-  return succeed(itemView({ ...voted, details }))
+  const marked = asMarked({ ...voted, details }, await markingsIn(tables))
+  return succeed(itemView(asBuyersSee(marked)))
 }

@@ -1,6 +1,6 @@
 /** The feed as MQTT messages. Their `data` is what the portals answer, and always has its id. */
 import { AppError } from '../../common/errors.ts'
-import { type Change, type FollowOptions, follow } from '../../db-products/api.ts'
+import { type Change, type FollowOptions, follow, type ShownItem } from '../../db-products/api.ts'
 import { clientDocument, orderDocument, productDocument } from '../documents.ts'
 import type { Feeds } from './everything.ts'
 
@@ -43,7 +43,9 @@ export async function* followTopics(
   for await (const page of follow(feed, { ...options, kinds, cursor: start.cursor })) {
     const becomesReady: boolean = !isReady && page.phase === 'CAUGHT_UP'
     isReady ||= becomesReady
-    const changes = page.changes.map((change) => messageOf(change, currencyDecimals))
+    const changes = page.changes
+      .flatMap(withoutHidden)
+      .map((one) => messageOf(one, currencyDecimals))
     const messages = [...changes, ...(becomesReady ? notices('READY') : [])]
     yield { messages, cursor: page.cursor }
   }
@@ -53,6 +55,12 @@ export async function* followTopics(
 export function isBadCursor(error: unknown): boolean {
   if (!(error instanceof AppError)) return false
   return error.code === 'CURSOR_EXPIRED' || error.fields[0]?.path === 'cursor'
+}
+
+/** To businesses, a product is deleted when it is hidden. */
+function withoutHidden(change: Change): Change[] {
+  if (change.kind !== 'item' || !(JSON.parse(change.data) as ShownItem).hidden) return [change]
+  return change.op === 'ADD' ? [] : [{ ...change, op: 'DELETE' }]
 }
 
 export function messageOf(

@@ -13,6 +13,7 @@ import { heldTradesSql } from '../../db-products/consortium/selling.ts'
 import { offers, type TradeRow, trades } from '../../db-products/consortium/tables.ts'
 import { items } from '../../db-products/items/tables.ts'
 import { versionsSql } from '../../db-products/numbers.ts'
+import { itemsToMarkSql, MARKED_AT_ONCE } from '../../db-products/office/marking.ts'
 import { restoredOrdersSql } from '../../db-products/orders/cancel.ts'
 import { ordersOfPurchaseSql } from '../../db-products/orders/refunds.ts'
 import { type SellerOrderRow, sellerOrders } from '../../db-products/orders/tables.ts'
@@ -89,6 +90,12 @@ export const productsAnswers: Answers = {
     tables
       .all(offers)
       .filter((one) => one.partner === partner && (one.load ?? Infinity) < Number(load)),
+  [itemsToMarkSql]: (tables, [id, after]) =>
+    tables
+      .all(items)
+      .filter(({ seller_id, serial }) => seller_id === id && serial > Number(after))
+      .sort((a, b) => a.serial - b.serial)
+      .slice(0, MARKED_AT_ONCE),
   [salesOfPurchaseSql]: (tables, [id]) => tables.all(sales).filter((one) => one.purchase_id === id),
   [ordersSql.due]: (tables, [now]) =>
     ordersIn(tables, ({ due_at_ms }) => due_at_ms !== null && due_at_ms <= Number(now)),

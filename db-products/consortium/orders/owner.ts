@@ -10,7 +10,7 @@ import { cancelForBuyer } from '../../orders/cancel.ts'
 import { viewOf } from '../../orders/messages.ts'
 import { withParts } from '../../orders/parts.ts'
 import { ordersOfPurchase } from '../../orders/refunds.ts'
-import { returnable } from '../../orders/returns.ts'
+import { isSellerGone, returnable, sellerIsGone } from '../../orders/returns.ts'
 import { openOf, orderAt, putOrder } from '../../orders/rows.ts'
 import { type Return, type SellerOrderRow, sellerOrders } from '../../orders/tables.ts'
 import { atMost, minus, plus, unitsBy } from '../../orders/units.ts'
@@ -115,14 +115,15 @@ async function takeReturn(
 ): Promise<void> {
   if (number !== order.returns.length + 1) return
   const wanted = unitsNamed(order, named)
-  const lines = atMost(wanted, returnable(order))
+  const isGone = await isSellerGone(order, tables)
+  const lines = isGone ? [] : atMost(wanted, returnable(order))
   const decision: Pick<Return, 'state' | 'lines' | 'answer'> =
     lines.length > 0
       ? { state: 'requested', lines, answer: '' }
       : {
           state: 'declined',
           lines: wanted,
-          answer: 'These units are refunded, or were not shipped.',
+          answer: isGone ? sellerIsGone : 'These units are refunded, or were not shipped.',
         }
   const added = { ...decision, reason, atMs: groupTimeMs }
   const asked = putOrder({ ...order, returns: [...order.returns, added] }, tables)

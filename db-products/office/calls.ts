@@ -1,0 +1,102 @@
+/** The commands that take goods off sale and bring them back: one item, or all of a seller. */
+import { z } from 'zod'
+import { type Outcome, succeed } from '../../common/errors.ts'
+import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
+import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { writeMail } from '../../replication/mail/rows.ts'
+import { integer } from '../../replication/replica/requests.ts'
+import { copyChanged } from '../consortium/copies.ts'
+import { command } from '../declare.ts'
+import * as field from '../fields.ts'
+import { itemReply } from '../items/messages.ts'
+import { type ItemView, itemView } from '../items/outcomes.ts'
+import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
+import { type Hidden, items } from '../items/tables.ts'
+import { markFor, stateOfSeller } from './hidden.ts'
+import { putStanding } from './marking.ts'
+import { standings } from './tables.ts'
+
+const hiding = z
+  .object({
+    itemId: field.itemReference,
+    isHidden: z.boolean(),
+    reason: field.textOrNone(REASON_LENGTH_MAX),
+  })
+  .refine(({ isHidden, reason }) => !isHidden || reason !== '', {
+    path: ['reason'],
+    error: 'must say why the item is hidden',
+  })
+  .transform(field.withItem)
+
+export const hidingCalls = {
+  setItemHidden: command('setItemHidden', {
+    since: 13,
+    // Only the operator.
+    callers: [],
+    route: 'item',
+    refusals: ['ITEM_NOT_FOUND'],
+    shape: hiding,
+    prefetch: prefetchItem,
+    apply: setItemHidden,
+    reply: itemReply,
+  }),
+
+  /** Several offices may tell the same seller's standing, in any order. */
+  setSellerStanding: command('setSellerStanding', {
+    since: 13,
+    // Only the operator.
+    callers: [],
+    route: 'seller',
+    shape: z.object({
+      sellerId: field.accountId,
+      isSuspended: z.boolean(),
+      revision: integer(1, Number.MAX_SAFE_INTEGER),
+    }),
+    async apply({ sellerId: seller_id, isSuspended, revision }, tables) {
+      const before = await tables.get(standings, { seller_id })
+      if (before?.state === 'closed' || revision <= (before?.revision ?? 0)) return succeed({})
+      const state = isSuspended ? 'suspended' : 'active'
+      await putStanding({ seller_id, state, revision }, tables)
+      return succeed({})
+    },
+    reply: () => ({}),
+  }),
+
+  /** Its marking also drops the reasons for which the seller's items were hidden. */
+  closeSeller: command('closeSeller', {
+    since: 13,
+    callers: ['sellers', 'buyers'],
+    route: 'seller',
+    shape: z.object({ sellerId: field.accountId }),
+    async apply({ sellerId: seller_id }, tables) {
+      const { revision = 0 } = (await tables.get(standings, { seller_id })) ?? {}
+      await putStanding({ seller_id, state: 'closed', revision }, tables)
+      return succeed({})
+    },
+    reply: () => ({}),
+  }),
+}
+
+/** It is no edit of the seller's, so the version stays. The seller is told of each new reason. */
+async function setItemHidden(
+  { item: reference, isHidden, reason }: z.output<typeof hiding>,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<Outcome<ItemView>> {
+  const before = await findItem(reference, tables)
+  if (before === undefined) return itemNotFound(reference)
+  const state = await stateOfSeller(before.seller_id, tables)
+  const item = { ...before, hidden: markFor(state, isHidden ? { by: 'item', reason } : null) }
+  tables.put(items, item)
+  await copyChanged(item, tables)
+  const isNews = reasonOf(item.hidden) !== '' && reason !== reasonOf(before.hidden)
+  if (isNews && item.seller_id !== HOUSE_SELLER && !item.is_removed) {
+    const about = itemId(item.category, item.serial)
+    const seller = { role: 'seller', id: item.seller_id } as const
+    await writeMail(seller, { kind: 'hidden', about, text: reason }, tables, groupTimeMs)
+  }
+  return succeed(itemView(item))
+}
+
+const reasonOf = (hidden: Hidden | null): string => (hidden?.by === 'item' ? hidden.reason : '')

@@ -1,0 +1,52 @@
+/**
+ * Marks the items of a seller whose standing has changed, in steps of bounded size. The command
+ * takes the first step, and the others follow when group time moves. An item that is added meanwhile
+ * gets its mark at once (items/new-item.ts).
+ */
+import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { itemAt, items } from '../items/tables.ts'
+import { markFor, markingsIn } from './hidden.ts'
+import { type Marking, markings, type StandingRow, standings } from './tables.ts'
+
+/** Group time moves every few seconds, and then allows five steps. */
+export const MARKED_AT_ONCE = 250
+
+export const itemsToMarkSql = `
+  SELECT serial FROM state.items WHERE seller_id = $1 AND serial > $2
+  ORDER BY serial LIMIT ${MARKED_AT_ONCE}`
+
+/** From this command on, the standing holds for all items of the seller. */
+export async function putStanding(standing: StandingRow, tables: TableSession): Promise<void> {
+  const { seller_id: sellerId, state } = standing
+  const before = await tables.get(standings, { seller_id: sellerId })
+  tables.put(standings, standing)
+  if (state === (before?.state ?? 'active')) return
+  const others = (await markingsIn(tables)).filter((one) => one.sellerId !== sellerId)
+  await takeStep({ sellerId, state, after: 0 }, others, tables)
+}
+
+export async function markMoreItems(tables: TableSession): Promise<'more' | 'done'> {
+  const [next, ...others] = await markingsIn(tables)
+  return next === undefined ? 'done' : await takeStep(next, others, tables)
+}
+
+/** A seller with more items goes behind the others, so a large one holds up nobody. */
+async function takeStep(
+  marking: Marking,
+  others: readonly Marking[],
+  tables: TableSession,
+): Promise<'more' | 'done'> {
+  const { rows } = await tables.select(itemsToMarkSql, [marking.sellerId, marking.after])
+  const keys = rows as { serial: number }[]
+  await tables.prefetch(items, keys)
+  for (const { serial } of keys) {
+    const item = await itemAt(serial, tables)
+    const hidden = markFor(marking.state, item.hidden)
+    if (hidden?.by !== item.hidden?.by) tables.put(items, { ...item, hidden })
+  }
+  const last = keys[MARKED_AT_ONCE - 1]
+  const sellers = last ? [...others, { ...marking, after: last.serial }] : others
+  if (sellers.length > 0) tables.put(markings, { one: true, sellers })
+  else tables.remove(markings, { one: true })
+  return sellers.length > 0 ? 'more' : 'done'
+}

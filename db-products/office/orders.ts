@@ -1,0 +1,66 @@
+/** The office's queries for orders. They also say who has bought. */
+import { z } from 'zod'
+import type { Deadline } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
+import { query } from '../declare.ts'
+import * as field from '../fields.ts'
+import type { ListManagedOrdersRequest, Order__Output, OrderList__Output } from '../gen/index.ts'
+import type { ProductGroup } from '../groups/route.ts'
+import { orderMessage } from '../orders/messages.ts'
+import { listed, listOrders, mergePages, type Shown, shownSql } from '../orders/queries.ts'
+import { serialNumber } from '../stores/access.ts'
+
+const pageOfOrders = listed
+  .pick({ purchaseId: true, cursor: true, limit: true })
+  .extend({ buyerId: field.accountId.optional(), sellerId: field.sellerId.optional() })
+  .refine(
+    ({ purchaseId, buyerId, sellerId }) =>
+      [purchaseId || undefined, buyerId, sellerId].filter((one) => one !== undefined).length <= 1,
+    { error: 'must name at most one of a purchase, a buyer and a seller' },
+  )
+
+export const managedOrderQueries = {
+  getManagedOrder: query({
+    // Only the operator.
+    callers: [],
+    route: 'order',
+    refusals: ['ORDER_NOT_FOUND'],
+    shape: z.object({ orderId: serialNumber }),
+    async answer({ orderId }, { pool }, { currency }) {
+      const text = `${shownSql} WHERE id = $1`
+      const [order] = await selectRows<Shown>(pool, 'seller order', text, [orderId])
+      if (order !== undefined) return { order: managedOrder(order, currency), replayed: false }
+      throw new AppError('ORDER_NOT_FOUND', { message: `There is no order ${orderId}` })
+    },
+  }),
+
+  listManagedOrders: query({
+    // Only the operator.
+    callers: [],
+    route: listInAllGroups,
+    shape: pageOfOrders,
+    answer({ buyerId, sellerId, ...page }, { pool }, { currency }) {
+      const asked = { ...page, state: '', hasOpenReturn: false, addressId: '' } as const
+      const show = (order: Shown): Order__Output => managedOrder(order, currency)
+      if (buyerId !== undefined)
+        return listOrders(pool, { ...asked, of: ['buyer_id', buyerId] }, show)
+      if (sellerId === undefined) return listOrders(pool, asked, show)
+      return listOrders(pool, { ...asked, of: ['seller_id', sellerId] }, show)
+    },
+  }),
+}
+
+function managedOrder(order: Shown, currency: string): Order__Output {
+  const { buyer_id: buyerId } = order
+  return { ...orderMessage(order, currency), ...(buyerId !== null && { buyerId }) }
+}
+
+async function listInAllGroups(
+  groups: readonly ProductGroup[],
+  request: ListManagedOrdersRequest,
+  deadline: Deadline,
+): Promise<OrderList__Output> {
+  const pages = await Promise.all(groups.map((one) => one.listManagedOrders(request, { deadline })))
+  return mergePages(pages, request)
+}

@@ -1,0 +1,31 @@
+/** The tables of schema.sql for sellers whose items are off sale. hidden.ts says how they work. */
+import { defineTable } from '../../platform/postgres/tables/tables.ts'
+
+/** A seller without a row is active. The reason is in the customers group. */
+export type StandingRow = {
+  seller_id: number
+  /** `closed` is final. */
+  state: 'active' | 'suspended' | 'closed'
+  /** Of the standing in the customers group. */
+  revision: number
+}
+
+export const standings = defineTable<StandingRow>()({
+  name: 'state.standings',
+  key: ['seller_id'],
+  columns: { seller_id: 'bigint', state: 'text', revision: 'bigint' },
+})
+
+/** A seller whose items show the new state only up to the serial `after`. */
+export type Marking = {
+  readonly sellerId: number
+  readonly state: StandingRow['state']
+  readonly after: number
+}
+
+/** At most one row, and none while all items are marked. The first seller has the next step. */
+export const markings = defineTable<{ one: boolean; sellers: readonly Marking[] }>()({
+  name: 'state.markings',
+  key: ['one'],
+  columns: { one: 'boolean', sellers: 'jsonb' },
+})
