@@ -56,6 +56,7 @@ it.each([{}, { accept: '*/*' }, { accept: 'text/html' }])(
     expect(html.match(/<title>.*|<meta (name="description"|property)[^>]*>/g)).toEqual([
       '<meta name="description" content="Light. Waterproof.">',
       '<meta property="og:type" content="website">',
+      '<meta property="og:site_name" content="Agora">',
       '<meta property="og:title" content="Red shoe">',
       '<meta property="og:description" content="Light. Waterproof.">',
       `<meta property="og:image" content="http://shop.example/pictures/${hash}">`,
