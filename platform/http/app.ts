@@ -36,6 +36,8 @@ export type HttpAppOptions = ProbeOptions & {
    * with OVERLOADED. Default: 2,000.
    */
   readonly inFlightMax?: number
+  /** Runs before a body is read, and may refuse the request. */
+  readonly admit?: RequestHandler
   /** Only those who run the program call this server, so its 5xx answers say what is wrong. */
   readonly isForOperators?: boolean
 }
@@ -96,6 +98,7 @@ export function createHttpApp(options: HttpAppOptions, addRoutes: (app: Express)
   if (corsOrigins.length > 0) app.use(allowOrigins(corsOrigins))
   app.use(limitAddress)
   if (hasTraces()) app.use(traceRequests)
+  if (options.admit) app.use(options.admit)
   app.use((request, response, next) => {
     const { path } = request
     const limitBytes = options.bodyLimitBytesAt?.(path) ?? bodyLimitBytes

@@ -90,7 +90,7 @@ export async function listenHttp(
   const answering = new Set<ServerResponse>()
   const answer: RequestListener = (request, response) => {
     answering.add(response)
-    const giveUp = setTimeout(() => isEndless(response) || response.destroy(), responseTimeoutMs)
+    const giveUp = setTimeout(() => mayTakeLong(response) || response.destroy(), responseTimeoutMs)
     giveUp.unref()
     response.once('close', () => {
       clearTimeout(giveUp)
@@ -163,6 +163,11 @@ function closeAfter(response: ServerResponse): void {
 /** Server-sent events. Whoever sends them must deal with a client that does not read. */
 function isEndless(response: ServerResponse): boolean {
   return response.getHeader('Content-Type') === 'text/event-stream'
+}
+
+/** Whoever sends a download must deal with a client that does not read, too. */
+function mayTakeLong(response: ServerResponse): boolean {
+  return isEndless(response) || response.hasHeader('Content-Disposition')
 }
 
 /**
