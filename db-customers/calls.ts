@@ -4,6 +4,7 @@ import { accountCalls } from './accounts/calls.ts'
 import { passwordCalls } from './accounts/passwords.ts'
 import { addressCalls } from './addresses/calls.ts'
 import { cartCalls } from './carts/calls.ts'
+import { savedCartQueries } from './carts/saved.ts'
 import { deletionCalls } from './deletion/calls.ts'
 import { linkCalls } from './mail/links.ts'
 import { sendingCalls } from './mail/sending.ts'
@@ -30,6 +31,7 @@ export const customersCalls = {
   ...sessionCalls,
   ...sessionQueries,
   ...cartCalls,
+  ...savedCartQueries,
   ...addressCalls,
   ...openCalls,
   ...advanceCalls,

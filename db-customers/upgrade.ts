@@ -125,4 +125,13 @@ export const translations: readonly Translation<CustomersCommand>[] = [
       }
     },
   },
+  {
+    from: 13,
+    // A refund can be exact. Without that, it covers what is left.
+    back(command) {
+      if (command.type !== 'openRefund') return command
+      const { isExact: _, ...older } = command
+      return older
+    },
+  },
 ]

@@ -44,6 +44,7 @@ import { storeQueries } from './stores/queries.ts'
 import { reportCalls } from './stores/reports.ts'
 import { storeCalls } from './stores/stores.ts'
 import { voteCalls } from './votes/calls.ts'
+import { voteQueries } from './votes/list.ts'
 
 /** products.proto */
 export const productsCalls = {
@@ -68,6 +69,7 @@ export const productsCalls = {
   ...mailCalls,
   ...deletionCalls,
   ...voteCalls,
+  ...voteQueries,
   ...sellerCalls,
   ...storeCalls,
   ...reportCalls,

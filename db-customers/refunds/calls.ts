@@ -28,7 +28,7 @@ import { type RefundRow, refunds } from './tables.ts'
 /**
  * Without lines and postage: all that is left of the purchase. sellerId 0: the operator. With a
  * `reason`, such as for what an owner has cancelled or taken back, the lines and the postage count
- * as far as they are left.
+ * as far as they are left, unless it `isExact`.
  */
 const newRefund = z
   .object({
@@ -41,6 +41,7 @@ const newRefund = z
     restock: z.boolean(),
     reason: unlessEmpty(field.message),
     postageOf: unlessEmpty(z.array(sender).max(field.CART_LINES_MAX)),
+    isExact: unlessEmpty(z.literal(true)),
   })
   .refine(({ postageOf, reason }) => postageOf === undefined || reason !== undefined, {
     path: ['postageOf'],
@@ -66,6 +67,11 @@ export const refundCalls = {
   openRefund: command('openRefund', {
     since: 7,
     callers: ['sellers', 'buyers'],
+    // A seller refunds its own sales, and a buyer server what an order owes.
+    callersWith({ sellerId, reason, lines, postageOf }) {
+      if (lines.length === 0 && postageOf === undefined) return []
+      return sellerId === 0 || reason !== undefined ? ['buyers'] : undefined
+    },
     refusals: ['PURCHASE_NOT_FOUND', 'NOT_REFUNDABLE'],
     shape: newRefund,
     prefetch: prefetchPurchase,
@@ -115,6 +121,11 @@ async function openRefund(
   if (lines.length + postage.length === 0) {
     const message = `All of purchase ${purchaseId} is refunded already`
     return refuse('NOT_REFUNDABLE', { message })
+  }
+  const isCut =
+    unitsIn(lines) < unitsIn(body.lines) || postage.length < (body.postageOf?.length ?? 0)
+  if (body.isExact && isCut) {
+    return refuse('NOT_REFUNDABLE', { message: 'Some of this has just been refunded. Look again' })
   }
   const amount = purchase.lines.reduce(
     (sum, { itemId, price }) => sum + (price?.amount ?? 0) * unitsOf(itemId, lines),

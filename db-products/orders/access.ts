@@ -1,7 +1,7 @@
 /** Who may see an order, and how requests name it and its units. */
 import { z } from 'zod'
 import { type Outcome, refuse, succeed } from '../../common/errors.ts'
-import { itemId } from '../../common/ids.ts'
+import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import * as field from '../fields.ts'
@@ -22,6 +22,10 @@ export const ownOrder = z
   .refine(({ sellerId, buyerId }) => (sellerId === undefined) !== (buyerId === undefined), {
     error: 'must name either the seller or the buyer',
   })
+
+/** For `callersWith`. Only the operator acts as the seller of the marketplace's own items. */
+export const unlessOfHouse = ({ sellerId }: { readonly sellerId?: number | undefined }) =>
+  sellerId === HOUSE_SELLER ? [] : undefined
 
 type OwnOrder = z.output<typeof ownOrder>
 

@@ -12,6 +12,7 @@ import {
   ownOrder,
   reason,
   sellersOrder,
+  unlessOfHouse,
   untracked,
   wantedLines,
 } from './access.ts'
@@ -34,6 +35,7 @@ export const orderCalls = {
   shipOrder: command('shipOrder', {
     since: 12,
     callers: ['sellers'],
+    callersWith: unlessOfHouse,
     route: 'order',
     refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
     shape: shipment,
@@ -44,6 +46,7 @@ export const orderCalls = {
   cancelOrder: command('cancelOrder', {
     since: 12,
     callers: ['sellers', 'buyers'],
+    callersWith: unlessOfHouse,
     route: 'order',
     refusals: ['ORDER_NOT_FOUND', 'ORDER_NOT_OPEN', 'QUANTITY_LIMIT'],
     shape: cancellation,

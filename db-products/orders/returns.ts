@@ -15,6 +15,7 @@ import {
   findOrder,
   reason,
   sellersOrder,
+  unlessOfHouse,
   untracked,
   wantedLines,
 } from './access.ts'
@@ -47,6 +48,7 @@ export const returnCalls = {
   decideReturn: command('decideReturn', {
     since: 12,
     callers: ['sellers'],
+    callersWith: unlessOfHouse,
     route: 'order',
     refusals: ['ORDER_NOT_FOUND', 'NOT_RETURNABLE'],
     shape: decision,

@@ -160,7 +160,8 @@ class OpenStream {
     const traceparent = call.traceparent || undefined
     const deadline = { atUnixMs: Date.now() + call.timeoutMs, requestId, traceparent }
     const request: unknown = definition.requestDeserialize(call.request)
-    const answered = await method.answer(request, { deadline }, call.method)
+    const caller = () => this.#caller
+    const answered = await method.answer(request, { deadline, caller }, call.method)
     if (!answered.ok) return answered
     const reply = definition.responseSerialize(answered.reply)
     if (reply.length + ENVELOPE_BYTES <= MESSAGE_MAX_BYTES) return { ok: true, reply }

@@ -8,6 +8,8 @@ import { AppError, type ErrorCode } from '../../common/errors.ts'
 import { isRequestId } from '../../common/ids.ts'
 import { newRequestId, type RequestLog } from '../observability/request-log.ts'
 import { startSpan } from '../observability/traces.ts'
+import type { Role } from '../secrets/cluster-secret.ts'
+import { callerOf } from './authorization.ts'
 import { statusOf } from './errors.ts'
 
 export const REQUEST_ID_HEADER = 'x-request-id'
@@ -18,6 +20,8 @@ const DEFAULT_TIMEOUT_MS = 10_000
 export type UnaryCall = {
   /** The caller's deadline. It has a new request id if the caller sent none. */
   readonly deadline: RequestDeadline
+  /** The role in its certificate. */
+  caller(): Role | undefined
 }
 
 export type Answered<Reply> =
@@ -53,7 +57,7 @@ export function unary<Request, Reply>(
       requestLog.of(requestId).debug({ method: path, code: code ?? 'OK', durationMs }, 'call')
     }
     try {
-      const reply = await work(request, { deadline: span.deadline })
+      const reply = await work(request, { ...call, deadline: span.deadline })
       ended()
       return { ok: true, reply }
     } catch (thrown) {
@@ -71,7 +75,8 @@ export function unary<Request, Reply>(
     const given = Number(call.getDeadline())
     const atUnixMs = Number.isFinite(given) ? given : Date.now() + DEFAULT_TIMEOUT_MS
     const deadline = { atUnixMs, requestId: requestIdIn(call.metadata) }
-    void answer(call.request, { deadline }, call.getPath()).then((answered) => {
+    const caller = (): Role | undefined => callerOf(call)
+    void answer(call.request, { deadline, caller }, call.getPath()).then((answered) => {
       if (answered.ok) callback(null, answered.reply)
       else callback(statusOf(answered.error))
     })

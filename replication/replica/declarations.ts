@@ -36,6 +36,11 @@ type Common<Fields, Context> = {
 export type CommandDeclaration<Fields, Value, Reply, Context> = Common<Fields, Context> & {
   /** The first data version that has it. A group refuses it until all replicas run that version. */
   readonly since: number
+  /**
+   * For a command that is the operator's if it has certain fields: those of `callers` that may give
+   * it with these. Undefined: all.
+   */
+  readonly callersWith?: (command: NoInfer<Fields>) => readonly Role[] | undefined
   /** Names rows that `apply` will read, so that a batch loads them together. Only for speed. */
   readonly prefetch?: (command: NoInfer<Fields>, keys: RowKeys) => void
   /** The second round: names the rows that those of `prefetch` refer to. */

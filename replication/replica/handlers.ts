@@ -61,8 +61,11 @@ export function serviceOf<
     }
     const handler =
       'type' in call
-        ? writeCall(replica, shape as Parser<Body>, (value: never, replayed) =>
-            call.reply(value, replayed, context),
+        ? writeCall(
+            replica,
+            shape as Parser<Body>,
+            (value: never, replayed) => call.reply(value, replayed, context),
+            (body) => call.callersWith?.(body as never),
           )
         : readCall(
             replica,

@@ -29,7 +29,11 @@ async function read(
   }
   const costlyReads = isCostly ? new CostlyReads() : undefined
   const method = readCall(context, z.object({}), find, costlyReads)
-  const answered = await method.answer({ context: { local } }, { deadline }, 'Read')
+  const answered = await method.answer(
+    { context: { local } },
+    { deadline, caller: () => 'buyers' },
+    'Read',
+  )
   return { events, bugs, error: answered.ok ? undefined : answered.error }
 }
 

@@ -12,6 +12,7 @@ import { isPassing } from '../../platform/postgres/errors.ts'
 import { traceQueries } from '../../platform/postgres/trace-queries.ts'
 import { type UnaryMethod, unary } from '../../platform/rpc/unary.ts'
 import { inSpan } from '../../platform/observability/traces.ts'
+import type { Role } from '../../platform/secrets/cluster-secret.ts'
 import type { Client, CostlyReads } from './costly-reads.ts'
 import type { ServiceContext } from './plan.ts'
 import {
@@ -28,15 +29,23 @@ export type ReadRequest = {
   readonly context?: ({ readonly local: boolean } & Partial<Client>) | null
 }
 
-/** `shape` turns the request into a command, and `reply` gets the command's value. */
+/**
+ * `shape` turns the request into a command, and `reply` gets the command's value. `callersWith`: as
+ * in declarations.ts.
+ */
 export function writeCall<Body extends { readonly type: string }, Value, Reply>(
   { log, groupTimeMs, databaseWatch, requestLog }: ServiceContext<Body>,
   shape: Parser<Body>,
   reply: (value: Value, replayed: boolean) => Reply,
+  callersWith?: (body: Body) => readonly Role[] | undefined,
 ): UnaryMethod<WriteRequest, Reply> {
   return unary(
-    async (message, { deadline }) => {
+    async (message, { deadline, caller }) => {
       const body = parseRequest(shape, message)
+      const callers = callersWith?.(body)
+      if (callers && !['operator', ...callers].includes(caller() ?? '')) {
+        throw new AppError('FORBIDDEN', { message: `Only the operator may give this ${body.type}` })
+      }
       const request = contextOfCommand(message.context, groupTimeMs())
       const result = await databaseWatch.answer(() => log.submit({ request, body }, deadline))
       const { value, replayed } = resultOf<Value>(result)

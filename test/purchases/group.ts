@@ -73,6 +73,7 @@ function methodsOf(service: RpcService): readonly Method[] {
           metadata: new Metadata(),
           getDeadline: () => Number.POSITIVE_INFINITY,
           getPath: () => method.path,
+          getAuthContext: () => ({ sslPeerCertificate: { subject: { CN: 'operator' } } }),
         }
         handler(arrived as unknown as Parameters<typeof handler>[0], (error, reply) => {
           if (error) reject(errorFromStatus(error as Parameters<typeof errorFromStatus>[0]))
