@@ -21,7 +21,7 @@ import { addVoteOperations } from './votes.ts'
 export function addBuyerOperations(api: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
   const options = { ...given, sellerName: sellerNames(given.groups.customers) }
   addAccountOperations(api, options, { body: buyerBody, schema: buyer })
-  addMyData(api, options)
+  addMyData(api, options, buyerBody)
   addSearch(api, options)
   addCatalogOperations(api, options)
   addCategories(api, options.config)

@@ -202,7 +202,7 @@ export function postageOf({ lines, total }: Purchase): Purchase['total'] {
 }
 
 /** It leaves out the screening, which is for the operator. */
-function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
+export function purchaseBody(purchase: Purchase): bodies.PurchaseBody {
   const { id, state, lines, total, cardLast4, authorizationId, failure, transitions } = purchase
   return {
     id,

@@ -56,7 +56,7 @@ export function addSales(api: Api, { groups: { products }, sessions }: SellerOpt
   )
 }
 
-function saleBody(sale: Sale__Output): SaleBody {
+export function saleBody(sale: Sale__Output): SaleBody {
   const { purchaseId, itemId, name, quantity, refunded, returned } = sale
   const price = moneyOf(sale.price)
   const soldAt = timeOf(sale.soldAtMs)

@@ -49,7 +49,7 @@ export function addCatalogue(api: Api, { groups, sessions, config }: SellerOptio
   )
 }
 
-function catalogueBody(item: Item__Output): CatalogueItem {
+export function catalogueBody(item: Item__Output): CatalogueItem {
   const { warehouse = item.quantity, countId } = item.stock ?? {}
   return { ...ownItemBody(item), version: item.version, warehouse, ...(countId && { countId }) }
 }
