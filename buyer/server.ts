@@ -10,6 +10,7 @@ import { loadConfigOrExit } from '../platform/config.ts'
 import { createRequestLog } from '../platform/observability/request-log.ts'
 import { createShopApp, openShopProcess, serveShop } from '../roles/server/process.ts'
 import { buyerConfig, invalidRulesNote } from './config.ts'
+import { eraseDeletedAccounts } from './deletion/loop.ts'
 import { createBoughtTogether } from './purchase/bought-together.ts'
 import { createBuy } from './purchase/buy.ts'
 import { createCheckout } from './purchase/checkout.ts'
@@ -86,6 +87,11 @@ const recovery = startRecovery({
     requestLog.of(requestId).info({ purchaseId: id, state }, 'a stalled purchase was settled'),
   onError: (error) => logger.error({ err: error }, 'stalled purchases cannot be listed'),
 })
+const turn = {
+  index: config.buyerServers.indexOf(shop.address),
+  servers: config.buyerServers.length,
+}
+void eraseDeletedAccounts(shop, turn, stopping.signal)
 
 const readiness: typeof shop.readiness = async () => {
   const { ready, checks } = await shop.readiness()

@@ -9,6 +9,7 @@ import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
 import { findingRules } from './rules/finding.ts'
 import { itemRules, searchRules } from './rules/items.ts'
+import { keyRules } from './rules/keys.ts'
 import { editRules, listingRules } from './rules/listings.ts'
 import { pictureRules, shelfRules } from './rules/pictures.ts'
 import { purchaseRules } from './rules/purchases.ts'
@@ -43,6 +44,7 @@ describe('finding things', () => findingRules(here))
 describe('the cart', () => cartRules(here))
 describe('a purchase', () => purchaseRules(here))
 describe('a repeated request', () => repeatRules(here))
+describe('the key of a server', () => keyRules(here))
 describe('a server that stops', () => stoppingRules(here))
 
 it('in the end, all replicas of a group hold the same rows', async () => {
