@@ -8,7 +8,7 @@ type Vote = 'up' | 'down'
 
 export function voteMethods(api: ApiClient) {
   return {
-    /** NOT_PURCHASED, ALREADY_VOTED, ITEM_NOT_FOUND. */
+    /** NOT_PURCHASED, ALREADY_VOTED, ITEM_NOT_FOUND, ACCOUNT_RESTRICTED. */
     giveFeedback: async (itemId: string, vote: Vote, options?: WriteOptions): Promise<ItemBody> =>
       api.call({
         method: 'post',

@@ -3,6 +3,8 @@ import type { Account__Output } from '../../db-customers/api.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { addAccountOperations } from '../../roles/server/accounts/operations.ts'
 import { addCategories } from '../../roles/server/categories.ts'
+import { addMarketplace } from '../../roles/server/marketplace.ts'
+import { withRestrictions } from '../../roles/server/restriction.ts'
 import { accountBody } from '../../roles/server/wire.ts'
 import { type BuyerBody, buyer } from '../api/bodies.ts'
 import { tierOf } from '../purchase/services.ts'
@@ -14,22 +16,26 @@ import { addMyData } from './my-data.ts'
 import type { BuyerOptions } from './options.ts'
 import { addBuyerOrders } from './orders.ts'
 import { addPurchaseOperations } from './purchases.ts'
+import { addReports } from './reports.ts'
 import { addSearch } from './search.ts'
 import { sellerNames } from './seller-names.ts'
 import { addVoteOperations } from './votes.ts'
 
-export function addBuyerOperations(api: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
+export function addBuyerOperations(bare: Api, given: Omit<BuyerOptions, 'sellerName'>): void {
+  const api = withRestrictions(bare, given.sessions, { giveFeedback: {} })
   const options = { ...given, sellerName: sellerNames(given.groups.customers) }
   addAccountOperations(api, options, { body: buyerBody, schema: buyer })
   addMyData(api, options, buyerBody)
   addSearch(api, options)
   addCatalogOperations(api, options)
-  addCategories(api, options.config)
+  addCategories(api, options.settings)
   addVoteOperations(api, options)
+  addReports(api, options)
   addCartOperations(api, options)
   addPurchaseOperations(api, options)
   addBuyerOrders(api, options)
   addAddresses(api, options)
+  addMarketplace(api, options)
   if (options.config.hasBookstoreDoor) addBookstoreCheckout(api, options)
 }
 

@@ -21,6 +21,14 @@ describe('buying', () => {
     expect([answer.status, answer.data.code]).toEqual([409, code])
   })
 
+  it('the refusal of a restricted account is final', async () => {
+    const openPurchase = () => Promise.reject(new AppError('ACCOUNT_RESTRICTED'))
+    const groups = fakeGroups({ ...session, openPurchase })
+    const { status, data } = await (await buyerServer(groups)).http.post('/v1/purchases', { card })
+    expect([status, data.code, data.retryable]).toEqual([403, 'ACCOUNT_RESTRICTED', false])
+    expect(groups.requestsOf('openPurchase')).toHaveLength(1)
+  })
+
   it.each<[string, object, string]>([
     ['a wrong digit', { number: '4242424242424241' }, 'card.number'],
     ['letters', { number: '4242x' }, 'card.number'],

@@ -68,6 +68,7 @@ function addBuy(api: Api, options: BuyerOptions): void {
         },
       },
       problems: [
+        'ACCOUNT_RESTRICTED',
         'CART_EMPTY',
         'CART_CHANGED',
         'ALREADY_BOUGHT',

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { AppError } from '../../common/errors.ts'
-import { fakeGroups } from '../../roles/testing/fake-groups.ts'
+import { account, fakeGroups, goodSession } from '../../roles/testing/fake-groups.ts'
 import { buyerServer, session } from '../testing/serve.ts'
 
 it.each([
@@ -13,3 +13,12 @@ it.each([
   const answer = await http.post('/v1/items/3-1/feedback', { vote: 'up' })
   expect([answer.status, answer.data.code]).toEqual([status, code])
 })
+
+it.each([{ standing: 'suspended' }, { deletion: 'waiting' }])(
+  'a buyer with %j cannot vote',
+  async (fields) => {
+    const { http } = await buyerServer(fakeGroups(goodSession(account(fields))))
+    const answer = await http.post('/v1/items/3-1/feedback', { vote: 'up' })
+    expect([answer.status, answer.data.code]).toEqual([403, 'ACCOUNT_RESTRICTED'])
+  },
+)

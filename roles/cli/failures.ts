@@ -84,6 +84,12 @@ export function hintFor(
       return `No account yet? ${typed('create-account NAME')}`
     case 'USERNAME_TAKEN':
       return `Is this your account? Log in: ${typed('login NAME')}`
+    case 'ACCOUNT_RESTRICTED':
+      return `See your account: ${typed('whoami')}`
+    case 'LINK_INVALID':
+      return 'Ask for a new mail, and use the link in the latest one.'
+    case 'PAGE_NOT_FOUND':
+      return `The pages of this marketplace: ${typed('about')}`
     case 'RATE_LIMITED':
     case 'OVERLOADED':
       return retryAfterSeconds === undefined ? undefined : `Try again in ${retryAfterSeconds} s.`
@@ -134,6 +140,9 @@ export function hintFor(
     case 'ROUTE_NOT_FOUND':
       if (/\/(orders|shipping|addresses|delivery)\b/.test(detail)) {
         return `This server has no orders yet, or it is not one for ${context.role}s. Try again after its upgrade.`
+      }
+      if (/\/(marketplace|reports)\b/.test(detail)) {
+        return 'This server runs an older Agora. Try again after its upgrade.'
       }
       return `Is this a server for ${context.role}s? Sellers and buyers have different ones.`
     case 'UNAVAILABLE':

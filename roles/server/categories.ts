@@ -2,13 +2,9 @@
 import { z } from 'zod'
 import type { Api } from '../../platform/http/api.ts'
 import { category } from '../api/bodies.ts'
-import type { ShopConfig } from '../config.ts'
+import { SETTINGS_READ_MS, type Settings } from './settings.ts'
 
-export function addCategories(
-  api: Api,
-  { categoryNames }: Pick<ShopConfig, 'categoryNames'>,
-): void {
-  const items = Object.entries(categoryNames).map(([id, name]) => ({ id: Number(id), name }))
+export function addCategories(api: Api, settings: Settings): void {
   api.operation(
     {
       method: 'get',
@@ -20,6 +16,11 @@ export function addCategories(
         200: { description: 'By number', schema: z.object({ items: z.array(category) }) },
       },
     },
-    async () => ({ body: { items } }),
+    async () => {
+      // It waits longer than a page: with old names, an import would sort items wrongly.
+      const { categoryNames } = await settings.current(SETTINGS_READ_MS)
+      const items = Object.entries(categoryNames).map(([id, name]) => ({ id: Number(id), name }))
+      return { body: { items } }
+    },
   )
 }

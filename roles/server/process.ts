@@ -26,6 +26,7 @@ import { createPasswords, type Passwords } from './accounts/passwords.ts'
 import type { Groups, ProductGroup } from './groups.ts'
 import { groupsReadiness } from './readiness.ts'
 import { createSessions, type Sessions } from './sessions.ts'
+import { createSettings, type Settings } from './settings.ts'
 import { createSite, type Site, type SiteConfig } from './site/site.ts'
 import { requireStoredDecimals } from './stored-decimals.ts'
 
@@ -61,6 +62,7 @@ export type RoleOptions<Config extends ShopConfig = ShopConfig> = {
   readonly groups: Groups
   readonly sessions: Sessions
   readonly passwords: Passwords
+  readonly settings: Settings
   readonly config: Config
 }
 
@@ -112,6 +114,7 @@ export async function openShopProcess(
   const customers = createCustomersClient({ members: config.customerDbs, ...shared })
   const connected = connectToProductGroups({ groups: config.productGroups, ...shared })
   const { all: products, each: productGroups, feed } = connected
+  const settings = createSettings(customers, config)
   return {
     role,
     name,
@@ -122,9 +125,10 @@ export async function openShopProcess(
     groups: { customers, products },
     sessions: createSessions(customers, role === 'seller' ? 'SELLER' : 'BUYER'),
     passwords: await createPasswords(config.argon2),
+    settings,
     productGroups,
     feed,
-    site: createSite(role, servers, { config, products }),
+    site: createSite(role, servers, { config, customers, products, settings }),
     readiness: groupsReadiness(customers, productGroups, config),
     reasonsKey: () => reasonsKeyOf(config.clusterSecret),
     closeGroups() {

@@ -7,6 +7,7 @@ import type { RequestDeadline } from '../../common/deadline.ts'
 import { type Idempotency, idempotencyOf } from '../../platform/http/idempotency.ts'
 import { type WriteContext, writeContext, writeOnce } from './groups.ts'
 import type { RoleOptions } from './process.ts'
+import type { Session, Sessions } from './sessions.ts'
 
 /** The input of any operation will do. */
 export type Call = { readonly request: Request; readonly deadline: RequestDeadline }
@@ -18,6 +19,15 @@ export function keyOf(
   { sessions, config }: RoleOptions,
 ): Idempotency {
   return idempotencyOf(request, { role: sessions.role, accountScope, secret: config.clusterSecret })
+}
+
+const checked = new WeakMap<Request, Promise<Session>>()
+
+/** Checks the session once for a request, however many ask for it. */
+export function sessionOf({ request, deadline }: Call, sessions: Sessions): Promise<Session> {
+  const session = checked.get(request) ?? sessions.check(request, deadline)
+  checked.set(request, session)
+  return session
 }
 
 export type BegunWrite = {
@@ -32,12 +42,12 @@ export type BegunWrite = {
  * request id, so it must never change: a repeat after an upgrade would have a second effect.
  */
 export async function beginWrite(
-  { request, deadline }: Call,
+  call: Call,
   options: RoleOptions,
   step: string,
 ): Promise<BegunWrite> {
-  const { account } = await options.sessions.check(request, deadline)
-  const idempotency = keyOf(request, account.id, options)
+  const { account } = await sessionOf(call, options.sessions)
+  const idempotency = keyOf(call.request, account.id, options)
   return { accountId: account.id, context: writeContext(idempotency, step), idempotency }
 }
 

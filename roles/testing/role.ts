@@ -9,6 +9,7 @@ import { createPasswords } from '../server/accounts/passwords.ts'
 import type { Groups } from '../server/groups.ts'
 import type { RoleOptions } from '../server/process.ts'
 import { createSessions, type Role } from '../server/sessions.ts'
+import { createSettings } from '../server/settings.ts'
 import { accountBody } from '../server/wire.ts'
 import { type Served, serve } from './serve.ts'
 
@@ -37,7 +38,8 @@ export function roleOptions<Config extends ShopConfig>(
   groups: Groups,
   config: Config,
 ): RoleOptions<Config> {
-  return { groups, config, passwords, sessions: createSessions(groups.customers, role) }
+  const sessions = createSessions(groups.customers, role)
+  return { groups, config, passwords, sessions, settings: createSettings(groups.customers, config) }
 }
 
 /** Like serve(), until the test ends. */

@@ -6,6 +6,8 @@ import type { Api } from '../../platform/http/api.ts'
 import { account } from '../../roles/api/bodies.ts'
 import { addAccountOperations } from '../../roles/server/accounts/operations.ts'
 import { addCategories } from '../../roles/server/categories.ts'
+import { addMarketplace } from '../../roles/server/marketplace.ts'
+import { withRestrictions } from '../../roles/server/restriction.ts'
 import { accountBody } from '../../roles/server/wire.ts'
 import { addChanges } from './changes/operations.ts'
 import { addBatches } from './items/batch.ts'
@@ -13,13 +15,15 @@ import { addCatalogue } from './items/catalogue.ts'
 import { addEdits } from './items/edits.ts'
 import { addItems } from './items/operations.ts'
 import { addMyData } from './my-data.ts'
+import { offering } from './offering.ts'
 import type { SellerOptions } from './options.ts'
 import { addSellerOrders } from './orders.ts'
 import { addRefunds, addSales } from './sales.ts'
 import { addShipping } from './shipping.ts'
 import { addStores } from './stores/operations.ts'
 
-export function addSellerOperations(api: Api, options: SellerOptions): void {
+export function addSellerOperations(bare: Api, options: SellerOptions): void {
+  const api = withRestrictions(bare, options.sessions, offering)
   addAccountOperations(api, options, { body: accountBody, schema: account })
   addMyData(api, options)
   addItems(api, options)
@@ -27,10 +31,11 @@ export function addSellerOperations(api: Api, options: SellerOptions): void {
   addEdits(api, options)
   addSales(api, options)
   addCatalogue(api, options)
-  addCategories(api, options.config)
+  addCategories(api, options.settings)
   addRefunds(api, options)
   addSellerOrders(api, options)
   addShipping(api, options)
   addStores(api, options)
   addChanges(api, options)
+  addMarketplace(api, options)
 }

@@ -85,7 +85,10 @@ async function tooOld(_request: unknown, { deadline }: { deadline: Deadline }): 
 const answering = (reply: object) => async () => reply as never
 
 /** The purchase is never opened, so each order ends as rejected. */
-function groupsWith(setDelivery: Customers['setDelivery']): Groups {
+function groupsWith(
+  setDelivery: Customers['setDelivery'],
+  refusal = new AppError('UNAUTHENTICATED'),
+): Groups {
   return fakeGroups(
     {
       getPurchase: refusing(new AppError('PURCHASE_NOT_FOUND')),
@@ -96,7 +99,7 @@ function groupsWith(setDelivery: Customers['setDelivery']): Groups {
       getAddresses: answering({ addresses: [] }),
       setDelivery,
       addToCart: answering({ delivery: null }),
-      openPurchase: refusing(new AppError('UNAUTHENTICATED')),
+      openPurchase: refusing(refusal),
     },
     { search: answering({ items: [item()] }), quoteDelivery: tooOld },
   )
@@ -139,6 +142,14 @@ it.each([
     order,
   )
   expect([inLine, groups.requestsOf('createAccount')]).toMatchObject([[tier], [{ tier }]])
+})
+
+it('the order of a suspended guest is rejected', async () => {
+  const { post } = await door(groupsWith(tooOld, new AppError('ACCOUNT_RESTRICTED')))
+  expect(await post(order)).toMatchObject({
+    status: 200,
+    body: { status: 'Order Rejected', reason: 'We cannot take orders from you.' },
+  })
 })
 
 it('suggests no title that a page would take for HTML', async () => {

@@ -37,7 +37,7 @@ export function addBookstoreCheckout(api: Api, options: BuyerOptions): void {
       summary: 'Find items by their names and buy them as a guest, in one call',
       description:
         'The JSON may be sent as text/plain, and unknown fields are ignored. The total includes ' +
-        "the sellers' postage.",
+        "the sellers' postage. If the operator has suspended the guest, the order is rejected.",
       idempotent: true,
       lenient: true,
       body: order,
@@ -88,6 +88,8 @@ async function checkOut(call: Call): Promise<BookAnswer> {
     return purchase.failure ? rejected(purchase.failure.message) : answerAbout(purchase)
   } catch (error) {
     if (error instanceof Rejection) return rejected(error.message)
+    // A guest has no account page, to which the usual message points.
+    if (hasCode(error, ['ACCOUNT_RESTRICTED'])) return rejected('We cannot take orders from you.')
     throw error
   }
 }

@@ -1,11 +1,13 @@
-/** What a server has for browsers: the shop or the seller's desk, and the pictures of items. */
+/** What a server has for browsers: the shop or the seller's desk, pictures and the logo. */
 import type { Express, Request } from 'express'
 import { formatHostPort, type HostPort } from '../../../common/host-port.ts'
-import { DEFAULT_SHOP_NAME } from '../../../common/office/settings.ts'
-import { servePages } from '../../../platform/http/pages/pages.ts'
+import type { Head } from '../../../platform/http/pages/head.ts'
+import { type Page, servePages } from '../../../platform/http/pages/pages.ts'
 import type { ShopConfig } from '../../config.ts'
-import type { Products } from '../groups.ts'
+import type { Groups } from '../groups.ts'
+import type { Settings } from '../settings.ts'
 import { itemHead, itemPagePath } from './item-head.ts'
+import { serveLogo } from './logo.ts'
 import { servePictures } from './pictures.ts'
 import type { SiteSettings } from '../../api/site-settings.ts'
 
@@ -17,46 +19,57 @@ export type Site = {
   serve(app: Express): void
 }
 
+type SiteOptions = Groups & {
+  readonly config: ShopConfig & SiteConfig
+  readonly settings: Settings
+}
+
 export function createSite(
   role: 'seller' | 'buyer',
   servers: readonly HostPort[],
-  { config, products }: { readonly config: ShopConfig & SiteConfig; readonly products: Products },
+  { config, customers, products, settings }: SiteOptions,
 ): Site {
-  const { currency, currencyDecimals, categoryNames, itemLimits, marketplaceName, tls } = config
+  const { currency, currencyDecimals, itemLimits, marketplaceName, tls } = config
   const scheme = tls === undefined ? 'http' : 'https'
   const own = servers.map((address) => new URL(`${scheme}://${formatHostPort(address)}`).origin)
   const byName = own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))
   const addressLists = [config.siteUrls[role], own, byName]
-  const pageFor = (request: Request) => {
+  const origins = addressLists.flat()
+  const pageFor = async (request: Request): Promise<Page> => {
+    const [{ categoryNames, ...brand }, item] = await Promise.all([
+      settings.current(),
+      role === 'buyer'
+        ? itemHead(request, originOf(request, origins), products, currencyDecimals)
+        : undefined,
+    ])
     const otherServers = othersThan(request.get('Host') ?? '', addressLists)
-    const settings: SiteSettings = {
+    const told: SiteSettings = {
       otherServers,
-      brand: { name: DEFAULT_SHOP_NAME, pages: [] },
+      brand,
       currency,
       currencyDecimals,
       categoryNames,
       itemLimits,
       marketplaceName,
     }
-    return { settings, otherOrigins: otherServers }
+    const head = { ...(item?.head ?? usualHead(role, brand.name)), siteName: brand.name }
+    return { settings: told, otherOrigins: otherServers, head, status: item?.status ?? 200 }
   }
-  const shopPageFor = async (request: Request) => ({
-    ...pageFor(request),
-    ...(await itemHead(
-      request,
-      originOf(request, addressLists.flat()),
-      products,
-      currencyDecimals,
-    )),
-  })
   return {
-    origins: addressLists.flat(),
+    origins,
     serve(app) {
       servePictures(app, products)
-      if (role === 'buyer') servePages(app, 'shop', shopPageFor, itemPagePath)
+      serveLogo(app, customers)
+      if (role === 'buyer') servePages(app, 'shop', pageFor, itemPagePath)
       else servePages(app, 'desk', pageFor)
     },
   }
+}
+
+function usualHead(role: 'seller' | 'buyer', name: string): Head {
+  return role === 'buyer'
+    ? { description: `Find and buy what the sellers on ${name} offer.` }
+    : { title: "Seller's desk", description: `Your orders, items and sales on ${name}.` }
 }
 
 /** By which the client has come. A known one has the right scheme even behind a proxy. */

@@ -5,6 +5,7 @@ import { Readable } from 'node:stream'
 import { type Command, CommanderError, InvalidArgumentError, Option } from 'commander'
 import { progress } from '../../../platform/terminal/progress.ts'
 import { piecesOfFile } from '../../../platform/text-file.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
 import { UsageError } from '../../../roles/cli/failures.ts'
 import { say } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
@@ -115,6 +116,9 @@ async function importFile(path: string, flags: Flags, context: Context): Promise
     else await during(() => `Importing: ${done()}`, run.send.bind(run, client))
     if (flags.pictures) await loadPictures(path, { plan, run, own }, flags, client)
   } catch (error) {
+    // Neither a better file nor another try would help.
+    const isRestricted = error instanceof ApiProblem && error.code === 'ACCOUNT_RESTRICTED'
+    if (isRestricted && run.sent === 0) throw error
     sayProblems(path, run.outcome)
     const where = run.outcome.pictures ? 'at the pictures' : `after ${done()}`
     say(`Stopped ${where}. To go on, import the file again.`)

@@ -1,0 +1,40 @@
+import { expect, it } from 'vitest'
+import { AppError } from '../../common/errors.ts'
+import { shopConfig } from '../config.ts'
+import { fakeGroups, goneGroups } from '../testing/fake-groups.ts'
+import { roleOptions, serveInTest, testConfig } from '../testing/role.ts'
+import { badFields, type Served } from '../testing/serve.ts'
+import { addCategories } from './categories.ts'
+import type { Groups } from './groups.ts'
+import { addMarketplace } from './marketplace.ts'
+
+function server(groups: Groups): Promise<Served> {
+  const options = roleOptions('BUYER', groups, testConfig(shopConfig, { CATEGORY_NAMES: '1=Tea' }))
+  return serveInTest('buyer', options.config, (api) => {
+    addMarketplace(api, options)
+    addCategories(api, options.settings)
+  })
+}
+
+it('while the customers group is down, name and categories are the defaults', async () => {
+  const { http } = await server(goneGroups())
+  expect((await http.get('/v1/marketplace')).data).toEqual({ name: 'Agora', pages: [] })
+  expect((await http.get('/v1/categories')).data.items).toEqual([
+    { id: 0, name: 'Other' },
+    { id: 1, name: 'Tea' },
+  ])
+  // It may well have the page.
+  expect((await http.get('/v1/marketplace/pages/terms')).data.code).toBe('UNAVAILABLE')
+})
+
+it('a group that awaits its upgrade has no pages', async () => {
+  const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
+  const { http } = await server(fakeGroups({ getLegalPage: () => Promise.reject(tooOld) }))
+  const { status, data } = await http.get('/v1/marketplace/pages/terms')
+  expect([status, data.code]).toEqual([404, 'PAGE_NOT_FOUND'])
+})
+
+it('what cannot be the name of a page is refused', async () => {
+  const { http } = await server(fakeGroups())
+  expect(badFields((await http.get('/v1/marketplace/pages/Terms%20!')).data)).toEqual(['slug'])
+})

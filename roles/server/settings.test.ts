@@ -1,0 +1,75 @@
+import { expect, it, vi } from 'vitest'
+import { AppError } from '../../common/errors.ts'
+import type { Settings__Output } from '../../db-customers/api.ts'
+import type { Customers } from './groups.ts'
+import { createSettings } from './settings.ts'
+
+const categoryNames = { 0: 'Other', 1: 'Books' }
+const defaults = { name: 'Agora', pages: [], categoryNames }
+const unset: Settings__Output = {
+  ...{ name: '', colour: '', logoHash: '' },
+  ...{ categories: [], pages: [], sellersNeedApproval: false },
+}
+
+function cache() {
+  const clock = { nowMs: 0 }
+  const getSettings = vi.fn<Customers['getSettings']>().mockResolvedValue(unset)
+  const { current } = createSettings({ getSettings }, { categoryNames }, () => clock.nowMs)
+  return { clock, getSettings, current }
+}
+
+it('whatever the operator has not set has its default', async () => {
+  expect(await cache().current()).toEqual(defaults)
+})
+
+it('the operator’s categories replace those of the configuration', async () => {
+  const { getSettings, current } = cache()
+  getSettings.mockResolvedValue({
+    ...{ ...unset, name: 'Souk', colour: '#0b6e4f', logoHash: 'ab' },
+    categories: [{ id: 9, name: 'Spices' }],
+    pages: [{ slug: 'terms', title: 'Terms', text: '' }],
+  })
+  expect(await current()).toEqual({
+    ...{ name: 'Souk', colour: '#0b6e4f', logo: '/logos/ab' },
+    categoryNames: { 0: 'Other', 9: 'Spices' },
+    pages: [{ slug: 'terms', title: 'Terms' }],
+  })
+})
+
+it('they are read only on demand, and once in two seconds', async () => {
+  const { clock, getSettings, current } = cache()
+  expect(getSettings).not.toHaveBeenCalled()
+  await Promise.all([current(), current()])
+  getSettings.mockResolvedValue({ ...unset, name: 'Souk' })
+  clock.nowMs = 1_999
+  expect((await current()).name).toBe('Agora')
+  clock.nowMs = 2_000
+  expect((await current()).name).toBe('Souk')
+  expect(getSettings).toHaveBeenCalledTimes(2)
+})
+
+it('a group that fails leaves the last ones, and is asked again after a pause', async () => {
+  const { clock, getSettings, current } = cache()
+  getSettings.mockRejectedValue(new AppError('UNAVAILABLE'))
+  expect(await current()).toEqual(defaults)
+  expect(getSettings.mock.calls[0]?.[1].deadline.waitsForUpgrade).toBe(false)
+  getSettings.mockResolvedValueOnce({ ...unset, name: 'Souk' })
+  expect(await current()).toEqual(defaults)
+  for (const nowMs of [2_000, 4_000]) {
+    clock.nowMs = nowMs
+    expect((await current()).name).toBe('Souk')
+  }
+  expect(getSettings).toHaveBeenCalledTimes(3)
+})
+
+it('nobody waits for a slow group, and its late answer counts', async () => {
+  const { clock, getSettings, current } = cache()
+  let answer = (_: Settings__Output): void => undefined
+  getSettings.mockReturnValue(new Promise((resolve) => (answer = resolve)))
+  expect(await current(1)).toEqual(defaults)
+  clock.nowMs = 60_000
+  expect(await current(60_000)).toEqual(defaults)
+  answer({ ...unset, name: 'Souk' })
+  expect((await current(120_000)).name).toBe('Souk')
+  expect(getSettings).toHaveBeenCalledTimes(1)
+})

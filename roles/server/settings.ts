@@ -1,0 +1,89 @@
+/**
+ * What the operator has set about the marketplace, as a server knows it. It is read when somebody
+ * asks, and kept for a moment. So a change needs no restart, and an idle server causes no traffic.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { unlessTooOld } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { DEFAULT_CATEGORY } from '../../common/listings.ts'
+import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
+import type { Settings__Output } from '../../db-customers/api.ts'
+import type { MarketplaceBody } from '../api/marketplace-bodies.ts'
+import type { ShopConfig } from '../config.ts'
+import type { Customers } from './groups.ts'
+
+/** With the defaults filled in. `name` is not MARKETPLACE_NAME, by which partners know us. */
+export type CurrentSettings = MarketplaceBody & {
+  /** By number. A category may have none. */
+  readonly categoryNames: Readonly<Record<number, string>>
+}
+
+export type Settings = {
+  /**
+   * At most two seconds old. If the customers group is down, too old, or has not answered within
+   * `waitMs` of being asked, they are the last ones known, or else the defaults.
+   */
+  current(waitMs?: number): Promise<CurrentSettings>
+}
+
+/** Also the pause after a read that has failed. */
+const KEEP_MS = 2_000
+export const SETTINGS_READ_MS = 2_000
+/** A page with an old name is better than a late one. */
+const USUAL_WAIT_MS = 500
+
+/** A logo is named by the SHA-256 of its bytes, so what is at this path never changes. */
+export const logoPath = (hash: string): string => `/logos/${hash}`
+
+export function createSettings(
+  customers: Pick<Customers, 'getSettings'>,
+  config: Pick<ShopConfig, 'categoryNames'>,
+  steadyMs: () => number = () => performance.now(),
+): Settings {
+  let known: CurrentSettings = {
+    name: DEFAULT_SHOP_NAME,
+    pages: [],
+    categoryNames: config.categoryNames,
+  }
+  let keptUntilMs = Number.NEGATIVE_INFINITY
+  /** All who ask meanwhile share it. */
+  let reading: { readonly sinceMs: number; readonly ended: Promise<void> } | undefined
+
+  async function read(): Promise<void> {
+    const deadline = unlessTooOld({ atUnixMs: Date.now() + SETTINGS_READ_MS })
+    try {
+      known = withDefaults(await customers.getSettings({ context: {} }, { deadline }), config)
+    } catch (error) {
+      if (!(error instanceof AppError)) throw error
+    }
+  }
+  const endReading = (): void => {
+    keptUntilMs = steadyMs() + KEEP_MS
+    reading = undefined
+  }
+  return {
+    async current(waitMs = USUAL_WAIT_MS) {
+      const nowMs = steadyMs()
+      if (nowMs < keptUntilMs) return known
+      reading ??= { sinceMs: nowMs, ended: read().finally(endReading) }
+      const leftMs = Math.max(0, waitMs - (nowMs - reading.sinceMs))
+      await Promise.race([reading.ended, sleep(leftMs, undefined, { ref: false })])
+      return known
+    },
+  }
+}
+
+function withDefaults(
+  { name, colour, logoHash, pages, categories }: Settings__Output,
+  config: Pick<ShopConfig, 'categoryNames'>,
+): CurrentSettings {
+  const named = Object.fromEntries(categories.map(({ id, name }) => [id, name]))
+  return {
+    name: name || DEFAULT_SHOP_NAME,
+    ...(colour && { colour }),
+    ...(logoHash && { logo: logoPath(logoHash) }),
+    pages: pages.map(({ slug, title }) => ({ slug, title })),
+    categoryNames:
+      categories.length === 0 ? config.categoryNames : { [DEFAULT_CATEGORY]: 'Other', ...named },
+  }
+}

@@ -1,0 +1,20 @@
+/**
+ * The operations that offer goods. A seller who is suspended, not approved yet, or being deleted
+ * cannot use them, but can still read, remove items, and finish orders.
+ */
+import type { Restrictions } from '../../roles/server/restriction.ts'
+
+export const offering: Restrictions = {
+  createItem: {},
+  createItems: {},
+  changePrice: {},
+  editItems: {},
+  changeUnits: {},
+  setPicture: {},
+  addPicture: {},
+  removePicture: {},
+  // An item can only be removed once its stores have none of it.
+  setStock: { unless: (_, body) => !(body as { readonly online?: number }).online },
+  // New sellers can get ready while they wait.
+  setShipping: { unless: ({ standing, deletion }) => standing === 'unapproved' && deletion === '' },
+}
