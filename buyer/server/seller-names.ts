@@ -1,4 +1,4 @@
-/** The names of sellers, for carts and orders. They never change, so each is read once. */
+/** The names of sellers, for carts and orders. Each is kept for a short while. */
 import type { Deadline } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
 import { HOUSE_SELLER } from '../../common/ids.ts'
@@ -11,16 +11,25 @@ type Seller = { readonly sellerId: number; readonly soldBy?: string | undefined 
 export type SellerName = (seller: Seller, deadline: Deadline) => Promise<string>
 
 const NAMES_MAX = 10_000
+/** A name changes only when its account is deleted. Then no server may go on showing it. */
+const KEEP_MS = 30_000
 
-export function sellerNames(customers: Customers): SellerName {
-  const names = new LruMap<number, string>(NAMES_MAX)
+export function sellerNames(
+  customers: Customers,
+  steadyMs: () => number = () => performance.now(),
+): SellerName {
+  const names = new LruMap<number, { readonly name: string; readonly untilMs: number }>(NAMES_MAX)
+  const kept = (id: number): string | undefined => {
+    const found = names.get(id)
+    return found && steadyMs() < found.untilMs ? found.name : undefined
+  }
   const read = async (id: number, deadline: Deadline): Promise<string | undefined> => {
     try {
       const { account } = await customers.getAccount(
         { context: {}, role: 'SELLER', id },
         { deadline },
       )
-      if (account !== null) names.set(id, account.name)
+      if (account !== null) names.set(id, { name: account.name, untilMs: steadyMs() + KEEP_MS })
       return account?.name
     } catch (error) {
       if (error instanceof AppError) return undefined
@@ -30,6 +39,6 @@ export function sellerNames(customers: Customers): SellerName {
   return async ({ sellerId, soldBy }, deadline) => {
     if (soldBy) return soldBy
     if (sellerId === HOUSE_SELLER) return 'The marketplace'
-    return (names.get(sellerId) ?? (await read(sellerId, deadline))) || `Seller ${sellerId}`
+    return (kept(sellerId) ?? (await read(sellerId, deadline))) || `Seller ${sellerId}`
   }
 }
