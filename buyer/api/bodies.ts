@@ -87,6 +87,9 @@ const cartProblem = z
       description:
         "It is not about the item, but about the delivery or the postage of its seller's lines.",
     }),
+    withdrawn: z.literal(true).optional().meta({
+      description: 'With SOLD_OUT: the item was taken off sale. Remove its line to buy the rest.',
+    }),
     renamed: z
       .literal(true)
       .optional()

@@ -168,6 +168,9 @@ export function printCart(context: Context, cart: CartBody): void {
     say(`To see the postage, say where it goes: ${asTyped(context, 'deliver')}`)
   }
   sayProblems(cart)
+  for (const { itemId } of cart.problems.filter(({ withdrawn }) => withdrawn)) {
+    say(`To take it out: ${asTyped(context, `remove ${itemId}`)}`)
+  }
   if (needsAccepting(cart)) {
     say(`To buy this cart, first accept what has changed: ${asTyped(context, 'accept-prices')}`)
   }

@@ -172,6 +172,9 @@ function requireBuyable(cart: CartBody, asks: boolean): void {
   if (cart.problems.some(({ code }) => code === 'UNDELIVERABLE')) {
     refuse('UNDELIVERABLE', 'Not all of the cart can be delivered.')
   }
+  if (asks && cart.problems.some(({ withdrawn }) => withdrawn)) {
+    refuse('OUT_OF_STOCK', 'An item of the cart is no longer for sale.')
+  }
   if (cart.problems.some(({ renamed }) => renamed)) {
     refuse('PRICE_CHANGED', 'An item has changed since it went into the cart.')
   }

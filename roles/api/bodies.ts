@@ -129,6 +129,19 @@ const details = forEachDetail((_, { about, example, isLong, isPrivate }) => {
     .meta({ description: notes.flat().join(' '), examples: [example] })
 })
 
+const hidden = z
+  .object({
+    by: z.enum(['item', 'seller']).meta({
+      description: '`item`: the operator has hidden this item. `seller`: all of its seller.',
+    }),
+    reason: z.string().meta({
+      description:
+        "The operator's words. Empty for `seller`, in changes, and in the answer to a write.",
+    }),
+  })
+  .optional()
+  .meta({ description: `Only if buyers can neither find nor buy it. ${forSeller}` })
+
 export const item = z
   .object({
     id: itemId,
@@ -161,15 +174,7 @@ export const item = z
       .string()
       .optional()
       .meta({ description: forSeller, examples: ['red-shoe'] }),
-    hidden: z
-      .object({
-        by: z.enum(['item', 'seller']).meta({
-          description: '`item`: the operator has hidden this item. `seller`: all of its seller.',
-        }),
-        reason: z.string().meta({ description: "The operator's words. It may be empty." }),
-      })
-      .optional()
-      .meta({ description: `Only if buyers can neither find nor buy it. ${forSeller}` }),
+    hidden,
     listing: z
       .object({
         id: z.string().meta({ examples: ['17'] }),
@@ -179,7 +184,7 @@ export const item = z
       .meta({ description: 'Only for a variant, and so are `options` and `variants`.' }),
     options: options.optional(),
     variants: z
-      .array(z.object({ id: itemId, options, price: money, quantity: count }))
+      .array(z.object({ id: itemId, options, price: money, quantity: count, hidden }))
       .optional()
       .meta({ description: 'All items of its listing. Only from GET /v1/items/{id}.' }),
   })

@@ -8,7 +8,7 @@ import { formatTable } from '../../platform/terminal/table.ts'
 import type { ItemBody } from '../api/bodies.ts'
 import { categoryText } from './categories.ts'
 import type { CliContext } from './context.ts'
-import { sellerText, votesText } from './items.ts'
+import { hiddenText, sellerText, votesText } from './items.ts'
 import {
   describeFields,
   moneyColumn,
@@ -44,10 +44,11 @@ export function variantsTable(variants: readonly Variant[], context: CliContext)
 }
 
 function fieldsOf(item: ItemBody, category: string, { role, currencyDecimals }: CliContext) {
-  const { options = [], sku } = item
+  const { options = [], sku, hidden } = item
   return {
     item: item.id,
     name: item.name,
+    ...(hidden && { hidden: hiddenText(hidden) }),
     ...(options.length > 0 && { options: options.map(optionText) }),
     ...(role === 'buyer' && { seller: sellerText(item) }),
     category,

@@ -38,6 +38,12 @@ export function sellerText({ sellerId, soldBy, unreachable }: ItemBody): string 
   return unreachable ? `${soldBy} (unreachable)` : (soldBy ?? String(sellerId))
 }
 
+/** Why buyers can neither find nor buy an item. */
+export function hiddenText({ by, reason }: NonNullable<ItemBody['hidden']>): string {
+  const who = by === 'item' ? 'by the marketplace' : 'with all items of this account'
+  return reason === '' ? who : `${who}: ${reason}`
+}
+
 export function votesText({ up, down }: { readonly up: number; readonly down: number }): string {
   return `+${up} -${down}`
 }

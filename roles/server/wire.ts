@@ -13,7 +13,7 @@ import type {
   ListedSession__Output,
   Refund__Output,
 } from '../../db-customers/api.ts'
-import type { Item__Output, SellerRating__Output } from '../../db-products/api.ts'
+import type { Item__Output, SellerRating__Output, Variant__Output } from '../../db-products/api.ts'
 import type {
   AccountBody,
   ItemBody,
@@ -89,10 +89,19 @@ export function itemBody(item: Item__Output): ItemBody {
       listing: { id: String(listing.id), name: listing.name },
       options: listing.options,
     }),
-    ...(variants.length > 0 && {
-      variants: variants.map((variant) => ({ ...variant, price: moneyOf(variant.price) })),
-    }),
+    ...(variants.length > 0 && { variants: variants.map(variantBody) }),
   }
+}
+
+function variantBody(variant: Variant__Output): NonNullable<ItemBody['variants']>[number] {
+  const { id, options, price, quantity } = variant
+  return { id, options, price: moneyOf(price), quantity, ...hiddenIn(variant) }
+}
+
+/** The products group tells it only to the seller and the office. */
+function hiddenIn({ hidden }: Pick<Item__Output, 'hidden'>): Pick<ItemBody, 'hidden'> {
+  if (!hidden) return {}
+  return { hidden: { by: hidden.by === 'item' ? 'item' : 'seller', reason: hidden.reason } }
 }
 
 /** As its seller sees it. */
@@ -103,6 +112,7 @@ export function ownItemBody(item: Item__Output): ItemBody {
     ...detailsIn(item.details),
     ...(sku && { sku }),
     ...(listing && { handle: listing.handle }),
+    ...hiddenIn(item),
   }
 }
 

@@ -51,6 +51,17 @@ describe('the cart', () => {
     ])
   })
 
+  it('says of an item that was taken off sale only that', async () => {
+    const items = [item({ quantity: 0, isRemoved: true, renames: 1 })]
+    const getItems = async () => ({ items, nextCursor: '', counts: [] })
+    const getCart = async () => cart([line('3-1', 1, 5)])
+    const { http } = await buyerServer(fakeGroups({ ...session, getCart }, { getItems }))
+    const message = 'Red shoe is no longer for sale.'
+    expect((await http.get('/v1/cart')).data.problems).toEqual([
+      { itemId: '3-1', code: 'SOLD_OUT', withdrawn: true, message },
+    ])
+  })
+
   it.each([
     ['get', '/v1/cart'],
     ['post', '/v1/cart/prices'],

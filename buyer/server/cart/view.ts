@@ -31,6 +31,11 @@ export function cartBody(cart: CartReply__Output, facts: CartFacts, config: Curr
   }
   const lineProblems = (line: CartLine): CartProblem[] => {
     const item = items.get(line.itemId)
+    if (item?.isRemoved) {
+      // It has the code of a sold-out item, which older clients know how to deal with.
+      const message = `${item.name} is no longer for sale.`
+      return [{ itemId: line.itemId, code: 'SOLD_OUT', withdrawn: true, message }]
+    }
     const isUnreachable = item?.isUnreachable ?? true
     return [
       ...problemsOf(lineBody(line, items), isUnreachable, currencyDecimals),

@@ -45,6 +45,38 @@ describe('items', () => {
     expect((await run('items')).said).toMatch(shown)
   })
 
+  it('says which are hidden, and why', async () => {
+    const forged = { ...mug, hidden: { by: 'item', reason: 'A forgery.' } }
+    const others = ['2-2', '2-3'].map((id) => ({
+      ...mug,
+      id,
+      hidden: { by: 'seller', reason: '' },
+    }))
+    const items = [forged, ...others, { ...mug, id: '2-4' }]
+    const { run } = await seller({ ...having(forged), 'GET /v1/items': { items, next: null } })
+    expect((await run('items')).said.split('\n').slice(-3)).toEqual([
+      '! 2-1 is hidden by the marketplace: A forgery.',
+      '! 2-2, 2-3 are hidden with all items of this account',
+      '',
+    ])
+    expect((await run('item 2-1')).said).toMatch(/\nhidden +by the marketplace: A forgery\.\n/)
+  })
+
+  it('an import by a restricted account stops with the reason', async () => {
+    const detail = 'The marketplace has yet to approve this account'
+    const { run, folder } = await seller({
+      ...categories,
+      'GET /v1/item-limits': { itemNameMax: 200, keywordsMax: 20, keywordLengthMax: 40 },
+      'GET /v1/catalogue': { items: [], next: null },
+      'POST /v1/items/batch': { status: 403, code: 'ACCOUNT_RESTRICTED', detail },
+    })
+    const file = join(folder, 'items.csv')
+    writeFileSync(file, 'name,price\nMug,12\nCup,dear\n')
+    const { code, said } = await run(`import ${file}`)
+    expect(said).toBe(`ACCOUNT_RESTRICTED: ${detail}\nSee your account: ./agora seller whoami\n`)
+    expect(code).not.toBe(0)
+  })
+
   it('one item has its SKU and its barcode', async () => {
     const { run } = await seller(having({ ...mug, sku: 'MUG-1', barcode: '400638' }))
     expect((await run('item 2-1')).said).toMatch(/\nsku +MUG-1\nbarcode +400638\n$/)

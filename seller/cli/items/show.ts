@@ -1,10 +1,12 @@
 /** The commands that show a seller's items. */
 import { type Command, Option } from 'commander'
+import { groupBy } from '../../../common/group-by.ts'
+import { oneLine } from '../../../platform/terminal/style.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { printItem } from '../../../roles/cli/item-page.ts'
-import { itemColumns } from '../../../roles/cli/items.ts'
+import { hiddenText, itemColumns } from '../../../roles/cli/items.ts'
 import { limitOption } from '../../../roles/cli/lists.ts'
-import { type PrintPage, pagePrinter, type ShownColumn } from '../../../roles/cli/output.ts'
+import { type PrintPage, pagePrinter, say, type ShownColumn } from '../../../roles/cli/output.ts'
 import { examples } from '../../../roles/cli/program.ts'
 import type { Context } from './flags.ts'
 
@@ -46,4 +48,14 @@ export function addShowCommands(program: Command, context: () => Context): void 
 export const printItems: PrintPage<ItemBody> = (context, page, whenEmpty) => {
   const hasSkus = page.items.some(({ sku }) => sku !== undefined)
   pagePrinter(hasSkus ? [...itemColumns, skuColumn] : itemColumns)(context, page, whenEmpty)
+  if (!context.json) sayHidden(page.items)
+}
+
+/** Below the table, whose columns scripts rely on. Items with the same reason share a line. */
+function sayHidden(items: readonly ItemBody[]): void {
+  const hidden = items.flatMap(({ id, hidden }) => (hidden ? { id, why: hiddenText(hidden) } : []))
+  for (const [why, same] of groupBy(hidden, ({ why }) => why)) {
+    const ids = same.map(({ id }) => id).join(', ')
+    say(`! ${ids} ${same.length === 1 ? 'is' : 'are'} hidden ${oneLine(why)}`)
+  }
 }

@@ -71,7 +71,8 @@ export function changeBody({ kind, op, key, data }: Omit<Change, 'position'>): C
   const { olderOffer: _, ...shown } = JSON.parse(data)
   const pictures = shown.picture ? { pictures: [shown.picture] } : {}
   const known = kind === 'sale' ? { id: key, refunded: 0, returned: 0 } : pictures
-  return { kind, op, key, data: { ...known, ...shown } } as ChangeBody
+  const hidden = shown.hidden && { hidden: { reason: '', ...shown.hidden } }
+  return { kind, op, key, data: { ...known, ...shown, ...hidden } } as ChangeBody
 }
 
 async function write(response: Response, text: string): Promise<void> {
