@@ -28,6 +28,7 @@ import { freePort } from '../../../platform/testing/ports.ts'
 import { until } from '../../../platform/until.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { secret, soon } from '../replicas/replica-fixture.ts'
+import { officeCalls } from './customers-office.ts'
 
 const logger = createLogger({ name: 'customers-test', level: 'error' })
 
@@ -504,6 +505,8 @@ describe('a repeated request', () => {
     expect(error.fields.map(({ path }) => path)).toEqual(['context.requestId'])
   })
 })
+
+describe('for the office and for mail', () => officeCalls(() => client))
 
 describe('a replica', () => {
   test('reports its status and its metrics', async () => {

@@ -1,0 +1,141 @@
+/** Erasing an account on a real PostgreSQL, when it has more rows and copies than one command takes. */
+import type { Client } from 'pg'
+import { expect, onTestFinished, test } from 'vitest'
+import { customersApplication } from '../../../db-customers/application.ts'
+import { createAccount, createSession } from '../../../db-customers/world.fixture.ts'
+import { productsApplication } from '../../../db-products/application.ts'
+import type { LogIndex } from '../../../replication/replicated-log.ts'
+import type { Application } from '../../../replication/state-machine/application.ts'
+import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
+import { emptiedDatabase, scratchPostgres } from '../postgres/postgres-fixture.ts'
+import { clock, command, ordered } from '../postgres/state-machine-fixture.ts'
+
+const postgres = scratchPostgres()
+
+async function open(application: unknown) {
+  const client = await emptiedDatabase(postgres(), 'erasure')
+  onTestFinished(() => client.end())
+  const machine = await SqlStateMachine.open(client, application as Application<never>)
+  let index = 0
+  async function applyAll(commands: readonly unknown[]) {
+    const batch = ordered(index + 1, commands)
+    index += commands.length
+    return await machine.apply(batch as never, { index: index as LogIndex, context: undefined })
+  }
+  await applyAll([clock(0, 1_700_000_000_000), clock(0, 1_700_000_001_000)])
+  /** All must succeed. Resolves with the value of the last. */
+  async function must(...bodies: readonly object[]) {
+    const results = await applyAll(bodies.map((body) => command(body as never)))
+    expect(results.filter(({ outcome }) => !outcome.ok)).toEqual([])
+    return (results.at(-1)?.outcome as { value: { nextCursor: string } } | undefined)?.value
+  }
+  /** Resolves with the cursors on the way. */
+  async function toTheEnd(body: object): Promise<string[]> {
+    const cursors = ['']
+    do cursors.push((await must({ ...body, cursor: cursors.at(-1) }))?.nextCursor ?? '')
+    while (cursors.at(-1) !== '')
+    return cursors.slice(1, -1)
+  }
+  return { client, applyAll, must, toTheEnd }
+}
+
+async function tablesWith(client: Client, text: string): Promise<string[]> {
+  const all = await client.query(
+    "SELECT tablename FROM pg_tables WHERE schemaname = 'state' ORDER BY 1",
+  )
+  const found: string[] = []
+  for (const { tablename } of all.rows) {
+    const sql = `SELECT FROM state.${tablename} AS one WHERE one::text ILIKE $1 LIMIT 1`
+    if ((await client.query(sql, [`%${text}%`])).rowCount) found.push(tablename)
+  }
+  return found
+}
+
+const times = <T>(count: number, make: (at: number) => T): T[] =>
+  Array.from({ length: count }, (_, at) => make(at))
+
+test("a buyer's name leaves all results and changes, and a repeat has no effect [A15]", async () => {
+  const { client, applyAll, must, toTheEnd } = await open(customersApplication())
+  const creation = command(createAccount('Zebulon') as never)
+  await applyAll([creation, command(createAccount('ZEBULON') as never)])
+  await must(createAccount('Yolanda', 'seller'), createAccount('Xaver'))
+  await must(...times(1_200, (at) => createSession(at.toString(16).padStart(64, '0'), 1)))
+  expect(await tablesWith(client, 'zebulon')).toEqual([
+    'accounts',
+    'changes',
+    'results',
+    'usernames',
+  ])
+
+  const account = { role: 'buyer', id: 1 }
+  await must({ type: 'deleteAccount', account }, { type: 'eraseAccount', account })
+  expect(await toTheEnd({ type: 'eraseTraces', accounts: [account] })).toHaveLength(1)
+
+  expect(await tablesWith(client, 'zebulon')).toEqual([])
+  // The seller has the same id.
+  for (const other of ['yolanda', 'xaver']) expect(await tablesWith(client, other)).toHaveLength(4)
+  expect(await applyAll([creation])).toMatchObject([
+    { replayed: true, outcome: { value: { id: 1, name: 'Deleted account' } } },
+  ])
+  const { rows } = await client.query('SELECT deletion FROM state.accounts ORDER BY role, id')
+  expect(rows.map(({ deletion }) => deletion)).toEqual(['done', null, null])
+  await must(createAccount('Zebulon'))
+})
+
+test('words leave all orders, and a store leaves all reservations [A15]', async () => {
+  const { client, must, toTheEnd } = await open(productsApplication('USD'))
+  const item = { category: 3, serial: 1 }
+  const store = { sellerId: 7, storeId: 1 }
+  const goods = {
+    name: 'Shoe',
+    category: 3,
+    keywords: [],
+    condition: 'new',
+    price: 1,
+    quantity: 999,
+  }
+  const waits = { answerWithinSeconds: 60, waitSeconds: 60 }
+  const zones = [{ countries: ['US'], first: 0, further: 0 }]
+  await must(
+    { type: 'createItem', sellerId: 7, ...goods },
+    { type: 'createItem', sellerId: 7, ...goods },
+    { type: 'openStore', sellerId: 7, name: 'Quokka corner', keyHash: 'a'.repeat(64), ...waits },
+    { type: 'setStock', ...store, itemId: { ...item, serial: 2 }, online: 5 },
+    { type: 'setShipping', sellerId: 7, zones, pickup: [{ storeId: 1, where: 'Quokka Lane' }] },
+  )
+  const reserve = (purchaseId: string, buyerId: number, serial = 1) => ({
+    ...{ type: 'reserve', purchaseId, buyerId, currency: 'USD' },
+    lines: [{ item: { ...item, serial }, quantity: 1, ceiling: 1 }],
+  })
+  const cancelled = (at: number, buyerId: number, reason: string) => [
+    reserve(`p${at}`, buyerId),
+    { type: 'confirm', purchaseId: `p${at}`, makesOrders: true },
+    { type: 'cancelOrder', orderId: at + 1, buyerId, lines: [], reason },
+  ]
+  await must(...times(201, (at) => cancelled(at, 4, 'Says Zebulon')).flat())
+  await must(...cancelled(201, 5, 'Says Xaver'))
+  const delivery = { addressId: '', country: '', pickup: [1], postage: [] }
+  await must(
+    { ...reserve('released', 5, 2), delivery },
+    { type: 'release', purchaseId: 'released' },
+    { ...reserve('collected', 5, 2), delivery },
+    { type: 'confirm', purchaseId: 'collected', makesOrders: true },
+    { type: 'cancelOrder', orderId: 203, sellerId: 7, lines: [], reason: 'Quokka is closed' },
+  )
+  const erase = async (account: object) => {
+    const cursors = await toTheEnd({ type: 'eraseAccount', account })
+    await toTheEnd({ type: 'eraseTraces', accounts: [account] })
+    return cursors.map((cursor) => cursor[0])
+  }
+
+  expect(await tablesWith(client, 'zebulon')).toEqual(['results', 'seller_orders'])
+  expect(await erase({ role: 'buyer', id: 4 })).toEqual(['o'])
+  expect(await tablesWith(client, 'zebulon')).toEqual([])
+  expect(await tablesWith(client, 'xaver')).toEqual(['results', 'seller_orders'])
+
+  const withStore = ['mails', 'reservations', 'results', 'seller_orders', 'shipping', 'stores']
+  expect(await tablesWith(client, 'quokka')).toEqual(withStore)
+  expect(await erase({ role: 'seller', id: 7 })).toEqual(['o', 'r'])
+  // That mail is the buyer's, and leaves when it is sent.
+  expect(await tablesWith(client, 'quokka')).toEqual(['mails'])
+})
