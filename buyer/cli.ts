@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Command } from 'commander'
 import { unitsIn } from '../common/money.ts'
+import { addAboutCommand } from '../roles/cli/about.ts'
 import { addAccountCommands } from '../roles/cli/accounts.ts'
 import { addCategoriesCommand, learnCategories } from '../roles/cli/categories.ts'
 import type { CliContext } from '../roles/cli/context.ts'
@@ -14,6 +15,7 @@ import { addCatalogCommands } from './cli/catalog.ts'
 import { addDeliveryCommands } from './cli/delivery.ts'
 import { addOrdersCommand } from './cli/orders.ts'
 import { addPurchaseCommands, printPurchases } from './cli/purchases.ts'
+import { addReportCommand } from './cli/reports.ts'
 import { addSearchCommand, printOffers } from './cli/search.ts'
 import { addVoteCommands } from './cli/votes.ts'
 
@@ -56,6 +58,8 @@ function addCommands(program: Command, context: () => CliContext<BuyerClient>): 
   addCategoriesCommand(program, context)
   addCatalogCommands(program, context)
   addVoteCommands(program, context)
+  addReportCommand(program, context)
+  addAboutCommand(program, context)
   program.commandsGroup('Cart:')
   addCartCommands(program, context)
   program.commandsGroup('Buying:')

@@ -1,5 +1,6 @@
 /** The commands of ./agora seller. Those that buyers have, too, are in roles/cli. */
 import type { Command } from 'commander'
+import { addAboutCommand } from '../roles/cli/about.ts'
 import { addAccountCommands } from '../roles/cli/accounts.ts'
 import { addCategoriesCommand, learnCategories } from '../roles/cli/categories.ts'
 import { addNextCommand } from '../roles/cli/lists.ts'
@@ -60,6 +61,7 @@ function addCommands(program: Command, context: () => Context): void {
   program.commandsGroup('Your shop:')
   addShowCommands(program, context)
   addCategoriesCommand(program, context)
+  addAboutCommand(program, context)
   addSalesCommands(program, context)
   addNextCommand(program, context, (path) =>
     path.startsWith('/v1/sales') ? printSales : printItems,

@@ -11,6 +11,7 @@ import { findingRules } from './rules/finding.ts'
 import { itemRules, searchRules } from './rules/items.ts'
 import { keyRules } from './rules/keys.ts'
 import { editRules, listingRules } from './rules/listings.ts'
+import { moderationRules } from './rules/moderation.ts'
 import { pictureRules, shelfRules } from './rules/pictures.ts'
 import { purchaseRules } from './rules/purchases.ts'
 import { repeatRules } from './rules/repeats.ts'
@@ -43,6 +44,7 @@ describe('search', () => searchRules(here))
 describe('finding things', () => findingRules(here))
 describe('the cart', () => cartRules(here))
 describe('a purchase', () => purchaseRules(here))
+describe('the operator’s decisions', () => moderationRules(here))
 describe('a repeated request', () => repeatRules(here))
 describe('the key of a server', () => keyRules(here))
 describe('a server that stops', () => stoppingRules(here))

@@ -10,7 +10,8 @@ import { silent } from '../../platform/testing/log.ts'
 import { shopConfig } from '../../roles/config.ts'
 import type { Products } from '../../roles/server/groups.ts'
 import { createShopApp } from '../../roles/server/process.ts'
-import { fakeGroups, item } from '../../roles/testing/fake-groups.ts'
+import { createSettings } from '../../roles/server/settings.ts'
+import { fakeGroups, goneGroups, item } from '../../roles/testing/fake-groups.ts'
 import { createSite } from '../../roles/server/site/site.ts'
 
 const hash = 'ab'.repeat(32)
@@ -27,13 +28,16 @@ const having =
 /** Resolves with a way to get a path, with no other headers than the given ones. */
 async function shopWith(getItems: Products['getItems']) {
   const config = loadConfig(shopConfig, { CLUSTER_SECRET: 's'.repeat(43) })
+  const { products } = fakeGroups({}, { getItems })
+  const { customers } = goneGroups()
+  const settings = createSettings(customers, config)
   const options = {
     role: 'buyer',
     logger: silent,
     metrics: createMetrics({ process: 'test', defaults: false }),
     readiness: async () => ({ ready: true, checks: {} }),
     config,
-    site: createSite('buyer', [], { config, products: fakeGroups({}, { getItems }).products }),
+    site: createSite('buyer', [], { config, customers, products, settings }),
   } as const
   const app = createShopApp(options, () => undefined)
   const server = await listenHttp(app, { host: '127.0.0.1', port: 0 })
