@@ -21,6 +21,7 @@ const postponed = z.object({
   id: mailId,
   delayMs: integer(0, DELAY_MAX_MS),
   problem: z.string().max(300).refine(isPlainText, { error: 'must be plain text' }),
+  isExcused: z.boolean(),
 })
 const settlement = z.object({
   ended: z.array(mailId).max(MAILS_MAX),
@@ -69,10 +70,10 @@ async function settle(
   for (const id of ended) {
     if (await tables.get(mails, { id })) tables.remove(mails, { id })
   }
-  for (const { id, delayMs, problem } of postponed) {
+  for (const { id, delayMs, problem, isExcused } of postponed) {
     const mail = await tables.get(mails, { id })
     if (mail === undefined) continue
-    const attempts = mail.attempts + 1
+    const attempts = mail.attempts + (isExcused ? 0 : 1)
     tables.put(mails, { ...mail, attempts, due_at_ms: groupTimeMs + delayMs, problem })
   }
   return succeed({})
