@@ -67,7 +67,7 @@ const page = z.object({
 
 export const settingsCalls = {
   getSettings: query({
-    callers: ['sellers', 'buyers'],
+    callers: ['sellers', 'buyers', 'partners'],
     shape: z.object({}),
     async answer(_, source) {
       const [row = defaults] = await findRows(source, settings, [theOne])

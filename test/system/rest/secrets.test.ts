@@ -202,7 +202,8 @@ describe('a call to a replica', withOpenssl, () => {
       const ofService = (await allowedTo('partners')).filter((path) =>
         path.includes(`.${service}/`),
       )
-      expect(ofService.map((path) => path.split('/').at(-1))).toEqual(['GetStatus'])
+      const mayRead = group === 'customers' ? ['GetSettings', 'GetStatus'] : ['GetStatus']
+      expect(ofService.map((path) => path.split('/').at(-1))).toEqual(mayRead)
       expect(await servicesFor('buyers')).toEqual([
         'Calls',
         ...ofProducts('Consortium'),
