@@ -158,3 +158,21 @@ it('does not complete the purchases of whoever was logged in before', async () =
   await run(`login bob --password-file ${join(folder, 'password')}`)
   expect(readFileSync(ids, 'utf8')).toBe('item\t2-2\nitem\t2-1\n')
 })
+
+it('report takes a reason with or without quotes', async () => {
+  const { run, sent } = await buyer({ 'POST /v1/items/2-1/reports': {} })
+  expect((await run("report 2-1 'This is' a forgery")).said).toContain('Reported 2-1.')
+  expect(sent).toMatchObject([{ body: { reason: 'This is a forgery' } }])
+})
+
+it('about lists the legal pages, and shows one', async () => {
+  const terms = { slug: 'terms', title: 'Terms of sale' }
+  const { run } = await buyer({
+    'GET /v1/marketplace': { name: 'Souk', pages: [terms] },
+    'GET /v1/marketplace/pages/terms': { ...terms, text: `${'Be fair. '.repeat(9)}Pay.\n\nEnd.\n` },
+    'GET /v1/marketplace/pages/faq': { status: 404, code: 'PAGE_NOT_FOUND' },
+  })
+  expect((await run('about')).said).toMatch(/^Souk\n\nterms {2}Terms of sale\n.*about terms\n$/)
+  expect((await run('about Terms')).said).toMatch(/^Terms of sale\n\nBe .*\nPay\.\n\nEnd\.\n$/)
+  expect((await run('about faq')).said).toContain('./agora buyer about\n')
+})
