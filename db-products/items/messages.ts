@@ -30,10 +30,10 @@ type Shown = {
 }
 
 /** A result that was stored for an item of version 9 lacks the fields of later ones. */
-function itemMessage(
+export function itemMessage(
   item: ItemRow | ItemView,
   currency: string,
-  { isWhole = false, unreachable = [] }: Shown,
+  { isWhole = false, unreachable = [] }: Shown = {},
 ): Item__Output {
   const soldBy = item.origin?.partner ?? ''
   const pictures = item.pictures ?? ('picture' in item && item.picture ? [item.picture] : [])
@@ -62,16 +62,12 @@ function itemMessage(
     variants: [],
     stock: null,
     ...(item.hidden && { hidden: hiddenMessage(item.hidden) }),
+    ...('is_removed' in item && item.is_removed && { isRemoved: true }),
   }
 }
 
 function hiddenMessage({ by, reason = '' }: { by: string; reason?: string }): Hidden__Output {
   return { by, reason }
-}
-
-/** As the office sees it. */
-export function managedItem(item: ItemRow, currency: string, shown: Shown = {}): Item__Output {
-  return { ...itemMessage(item, currency, shown), isRemoved: item.is_removed }
 }
 
 /** The reply of a command that returns an item. */

@@ -5,6 +5,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import type { RowKeys } from '../../replication/state-machine/prefetch.ts'
 import type { ItemReference } from '../fields.ts'
 import { asMarked, markingsIn } from '../office/hidden.ts'
+import { markings } from '../office/tables.ts'
 import { releasePictures } from '../pictures/uses.ts'
 import { leaveListing } from './listings.ts'
 import { type ItemView, itemView } from './outcomes.ts'
@@ -41,6 +42,7 @@ export function belongsTo(item: ItemRow | undefined, sellerId: number): item is 
 
 export function prefetchItem({ item }: { readonly item: ItemReference }, keys: RowKeys): void {
   keys.add(items, { serial: item.serial })
+  keys.add(markings, { one: true })
 }
 
 /** `ifVersion`: the version that the seller has seen; 0: any. */

@@ -49,13 +49,13 @@ export async function asOffered(item: ItemRow, tables: Rows): Promise<ItemRow> {
 }
 
 /**
- * What buyers see of an item. A hidden one looks sold out, as a removed one does. It keeps the name
- * and the price that their carts and orders have anyway. Never store the result.
+ * What buyers see of an item. A hidden one looks like a removed one. It keeps the name and the
+ * price that their carts and orders have anyway. Never store the result.
  */
 export function asBuyersSee(item: ItemRow): ItemRow {
   if (item.hidden === null) return item
   const bare = { keywords: [], details: item.details && {}, pictures: [], sku: null, listing: null }
-  return { ...item, ...bare, quantity: 0, hidden: null }
+  return { ...item, ...bare, quantity: 0, is_removed: true, hidden: null }
 }
 
 export async function stateOfSeller(sellerId: number, tables: Rows): Promise<StandingRow['state']> {

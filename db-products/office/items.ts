@@ -10,7 +10,7 @@ import { query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Item__Output, ItemList__Output, ListManagedItemsRequest } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
-import { managedItem, variantMessage } from '../items/messages.ts'
+import { itemMessage, variantMessage } from '../items/messages.ts'
 import { findVariants } from '../items/queries.ts'
 import { type ItemRow, items } from '../items/tables.ts'
 import { asMarked, readMarkings } from './hidden.ts'
@@ -52,7 +52,7 @@ export const managedItemQueries = {
       }
       const listed = await findVariants(source, row)
       const variants = listed.map((one) => variantMessage(asMarked(one, due), currency))
-      const item = managedItem(asMarked(row, due), currency, { isWhole: true })
+      const item = itemMessage(asMarked(row, due), currency, { isWhole: true })
       return { item: { ...item, variants }, replayed: false }
     },
   }),
@@ -79,7 +79,7 @@ export const managedItemQueries = {
       const found = await selectRows<ItemRow>(source.pool, name, text, values)
       const { page, last } = cutPage(found, limit)
       return {
-        items: page.map((row) => managedItem(asMarked(row, due), currency)),
+        items: page.map((row) => itemMessage(asMarked(row, due), currency)),
         nextCursor: last ? encodeCursor(filtersOf(asked), [last.serial]) : '',
         counts: [],
       }

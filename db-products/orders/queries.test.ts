@@ -24,11 +24,7 @@ function groupWith(orders: readonly (readonly [number, number])[], text = ''): P
     placed_at_ms,
     purchase_id: text,
   }))
-  const query = async ({
-    values: [, atMs, id, limit],
-  }: {
-    values: [number, number, number, number]
-  }) => {
+  const query = async ({ values: [atMs, id, limit] }: { values: [number, number, number] }) => {
     const older = rows.filter((row) => (row.placed_at_ms - atMs || row.id - id) < 0)
     return { rows: older.slice(0, limit) }
   }

@@ -12,7 +12,7 @@ import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import { itemReply } from '../items/messages.ts'
 import { type ItemView, itemView } from '../items/outcomes.ts'
-import { findItem, itemNotFound } from '../items/rows.ts'
+import { findItem, itemNotFound, prefetchItem } from '../items/rows.ts'
 import { items } from '../items/tables.ts'
 import { asBuyersSee, asMarked, markingsIn } from '../office/hidden.ts'
 import { countForSeller } from '../sellers/counts.ts'
@@ -33,9 +33,9 @@ export const voteCalls = {
     route: 'item',
     refusals: ['ITEM_NOT_FOUND', 'NOT_PURCHASED', 'ALREADY_VOTED'],
     shape: ballot,
-    prefetch({ buyerId, item: { serial } }, keys) {
-      keys.add(items, { serial })
-      keys.add(bought, { buyer_id: buyerId, serial })
+    prefetch({ buyerId, item }, keys) {
+      prefetchItem({ item }, keys)
+      keys.add(bought, { buyer_id: buyerId, serial: item.serial })
     },
     async prefetchFound({ item: { serial } }, keys, tables) {
       const item = await tables.get(items, { serial })
