@@ -204,6 +204,17 @@ const before = {
 
 type Typed = { readonly type: string }
 
+export const hidingBugs: Readonly<Record<string, PlantedBug>> = {
+  'a hidden item can be reserved': {
+    products: replacing('setItemHidden', (apply, body, tables, nowMs) =>
+      apply({ ...body, isHidden: false }, tables, nowMs),
+    ),
+  },
+  'the items of a suspended seller can be reserved': {
+    products: replacing('setSellerStanding', async () => succeed({})),
+  },
+}
+
 /** Replaces how commands of one type are applied. */
 export function replacing<Body extends Typed, Type extends Body['type']>(
   type: Type,

@@ -1,6 +1,6 @@
 /** Purchases over the real code of both groups and of the buyer servers: see run.ts. */
 import { describe, expect, it } from 'vitest'
-import { bugs, copyBugs } from './bugs.ts'
+import { bugs, copyBugs, hidingBugs } from './bugs.ts'
 import { expectBugFound } from './planted.ts'
 import { expectRulesKept, expectSameRuns, fixedUnlessAsked } from './property.ts'
 import { run } from './run.ts'
@@ -9,6 +9,7 @@ import {
   calm,
   calmCart as cart,
   copyScenarios,
+  hidingScenarios,
   type Request,
   scenarios,
 } from './scenario.ts'
@@ -19,8 +20,8 @@ const within30s = { untilMs: 30_000 }
 
 describe('purchases, whatever dies and however late messages arrive', () => {
   // test/system/seeds/ runs many more.
-  it('keep the rules [P1, P2, P3, P4, P5, P6, P7, P8, P9, P12, P13, P15, P18, R2, R3]', async () => {
-    await expectRulesKept(scenarios, run, fixedUnlessAsked(10))
+  it('keep the rules [P1, P2, P3, P4, P5, P6, P7, P8, P9, P12, P13, P15, P18, R2, R3, X3, X4]', async () => {
+    await expectRulesKept(hidingScenarios, run, fixedUnlessAsked(10))
   })
 
   it('pay for a saved cart once, however many sessions buy their copies [P19]', async () => {
@@ -116,6 +117,14 @@ describe('the property test finds each planted bug', () => {
   it.each(Object.entries(copyBugs))('%s', (name, bug) =>
     expectBugFound(name, {
       scenarios: copyScenarios,
+      withBug: (one) => run(one, { bug }),
+      withoutBug: run,
+    }),
+  )
+
+  it.each(Object.entries(hidingBugs))('%s', (name, bug) =>
+    expectBugFound(name, {
+      scenarios: hidingScenarios,
       withBug: (one) => run(one, { bug }),
       withoutBug: run,
     }),

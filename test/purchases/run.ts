@@ -20,6 +20,7 @@ import {
   type Cart,
   type Edit,
   groupOfSeller,
+  type Hiding,
   type Refund,
   type Request,
   reviewSeconds,
@@ -60,6 +61,10 @@ export async function run(scenario: Scenario, options: RunOptions = {}): Promise
   await world.stores.start(options.bug)
   await people?.start()
   for (const edit of scenario.edits) time.after(edit.atMs, () => void applyEdit(world, edit))
+  for (const { atMs, what, forMs } of scenario.hidings ?? []) {
+    time.after(atMs, () => void setHidden(world, what, true))
+    time.after(atMs + forMs, () => void setHidden(world, what, false))
+  }
   for (const [index, cart] of scenario.carts.entries()) {
     const buyerId = accountIds[cart.buyer % buyers] ?? 1
     const isCopy = scenario.hasOneSavedCart && index > 0
@@ -270,6 +275,15 @@ async function applyEdit({ products }: World, { item, what, by }: Edit): Promise
     what === 'units'
       ? { type: 'changeUnits', ...about, change: by }
       : { type: 'changePrice', ...about, price: Math.max(1, row.price + by) },
+  )
+}
+
+async function setHidden({ products, network }: World, what: Hiding['what'], isHidden: boolean) {
+  const revision = 1 + Math.floor(network.time.nowMs())
+  await products.apply(
+    what === 'seller'
+      ? { type: 'setSellerStanding', sellerId, isSuspended: isHidden, revision }
+      : { type: 'setItemHidden', item: { category, serial: what + 1 }, isHidden, reason: 'A fake' },
   )
 }
 

@@ -59,6 +59,14 @@ export type Edit = {
   readonly by: number
 }
 
+/** The operator hides an item, or suspends seller 1. */
+export type Hiding = {
+  readonly atMs: number
+  readonly what: number | 'seller'
+  /** Then it is undone. */
+  readonly forMs: number
+}
+
 export type Scenario = {
   readonly seed: number
   readonly mishapRate: number
@@ -74,6 +82,7 @@ export type Scenario = {
     readonly sellerId?: 2
   }[]
   readonly edits: readonly Edit[]
+  readonly hidings?: readonly Hiding[]
   readonly carts: readonly Cart[]
   /** For each server that runs recovery, the point at which it dies. */
   readonly recovering: readonly number[]
@@ -228,6 +237,16 @@ export const scenarios: fc.Arbitrary<Scenario> = fc.record({
   tiers: fc.array(fc.constantFrom(...tiers), { minLength: 3, maxLength: 3 }),
   queueMax: fc.constantFrom(1, 100, 100),
 })
+
+const hiding: fc.Arbitrary<Hiding> = fc.record({
+  atMs: fc.integer({ min: 0, max: 8_000 }),
+  what: fc.oneof(item, fc.constant('seller' as const)),
+  forMs: laterMs,
+})
+
+export const hidingScenarios: fc.Arbitrary<Scenario> = fc
+  .tuple(scenarios, fc.array(hiding, { maxLength: 3 }))
+  .map(([scenario, hidings]) => ({ ...scenario, hidings }))
 
 /** Sessions begin before, during and after the purchases of the others. */
 export const copyScenarios: fc.Arbitrary<Scenario> = fc

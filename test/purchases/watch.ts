@@ -27,6 +27,9 @@ export class Watch {
   readonly #reserved = new Set<string>()
   /** By serial: the units that the seller has put up for sale, minus those taken away. */
   readonly #putUp = new Map<number, number>()
+  /** What the operator has last said: by serial, and by seller. */
+  readonly #isHidden = new Map<number, boolean>()
+  readonly #standings = new Map<number, CommandNamed<'setSellerStanding'>>()
   /** By buyer: the saved cart before the current command. */
   #saved = new Map<number, readonly CartLine[]>()
 
@@ -78,11 +81,21 @@ export class Watch {
       const { serial } = body.item
       this.#putUp.set(serial, (this.#putUp.get(serial) ?? 0) + body.change)
     }
+    if (outcome.ok && body.type === 'setItemHidden') {
+      this.#isHidden.set(body.item.serial, body.isHidden)
+    }
+    if (body.type === 'setSellerStanding') {
+      const known = this.#standings.get(body.sellerId)?.revision ?? 0
+      if (body.revision > known) this.#standings.set(body.sellerId, body)
+    }
     if (outcome.ok && body.type === 'reserve') this.#checkReservation(body)
     this.#unitsAgree()
   }
 
-  /** P1, P6, P7: all lines are reserved, at the current price, which is at most the ceiling. */
+  /**
+   * P1, P6, P7: all lines are reserved, at the current price, which is at most the ceiling. X3, X4:
+   * nothing is reserved while it is hidden.
+   */
   #checkReservation({ purchaseId, lines }: CommandNamed<'reserve'>): void {
     const inItsGroup = `${purchaseId} ${lines[0]?.item.serial}`
     if (this.#reserved.has(inItsGroup)) return
@@ -99,6 +112,9 @@ export class Watch {
       const about = `${purchaseId} pays ${line.price} for item ${item.serial}`
       this.#expect(line.price <= ceiling, `P6: ${about}, seen at ${ceiling}`)
       this.#expect(line.price === costs, `P7: ${about}, which costs ${costs}`)
+      this.#expect(!this.#isHidden.get(item.serial), `X3: ${about}, which is hidden`)
+      const isSuspended = this.#standings.get(line.sellerId)?.isSuspended
+      this.#expect(!isSuspended, `X4: ${about}, whose seller is suspended`)
     }
   }
 
