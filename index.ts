@@ -6,6 +6,14 @@ export type { ErrorCode } from './common/errors.ts'
 export type { Money } from './common/money.ts'
 export type { Address } from './common/orders/address.ts'
 export * from './seller/api.ts'
+export type {
+  AccountDataBody,
+  DeletionBody,
+  EmailBody,
+  EmailRequest,
+  ResetRequest,
+  SessionRequest,
+} from './roles/api/account-bodies.ts'
 export type { WriteOptions } from './roles/api/account-client.ts'
 export { ApiProblem, type ProblemBody } from './roles/api/api-problem.ts'
 export type { CategoryBody, ItemBody, PageBody, PageQuery, RefundBody } from './roles/api/bodies.ts'

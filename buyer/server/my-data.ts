@@ -1,5 +1,113 @@
 /** The download of all that the marketplace keeps about a buyer. */
+import { z } from 'zod'
+import type { Order__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
+import { fromOne, itemId, money, time } from '../../roles/api/bodies.ts'
+import { type OrderBody, order } from '../../roles/api/orders.ts'
+import {
+  addDownload,
+  listPart,
+  type Part,
+  pagesOf,
+  type Reader,
+} from '../../roles/server/accounts/download.ts'
+import type { AccountView } from '../../roles/server/accounts/operations.ts'
+import { orderBody, readRecipients, recipientFields } from '../../roles/server/order-bodies.ts'
+import { moneyOf, timeOf } from '../../roles/server/wire.ts'
+import { buyer, purchase } from '../api/bodies.ts'
+import { rememberedAddress } from '../api/delivery-bodies.ts'
+import { purchaseOf } from '../purchase/services.ts'
 import type { BuyerOptions } from './options.ts'
+import { purchaseBody } from './purchases.ts'
 
-export function addMyData(_api: Api, _options: BuyerOptions): void {}
+const cartLine = z.object({ itemId, quantity: fromOne, price: money })
+const vote = z.object({ itemId, vote: z.enum(['up', 'down']) })
+const report = z.object({ itemId, reason: z.string(), reportedAt: time })
+
+const purchaseWithAddress = z.object({
+  ...purchase.shape,
+  clientAddress: z
+    .string()
+    .nullable()
+    .meta({ description: 'Where it came from; of IPv6, the network.', examples: ['203.0.113.7'] }),
+})
+
+export function addMyData(api: Api, options: BuyerOptions, body: AccountView['body']): void {
+  const view = { body, schema: buyer }
+  addDownload(api, options, view, { ...partsInCustomers(options), ...partsInProducts(options) })
+}
+
+function partsInCustomers({ groups: { customers } }: BuyerOptions): Record<string, Part> {
+  return {
+    addresses: listPart(rememberedAddress, async function* ({ account, soon }) {
+      const { addresses } = await customers.listAddresses({ buyerId: account.id }, soon())
+      yield addresses.flatMap(({ id, recipient }) =>
+        recipient ? { id, ...recipientFields(recipient) } : [],
+      )
+    }),
+    savedCart: listPart(cartLine, async function* ({ account, soon }) {
+      const { lines } = await customers.getSavedCart({ buyerId: account.id }, soon())
+      yield lines.map(({ itemId, quantity, price }) => ({
+        itemId,
+        quantity,
+        price: moneyOf(price),
+      }))
+    }),
+    purchases: listPart(purchaseWithAddress, ({ account, soon }) =>
+      pagesOf(
+        (page) => customers.listPurchases({ ...page, buyerId: account.id }, soon()),
+        ({ purchases }) =>
+          purchases.map((one) => ({
+            ...purchaseBody(purchaseOf(one)),
+            clientAddress: one.facts?.address || null,
+          })),
+      ),
+    ),
+    reports: listPart(report, ({ account, soon }) =>
+      pagesOf(
+        (page) => customers.listOwnItemReports({ ...page, buyerId: account.id }, soon()),
+        ({ reports }) =>
+          reports.map(({ itemId, reason, reportedAtMs }) => {
+            return { itemId, reason, reportedAt: timeOf(reportedAtMs) }
+          }),
+      ),
+    ),
+  }
+}
+
+function partsInProducts(options: BuyerOptions): Record<string, Part> {
+  const { products } = options.groups
+  return {
+    orders: listPart(order, (reader) =>
+      pagesOf(
+        (page) => products.listBuyerOrders({ ...page, buyerId: reader.account.id }, reader.soon()),
+        ({ orders }) => orderBodies(orders, reader, options),
+      ),
+    ),
+    votes: listPart(vote, ({ account, soon }) =>
+      pagesOf(
+        (page) => products.listVotes({ ...page, buyerId: account.id }, soon()),
+        ({ votes }) => votes.map(({ itemId, up }) => ({ itemId, vote: up ? 'up' : 'down' })),
+      ),
+    ),
+  }
+}
+
+/** As GET /v1/orders shows them to the buyer. */
+async function orderBodies(
+  orders: readonly Order__Output[],
+  { soon }: Reader,
+  { groups, sellerName }: BuyerOptions,
+): Promise<OrderBody[]> {
+  const { deadline } = soon()
+  const ids = orders.map(({ addressId }) => addressId)
+  const recipients = await readRecipients(groups.customers, ids, deadline)
+  const bodies = orders.map((one) => orderBody(one, recipients.get(one.addressId)))
+  return await Promise.all(
+    bodies.map(async (body) => ({
+      ...body,
+      sellerName: await sellerName(body, deadline),
+      lines: body.lines.map(({ sku: _, ...line }) => line),
+    })),
+  )
+}

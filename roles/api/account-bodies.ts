@@ -1,6 +1,6 @@
 /** The bodies for an account's e-mail address, its data and its deletion. */
 import { z } from 'zod'
-import type { AccountBody, ListedSessionBody, LoginRequest } from './bodies.ts'
+import { type AccountBody, fromOne, type ListedSessionBody, type LoginRequest } from './bodies.ts'
 
 export const email = z
   .object({
@@ -23,12 +23,12 @@ export const email = z
 
 export const deletion = z
   .object({
-    openOrderIds: z.array(z.string()).meta({
+    openOrderIds: z.array(fromOne).meta({
       description: 'The deletion waits until these orders have ended. Of very many, only some.',
-      examples: [['17']],
+      examples: [[17]],
     }),
     hasPurchasesUnderWay: z.boolean().meta({
-      description: 'It also waits for units that are reserved and not sold yet.',
+      description: 'It also waits for purchases that have not ended, and then for their orders.',
     }),
   })
   .meta({ id: 'Deletion' })

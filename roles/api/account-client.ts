@@ -24,8 +24,8 @@ import type { ApiClient, ApiRequest } from './http-client.ts'
 /** Hashing a password takes time, especially when many people log in at once. */
 const slowPost = { method: 'post', attemptTimeoutMs: 15_000 } as const
 
-/** The download of a large account takes minutes. */
-const DOWNLOAD_MS = 15 * 60_000
+/** The download of a large account takes minutes. Servers end it after this time. */
+export const DOWNLOAD_MAX_MS = 15 * 60_000
 
 /** Default: a new key for each call. */
 export type WriteOptions = { readonly idempotencyKey?: string | undefined }
@@ -114,7 +114,7 @@ export function createAccountClient<Account>(api: ApiClient) {
       send({ ...slowPost, path: '/v1/password-resets/complete', body: request, ...options }),
     /** All that the marketplace keeps about the account. RATE_LIMITED during another download. */
     downloadData: (): Promise<AccountDataBody<Account>> =>
-      api.call({ method: 'get', path: '/v1/me/data', lineMs: DOWNLOAD_MS }),
+      api.call({ method: 'get', path: '/v1/me/data', lineMs: DOWNLOAD_MAX_MS }),
     /**
      * Final. The account is erased once nothing is open, which ends its sessions. WRONG_PASSWORD,
      * RATE_LIMITED.

@@ -7,6 +7,7 @@ import { CATEGORY_MAX, HOUSE_SELLER, parseItemId, parsePurchaseId } from '../../
 import { AMOUNT_MAX, QUANTITY_MAX } from '../../common/money.ts'
 import {
   codePointLength,
+  isPlainText,
   NAME_LENGTH_MAX,
   nfc,
   textProblem,
@@ -71,6 +72,11 @@ export const username = z
   .overwrite(withPlainSpaces)
   .refine(...without(usernameProblem))
   .meta({ minLength: 1, maxLength: NAME_LENGTH_MAX, examples: ['ada'] })
+
+/** Old usernames may contain what new ones may not. */
+export function mayBeUsername(text: string): boolean {
+  return isPlainText(text) && codePointLength(text) <= NAME_LENGTH_MAX
+}
 
 /**
  * Not trimmed. Normalised, because keyboards produce different code points for the same letter.

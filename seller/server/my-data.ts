@@ -1,5 +1,79 @@
 /** The download of all that the marketplace keeps about a seller. */
+import { z } from 'zod'
+import type { JsonList__Output } from '../../db-products/api.ts'
 import type { Api } from '../../platform/http/api.ts'
+import { account, fromOne, rating } from '../../roles/api/bodies.ts'
+import { order, shippingTerms } from '../../roles/api/orders.ts'
+import {
+  addDownload,
+  listPart,
+  type Part,
+  pagesOf,
+  valuePart,
+} from '../../roles/server/accounts/download.ts'
+import { orderBody, shippingBody } from '../../roles/server/order-bodies.ts'
+import { accountBody, ratingBody } from '../../roles/server/wire.ts'
+import { catalogueItem, sale } from '../api/bodies.ts'
+import { receipt, stock, store } from '../api/store-bodies.ts'
+import { catalogueBody } from './items/catalogue.ts'
 import type { SellerOptions } from './options.ts'
+import { saleBody } from './sales.ts'
 
-export function addMyData(_api: Api, _options: SellerOptions): void {}
+export function addMyData(api: Api, options: SellerOptions): void {
+  const view = { body: accountBody, schema: account }
+  addDownload(api, options, view, { ...onlineParts(options), ...partsOfStores(options) })
+}
+
+function onlineParts({ groups: { products }, config }: SellerOptions): Record<string, Part> {
+  return {
+    rating: valuePart(rating, async ({ account, soon }) =>
+      ratingBody(await products.getSellerRating({ sellerId: account.id }, soon())),
+    ),
+    shipping: valuePart(shippingTerms, async ({ account, soon }) =>
+      shippingBody(await products.getShipping({ sellerId: account.id }, soon()), config.currency),
+    ),
+    items: listPart(catalogueItem, ({ account: { id: sellerId }, address, soon }) => {
+      const context = { address, accountId: sellerId }
+      return pagesOf(
+        ({ cursor }) => products.listCatalogue({ context, sellerId, cursor }, soon()),
+        ({ items }) => items.map(catalogueBody),
+      )
+    }),
+    sales: listPart(sale, ({ account, soon }) =>
+      pagesOf(
+        (page) => products.listSales({ ...page, sellerId: account.id }, soon()),
+        ({ sales }) => sales.map(saleBody),
+      ),
+    ),
+    // The addresses belong to the buyers. In a file, they could not erase them any more.
+    orders: listPart(order, ({ account, soon }) =>
+      pagesOf(
+        (page) => products.listSellerOrders({ ...page, sellerId: account.id }, soon()),
+        ({ orders }) => orders.map((one) => orderBody(one, undefined)),
+      ),
+    ),
+  }
+}
+
+const entriesOf = ({ json }: JsonList__Output): object[] => json.map((entry) => JSON.parse(entry))
+
+function partsOfStores({ groups: { products } }: SellerOptions): Record<string, Part> {
+  const receiptOfStore = z.object({ storeId: fromOne, ...receipt.shape })
+  return {
+    stores: listPart(store, async function* ({ account, soon }) {
+      yield entriesOf(await products.listStores({ sellerId: account.id }, soon()))
+    }),
+    stock: listPart(stock, ({ account, soon }) =>
+      pagesOf((page) => products.listStock({ ...page, sellerId: account.id }, soon()), entriesOf),
+    ),
+    receipts: listPart(receiptOfStore, async function* ({ account: { id: sellerId }, soon }) {
+      for (const json of (await products.listStores({ sellerId }, soon())).json) {
+        const storeId: number = JSON.parse(json).id
+        yield* pagesOf(
+          (page) => products.listReceipts({ ...page, sellerId, storeId }, soon()),
+          (page) => entriesOf(page).map((one) => ({ storeId, ...one })),
+        )
+      }
+    }),
+  }
+}

@@ -4,13 +4,7 @@ import { z } from 'zod'
 import { assert } from '../../../common/assert.ts'
 import type { Deadline } from '../../../common/deadline.ts'
 import { AppError } from '../../../common/errors.ts'
-import {
-  codePointLength,
-  isPlainText,
-  NAME_LENGTH_MAX,
-  usernameKey,
-  withPlainSpaces,
-} from '../../../common/unicode.ts'
+import { NAME_LENGTH_MAX, usernameKey, withPlainSpaces } from '../../../common/unicode.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
@@ -28,6 +22,9 @@ import { unkeyedContext, writeOnce } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
 import { bearerToken, newToken, tokenHash } from '../sessions.ts'
 import { keyOf } from '../writes.ts'
+import { addDeletion } from './deletion.ts'
+import { addEmailOperations } from './email-operations.ts'
+import { addLinkOperations } from './link-operations.ts'
 import { type Checked, createPasswordCheck } from './password-check.ts'
 import { addSessionOperations, tag } from './session-operations.ts'
 
@@ -51,14 +48,19 @@ const loginRequest = z.strictObject({
   username: z
     .string({ error: 'must be a string' })
     .overwrite(withPlainSpaces)
-    .refine((text) => isPlainText(text) && codePointLength(text) <= NAME_LENGTH_MAX, {
-      error: 'must be a username',
-    })
+    .refine(field.mayBeUsername, { error: 'must be a username' })
     // Invisible characters do not count.
     .refine((text) => usernameKey(text) !== '', { error: 'must not be empty' })
     .meta({ minLength: 1, maxLength: NAME_LENGTH_MAX, examples: ['ada'] }),
   password: field.presentPassword,
+  stayLoggedIn: z
+    .boolean({ error: 'must be true or false' })
+    .meta({ description: 'The session ends after 30 idle days, and not after minutes.' })
+    .optional(),
 })
+
+const DAY_SECONDS = 86_400
+const STAY_SECONDS = 30 * DAY_SECONDS
 
 export function addAccountOperations(api: Api, options: RoleOptions, view: AccountView): void {
   const {
@@ -107,7 +109,10 @@ export function addAccountOperations(api: Api, options: RoleOptions, view: Accou
     async ({ request, response, body: wanted, deadline }) => {
       const checked = await checkPassword({ request, response, deadline }, wanted)
       if (checked === undefined) throw new AppError('BAD_CREDENTIALS')
-      return { status: 201, body: await beginSession(request, checked, deadline, options, view) }
+      const begin = (idleSeconds: number): Promise<SessionBody> =>
+        beginSession(request, { ...checked, idleSeconds }, deadline, options, view)
+      const begun = wanted.stayLoggedIn ? stay(begin) : begin(options.config.sessionIdleSeconds)
+      return { status: 201, body: await begun }
     },
   )
   api.operation(
@@ -144,6 +149,9 @@ export function addAccountOperations(api: Api, options: RoleOptions, view: Accou
     },
   )
   addSessionOperations(api, { ...options, checkPassword })
+  addEmailOperations(api, { ...options, checkPassword })
+  addLinkOperations(api, options)
+  addDeletion(api, { ...options, checkPassword })
 }
 
 const tooManyAccounts = 'Too many attempts to create accounts from this address'
@@ -195,9 +203,19 @@ async function createAccount(
   }
 }
 
+/** Replicas up to 0.2.0 refuse more than a day. */
+async function stay(begin: (idleSeconds: number) => Promise<SessionBody>): Promise<SessionBody> {
+  try {
+    return await begin(STAY_SECONDS)
+  } catch (error) {
+    if (!(error instanceof AppError && error.code === 'INVALID_ARGUMENT')) throw error
+    return await begin(DAY_SECONDS)
+  }
+}
+
 async function beginSession(
   request: Request,
-  { account, checkedHash }: Checked,
+  { account, checkedHash, idleSeconds }: Checked & { readonly idleSeconds: number },
   deadline: Deadline,
   { groups, sessions, config }: RoleOptions,
   { body }: AccountView,
@@ -210,7 +228,7 @@ async function beginSession(
       role: sessions.role,
       accountId: account.id,
       tokenHash: tokenHash(token),
-      idleTimeoutSeconds: config.sessionIdleSeconds,
+      idleTimeoutSeconds: idleSeconds,
       checkedHash,
       address: clientAddressOf(request),
       program: programOf(request),

@@ -1,15 +1,19 @@
 /**
- * Checks passwords, for logins and for changes of the password. Failures count towards the same
+ * Checks passwords, for logins and for the writes that need one. Failures count towards the same
  * limits.
  */
 import type { Request, Response } from 'express'
-import type { Deadline } from '../../../common/deadline.ts'
+import type { Deadline, RequestDeadline } from '../../../common/deadline.ts'
+import { AppError } from '../../../common/errors.ts'
 import { formerUsernameKeys, usernameKey } from '../../../common/unicode.ts'
 import type { Account__Output } from '../../../db-customers/api.ts'
+import type { Idempotency } from '../../../platform/http/idempotency.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { type Attempts, afterAttempt, showLimit, tooMany } from '../attempt-limits.ts'
-import { unkeyedContext } from '../groups.ts'
+import { unkeyedContext, type WriteContext, writeOnce } from '../groups.ts'
 import type { RoleOptions } from '../process.ts'
+import type { Role } from '../sessions.ts'
+import { keyOf } from '../writes.ts'
 import { KeyedQueues } from './task-queue.ts'
 
 export type Attempt = {
@@ -25,10 +29,16 @@ export type Checked = {
   readonly checkedHash: string
 }
 
-type Call = { readonly request: Request; readonly response: Response; readonly deadline: Deadline }
+export type Call = {
+  readonly request: Request
+  readonly response: Response
+  readonly deadline: RequestDeadline
+}
 
 /** Undefined: the username or the password is wrong. RATE_LIMITED. */
 export type PasswordCheck = (call: Call, attempt: Attempt) => Promise<Checked | undefined>
+
+export type AccountOptions = RoleOptions & { readonly checkPassword: PasswordCheck }
 
 export function createPasswordCheck(options: RoleOptions): PasswordCheck {
   // One attempt at a time for each username and address. Otherwise a client could try many
@@ -76,4 +86,49 @@ async function checkPassword(
     await customers.recordFailedLogin({ ...attempt, context, windowSeconds }, { deadline })
   }
   return undefined
+}
+
+/** What a command needs to check that the holder of a session has just given the password. */
+type Proof = {
+  readonly context: WriteContext
+  readonly role: Role
+  readonly tokenHash: Buffer
+  readonly checkedHash: string
+}
+
+type ProvenWrite<Reply> = {
+  readonly password: string
+  /** As for beginWrite(). */
+  readonly step: string
+  /** Default: the key of the request, among those of the account. */
+  readonly idempotency?: Idempotency
+  readonly write: (proof: Proof) => Promise<Reply>
+}
+
+/** Checks the session and the password, and then writes. WRONG_PASSWORD, RATE_LIMITED. */
+export async function writeWithPassword<Reply>(
+  call: Call,
+  options: AccountOptions,
+  { password, step, idempotency: given, write }: ProvenWrite<Reply>,
+): Promise<Reply & { readonly accountId: number }> {
+  const { sessions, checkPassword } = options
+  const { account, tokenHash } = await sessions.check(call.request, call.deadline)
+  const idempotency = given ?? keyOf(call.request, account.id, options)
+  const requestId = idempotency.requestIdFor(step)
+  const checked = await checkPassword(call, { username: account.username, password, requestId })
+  if (checked === undefined) throw new AppError('WRONG_PASSWORD')
+  const proof = { role: sessions.role, tokenHash, checkedHash: checked.checkedHash }
+  const reply = await writeOnce(idempotency, step, (context) => write({ ...proof, context }))
+  return { ...reply, accountId: account.id }
+}
+
+/** Whether the customers group has stored the outcome of a write. It takes no ordered write. */
+export async function isAnswered(
+  requestId: string,
+  { groups, sessions: { role } }: RoleOptions,
+  deadline: Deadline,
+): Promise<boolean> {
+  // The query needs a username, but `answered` does not depend on it.
+  const asked = { role, usernameKey: '-', requestId }
+  return (await groups.customers.getCredentials(asked, { deadline })).answered
 }

@@ -1,20 +1,15 @@
 /** Changes the password, lists the sessions of an account, and ends them. */
 import { z } from 'zod'
-import { AppError } from '../../../common/errors.ts'
 import type { Api } from '../../../platform/http/api.ts'
 import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
 import { listedSession, page, sessionsEnded } from '../../api/bodies.ts'
 import * as field from '../../api/fields.ts'
-import { writeOnce } from '../groups.ts'
-import type { RoleOptions } from '../process.ts'
 import { bearerToken, tokenHash } from '../sessions.ts'
 import { listedSessionBody, pageBody } from '../wire.ts'
-import { keyOf, writeInSession } from '../writes.ts'
-import type { PasswordCheck } from './password-check.ts'
+import { writeInSession } from '../writes.ts'
+import { type AccountOptions, writeWithPassword } from './password-check.ts'
 
 export const tag = 'Accounts and sessions'
-
-type SessionOptions = RoleOptions & { readonly checkPassword: PasswordCheck }
 
 const passwordRequest = z
   .strictObject({
@@ -26,14 +21,14 @@ const passwordRequest = z
     error: 'must not be the current password',
   })
 
-export function addSessionOperations(api: Api, options: SessionOptions): void {
+export function addSessionOperations(api: Api, options: AccountOptions): void {
   addChangePassword(api, options)
   addListSessions(api, options)
   addEndSessions(api, options)
 }
 
-function addChangePassword(api: Api, options: SessionOptions): void {
-  const { groups, sessions, passwords, checkPassword } = options
+function addChangePassword(api: Api, options: AccountOptions): void {
+  const { groups, passwords } = options
   api.operation(
     {
       method: 'post',
@@ -47,32 +42,22 @@ function addChangePassword(api: Api, options: SessionOptions): void {
       replies: { 200: { description: 'The password has changed', schema: sessionsEnded } },
       problems: ['WRONG_PASSWORD'],
     },
-    async ({ request, response, body, deadline }) => {
-      const { account, tokenHash: ownHash } = await sessions.check(request, deadline)
-      const idempotency = keyOf(request, account.id, options)
-      const checked = await checkPassword(
-        { request, response, deadline },
-        {
-          username: account.username,
-          password: body.currentPassword,
-          requestId: idempotency.requestIdFor('password'),
+    async (call) => {
+      const { request, body, deadline } = call
+      const { ended, replayed } = await writeWithPassword(call, options, {
+        password: body.currentPassword,
+        step: 'password',
+        async write(proof) {
+          const passwordHash = await passwords.hash(body.newPassword, clientAddressOf(request))
+          return await groups.customers.changePassword({ ...proof, passwordHash }, { deadline })
         },
-      )
-      if (checked === undefined) throw new AppError('WRONG_PASSWORD')
-      const { checkedHash } = checked
-      const passwordHash = await passwords.hash(body.newPassword, clientAddressOf(request))
-      const { ended, replayed } = await writeOnce(idempotency, 'password', (context) =>
-        groups.customers.changePassword(
-          { context, role: sessions.role, tokenHash: ownHash, checkedHash, passwordHash },
-          { deadline },
-        ),
-      )
+      })
       return { body: { sessionsEnded: ended }, replayed }
     },
   )
 }
 
-function addListSessions(api: Api, { groups, sessions }: SessionOptions): void {
+function addListSessions(api: Api, { groups, sessions }: AccountOptions): void {
   api.operation(
     {
       method: 'get',
@@ -98,7 +83,7 @@ function addListSessions(api: Api, { groups, sessions }: SessionOptions): void {
   )
 }
 
-function addEndSessions(api: Api, options: SessionOptions): void {
+function addEndSessions(api: Api, options: AccountOptions): void {
   const { customers } = options.groups
   const { role } = options.sessions
   const shared = { method: 'delete', tag, session: true, idempotent: true } as const

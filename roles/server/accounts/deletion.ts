@@ -1,0 +1,85 @@
+/**
+ * Takes the wish to delete an account. The buyer servers do the erasing, once nothing is open
+ * (docs/internals/decisions/0053).
+ */
+import { z } from 'zod'
+import type { Deadline } from '../../../common/deadline.ts'
+import { AppError } from '../../../common/errors.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import { type DeletionBody, deletion } from '../../api/account-bodies.ts'
+import * as field from '../../api/fields.ts'
+import { unkeyedContext } from '../groups.ts'
+import type { RoleOptions } from '../process.ts'
+import { bearerToken, tokenHash } from '../sessions.ts'
+import { keyOf } from '../writes.ts'
+import { type AccountOptions, isAnswered, writeWithPassword } from './password-check.ts'
+import { tag } from './session-operations.ts'
+
+const STEP = 'deletion'
+
+const nothingOpen: DeletionBody = { openOrderIds: [], hasPurchasesUnderWay: false }
+
+export function addDeletion(api: Api, options: AccountOptions): void {
+  api.operation(
+    {
+      method: 'post',
+      path: '/v1/me/deletion',
+      id: 'deleteAccount',
+      summary: 'Delete your account. This cannot be undone',
+      description:
+        'The account can then only finish its open purchases and orders. Within seconds of the ' +
+        'last one, its names, addresses and own words are erased, and its sessions end.',
+      tag,
+      session: true,
+      idempotent: true,
+      body: z.strictObject({ password: field.presentPassword }),
+      replies: { 202: { description: 'What the deletion waits for now', schema: deletion } },
+      problems: ['WRONG_PASSWORD'],
+    },
+    async (call) => {
+      const { request, body, deadline } = call
+      // Keys belong to the session here, because a repeat may find the account erased.
+      const idempotency = keyOf(request, tokenHash(bearerToken(request)).toString('hex'), options)
+      try {
+        const { accountId, replayed } = await writeWithPassword(call, options, {
+          ...{ password: body.password, step: STEP, idempotency },
+          write: (proof) => options.groups.customers.askForDeletion(proof, { deadline }),
+        })
+        const open = await closeBusiness(accountId, options, deadline).catch(throwAsIndefinite)
+        return { status: 202, body: open, replayed }
+      } catch (error) {
+        const hasNoSession = error instanceof AppError && error.code === 'UNAUTHENTICATED'
+        if (hasNoSession && (await isAnswered(idempotency.requestIdFor(STEP), options, deadline))) {
+          return { status: 202, body: nothingOpen, replayed: true }
+        }
+        throw error
+      }
+    },
+  )
+}
+
+/** Takes a seller's items off sale, and returns what is still open. */
+async function closeBusiness(
+  id: number,
+  { groups: { customers, products }, sessions }: RoleOptions,
+  deadline: Deadline,
+): Promise<DeletionBody> {
+  const role = sessions.role === 'SELLER' ? 'seller' : 'buyer'
+  if (role === 'seller') {
+    await products.closeSeller({ context: unkeyedContext(), sellerId: id }, { deadline })
+  }
+  // Purchases come first, because one that completes meanwhile has its orders by then.
+  const latest = { buyerId: id, limit: field.PAGE_LIMIT_MAX }
+  const bought = role === 'buyer' ? await customers.listPurchases(latest, { deadline }) : undefined
+  const isBuying = bought?.purchases.some(
+    ({ state }) => state !== 'COMPLETED' && state !== 'FAILED',
+  )
+  const open = await products.getOpenBusiness({ account: { role, id } }, { deadline })
+  return { openOrderIds: open.orderIds, hasPurchasesUnderWay: isBuying || open.holdsUnits }
+}
+
+/** The deletion has begun, so the caller must not be told that the request had no effect. */
+function throwAsIndefinite(cause: unknown): never {
+  if (!(cause instanceof AppError)) throw cause
+  throw new AppError('UNAVAILABLE', { message: cause.message, definite: false, cause })
+}

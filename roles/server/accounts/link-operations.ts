@@ -1,0 +1,173 @@
+/**
+ * Confirms an e-mail address, and resets a forgotten password. These operations need no session: the
+ * token of a link shows that its holder reads the account's mail.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Request } from 'express'
+import { z } from 'zod'
+import type { Deadline } from '../../../common/deadline.ts'
+import { AppError } from '../../../common/errors.ts'
+import { isEmail, type LinkKind } from '../../../common/office/mail.ts'
+import { formerUsernameKeys, usernameKey, withPlainSpaces } from '../../../common/unicode.ts'
+import type { Api } from '../../../platform/http/api.ts'
+import { clientAddressOf } from '../../../platform/http/rate-limit.ts'
+import * as field from '../../api/fields.ts'
+import { AttemptCounter } from '../attempt-limits.ts'
+import { type WriteContext, writeContext, writeOnce } from '../groups.ts'
+import type { RoleOptions } from '../process.ts'
+import { keyOf } from '../writes.ts'
+import { tidyEmail } from './email-address.ts'
+import { clientLimitOf, readContact } from './email-operations.ts'
+import { type Link, linkIn } from './link-tokens.ts'
+import { isAnswered } from './password-check.ts'
+import { tag } from './session-operations.ts'
+
+/** The group does a little more for an account that exists. This time hides the difference. */
+const RESET_ANSWER_MIN_MS = 200
+
+const token = z
+  .string(field.notText)
+  .trim()
+  .meta({ description: 'What follows `#token=` in the link.', examples: ['q3Zk…'] })
+
+const isUsername = (text: string): boolean => field.mayBeUsername(text) && usernameKey(text) !== ''
+
+const usernameOrEmail = z
+  .string(field.notText)
+  .overwrite(withPlainSpaces)
+  .refine((text) => isUsername(text) || isEmail(tidyEmail(text)), {
+    error: 'must be a username or an e-mail address',
+  })
+  .meta({ minLength: 1, examples: ['ada@example.com'] })
+
+const shared = { method: 'post', tag, idempotent: true } as const
+
+export function addLinkOperations(api: Api, options: RoleOptions): void {
+  addConfirmation(api, options)
+  addAskForReset(api, options)
+  addReset(api, options)
+}
+
+function addConfirmation(api: Api, options: RoleOptions): void {
+  api.operation(
+    {
+      ...shared,
+      path: '/v1/email-confirmations',
+      id: 'confirmEmail',
+      summary: 'Confirm an e-mail address with the link that was sent to it',
+      body: z.strictObject({ token }),
+      replies: { 204: { description: 'Mails go to this address from now on' } },
+      problems: ['LINK_INVALID'],
+    },
+    async ({ request, body, deadline }) => {
+      const { write } = await openLink('confirm', body.token, { request, deadline }, options)
+      const { replayed } = await options.groups.customers.confirmEmail(write, { deadline })
+      return { replayed }
+    },
+  )
+}
+
+function addAskForReset(api: Api, options: RoleOptions): void {
+  const { groups, sessions, config } = options
+  const { failedLoginsPerWindow, windowSeconds } = config.rateLimits
+  // The group has the exact limit, but its refusal costs a write. This leaves room for repeats.
+  const refusal = 'Too many mails have been asked for'
+  const attempts = new AttemptCounter(2 * failedLoginsPerWindow, windowSeconds, refusal)
+  api.operation(
+    {
+      ...shared,
+      path: '/v1/password-resets',
+      id: 'askForPasswordReset',
+      summary: 'Ask for a link that resets a forgotten password',
+      body: z.strictObject({ usernameOrEmail }),
+      replies: {
+        202: {
+          description: 'If there is such an account with a confirmed address, it gets a link',
+        },
+      },
+      problems: ['IDEMPOTENCY_MISMATCH'],
+    },
+    async ({ request, body: { usernameOrEmail: typed }, deadline }) => {
+      attempts.count(request)
+      const earliest = sleep(RESET_ANSWER_MIN_MS)
+      const email = tidyEmail(typed)
+      const asked = {
+        role: sessions.role,
+        // A username can look like an address, so such a text is tried as both.
+        usernameKey: isUsername(typed) ? await storedKeyOf(typed, options, deadline) : '',
+        email: isEmail(email) ? email : '',
+        client: clientLimitOf(request, options),
+      }
+      const { replayed } = await writeOnce(keyOf(request, typed, options), 'ask', (context) =>
+        groups.customers.askForReset({ ...asked, context }, { deadline }),
+      )
+      await earliest
+      return { status: 202, replayed }
+    },
+  )
+}
+
+/** The key under which an account has this username. The calls depend on the text alone. */
+async function storedKeyOf(
+  username: string,
+  { groups, sessions: { role } }: RoleOptions,
+  deadline: Deadline,
+): Promise<string> {
+  const usual = usernameKey(username)
+  const former = formerUsernameKeys(username)
+  if (former.length === 0) return usual
+  const keys = [usual, ...former]
+  const known = await Promise.all(
+    keys.map((key) => groups.customers.getCredentials({ role, usernameKey: key }, { deadline })),
+  )
+  return keys[known.findIndex(({ found }) => found)] ?? usual
+}
+
+function addReset(api: Api, options: RoleOptions): void {
+  const { groups, passwords } = options
+  api.operation(
+    {
+      ...shared,
+      path: '/v1/password-resets/complete',
+      id: 'resetPassword',
+      summary: 'Set a new password with the link that was sent. All sessions end',
+      body: z.strictObject({ token, newPassword: field.password }),
+      replies: { 204: { description: 'Log in with the new password' } },
+      problems: ['LINK_INVALID'],
+    },
+    async ({ request, body, deadline }) => {
+      const { write, works } = await openLink('reset', body.token, { request, deadline }, options)
+      const passwordHash = works
+        ? await passwords.hash(body.newPassword, clientAddressOf(request))
+        : 'repeated'
+      const reset = { ...write, passwordHash }
+      return { replayed: (await groups.customers.resetPassword(reset, { deadline })).replayed }
+    },
+  )
+}
+
+type OpenedLink = {
+  readonly write: { readonly context: WriteContext; readonly link: Link }
+  /** False: this request repeats one that has used the link. The write only fetches its outcome. */
+  readonly works: boolean
+}
+
+/** LINK_INVALID. It only reads, so a token that does not work costs no hash and no write. */
+async function openLink(
+  kind: LinkKind,
+  token: string,
+  { request, deadline }: { readonly request: Request; readonly deadline: Deadline },
+  options: RoleOptions,
+): Promise<OpenedLink> {
+  const link = linkIn(token, { kind, role: options.sessions.role }, options.config.clusterSecret)
+  if (link === undefined) throw new AppError('LINK_INVALID')
+  // Fingerprints leave the token out. With the stamp, another link is another request.
+  const context = writeContext(keyOf(request, `${link.accountId} ${link.stamp}`, options), kind)
+  const contact = await readContact(link.accountId, options, deadline)
+  if (contact?.[`${kind}Stamp`] === link.stamp && Date.now() < link.expiresAtMs) {
+    return { write: { context, link }, works: true }
+  }
+  if (!(await isAnswered(context.requestId, options, deadline))) throw new AppError('LINK_INVALID')
+  // As expired, so that the write changes nothing if the group has just forgotten the outcome.
+  return { write: { context, link: { ...link, expiresAtMs: 0 } }, works: false }
+}
