@@ -1,16 +1,26 @@
 /** The account commands that sellers and buyers have in common. */
 import type { Command } from 'commander'
-import { readNewSecret, readSecret, type SecretSource } from '../../platform/terminal/secrets.ts'
+import { readSecret } from '../../platform/terminal/secrets.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
 import { type AccountClient, withNextPages } from '../api/account-client.ts'
-import type { AccountBody, ListedSessionBody } from '../api/bodies.ts'
+import type { AccountBody, ListedSessionBody, SessionBody } from '../api/bodies.ts'
+import type { SessionRequest } from '../api/account-bodies.ts'
+import { addDataCommands } from './account/data.ts'
+import { addEmailCommands } from './account/email.ts'
+import { passwordFileHelp, readNewPassword, secretFrom } from './account/secrets.ts'
 import { type CliContext, forgetSession } from './context.ts'
 import { UsageError } from './failures.ts'
-import { describeFields, printResult, printTable, type ShownColumn, shownTime } from './output.ts'
+import {
+  describeFields,
+  printResult,
+  printTable,
+  type ShownColumn,
+  say,
+  shownTime,
+} from './output.ts'
 import { examples } from './program.ts'
 
 type Context = CliContext<AccountClient<AccountBody>>
-
-const passwordFileHelp = 'read the password from the first line of this file (- is standard input)'
 
 const sessionColumns: readonly ShownColumn<ListedSessionBody>[] = [
   { title: 'session', value: ({ id }) => id, idOf: 'session' },
@@ -28,6 +38,8 @@ export function addAccountCommands(program: Command, context: () => Context): vo
   addLoginCommands(program, context)
   addPasswordCommand(program, context)
   addSessionCommands(program, context)
+  addEmailCommands(program, context)
+  addDataCommands(program, context)
 }
 
 function addLoginCommands(program: Command, context: () => Context): void {
@@ -46,29 +58,35 @@ function addLoginCommands(program: Command, context: () => Context): void {
         password,
         ...(name === undefined ? {} : { name }),
       })
-      await logIn(context(), username, password)
+      await logIn(context(), { username, password })
       printResult(
         context(),
         account,
         `Created account ${account.id} and logged in as ${account.username}.`,
       )
+      sayStanding(account)
     })
 
   program
     .command('login <username>')
     .description('log in; asks for the password')
     .option('--password-file <file>', passwordFileHelp)
-    .addHelpText('after', examples('login ann', 'login ann --password-file ~/.ann-password'))
-    .action(async (username: string, { passwordFile }) => {
+    .option('--stay', 'stay logged in: the session ends after 30 idle days')
+    .addHelpText(
+      'after',
+      examples('login ann', 'login ann --stay', 'login ann --password-file ~/.ann-password'),
+    )
+    .action(async (username: string, { passwordFile, stay = false }) => {
       const password = await readSecret('Password', secretFrom(context(), passwordFile))
-      const session = await logIn(context(), username, password)
+      const session = await logIn(context(), { username, password, stayLoggedIn: stay })
       const { idleTimeoutSeconds, account } = session
-      const idle = `The session ends after ${Math.round(idleTimeoutSeconds / 60)} idle minutes`
+      const idle = `The session ends after ${idleText(idleTimeoutSeconds)}`
       printResult(
         context(),
         { account, idleTimeoutSeconds },
         `Logged in as ${account.username}. ${idle}`,
       )
+      sayStanding(account)
     })
 
   program
@@ -88,9 +106,37 @@ function addLoginCommands(program: Command, context: () => Context): void {
     .description('show who is logged in')
     .action(async () => {
       const account = await context().client.me()
-      const fields = Object.entries(account).map(([name, value]) => [name, String(value)])
+      const { standing: _, isBeingDeleted: _isBeingDeleted, ...plain } = account
+      const fields = Object.entries(plain).map(([name, value]) => [name, String(value)])
+      const standing = standingLines(account)
+      if (standing.length > 0) fields.push(['standing', standing.join(' ')])
       printResult(context(), account, describeFields(Object.fromEntries(fields)))
     })
+}
+
+function idleText(seconds: number): string {
+  const days = Math.floor(seconds / 86_400)
+  return days === 0
+    ? `${Math.round(seconds / 60)} idle minutes`
+    : `${days} idle day${days === 1 ? '' : 's'}`
+}
+
+const standingTexts = {
+  suspended: 'This account is suspended. It can only finish its open orders.',
+  unapproved: 'The marketplace has yet to approve this account. Until then it can offer nothing.',
+} as const
+
+/** What keeps the account from trading. */
+function standingLines({ standing, isBeingDeleted }: AccountBody): string[] {
+  return [
+    ...(standing ? [standingTexts[standing.state]] : []),
+    ...(standing?.reason ? [`Reason: ${oneLine(standing.reason)}`] : []),
+    ...(isBeingDeleted ? ['This account is erased as soon as its open orders have ended.'] : []),
+  ]
+}
+
+function sayStanding(account: AccountBody): void {
+  for (const line of standingLines(account)) say(line)
 }
 
 function addPasswordCommand(program: Command, context: () => Context): void {
@@ -154,25 +200,8 @@ function endedText({ sessionsEnded }: { readonly sessionsEnded: number }): strin
   return `Ended ${sessionsEnded} other session${sessionsEnded === 1 ? '' : 's'}.`
 }
 
-function secretFrom(
-  { inPrompt }: { readonly inPrompt: boolean },
-  file: string | undefined,
-  flag = '--password-file FILE',
-): SecretSource {
-  if (inPrompt && file === '-') {
-    throw new UsageError('The prompt reads standard input, so the password must be in a file.')
-  }
-  return { file, flag }
-}
-
-async function readNewPassword(question: string, source: SecretSource): Promise<string> {
-  // Loaded late, because most commands ask nothing.
-  const { password: rule } = await import('../api/fields.ts')
-  return await readNewSecret(question, { ...source, rule })
-}
-
-async function logIn(context: Context, typed: string, password: string) {
-  const session = await context.client.login({ username: typed, password })
+async function logIn(context: Context, request: SessionRequest): Promise<SessionBody> {
+  const session = await context.client.login(request)
   // Usernames have many spellings.
   const { username } = session.account
   if (username !== context.username) context.seen.forgetPrivate()
