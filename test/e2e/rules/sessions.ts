@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { type BuyerClient, createBuyerClient } from '../../../buyer/api.ts'
 import { createSellerClient } from '../../../seller/api.ts'
+import { withDatabase } from '../../../torture/cluster/databases.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { command } from '../commands.ts'
 import { password } from '../../../demo/people.ts'
@@ -32,6 +33,23 @@ export function sessionRules(cluster: () => TestCluster): void {
   }
   const refused = () => report().buyers.flatMap(() => [401, 401])
   const served = () => report().buyers.flatMap(() => [200, 200])
+
+  it('a session lasts 30 idle days only if the login asks for that [S12]', async () => {
+    const username = uniqueName('b')
+    const buyer = await newBuyer(report(), username)
+    const secondsWith = async (wish: { stayLoggedIn?: boolean }): Promise<number> =>
+      (await buyer.login({ username, password, ...wish })).idleTimeoutSeconds
+    expect(await secondsWith({})).toBe(300)
+    expect(await secondsWith({ stayLoggedIn: true })).toBe(30 * 86_400)
+    const sql = `
+      SELECT (expires_at_ms - last_activity_ms) / 86400000 AS days FROM state.sessions
+      WHERE token_hash = encode(sha256($1::bytea), 'hex')`
+    const stored = () =>
+      withDatabase(report().dataDir, 'customers-0', (db) => db.query(sql, [buyer.token]))
+    await expect
+      .poll(async () => Number((await stored()).rows[0]?.days), { timeout: 30_000 })
+      .toBe(30)
+  })
 
   it('sessions are listed with what helps to recognise them, but not their tokens [S7]', async () => {
     const username = uniqueName('b')

@@ -1,0 +1,155 @@
+/** The rules of e-mail addresses and forgotten passwords, through the servers of a cluster. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, it } from 'vitest'
+import { createBuyerClient } from '../../../buyer/api.ts'
+import { password } from '../../../demo/people.ts'
+import type { ApiRequest } from '../../../roles/api/http-client.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { command } from '../commands.ts'
+import { linkIn, readOutbox, waitInOutbox } from '../mail/mailbox.ts'
+import { newBuyer, newSeller, uniqueName } from '../people.ts'
+import { ask, codeOf } from '../rules/asking.ts'
+import { giveAddress, newAddress, tokenSentTo } from './addresses.ts'
+
+const newPassword = 'a ladder for seven ducks'
+
+export function emailRules(cluster: () => TestCluster): void {
+  const report = () => cluster().report
+  const stranger = () => createBuyerClient({ servers: report().buyers, giveUpAfterMs: 60_000 })
+
+  /** Sends it to each buyer server in turn, with one key. */
+  async function repeated(request: ApiRequest, token?: string): Promise<unknown[]> {
+    const keyed = { ...request, idempotencyKey: uniqueName('key') }
+    const answers: unknown[] = []
+    for (const server of report().buyers) {
+      const { status, isReplayed } = await ask(server, token, keyed)
+      answers.push([status, isReplayed])
+    }
+    return answers
+  }
+  const once = (status: number) => report().buyers.map((_, index) => [status, index > 0])
+
+  /** Mails go out in order, so all earlier ones are there once a later one is. */
+  async function mailsTo(address: string): Promise<string[]> {
+    await giveAddress(cluster(), await newBuyer(report()))
+    const mails = (await readOutbox(cluster())).filter(({ to }) => to === address)
+    return mails.map(({ subject }) => subject.replace(/ .*/, ''))
+  }
+
+  it('an address needs the password, and counts once its link is used [A10]', async () => {
+    const seller = await newSeller(report())
+    const local = uniqueName('Ada')
+    const [typed, email] = [` ${local}@Bücher.Example `, `${local}@xn--bcher-kva.example`]
+    expect(await codeOf(seller.setEmail({ email, password: 'a guess' }))).toBe('WRONG_PASSWORD')
+    expect(await seller.email()).toEqual({ address: null, pending: null })
+    await seller.setEmail({ email: typed, password })
+    expect(await seller.email()).toEqual({ address: null, pending: email })
+
+    const token = await tokenSentTo(cluster(), email, 'Confirm')
+    expect(await codeOf(stranger().confirmEmail({ token }))).toBe('LINK_INVALID')
+    expect(await codeOf(seller.resetPassword({ token, newPassword }))).toBe('LINK_INVALID')
+    await seller.confirmEmail({ token })
+    expect(await codeOf(seller.confirmEmail({ token }))).toBe('LINK_INVALID')
+
+    const next = newAddress()
+    await seller.setEmail({ email: next, password })
+    expect(await seller.email()).toEqual({ address: email, pending: next })
+    const unused = await tokenSentTo(cluster(), next, 'Confirm')
+    expect(await codeOf(seller.removeEmail({ password: 'a guess' }))).toBe('WRONG_PASSWORD')
+    await seller.removeEmail({ password })
+    expect(await codeOf(seller.confirmEmail({ token: unused }))).toBe('LINK_INVALID')
+    expect(await seller.email()).toEqual({ address: null, pending: null })
+  })
+
+  it('a link resets the password once, and ends all sessions [A11]', async () => {
+    const username = uniqueName('b')
+    const buyer = await newBuyer(report(), username)
+    const email = await giveAddress(cluster(), buyer)
+    const other = stranger()
+    await other.askForPasswordReset({ usernameOrEmail: username.toUpperCase() })
+    const token = await tokenSentTo(cluster(), email, 'Reset')
+    await other.askForPasswordReset({ usernameOrEmail: email.toUpperCase() })
+    const second = await tokenSentTo(cluster(), email, 'Reset')
+    await buyer.me()
+
+    await other.resetPassword({ token, newPassword })
+    expect(await codeOf(buyer.me())).toBe('UNAUTHENTICATED')
+    for (const used of [token, second]) {
+      const again = other.resetPassword({ token: used, newPassword: 'yet another password' })
+      expect(await codeOf(again)).toBe('LINK_INVALID')
+    }
+    expect(await codeOf(other.login({ username, password }))).toBe('BAD_CREDENTIALS')
+    await other.login({ username, password: newPassword })
+  })
+
+  it('asking for a reset tells nothing, and cannot flood a mailbox [A11, A12]', async () => {
+    const [known, unconfirmed] = [uniqueName('b'), uniqueName('b')]
+    const email = await giveAddress(cluster(), await newBuyer(report(), known))
+    const pending = newAddress()
+    await (await newBuyer(report(), unconfirmed)).setEmail({ email: pending, password })
+    const [server = ''] = report().buyers
+    const texts = [known, email, known, email, known, unconfirmed, pending, 'nobody', newAddress()]
+    const answers = await Promise.all(
+      texts.map(async (usernameOrEmail) => {
+        const body = { usernameOrEmail }
+        const asked = await ask(server, undefined, {
+          method: 'post',
+          path: '/v1/password-resets',
+          body,
+        })
+        return JSON.stringify([asked.status, asked.body, Object.keys(asked.headers)])
+      }),
+    )
+    expect([...new Set(answers)]).toEqual([expect.stringMatching(/^\[202,"",/)])
+    expect(await mailsTo(email)).toEqual(['Confirm', 'Reset', 'Reset', 'Reset'])
+    expect(await mailsTo(pending)).toEqual(['Confirm'])
+  })
+
+  it('a repeat gets the first answer, and causes no second mail [A10, A11]', async () => {
+    const { token: session } = await newBuyer(report())
+    const email = newAddress()
+    const post = (path: string, body: object) => repeated({ method: 'post', path, body })
+    const set = { method: 'put', path: '/v1/me/email', body: { email, password } } as const
+    expect(await repeated(set, session)).toEqual(once(204))
+    const confirming = await tokenSentTo(cluster(), email, 'Confirm')
+    expect(await post('/v1/email-confirmations', { token: confirming })).toEqual(once(204))
+    expect(await post('/v1/password-resets', { usernameOrEmail: email })).toEqual(once(202))
+    const token = await tokenSentTo(cluster(), email, 'Reset')
+    expect(await post('/v1/password-resets/complete', { token, newPassword })).toEqual(once(204))
+    expect(await mailsTo(email)).toEqual(['Confirm', 'Reset'])
+  })
+
+  it('the command line sets an address, and resets a password with the link [A10, A11]', async () => {
+    const [username, email] = [uniqueName('s'), newAddress()]
+    const file = (text: string): string => {
+      const path = join(report().dataDir, uniqueName('secret'))
+      writeFileSync(path, `${text}\n`)
+      return path
+    }
+    const run = async (...words: string[]): Promise<string> => {
+      const ran = await command(cluster(), 'seller', '--profile', username, ...words)
+      expect(ran.status, ran.stderr).toBe(0)
+      return ran.stdout
+    }
+    const link = async (subject: string) =>
+      file(linkIn(await waitInOutbox(cluster(), email, subject)))
+    await run('create-account', username, '--password-file', file(password))
+    expect(await run('set-email', email, '--password-file', file(password))).toContain(
+      'not confirmed',
+    )
+    await run('confirm-email', '--link-file', await link('Confirm'))
+    expect(await run('email')).toBe(`Mails go to ${email}.\n`)
+    await run('forgot-password', email)
+    await run(
+      'reset-password',
+      '--link-file',
+      await link('Reset'),
+      '--new-password-file',
+      file(newPassword),
+    )
+    await run('login', username, '--password-file', file(newPassword))
+    await run('remove-email', '--password-file', file(newPassword))
+    expect(JSON.parse(await run('email', '--json'))).toEqual({ address: null, pending: null })
+  })
+}
