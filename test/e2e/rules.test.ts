@@ -5,6 +5,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../torture/cluster/databases.ts'
+import { dataRules } from './account/data.ts'
+import { emailRules } from './account/email.ts'
 import { accountRules } from './rules/accounts.ts'
 import { cartRules } from './rules/carts.ts'
 import { findingRules } from './rules/finding.ts'
@@ -46,6 +48,8 @@ describe('the cart', () => cartRules(here))
 describe('a purchase', () => purchaseRules(here))
 describe('the operator’s decisions', () => moderationRules(here))
 describe('a repeated request', () => repeatRules(here))
+describe('an e-mail address', () => emailRules(here))
+describe('the data of an account', () => dataRules(here))
 describe('the key of a server', () => keyRules(here))
 describe('a server that stops', () => stoppingRules(here))
 
