@@ -11,7 +11,7 @@ export const accountName = z
   .object({
     role: z.enum(['seller', 'buyer']),
     id: fromOne,
-    username: z.string().meta({ description: 'Empty once the account is erased.' }),
+    username: z.string().meta({ description: '`deleted-7` once account 7 is erased.' }),
     name: z.string(),
   })
   .meta({ id: 'AccountName' })
@@ -64,6 +64,7 @@ export const item = z
       .object({ by: z.enum(['item', 'seller']), reason: z.string() })
       .optional()
       .meta({ description: '`seller`: its seller is suspended or has left.' }),
+    isRemoved: z.literal(true).optional().meta({ description: 'Its seller has removed it.' }),
   })
   .meta({ id: 'ManagedItem' })
 

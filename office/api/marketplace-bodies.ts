@@ -1,7 +1,7 @@
 /** The office's response bodies about the marketplace as a whole, its operators and its mail. */
 import { z } from 'zod'
-import type { Currency } from '../../common/money.ts'
 import { category, fromZero, money, orNull, page, time } from '../../roles/api/bodies.ts'
+import type { SiteSettings } from '../../roles/api/site-settings.ts'
 import { accountName, missing } from './bodies.ts'
 
 export const operator = z.object({ username: z.string(), createdAt: time }).meta({ id: 'Operator' })
@@ -44,7 +44,7 @@ export const settings = z
     name: z.string(),
     colour: z.string().nullable().meta({ description: '#rrggbb. Null: the default.' }),
     logo: z.string().nullable().meta({ description: 'A path at any office. It never changes.' }),
-    categories: z.array(category),
+    categories: z.array(category).meta({ description: 'Until they are set: CATEGORY_NAMES.' }),
     sellersNeedApproval: z.boolean(),
     pages: z.array(z.object({ slug: z.string(), title: z.string() })),
   })
@@ -97,11 +97,7 @@ export type DueMailBody = z.infer<typeof dueMail>
 export type DueMailsBody = z.infer<typeof dueMails>
 
 /** What an office tells its page. It is part of the HTML, so it needs no login. */
-export type OfficeSettings = Currency & {
-  /** The origins of the other offices, as far as this browser can reach them. */
-  readonly otherServers: readonly string[]
-  /** Null: the customers group has not answered, or is too old. */
-  readonly brand: Pick<SettingsBody, 'name' | 'colour' | 'logo'> | null
+export type OfficeSettings = SiteSettings & {
   /** False: the first one has yet to be made, on the command line. */
   readonly hasOperators: boolean
   readonly shopUrl: string | null

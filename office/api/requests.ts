@@ -103,6 +103,7 @@ export const refund = z
       .array(sender, { error: 'must be a list' })
       .min(1, { error: 'must not be empty. Leave it out for no postage' })
       .max(100, { error: 'must have at most 100 entries' })
+      .refine((all) => new Set(all).size === all.length, { error: 'must name each sender once' })
       .optional(),
     restock: flag.default(false).meta({ description: 'Whether the units go back on sale.' }),
     note,

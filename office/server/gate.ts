@@ -1,0 +1,38 @@
+/** The one place that checks an operator's session, for every path of the API but the login. */
+import type { Request, RequestHandler } from 'express'
+import { assert } from '../../common/assert.ts'
+import { unlessTooOld } from '../../common/deadline.ts'
+import { requestIdOf } from '../../platform/http/request-id.ts'
+import { bearerToken, tokenHash } from '../../roles/server/sessions.ts'
+import type { OperatorBody } from '../api/marketplace-bodies.ts'
+import type { Office } from '../work/office.ts'
+import { operatorIn } from '../work/operators.ts'
+
+type Session = { readonly operator: OperatorBody; readonly tokenHash: Buffer }
+
+export const LOGIN_PATH = '/v1/sessions'
+const TIMEOUT_MS = 6_000
+
+const sessions = new WeakMap<Request, Session>()
+
+/** It comes before the routes, so a stranger learns nothing from them, not even which exist. */
+export function gate(office: Office): RequestHandler {
+  return async (request, _response, next) => {
+    const { method, path } = request
+    if (!path.startsWith('/v1/') || (method === 'POST' && path === LOGIN_PATH)) return next()
+    const hash = tokenHash(bearerToken(request))
+    const deadline = { atUnixMs: Date.now() + TIMEOUT_MS, requestId: requestIdOf(request) }
+    const reply = await office.customers.checkOperatorSession(
+      { context: {}, tokenHash: hash },
+      { deadline: unlessTooOld(deadline) },
+    )
+    sessions.set(request, { operator: operatorIn(reply), tokenHash: hash })
+    next()
+  }
+}
+
+export function sessionOf(request: Request): Session {
+  const session = sessions.get(request)
+  assert(session !== undefined, 'the gate has checked the session')
+  return session
+}

@@ -1,0 +1,191 @@
+/** The routes about the consortium. consortium/views.ts describes their answers. */
+import { z } from 'zod'
+import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
+import { formatPartner, nameRule, type Partner } from '../../consortium/config.ts'
+import * as joining from '../../consortium/joining.ts'
+import type { Home } from '../../consortium/link.ts'
+import { readOverview, readStatement, revoke } from '../../consortium/operator.ts'
+import type { Freed } from '../../consortium/views.ts'
+import type { OfficeCall } from '../work/office.ts'
+import { recorded } from '../work/record.ts'
+import type { Routes } from './routes.ts'
+
+/** What only whoever has the cluster's directory can do. */
+export type OwnPlace = {
+  /** What a partner needs to know of us, if we have this name. */
+  ownEntry(name: string): Partner
+  /** Called when a partner has come to trust our key, so the secret must not get lost. */
+  keepOwnKey(): void
+}
+
+const name = z.string().regex(marketplaceNamePattern, { error: `must have ${nameRule}` })
+const ofPartner = z.strictObject({ name })
+const change = z.strictObject({ urls: z.array(z.string()), key: z.string(), units: z.string() })
+const named = z.looseObject({ name: z.string() })
+const freed = z.object({ purchases: z.int(), units: z.int(), unconfirmed: z.array(z.string()) })
+const nothingFreed: Freed = { purchases: 0, units: 0, unconfirmed: [] }
+
+/**
+ * The consortium's commands take no idempotency key. So a repeat of what the record has as done
+ * does nothing, and answers `whenDone`.
+ */
+async function once<Result>(
+  call: OfficeCall,
+  [action, subject]: readonly [action: string, subject: string],
+  whenDone: Result,
+  work: (home: Home) => Promise<Result>,
+): Promise<Result> {
+  const home = await call.office.home()
+  return await recorded(call, { action, subject }, async ({ isDone }) =>
+    isDone ? whenDone : work(home),
+  )
+}
+
+export function addPartnerRoutes(route: Routes, own: OwnPlace): void {
+  addViews(route, own)
+  addJoining(route, own)
+  addEndings(route)
+}
+
+function addViews(route: Routes, own: OwnPlace): void {
+  route(
+    {
+      method: 'get',
+      path: '/v1/partners',
+      id: 'listPartners',
+      summary: 'List the partners, with what is owed this month',
+      answer: named.extend({ month: z.string(), partners: z.array(named) }),
+    },
+    async ({ office }) => readOverview(await office.home()),
+  )
+  route(
+    {
+      method: 'get',
+      path: '/v1/partners/{name}/statements/{month}',
+      id: 'getStatement',
+      summary: "Compare our list of a month's trades with the partner's",
+      params: ofPartner.extend({
+        month: z.string().regex(monthPattern, { error: 'must be a month such as 2026-03' }),
+      }),
+      answer: z.looseObject({ partner: z.string(), month: z.string() }),
+    },
+    async ({ office }, { params }) => ({
+      ...(await readStatement(await office.home(), params.name, params.month)),
+      // The page does not show the whole list.
+      purchases: [],
+    }),
+  )
+  route(
+    {
+      method: 'get',
+      path: '/v1/line',
+      id: 'getOwnLine',
+      summary: 'Tell the line with which a partner adds this marketplace',
+      answer: z.object({ line: z.string().nullable().meta({ description: 'Null: no name yet.' }) }),
+    },
+    async ({ office }) => {
+      const { self } = await office.home()
+      return { line: self.name === '' ? null : formatPartner(own.ownEntry(self.name)) }
+    },
+  )
+}
+
+function addJoining(route: Routes, own: OwnPlace): void {
+  const shared = { method: 'post', answer: named, problems: ['ILLEGAL_TRANSITION'] } as const
+  route(
+    {
+      ...shared,
+      path: '/v1/name',
+      id: 'nameMarketplace',
+      summary: 'Choose the name by which partners know this marketplace',
+      body: ofPartner,
+    },
+    (call, { body }) =>
+      once(call, ['name marketplace', `marketplace ${body.name}`], body, async (home) => {
+        await joining.nameMarketplace(home, body.name, call.office.config.marketplaceName)
+        return body
+      }),
+  )
+  route(
+    {
+      ...shared,
+      path: '/v1/partners',
+      id: 'addPartner',
+      summary: 'Add a partner by its line',
+      body: z.strictObject({ line: z.string() }),
+    },
+    async (call, { body: { line } }) => {
+      const partner = joining.partnerOfLine(line)
+      const added = await once(call, ['add partner', `partner ${partner.name}`], partner, (home) =>
+        joining.addPartner(home, line),
+      )
+      own.keepOwnKey()
+      return added
+    },
+  )
+  route(
+    {
+      ...shared,
+      path: '/v1/partners/{name}/change',
+      id: 'changePartner',
+      summary: "Change a partner's addresses, key and limit",
+      params: ofPartner,
+      body: change,
+    },
+    async (call, { params, body }) => {
+      const changed = await once(
+        call,
+        ['change partner', `partner ${params.name}`],
+        params,
+        (home) => joining.changePartner(home, params.name, body),
+      )
+      own.keepOwnKey()
+      return changed
+    },
+  )
+  route(
+    {
+      method: 'post',
+      path: '/v1/resume',
+      id: 'resumePartners',
+      summary: 'Trade again with the partners that a restore has paused',
+      answer: z.object({ resumed: z.array(z.string()) }),
+    },
+    async (call) => ({
+      resumed: await once(call, ['resume partners', 'partners'], [], joining.resumePartners),
+    }),
+  )
+}
+
+function addEndings(route: Routes): void {
+  const shared = {
+    method: 'post',
+    params: ofPartner,
+    answer: freed,
+    problems: ['ILLEGAL_TRANSITION'],
+  } as const
+  route(
+    {
+      ...shared,
+      path: '/v1/partners/{name}/revoke',
+      id: 'revokePartner',
+      summary: 'Free the units that a partner holds, if it cannot be reached',
+    },
+    (call, { params }) =>
+      once(call, ['revoke partner', `partner ${params.name}`], nothingFreed, (home) =>
+        revoke(home, params.name, { force: false }),
+      ),
+  )
+  route(
+    {
+      ...shared,
+      path: '/v1/partners/{name}/remove',
+      id: 'removePartner',
+      summary: 'Remove a partner, and withdraw its items',
+    },
+    (call, { params }) =>
+      once(call, ['remove partner', `partner ${params.name}`], nothingFreed, (home) =>
+        joining.removePartner(home, params.name, { force: false }),
+      ),
+  )
+}

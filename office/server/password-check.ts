@@ -1,0 +1,51 @@
+/** Checks an operator's password, for a login and for a change. Failures count by address. */
+import type { Request, Response } from 'express'
+import { type Deadline, unlessTooOld } from '../../common/deadline.ts'
+import { usernameKey } from '../../common/unicode.ts'
+import { clientAddressOf } from '../../platform/http/rate-limit.ts'
+import type { LoginRequest } from '../../roles/api/bodies.ts'
+import { KeyedQueues } from '../../roles/server/accounts/task-queue.ts'
+import { afterAttempt, showLimit, tooMany } from '../../roles/server/attempt-limits.ts'
+import { unkeyedContext } from '../../roles/server/groups.ts'
+import type { Office } from '../work/office.ts'
+
+type Call = { readonly request: Request; readonly response: Response; readonly deadline: Deadline }
+
+/**
+ * Resolves with the hash that the password fits. Undefined: the username or the password is wrong,
+ * which takes the same time. RATE_LIMITED.
+ */
+export type PasswordCheck = (call: Call, attempt: LoginRequest) => Promise<string | undefined>
+
+export function createPasswordCheck(office: Office): PasswordCheck {
+  // Otherwise a client could try many passwords at once, before the first failure is counted.
+  const queues = new KeyedQueues()
+  return (call, attempt) =>
+    queues.run(clientAddressOf(call.request), () => checkPassword(office, call, attempt))
+}
+
+async function checkPassword(
+  office: Office,
+  { request, response, deadline }: Call,
+  { username, password }: LoginRequest,
+): Promise<string | undefined> {
+  const { customers, config } = office
+  const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
+  const address = clientAddressOf(request)
+  const options = { deadline: unlessTooOld(deadline) }
+  const asked = { context: {}, usernameKey: usernameKey(username), address, limit }
+  const known = await customers.getOperatorCredentials(asked, options)
+  const passwords = await office.passwords()
+  const isLocked = known.retryAfterMs > 0
+  const isRight =
+    !isLocked && (await passwords.verify(known.passwordHash || undefined, password, address))
+  const attempts = isRight ? known : afterAttempt(known)
+  showLimit(response, 'failed-logins', { ...attempts, limit, windowSeconds })
+  if (isLocked) throw tooMany('Too many failed logins', known.retryAfterMs)
+  if (isRight) return known.passwordHash
+  if (limit > 0) {
+    const failure = { context: unkeyedContext(), address, windowSeconds }
+    await customers.recordFailedOperatorLogin(failure, options)
+  }
+  return undefined
+}

@@ -1,0 +1,147 @@
+/**
+ * Serves the office. It keeps no state, so any number can run. It may share its process with
+ * `./agora up`, so it connects only when it is used, and never ends the process.
+ */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { Express } from 'express'
+import { messageOf } from '../../common/errors.ts'
+import { formatHostPort, type HostPort, isLoopback } from '../../common/host-port.ts'
+import { settingLimits } from '../../common/office/settings.ts'
+import { readCredentials } from '../../platform/config.ts'
+import { createApi } from '../../platform/http/api.ts'
+import { createHttpApp, type HttpAppOptions } from '../../platform/http/app.ts'
+import { listenHttp } from '../../platform/http/listen.ts'
+import { isTrustedProxy } from '../../platform/http/rate-limit.ts'
+import type { Logger } from '../../platform/observability/log.ts'
+import { createMetrics } from '../../platform/observability/metrics.ts'
+import { createRequestLog } from '../../platform/observability/request-log.ts'
+import { groupsReadiness } from '../../roles/server/readiness.ts'
+import type { OfficeConfig } from '../config.ts'
+import { commandLineCall, type Office, openOffice } from '../work/office.ts'
+import { tellUntoldStandings } from '../work/standing.ts'
+import { addAccountRoutes } from './accounts.ts'
+import { gate } from './gate.ts'
+import { addItemRoutes } from './items.ts'
+import { addOverviewRoutes, addSettingsRoutes, LOGO_PATH, PAGES_PATH } from './marketplace.ts'
+import { addOperatorRoutes } from './operators.ts'
+import { addPartnerRoutes, type OwnPlace } from './partners.ts'
+import { addPurchaseRoutes } from './purchases.ts'
+import { routesOf } from './routes.ts'
+import { originLists, serveSite } from './site.ts'
+
+export type OfficeOptions = OwnPlace & {
+  readonly config: OfficeConfig
+  readonly logger: Logger
+  /** One of `config.officeServers`, or else one on loopback. Port 0: any. */
+  readonly address: HostPort
+  /** How long to wait if the port is in use. Default: 0. */
+  readonly portWaitMs?: number
+  /** The address of the cluster page, with its key. Only operators who are logged in get it. */
+  readonly clusterPage?: () => string | undefined
+}
+
+export type ServedOffice = {
+  readonly url: string
+  readonly app: Express
+  /** For the caller to show. */
+  readonly warnings: readonly string[]
+  /** Waits up to `graceMs` for open requests. Default: 2 s. */
+  close(graceMs?: number): Promise<void>
+}
+
+/** Rejects, naming the address, if it cannot listen there. */
+export async function serveOffice(options: OfficeOptions): Promise<ServedOffice> {
+  const { config, logger, address, portWaitMs = 0 } = options
+  const office = openOffice(config, logger)
+  const app = createOfficeApp(office, options)
+  const server = await listenHttp(app, {
+    ...address,
+    tls: readCredentials(config.tls),
+    portWaitMs,
+    connections: { ...config.connections, isProxy: (from) => isTrustedProxy(app, from) },
+    logger,
+  })
+  const stopping = new AbortController()
+  void finishStandings(office, stopping.signal)
+  const isExposed = config.tls === undefined && !isLoopback(address.host)
+  const warning =
+    `Connections to the office at ${formatHostPort(address)} are not encrypted: others on the ` +
+    "network can read operators' passwords. Set TLS_CA, TLS_CERT and TLS_KEY."
+  return {
+    url: server.url,
+    app,
+    warnings: isExposed ? [warning] : [],
+    async close(graceMs) {
+      stopping.abort()
+      await server.close(graceMs)
+      office.close()
+    },
+  }
+}
+
+/** Markdown, for the first page of the documentation. */
+const description = `What operators see and do. Each action is recorded.
+
+- Log in, and send the token as \`Authorization: Bearer …\`. Nothing else works without it.
+- A write that is repeated with the same \`Idempotency-Key\`, at any office, has no second effect.
+- Lists come in pages: follow \`next\` until it is null.
+- Amounts of money are integers in the smallest unit of the currency. The header \`Currency-Decimals\`
+  says how many of their digits are decimals.
+- Errors are problem documents (RFC 9457). Programs should act on their \`code\`.`
+
+/** Base64 makes a logo a third longer. A client that escapes all but ASCII triples a page. */
+function bodyLimitBytesAt(path: string): number | undefined {
+  if (path === LOGO_PATH) return 2 * settingLimits.logoBytes
+  return path.startsWith(PAGES_PATH) ? 4 * settingLimits.pageBytes : undefined
+}
+
+function createOfficeApp(office: Office, options: OfficeOptions): Express {
+  const { config, logger, clusterPage = () => undefined } = options
+  const http: HttpAppOptions = {
+    requestLog: createRequestLog(logger),
+    metrics: createMetrics({ process: 'office', defaults: false }),
+    readiness: async () => groupsReadiness(office.customers, office.productGroups, config)(),
+    rateLimitPerAddress: config.rateLimits.perAddressPerSecond,
+    trustedProxies: config.trustedProxies,
+    corsOrigins: originLists(config).flat(),
+    bodiesAt: (path) => (path === LOGO_PATH ? 'picture' : 'json'),
+    bodyLimitBytesAt,
+    isForOperators: true,
+    admit: gate(office),
+  }
+  return createHttpApp(http, (app) => {
+    app.use((_request, response, next) => {
+      response.setHeader('Currency-Decimals', config.currencyDecimals)
+      next()
+    })
+    const api = createApi(app, { title: 'Agora for operators', version: '1', description })
+    const routes = routesOf(api, office)
+    addOperatorRoutes(api, routes, office)
+    addOverviewRoutes(routes('Overview and mail'), clusterPage)
+    addAccountRoutes(routes('Accounts'))
+    addItemRoutes(routes('Items and reports'))
+    addPurchaseRoutes(routes('Purchases and orders'))
+    addSettingsRoutes(routes('Settings'))
+    addPartnerRoutes(routes('Consortium'), options)
+    api.serveDocs()
+    serveSite(app, office)
+  })
+}
+
+/** After the start, and while a standing is known to be untold. */
+const SOON_MS = 5_000
+const RARELY_MS = 30_000
+
+/** Tells the products groups what an office has left untold. It never rejects. */
+async function finishStandings(office: Office, signal: AbortSignal): Promise<void> {
+  for (let pauseMs = SOON_MS; !signal.aborted; ) {
+    try {
+      await sleep(pauseMs, undefined, { signal, ref: false })
+      pauseMs = (await tellUntoldStandings(commandLineCall(office))) > 0 ? SOON_MS : RARELY_MS
+    } catch (error) {
+      // The customers group is down or too old, which others report.
+      office.logger.debug({ reason: messageOf(error) }, 'cannot look for untold standings')
+      pauseMs = RARELY_MS
+    }
+  }
+}

@@ -1,0 +1,72 @@
+/** What the office has for browsers: its page, and the pictures that the shop shows, too. */
+import type { Express, Request } from 'express'
+import { unlessTooOld } from '../../common/deadline.ts'
+import { AppError } from '../../common/errors.ts'
+import { formatHostPort, type HostPort, isLoopback } from '../../common/host-port.ts'
+import { type Page, servePages } from '../../platform/http/pages/pages.ts'
+import { createSettings } from '../../roles/server/settings.ts'
+import { serveLogo } from '../../roles/server/site/logo.ts'
+import { servePictures } from '../../roles/server/site/pictures.ts'
+import { othersThan } from '../../roles/server/site/site.ts'
+import type { OfficeSettings } from '../api/marketplace-bodies.ts'
+import type { OfficeConfig } from '../config.ts'
+import type { Office } from '../work/office.ts'
+
+const READ_TIMEOUT_MS = 2_000
+
+function originOf({ tls }: OfficeConfig, address: HostPort): string {
+  return new URL(`${tls === undefined ? 'http' : 'https'}://${formatHostPort(address)}`).origin
+}
+
+/** Those of all offices, in each spelling. A page of one may call any other. */
+export function originLists(config: OfficeConfig): string[][] {
+  const own = config.officeServers.map((address) => originOf(config, address))
+  return [own, own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))]
+}
+
+export function serveSite(app: Express, office: Office): void {
+  const { config } = office
+  const { currency, currencyDecimals } = config
+  // Functions, so that the clients are made only when somebody asks.
+  servePictures(app, { getPicture: (...call) => office.products.getPicture(...call) })
+  serveLogo(app, { getLogo: (...call) => office.customers.getLogo(...call) })
+  const current = createSettings(
+    { getSettings: (...call) => office.customers.getSettings(...call) },
+    config,
+  )
+  servePages(app, 'office', async (request): Promise<Page> => {
+    const [{ categoryNames, ...brand }, hasOperators] = await Promise.all([
+      current.current(READ_TIMEOUT_MS),
+      mayHaveOperators(office),
+    ])
+    const otherServers = othersThan(request.get('Host') ?? '', originLists(config))
+    const settings: OfficeSettings = {
+      ...{ currency, currencyDecimals, categoryNames, brand, otherServers, hasOperators },
+      shopUrl: config.siteUrls.buyer[0] ?? siteAt(config, config.buyerServers, request),
+      deskUrl: config.siteUrls.seller[0] ?? siteAt(config, config.sellerServers, request),
+    }
+    return { settings, otherOrigins: otherServers }
+  })
+}
+
+/** True if the group does not answer: the login then says what is wrong. */
+async function mayHaveOperators(office: Office): Promise<boolean> {
+  const deadline = unlessTooOld({ atUnixMs: Date.now() + READ_TIMEOUT_MS })
+  try {
+    const { operators } = await office.customers.listOperators({ context: {} }, { deadline })
+    return operators.length > 0
+  } catch (error) {
+    if (error instanceof AppError) return true
+    throw error
+  }
+}
+
+/** Null if this browser is on another machine, and cannot reach the servers. */
+function siteAt(config: OfficeConfig, [first]: readonly HostPort[], request: Request) {
+  const given = `http://${request.host}`
+  if (first === undefined || !URL.canParse(given)) return null
+  const host = new URL(given).hostname.replace(/^\[|\]$/g, '')
+  const listensEverywhere = first.host === '0.0.0.0' || first.host === '::'
+  if (listensEverywhere) return originOf(config, { host, port: first.port })
+  return isLoopback(first.host) && !isLoopback(host) ? null : originOf(config, first)
+}

@@ -1,0 +1,91 @@
+/** The mails that have not gone out: those that are due in any group, and the outbox. */
+import { productGroupName } from '../../common/product-groups.ts'
+import { openKeptMail } from '../../mail/outbox.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
+import type { Customers } from '../../roles/server/groups.ts'
+import { timeOf } from '../../roles/server/wire.ts'
+import type { DueMailsBody, KeptMailBody } from '../api/marketplace-bodies.ts'
+import * as asked from '../api/requests.ts'
+import { keyIn, lookUpNames } from './names.ts'
+import { checked, type OfficeCall, Parts, pageOf } from './office.ts'
+
+type Mail = Awaited<ReturnType<Customers['listMails']>>['mails'][number]
+
+/** Of each group. */
+const LISTED_MAX = 100
+/** A sender takes a mail within seconds. */
+const LATE_MS = 5 * 60_000
+
+export function isStuck({ attempts, dueAtMs }: Mail): boolean {
+  return attempts > 0 || dueAtMs < Date.now() - LATE_MS
+}
+
+export async function readDueMails(
+  call: OfficeCall,
+  parts: Parts,
+): Promise<{ readonly mails: Mail[]; readonly count: number }> {
+  const { customers, productGroups } = call.office
+  const request = { context: {}, limit: LISTED_MAX, withPostponed: true }
+  const lists = await Promise.all([
+    customers.listMails(request, call.soon()),
+    ...productGroups.map((group, place) =>
+      parts.read(`The mails of ${productGroupName(place + 1)}`, (part) =>
+        group.listMails(request, part.soon()),
+      ),
+    ),
+  ])
+  return {
+    mails: lists.flatMap((list) => list?.mails ?? []),
+    count: lists.reduce((sum, list) => sum + (list?.count ?? 0), 0),
+  }
+}
+
+const recipientOf = ({ role, accountId: id }: Mail): asked.AccountKey => ({
+  role: role === 'seller' ? 'seller' : 'buyer',
+  id,
+})
+
+/** Oldest first. */
+export async function listDueMails(call: OfficeCall): Promise<DueMailsBody> {
+  const parts = new Parts(call)
+  const { mails, count } = await readDueMails(call, parts)
+  const nameOf = await lookUpNames(call, mails.map(recipientOf))
+  const items = mails
+    .toSorted((a, b) => a.causedAtMs - b.causedAtMs)
+    .map((mail) => ({
+      kind: mail.kind,
+      account: nameOf(recipientOf(mail)),
+      causedAt: timeOf(mail.causedAtMs),
+      dueAt: timeOf(mail.dueAtMs),
+      attempts: mail.attempts,
+      problem: mail.problem || null,
+      isStuck: isStuck(mail),
+    }))
+  return { items, count, missing: parts.missing }
+}
+
+/** The mails that no mail server has taken, newest first. */
+export async function listOutbox(
+  call: OfficeCall,
+  given: asked.CursorQuery = {},
+): Promise<PageBody<KeptMailBody>> {
+  const query = checked(asked.page, given)
+  const { customers, config } = call.office
+  const request = { context: {}, cursor: query.cursor ?? '', limit: query.limit }
+  const { mails, nextCursor } = await customers.listOutbox(request, call.soon())
+  const nameOf = await lookUpNames(
+    call,
+    mails.map(({ account }) => keyIn(account)),
+  )
+  const items = mails.map(({ messageId, keptAtMs, account, isGivenUp, sealed }) => {
+    const mail = openKeptMail(sealed, config.clusterSecret)
+    return {
+      messageId,
+      keptAt: timeOf(keptAtMs),
+      account: nameOf(keyIn(account)),
+      isGivenUp,
+      mail: mail ? { ...mail, problem: mail.problem ?? null } : null,
+    }
+  })
+  return pageOf(items, '/v1/outbox', query, nextCursor)
+}

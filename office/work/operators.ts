@@ -1,0 +1,71 @@
+/** The accounts of operators. Names and passwords follow the rules of all other accounts. */
+import { assert } from '../../common/assert.ts'
+import { AppError } from '../../common/errors.ts'
+import { usernameKey } from '../../common/unicode.ts'
+import type { Operator__Output } from '../../db-customers/api.ts'
+import type { LoginRequest, PageBody } from '../../roles/api/bodies.ts'
+import { given, timeOf } from '../../roles/server/wire.ts'
+import type { OperatorBody } from '../api/marketplace-bodies.ts'
+import * as asked from '../api/requests.ts'
+import { checked, type OfficeCall } from './office.ts'
+import { recorded } from './record.ts'
+
+export function operatorIn(reply: { readonly operator: Operator__Output | null }): OperatorBody {
+  assert(reply.operator !== null, 'a reply about an operator contains it')
+  return { username: reply.operator.username, createdAt: timeOf(reply.operator.createdAtMs) }
+}
+
+/** All of them, by username. */
+export async function listOperators(call: OfficeCall): Promise<PageBody<OperatorBody>> {
+  const { operators } = await call.office.customers.listOperators({ context: {} }, call.soon())
+  return { items: operators.map((operator) => operatorIn({ operator })), next: null }
+}
+
+async function credentialsOf({ office, operator }: OfficeCall, request: LoginRequest) {
+  const { username, password } = checked(asked.newOperator, request)
+  const passwordHash = await (await office.passwords()).hash(password, operator)
+  return { username, usernameKey: usernameKey(username), passwordHash }
+}
+
+/** USERNAME_TAKEN */
+export async function addOperator(call: OfficeCall, request: LoginRequest): Promise<OperatorBody> {
+  const credentials = await credentialsOf(call, request)
+  const entry = { action: 'add operator', subject: `operator ${credentials.username}` }
+  const added = await recorded(call, entry, ({ context }) =>
+    call.office.customers.addOperator({ ...credentials, context: context('add') }, call.soon()),
+  )
+  return operatorIn(added)
+}
+
+/**
+ * Ends the operator's sessions, except the one with `tokenHash`. It does not ask for the current
+ * password: the route does, and the command line has the cluster's secret. ACCOUNT_NOT_FOUND.
+ */
+export async function setOperatorPassword(
+  call: OfficeCall,
+  request: LoginRequest,
+  tokenHash?: Buffer,
+): Promise<OperatorBody> {
+  const { username, ...credentials } = await credentialsOf(call, request)
+  const entry = { action: 'set password', subject: `operator ${username}` }
+  const changed = await recorded(call, entry, ({ context }) => {
+    const change = { ...credentials, ...given({ tokenHash }), context: context('password') }
+    return call.office.customers.setOperatorPassword(change, call.soon())
+  })
+  return operatorIn(changed)
+}
+
+/** Ends the operator's sessions. ACCOUNT_NOT_FOUND; FORBIDDEN for oneself. */
+export async function removeOperator(call: OfficeCall, name: string): Promise<OperatorBody> {
+  const { username } = checked(asked.operatorKey, { username: name })
+  const key = usernameKey(username)
+  if (key === usernameKey(call.operator)) {
+    throw new AppError('FORBIDDEN', { message: 'You cannot remove yourself. Another operator can' })
+  }
+  const entry = { action: 'remove operator', subject: `operator ${username}` }
+  const removed = await recorded(call, entry, ({ context }) => {
+    const removal = { context: context('remove'), usernameKey: key }
+    return call.office.customers.removeOperator(removal, call.soon())
+  })
+  return operatorIn(removed)
+}

@@ -1,0 +1,136 @@
+/** Purchases as operators see them, and the decision about one that is under review. */
+import type { Purchase } from '../../buyer/purchase/ports.ts'
+import { purchaseIn, purchaseOf } from '../../buyer/purchase/services.ts'
+import { factTypes, gatherFacts, type Subject } from '../../buyer/screening/facts.ts'
+import { sumOfPostage } from '../../common/orders/shipping.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
+import { PAGE_LIMIT_MAX } from '../../roles/api/fields.ts'
+import { refundBody, timeOf } from '../../roles/server/wire.ts'
+import type { ManagedPurchaseBody, PurchaseDetailBody } from '../api/bodies.ts'
+import * as asked from '../api/requests.ts'
+import { buyerOf, lookUpNames, type NameOf, sellerOf } from './names.ts'
+import { checked, type OfficeCall, Parts, pageOf } from './office.ts'
+import { orderBodies } from './orders.ts'
+import { recorded } from './record.ts'
+
+function namesIn(call: OfficeCall, purchases: readonly Purchase[]): Promise<NameOf> {
+  const lines = purchases.flatMap((purchase) => purchase.lines)
+  const sellers = lines.map(({ reserved }) => reserved && sellerOf(reserved))
+  return lookUpNames(call, [...purchases.map(buyerOf), ...sellers])
+}
+
+export async function purchaseBody(
+  call: OfficeCall,
+  purchase: Purchase,
+): Promise<ManagedPurchaseBody> {
+  return bodyOf(purchase, await namesIn(call, [purchase]))
+}
+
+function bodyOf(purchase: Purchase, nameOf: NameOf): ManagedPurchaseBody {
+  const { id, state, total, cardLast4, failure = null, transitions } = purchase
+  const lines = purchase.lines.map(({ itemId, quantity, refunded, ceiling, reserved }) => ({
+    itemId,
+    name: reserved?.name ?? null,
+    seller: nameOf(reserved && sellerOf(reserved)),
+    ...(reserved?.soldBy && { soldBy: reserved.soldBy }),
+    price: reserved?.price ?? ceiling,
+    quantity,
+    refunded,
+  }))
+  const postage = purchase.postage.map(({ sender, amount, isRefunded }) => {
+    const [sellerId, soldBy] = sender.split('/').reverse()
+    const seller = nameOf(sellerOf({ sellerId: Number(sellerId), soldBy }))
+    return { sender, seller, ...(soldBy && { soldBy }), amount: { ...total, amount }, isRefunded }
+  })
+  const left = lines.reduce(
+    (sum, { price, quantity, refunded }) => sum + price.amount * (quantity - refunded),
+    sumOfPostage(purchase.postage.filter(({ isRefunded }) => !isRefunded)),
+  )
+  return {
+    ...{ id, state, lines, postage, total, cardLast4, failure },
+    buyer: nameOf(buyerOf(purchase)),
+    refundable: { ...total, amount: state === 'completed' ? left : 0 },
+    screening: screeningOf(purchase),
+    refunds: purchase.refunds.map(refundBody),
+    steps: transitions.map((step) => ({ state: step.state, at: timeOf(step.atMs) })),
+    createdAt: timeOf(transitions[0]?.atMs ?? 0),
+  }
+}
+
+function screeningOf(purchase: Purchase): ManagedPurchaseBody['screening'] {
+  if (purchase.screening === undefined) return null
+  const { approvesAtLimit: approves, decidedBy, ...rest } = purchase.screening
+  const at = timeOf(purchase.claimExpiresAtMs)
+  const limit = purchase.state === 'review' ? { at, approves } : null
+  return { ...rest, limit, decidedBy: decidedBy || null }
+}
+
+/** PURCHASE_NOT_FOUND */
+export async function readPurchase(call: OfficeCall, id: string): Promise<Purchase> {
+  const request = { context: {}, purchaseId: checked(asked.purchaseKey, { id }).id }
+  return purchaseIn(await call.office.customers.getPurchase(request, call.soon()))
+}
+
+export async function getPurchase(call: OfficeCall, id: string): Promise<PurchaseDetailBody> {
+  const found = await readPurchase(call, id)
+  const { products } = call.office
+  const parts = new Parts(call)
+  const subjects = Object.keys(factTypes) as Subject[]
+  const [purchase, orders = [], known = {}] = await Promise.all([
+    purchaseBody(call, found),
+    parts.read('Its orders', async (part) => {
+      // It has at most one order for each of its lines.
+      const request = { context: {}, purchaseId: id, limit: PAGE_LIMIT_MAX }
+      return orderBodies(part, (await products.listManagedOrders(request, part.soon())).orders)
+    }),
+    parts.read('Its facts', (part) =>
+      gatherFacts(subjects, { purchase: found, products, ...part.soon() }),
+    ),
+  ])
+  const facts = Object.entries<object>(known).flatMap(([subject, about]) =>
+    Object.entries(about).map(([name, value]) => {
+      return { name: `${subject}.${name}`, value: JSON.stringify(value) }
+    }),
+  )
+  return { purchase, orders, facts, missing: parts.missing }
+}
+
+const wireLists = { all: 'ALL', screened: 'SCREENED', review: 'UNDER_REVIEW' } as const
+
+export async function listPurchases(
+  call: OfficeCall,
+  filters: asked.PurchasesQuery = {},
+): Promise<PageBody<ManagedPurchaseBody> & { readonly items: ManagedPurchaseBody[] }> {
+  const query = checked(asked.purchases, filters)
+  const { which, buyerId, cursor = '', limit } = query
+  const { customers } = call.office
+  const request = { context: {}, cursor, limit }
+  const page = await (buyerId === undefined
+    ? customers.browsePurchases({ ...request, which: wireLists[which] }, call.soon())
+    : customers.listPurchases({ ...request, buyerId }, call.soon()))
+  const purchases = page.purchases.map(purchaseOf)
+  const nameOf = await namesIn(call, purchases)
+  const bodies = purchases.map((purchase) => bodyOf(purchase, nameOf))
+  return pageOf(bodies, '/v1/purchases', query, page.nextCursor)
+}
+
+/** A buyer server ends the purchase afterwards. ILLEGAL_TRANSITION unless it is under review. */
+export async function decideReview(
+  call: OfficeCall,
+  purchaseId: string,
+  request: asked.ReviewRequest,
+): Promise<ManagedPurchaseBody> {
+  const { approve, note } = checked(asked.review, request)
+  const entry = {
+    action: approve ? 'approve purchase' : 'refuse purchase',
+    subject: `purchase ${purchaseId}`,
+    note,
+    account: buyerOf(await readPurchase(call, purchaseId)),
+    worksBeforeUpgrade: true,
+  }
+  const decided = await recorded(call, entry, ({ context }) => {
+    const decision = { context: context('decide'), purchaseId, approve, note }
+    return call.office.customers.decideReview(decision, call.soon())
+  })
+  return await purchaseBody(call, purchaseIn(decided))
+}

@@ -1,0 +1,125 @@
+/** The record of who did what. Every action goes through `recorded` (decision 0051). */
+import { unlessTooOld } from '../../common/deadline.ts'
+import { AppError, isRetryable, messageOf } from '../../common/errors.ts'
+import type { Action__Output } from '../../db-customers/api.ts'
+import type { PageBody } from '../../roles/api/bodies.ts'
+import { unkeyedContext, type WriteContext, writeContext } from '../../roles/server/groups.ts'
+import { timeOf } from '../../roles/server/wire.ts'
+import type { ActionBody } from '../api/bodies.ts'
+import * as asked from '../api/requests.ts'
+import { keyIn, keyMessage, lookUpNames } from './names.ts'
+import { checked, type OfficeCall, pageOf } from './office.ts'
+
+export type Entry = {
+  /** Such as `hide item`. */
+  readonly action: string
+  /** Such as `item 3-1042`. It stays for ever, so it is never a buyer's or a seller's name. */
+  readonly subject: string
+  /** The operator's words. */
+  readonly note?: string
+  /** Whom it concerns. The note is erased with this account. */
+  readonly account?: asked.AccountKey | undefined
+  /** For commands that 0.2.0 had: they go on unrecorded until the customers group is upgraded. */
+  readonly worksBeforeUpgrade?: boolean
+}
+
+export type Begun = {
+  /** For a write. Each has a step of its own, and a repeat of the request gets the same ones. */
+  context(step: string): WriteContext
+  /** An earlier request with this idempotency key has done the action. */
+  readonly isDone: boolean
+}
+
+/** How often a request can be refused and repeated, and still find the entry of its last try. */
+const ROUNDS_MAX = 10
+const END_TIMEOUT_MS = 2_000
+
+/**
+ * Records the entry, does the work, and marks the entry as done. If the work is refused, the entry
+ * is removed. So once it has had any effect, it must fail only through `finishing`.
+ */
+export async function recorded<Result>(
+  call: OfficeCall,
+  entry: Entry,
+  work: (begun: Begun) => Promise<Result>,
+): Promise<Result> {
+  const context = (step: string): WriteContext => writeContext(call.idempotency, step)
+  const stored = await begin(call, entry).catch((error: unknown) => {
+    const isTooOld = error instanceof AppError && error.details.awaitsUpgrade === true
+    if (!(isTooOld && entry.worksBeforeUpgrade)) throw error
+  })
+  if (!stored) return await work({ context, isDone: false })
+  try {
+    const result = await work({ context, isDone: stored.isDone })
+    await end(call, stored, true)
+    return result
+  } catch (error) {
+    // Even after a definite outage, an earlier try of the same request may have taken effect.
+    if (error instanceof AppError && !isRetryable(error)) await end(call, stored, false)
+    throw error
+  }
+}
+
+/** For the steps after the first effect of an action. `left` says what remains if they fail. */
+export async function finishing<Result>(left: string, steps: () => Promise<Result>) {
+  try {
+    return await steps()
+  } catch (cause) {
+    if (!(cause instanceof AppError)) throw cause
+    const message = `${left} (${cause.message})`
+    throw new AppError('UNAVAILABLE', { message, definite: false, cause })
+  }
+}
+
+/** A repeat gets the serial of its first try. If a refusal has removed that entry, it needs another. */
+async function begin(call: OfficeCall, entry: Entry): Promise<Action__Output> {
+  const { customers } = call.office
+  const { action, subject, note = '', account } = entry
+  const concerns = account ? keyMessage(account) : null
+  const told = { operator: call.operator, action, subject, note, account: concerns }
+  for (let round = 1; ; round += 1) {
+    const context =
+      round > ROUNDS_MAX ? unkeyedContext() : writeContext(call.idempotency, `record ${round}`)
+    const options = { deadline: unlessTooOld(call.soon().deadline) }
+    const { serial } = await customers.beginAction({ context, action: told }, options)
+    const upToIt = { context: {}, cursor: String(serial + 1), limit: 1 }
+    const [stored] = (await customers.listActions(upToIt, options)).actions
+    if (stored?.serial === serial) return stored
+  }
+}
+
+/** If this fails, the entry stays open. That must not hide the outcome from the operator. */
+async function end(call: OfficeCall, stored: Action__Output, isDone: boolean): Promise<void> {
+  if (stored.isDone) return
+  const { customers, logger } = call.office
+  const { serial } = stored
+  // The work may have used up the time of the request.
+  const { deadline: given } = call.soon()
+  const deadline = { ...given, atUnixMs: Math.max(given.atUnixMs, Date.now() + END_TIMEOUT_MS) }
+  await customers
+    .endAction({ context: unkeyedContext(), serial, isDone }, { deadline })
+    .catch((error) => logger.warn({ serial, reason: messageOf(error) }, 'an action stays open'))
+}
+
+/** Newest first. */
+export async function listActions(
+  call: OfficeCall,
+  given: asked.ActionsQuery = {},
+): Promise<PageBody<ActionBody> & { readonly items: ActionBody[] }> {
+  const query = checked(asked.actions, given)
+  const { role, accountId: id, cursor = '', limit } = query
+  const account = role && id ? keyMessage({ role, id }) : null
+  const request = { context: {}, account, cursor, limit }
+  const { actions, nextCursor } = await call.office.customers.listActions(request, call.soon())
+  const nameOf = await lookUpNames(
+    call,
+    actions.map((one) => keyIn(one.account)),
+  )
+  const items = actions.map(({ atMs, operator, account, ...rest }) => ({
+    ...rest,
+    at: timeOf(atMs),
+    operator: operator || null,
+    account: nameOf(keyIn(account)),
+  }))
+  return pageOf(items, '/v1/actions', query, nextCursor)
+}

@@ -1,0 +1,117 @@
+/** The marketplace's name, colour, logo, categories and legal pages. */
+import { AppError } from '../../common/errors.ts'
+import { DEFAULT_SHOP_NAME, settingLimits } from '../../common/office/settings.ts'
+import type { Settings__Output } from '../../db-customers/api.ts'
+import { invalid } from '../../platform/http/route.ts'
+import type { WriteContext } from '../../roles/server/groups.ts'
+import { logoPath } from '../../roles/server/settings.ts'
+import { given } from '../../roles/server/wire.ts'
+import { readPicture } from '../../seller/pictures/read.ts'
+import type { LegalPageBody, SettingsBody } from '../api/marketplace-bodies.ts'
+import * as asked from '../api/requests.ts'
+import { checked, type OfficeCall } from './office.ts'
+import { type Entry, recorded } from './record.ts'
+
+function settingsBody({ office }: OfficeCall, settings: Settings__Output): SettingsBody {
+  const { name, colour, logoHash, categories, sellersNeedApproval, pages } = settings
+  const configured = Object.entries(office.config.categoryNames).map(([id, name]) => {
+    return { id: Number(id), name }
+  })
+  return {
+    name: name || DEFAULT_SHOP_NAME,
+    colour: colour || null,
+    logo: logoHash ? logoPath(logoHash) : null,
+    categories: categories.length > 0 ? categories : configured,
+    sellersNeedApproval,
+    pages: pages.map(({ slug, title }) => ({ slug, title })),
+  }
+}
+
+export async function getSettings(call: OfficeCall): Promise<SettingsBody> {
+  return settingsBody(call, await call.office.customers.getSettings({ context: {} }, call.soon()))
+}
+
+async function change(
+  call: OfficeCall,
+  entry: Entry,
+  write: (context: WriteContext) => Promise<Settings__Output>,
+): Promise<SettingsBody> {
+  return settingsBody(call, await recorded(call, entry, ({ context }) => write(context('change'))))
+}
+
+/** Changes only what is given. */
+export async function changeSettings(
+  call: OfficeCall,
+  request: asked.SettingsRequest,
+): Promise<SettingsBody> {
+  const { name, colour, categories, sellersNeedApproval } = checked(asked.settings, request)
+  const changes = [
+    name !== undefined && `name: ${name || 'the default'}`,
+    colour !== undefined && `colour: ${colour || 'the default'}`,
+    categories !== undefined && `categories: ${categories.length || 'the default'}`,
+    sellersNeedApproval !== undefined &&
+      `sellers need approval: ${sellersNeedApproval ? 'yes' : 'no'}`,
+  ].filter(Boolean)
+  if (changes.length === 0) {
+    throw new AppError('INVALID_ARGUMENT', { message: 'Name at least one setting to change' })
+  }
+  const names = categories && { names: categories }
+  const fields = given({ name, colour, sellersNeedApproval, categories: names })
+  const entry = { action: 'change settings', subject: 'settings', note: changes.join('; ') }
+  return await change(call, entry, (context) =>
+    call.office.customers.changeSettings({ ...fields, context }, call.soon()),
+  )
+}
+
+const logoRule = `must be JPEG, PNG or WebP, of at most ${settingLimits.logoBytes / 1024} KiB and 4096 by 4096 pixels`
+
+/** No SVG: mail programs do not show it, and a real logo is more than the shapes that are safe. */
+function readLogo(base64: string): ReturnType<typeof readPicture> {
+  try {
+    const logo = readPicture(base64)
+    if (logo.type !== 'image/svg+xml' && logo.bytes.length <= settingLimits.logoBytes) return logo
+  } catch (error) {
+    if (!(error instanceof AppError)) throw error
+  }
+  throw invalid([{ path: 'logo', message: logoRule }])
+}
+
+export async function setLogo(call: OfficeCall, base64: string): Promise<SettingsBody> {
+  const logo = readLogo(checked(asked.logo, { base64 }).base64)
+  return await change(call, { action: 'set logo', subject: 'settings' }, (context) =>
+    call.office.customers.setLogo({ context, logo }, call.soon()),
+  )
+}
+
+export function removeLogo(call: OfficeCall): Promise<SettingsBody> {
+  return change(call, { action: 'remove logo', subject: 'settings' }, (context) =>
+    call.office.customers.setLogo({ context }, call.soon()),
+  )
+}
+
+/** PAGE_NOT_FOUND */
+export async function getLegalPage(call: OfficeCall, slug: string): Promise<LegalPageBody> {
+  const request = { context: {}, ...checked(asked.legalPageKey, { slug }) }
+  return await call.office.customers.getLegalPage(request, call.soon())
+}
+
+/** Adds or replaces it. QUANTITY_LIMIT. */
+export async function setLegalPage(
+  call: OfficeCall,
+  slug: string,
+  request: asked.LegalPageRequest,
+): Promise<SettingsBody> {
+  const page = { ...checked(asked.legalPageKey, { slug }), ...checked(asked.legalPage, request) }
+  const entry = { action: 'set page', subject: `page ${slug}`, note: page.title }
+  return await change(call, entry, (context) =>
+    call.office.customers.setLegalPage({ context, page }, call.soon()),
+  )
+}
+
+/** PAGE_NOT_FOUND */
+export async function removeLegalPage(call: OfficeCall, slug: string): Promise<SettingsBody> {
+  const key = checked(asked.legalPageKey, { slug })
+  return await change(call, { action: 'remove page', subject: `page ${slug}` }, (context) =>
+    call.office.customers.removeLegalPage({ context, ...key }, call.soon()),
+  )
+}

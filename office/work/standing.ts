@@ -1,0 +1,153 @@
+/** What operators decide about an account: its standing, its tier, and deleting it. */
+import { AppError } from '../../common/errors.ts'
+import type { StandingState } from '../../common/office/standing.ts'
+import { unkeyedContext } from '../../roles/server/groups.ts'
+import type { ManagedAccountBody } from '../api/bodies.ts'
+import * as asked from '../api/requests.ts'
+import { readAccount } from './accounts.ts'
+import { keyMessage, subjectOf } from './names.ts'
+import { checked, type OfficeCall } from './office.ts'
+import { finishing, recorded } from './record.ts'
+
+type Decision = {
+  readonly action: string
+  readonly standing: 'active' | 'suspended'
+  /** The account's holder sees it. */
+  readonly reason: string
+  readonly note: string
+  /** A standing to which it does not apply, and what to say then. */
+  readonly refuses?: readonly [StandingState, string]
+}
+
+export async function suspendAccount(
+  call: OfficeCall,
+  key: asked.AccountKey,
+  request: asked.ReasonRequest,
+): Promise<ManagedAccountBody> {
+  const { reason } = checked(asked.withReason, request)
+  return await decide(call, key, { action: 'suspend', standing: 'suspended', reason, note: reason })
+}
+
+export async function reinstateAccount(
+  call: OfficeCall,
+  key: asked.AccountKey,
+  request: asked.NoteRequest = {},
+): Promise<ManagedAccountBody> {
+  const { note } = checked(asked.withNote, request)
+  const refuses = ['unapproved', 'is not suspended, but waits for approval. Approve it'] as const
+  return await decide(call, key, { ...activating, action: 'reinstate', note, refuses })
+}
+
+export async function approveAccount(
+  call: OfficeCall,
+  key: asked.AccountKey,
+  request: asked.NoteRequest = {},
+): Promise<ManagedAccountBody> {
+  const { note } = checked(asked.withNote, request)
+  const refuses = [
+    'suspended',
+    'does not wait for approval, but is suspended. Reinstate it',
+  ] as const
+  return await decide(call, key, { ...activating, action: 'approve', note, refuses })
+}
+
+const activating = { standing: 'active', reason: '' } as const
+
+async function decide(
+  call: OfficeCall,
+  key: asked.AccountKey,
+  { action, standing, reason, note, refuses }: Decision,
+): Promise<ManagedAccountBody> {
+  const { role, id, ...before } = await readAccount(call, key)
+  const account = { role, id }
+  if (before.standing === refuses?.[0]) {
+    throw new AppError('ILLEGAL_TRANSITION', { message: `This account ${refuses[1]}.` })
+  }
+  const entry = { action: `${action} account`, subject: subjectOf(account), note, account }
+  return await recorded(call, entry, async ({ context }) => {
+    const decision = { account: keyMessage(account), standing, reason }
+    await call.office.customers.setStanding(
+      { ...decision, context: context('decide') },
+      call.soon(),
+    )
+    const isLeft = standing === 'active' ? 'not be on sale yet' : 'still be on sale'
+    const left = `The seller is ${standing} now, but its items may ${isLeft}. An office finishes this as soon as it can, and so does a repeat.`
+    if (role === 'seller') await finishing(left, () => tellStanding(call, id))
+    return await finishing(`The account is ${standing} now.`, () => readAccount(call, account))
+  })
+}
+
+/**
+ * Tells a seller's products group the standing of this moment, which may be later than the caller's
+ * decision. Several offices may do so at once: the revision decides.
+ */
+async function tellStanding(call: OfficeCall, sellerId: number): Promise<void> {
+  const { customers, products } = call.office
+  const asking = { context: {}, account: keyMessage({ role: 'seller', id: sellerId }) }
+  const { account, revision, isUntold } = await customers.getManagedAccount(asking, call.soon())
+  if (!isUntold) return
+  const isSuspended = account?.standing === 'suspended'
+  const standing = { context: unkeyedContext(), sellerId, isSuspended, revision }
+  await products.setSellerStanding(standing, call.soon())
+  await customers.noteStandingTold({ context: unkeyedContext(), sellerId, revision }, call.soon())
+}
+
+/**
+ * Finishes what offices have left between the two groups. Resolves with the number of sellers for
+ * which that has failed.
+ */
+export async function tellUntoldStandings(call: OfficeCall): Promise<number> {
+  let failed = 0
+  let cursor = ''
+  do {
+    // A local read does not wake an idle group.
+    const request = { context: { local: true }, role: 'SELLER', which: 'UNTOLD', cursor } as const
+    const page = await call.office.customers.findAccounts({ ...request, limit: 20 }, call.soon())
+    // Side by side, so that a products group that is down does not hold up the others.
+    const told = await Promise.allSettled(
+      page.accounts.map(({ account }) => tellStanding(call, account?.id ?? 0)),
+    )
+    failed += told.filter(({ status }) => status === 'rejected').length
+    cursor = page.nextCursor
+  } while (cursor !== '')
+  return failed
+}
+
+/** It is final. The buyer servers erase the account when its open orders have ended. */
+export async function deleteAccount(
+  call: OfficeCall,
+  key: asked.AccountKey,
+  request: asked.NoteRequest = {},
+): Promise<ManagedAccountBody> {
+  const { note } = checked(asked.withNote, request)
+  const { role, id, deletion } = await readAccount(call, key)
+  const account = { role, id }
+  // Nothing would erase the note of an account that is erased already.
+  const isErased = deletion === 'erasing' || deletion === 'done'
+  const entry = { subject: subjectOf(account), note: isErased ? '' : note, account }
+  const { customers, products } = call.office
+  return await recorded(call, { ...entry, action: 'delete account' }, async ({ context }) => {
+    const deleting = { context: context('delete'), account: keyMessage(account) }
+    await customers.deleteAccount(deleting, call.soon())
+    const left =
+      'The seller is being deleted, but its items may still be on sale. A buyer server finishes this as soon as it can, and so does a repeat.'
+    const closing = { context: context('close'), sellerId: id }
+    if (role === 'seller') await finishing(left, () => products.closeSeller(closing, call.soon()))
+    return await finishing('The account is being deleted.', () => readAccount(call, account))
+  })
+}
+
+export async function setTier(
+  call: OfficeCall,
+  buyerId: number,
+  request: { readonly tier: string },
+): Promise<ManagedAccountBody> {
+  const { tier } = checked(asked.tier, request)
+  const account = checked(asked.accountKey, { role: 'buyer', id: buyerId })
+  const entry = { action: 'set tier', subject: subjectOf(account), note: tier, account }
+  await recorded(call, entry, ({ context }) => {
+    const change = { context: context('tier'), accountId: account.id, tier }
+    return call.office.customers.setTier(change, call.soon())
+  })
+  return await readAccount(call, account)
+}
