@@ -4,7 +4,7 @@ import { countToLoad, type LoadPicture, NoPicture } from '../../../seller/import
 import type { Gallery } from '../../../seller/import/plan/types.ts'
 import { Field } from '../../kit/components.tsx'
 import { counted, isolated } from '../../kit/words.ts'
-import { shrink } from '../pictures.tsx'
+import { shrink } from '../../kit/shrink.ts'
 
 export type PictureFiles = { readonly has: (source: string) => boolean; readonly load: LoadPicture }
 

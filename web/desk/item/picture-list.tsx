@@ -6,7 +6,7 @@ import { Button } from '../../kit/components.tsx'
 import { useAction } from '../../kit/loading.tsx'
 import { Picture } from '../../kit/picture.tsx'
 import { counted, isolated, problemText } from '../../kit/words.ts'
-import { shrink } from '../pictures.tsx'
+import { shrink } from '../../kit/shrink.ts'
 import type { DraftPicture } from './draft.ts'
 
 type Pictures = readonly DraftPicture[]
