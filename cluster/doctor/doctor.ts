@@ -13,6 +13,7 @@ import { checkCluster } from './cluster.ts'
 import { checkDataDirectory, checkSecrets } from './data-directory.ts'
 import { error, type Finding, ok } from './finding.ts'
 import { checkMachine } from './machine.ts'
+import { checkMail } from './mail.ts'
 import { checkSharedDatabase } from './shared-database.ts'
 import { checkSystem, thisSystem } from './system.ts'
 
@@ -36,6 +37,7 @@ export async function checkAll(cluster: Cluster): Promise<Finding[]> {
     await checkCurrency(cluster),
     ...(await checkSharedDatabase(config)),
     await checkCertificates(config.tls, { isNeeded: !isOnOneMachine(cluster) }),
+    ...(local.some(({ group }) => group === 'buyers') ? await checkMail(config) : []),
     ...(await checkCluster(cluster, local)),
   ]
 }
