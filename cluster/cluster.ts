@@ -53,12 +53,19 @@ export function aboutProducts(cluster: Cluster, productGroup: number): Cluster {
   )
 }
 
-/** The environment for the processes of a group, with their part of the secret. */
+/** Empty, because a process takes a variable that is missing from `.env`. */
+const withoutMail = { SMTP_URL: '', MAIL_FROM: '' }
+
+/**
+ * The environment for the processes of a group, with their part of the secret. Only buyer servers
+ * send mail, so only they get the password of the mail server.
+ */
 export function environmentOf(
   { environment, config }: Cluster,
   group: Group,
 ): Readonly<Record<string, string>> {
-  return { ...environment, CLUSTER_SECRET: secretFor(group, config.clusterSecret) }
+  const CLUSTER_SECRET = secretFor(group, config.clusterSecret)
+  return { ...environment, CLUSTER_SECRET, ...(group !== 'buyers' && withoutMail) }
 }
 
 /**

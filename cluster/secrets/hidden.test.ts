@@ -11,8 +11,10 @@ import { secretFor } from '../../platform/secrets/cluster-secret.ts'
 import { hideSecrets } from '../../platform/secrets/hide.ts'
 import { variableNames } from '../../platform/settings/names.ts'
 import { say } from '../../roles/cli/output.ts'
+import { environmentOf } from '../cluster.ts'
 import { clusterConfig } from '../config.ts'
 import { ClusterDirectory } from '../directory.ts'
+import { type Group, groups } from '../plan.ts'
 import { findPortals, findServers } from '../servers.ts'
 import { readyReport } from '../start/up.ts'
 
@@ -62,7 +64,7 @@ const bare = [
 
 const secretVariables = [
   ...['CLUSTER_SECRET', 'CLUSTER_SECRET_CHANGED', 'PAYMENT_API_KEY', 'PAYMENT_URL', 'TLS_KEY'],
-  ...['DATABASE_URL', 'MQTT_URL', 'WEBHOOK_URLS', 'WEBHOOK_SECRET'],
+  ...['DATABASE_URL', 'MQTT_URL', 'SMTP_URL', 'WEBHOOK_URLS', 'WEBHOOK_SECRET'],
   ...['PORTAL_KEYS', 'PARTNER_KEYS', 'FEED_KEYS'],
   ...['ENDPOINT', 'HEADERS', 'CLIENT_KEY'].flatMap((option) => [
     `OTEL_EXPORTER_OTLP_${option}`,
@@ -124,6 +126,13 @@ it('up reports the payment service without its credentials', () => {
   const config = load({ PAYMENT_URL: 'https://me:Ab3@127.0.0.1:5090/payment?token=xY9' })
   const cluster = { config, directory: new ClusterDirectory('data'), environment: {} }
   expect(readyReport(cluster, [], '').payment).toBe('https://127.0.0.1:5090/payment')
+})
+
+it('only buyer servers get the mail server', () => {
+  const cluster = { config: load({}), directory: new ClusterDirectory('data'), environment: {} }
+  const given = { SMTP_URL: 'smtps://me:Ab3xY9@mail.example', MAIL_FROM: 'shop@shop.example' }
+  const knowsIt = (group: Group) => load({ ...given, ...environmentOf(cluster, group) }).mail.smtp
+  expect(groups.filter(knowsIt)).toEqual(['buyers'])
 })
 
 it.each([

@@ -44,6 +44,17 @@ stop() { on "$1" "[ ! -e $home/project ] || $bootstrap stop"; }
 restart() { on "$1" "$bootstrap services"; }
 start() { on "$1" "$bootstrap services ready"; }
 
+# The hosts file for a machine with these processes. Only buyer servers need the mail server, whose
+# URL has a password. Its lines stay as empty ones, because messages name lines by their numbers.
+hosts_for() {
+  local start=$'^(\357\273\277)?[ \t]*(export[ \t]+)?' value=$'[ \t]*=[^\r]*'
+  if [[ " $1" = *" buyer-"* ]]; then
+    cat "$hosts"
+  else
+    LC_ALL=C sed -E "s/$start(SMTP_URL|MAIL_FROM)$value//" "$hosts"
+  fi
+}
+
 # Builds the new version beside the one that runs. If that fails, the machine keeps the old one.
 install() {
   on "$1" "sudo -n mkdir -p $home &&
@@ -51,7 +62,7 @@ install() {
   printf %s "$secret" | as_owner "$1" "mkdir -p data && umask 077 &&
     { [ -s data/cluster-secret ] || cat >data/cluster-secret; }"
   # Its settings may contain passwords.
-  as_owner "$1" "umask 077 && cat >hosts.new && mv hosts.new hosts" <"$hosts"
+  hosts_for "$2" | as_owner "$1" "umask 077 && cat >hosts.new && mv hosts.new hosts"
   if ! on "$1" "[ -d $home/versions/$commit ]"; then
     git -C "$project" archive --format=tar.gz --prefix=versions/new/ "$commit" |
       as_owner "$1" "rm -rf versions/new && tar -xz && mv versions/new versions/$commit"
@@ -67,7 +78,7 @@ remove_old_versions() {
 step() { echo "== $*"; }
 
 # Puts the names of the processes before each line: label FUNCTION LOGIN PROCESSES
-label() { "$1" "$2" 2>&1 | sed -u "s/^/$3: /"; }
+label() { "$1" "$2" "$3" 2>&1 | sed -u "s/^/$3: /"; }
 
 # Whether the customers group and a products group take writes, so that people may be buying. It asks
 # three times, because a group that elects a leader takes none for a moment.

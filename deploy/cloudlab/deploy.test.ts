@@ -128,6 +128,14 @@ describe('deploy.sh, on a marketplace that it has set up', needs(linux, program(
     }
   })
 
+  it('gives the mail server only to the machines of buyer servers', () => {
+    const mail = "SMTP_URL='smtps://me:made-up@mail.example'\r\nexport MAIL_FROM=a@shop.example\n"
+    write('hosts', `${mail}${hosts}`)
+    expect(deploy().status).toBe(0)
+    expect(read('a/hosts')).toBe(`${mail}${hosts}`)
+    expect(read('b/hosts')).toBe(`\r\n\n${hosts}`)
+  })
+
   it('upgrades all products groups before the servers, in turn even while one is down', () => {
     write('hosts', `${hosts}d products2-0\n`)
     const writable = { 'customers-0': true, 'products-0': false, 'products2-0': true }
