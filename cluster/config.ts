@@ -5,6 +5,7 @@
 import { buyerConfig } from '../buyer/config.ts'
 import { customersReplicaConfig } from '../db-customers/config.ts'
 import { productsReplicaConfig } from '../db-products/config.ts'
+import { officeConfig } from '../office/config.ts'
 import { portalsConfig } from '../portals/config.ts'
 import type { ProcessConfig } from '../platform/config.ts'
 import type { ConfigReader } from '../platform/config-reader.ts'
@@ -18,6 +19,7 @@ export function clusterConfig(read: ConfigReader) {
     // Reads the variables of the payment service, too.
     ...buyerConfig(read),
     ...portalsConfig(read),
+    ...officeConfig(read),
     ...customersReplicaConfig(read),
     ...productsReplicaConfig(read),
   }

@@ -120,7 +120,7 @@ function start(own: Marketplace, all: readonly Marketplace[]) {
     [assetPath('dist/launcher/main.js'), 'up', '--json', ...flags],
     {
       // Under both names, in case the user has set one for a marketplace of their own.
-      env: { ...process.env, ...settings, CONSORTIUM: settings.PARTNERS },
+      env: { ...process.env, ...settings, CONSORTIUM: settings.PARTNERS, OFFICE_SERVERS: '' },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   )
@@ -155,9 +155,10 @@ async function addDemoItems(marketplaces: readonly Marketplace[]): Promise<void>
 
 function announce(report: TrialReport): void {
   const blocks = Object.entries(report).map(
-    ([name, { buyers, sellers, partnersPage }]) => `${name}
+    ([name, { buyers, sellers, office, partnersPage }]) => `${name}
   the shop         ${buyers[0]}
   seller's desk    ${sellers[0]}
+  the office       ${office}
   consortium page  ${partnersPage}`,
   )
   const nord = relative('', report.nord?.dataDir ?? '')
@@ -167,6 +168,7 @@ The consortium is ready. Each shop also sells the goods of the others.
 ${blocks.join('\n')}
 
 Try, in another terminal in this folder. Commands mean sud, unless --data-dir names another one:
+  ./agora operators add NAME          make a login for the office and its consortium page
   ./agora buyer                       buy something that nord sells
   ./agora consortium                  who can be reached, and who owes what
   ./agora consortium statement nord   compare the lists of both sides

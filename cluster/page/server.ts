@@ -7,6 +7,7 @@ import type { Express, RequestHandler } from 'express'
 import { z } from 'zod'
 import { AppError } from '../../common/errors.ts'
 import { type HostPort, isLoopback } from '../../common/host-port.ts'
+import { paymentAddress } from '../../payment-soap/config.ts'
 import { Warnings } from '../../platform/observability/warnings.ts'
 import { deriveKey, signText } from '../../platform/secrets/cluster-key.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
@@ -76,6 +77,16 @@ export async function serveClusterPage(
       controls?.close()
     },
   }
+}
+
+/** Only for this machine. The marketplace does not need it, so any port will do if its own is taken. */
+export async function serveLocalClusterPage(
+  cluster: Cluster,
+  { hasControls }: { readonly hasControls: boolean },
+): Promise<ClusterPage> {
+  const serveAt = (port: number): Promise<ClusterPage> =>
+    serveClusterPage(cluster, { address: { host: '127.0.0.1', port }, hasControls })
+  return await serveAt(paymentAddress(cluster.config.paymentUrl).port + 1).catch(() => serveAt(0))
 }
 
 function watchOnDemand(cluster: Cluster, onError: (error: unknown) => void) {

@@ -4,7 +4,6 @@ import { dirname, resolve } from 'node:path'
 import { usualRules } from '../../buyer/config.ts'
 import { messageOf } from '../../common/errors.ts'
 import { formatHostPort } from '../../common/host-port.ts'
-import { paymentAddress } from '../../payment-soap/config.ts'
 import { writeFileAtomically } from '../../platform/atomic-file.ts'
 import { rememberCurrency } from '../../platform/currency-config.ts'
 import { whyForeign } from '../../platform/private-folder.ts'
@@ -17,8 +16,6 @@ import { rulesProblems } from './rules-file.ts'
 import { type Cluster, environmentOf } from '../cluster.ts'
 import type { ProcessRecord } from '../directory.ts'
 import { type PlannedProcess, planCluster, portalAddresses, serverUrls } from '../plan.ts'
-import type { ClusterPage } from '../page/server.ts'
-import type { ConsortiumPage } from '../consortium/page.ts'
 import { followMemberChanges } from '../members/follow-changes.ts'
 import { stopLeftovers } from '../control/down.ts'
 import { currencyProblem } from './currency.ts'
@@ -27,6 +24,7 @@ import { databaseProblems } from './database-problems.ts'
 import { outwaitLostMajority, watchGroups } from './group-problems.ts'
 import { portProblems } from './ports.ts'
 import { waitUntilReady } from '../processes/readiness.ts'
+import type { Sites } from './sites.ts'
 import { recordIn, runUntilStopped } from './run.ts'
 import { runningParts, runningSupervisor } from '../processes/running.ts'
 import { nodeAdvice } from '../processes/runtime.ts'
@@ -38,7 +36,8 @@ export type ReadyReport = {
   readonly payment: string
   /** With the key for its buttons. */
   readonly clusterPage: string
-  /** The consortium page, with its key. Only with partners. */
+  readonly office: string
+  /** The office's page about the consortium. Only with partners. */
   readonly partnersPage?: string
   /** As `host:port`. Empty without --portals. */
   readonly adminPortals: readonly string[]
@@ -76,8 +75,7 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
   if (advice !== undefined) say(advice)
   const startedAtUnixMs = Date.now()
   let current = cluster
-  let page: ClusterPage | undefined
-  let consortiumPage: ConsortiumPage | undefined
+  let sites: Sites | undefined
   const running = runUntilStopped({
     directory,
     plans,
@@ -86,6 +84,8 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
     save: recordIn(directory, () => current),
     getReady: async (supervisor, signal) => {
       say(`Starting ${plans.length} processes. Data and logs: ${directory.path}`)
+      // While the processes start, this one has nothing else to do.
+      const { openSites } = await import('./sites.ts')
       followMemberChanges(cluster, {
         signal,
         apply: (changed) => {
@@ -97,34 +97,24 @@ export async function up(cluster: Cluster, options: UpOptions): Promise<number> 
         return false
       }
       if (signal.aborted) return true
-      page = await openClusterPage(cluster)
-      if (await (await import('../consortium/home.ts')).hasPartners(cluster)) {
-        consortiumPage = await (await import('../consortium/page.ts')).serveConsortiumPage(cluster)
-      }
+      sites = await openSites(cluster)
       if (!signal.aborted) await options.beforeReady?.()
       // Somebody has stopped the cluster during its start: it must not be reported as ready.
       if (signal.aborted) return true
+      const { clusterPage, office, partnersPage } = sites
       const report = {
-        ...readyReport(cluster, supervisor.processes(), page.url),
-        ...(consortiumPage && { partnersPage: consortiumPage.url }),
+        ...readyReport(cluster, supervisor.processes(), clusterPage, office),
+        ...(partnersPage && { partnersPage }),
       }
       if (options.readyFile !== undefined) {
         writeFileAtomically(options.readyFile, `${JSON.stringify(report, undefined, 2)}\n`)
       }
       if (options.json) process.stdout.write(`${JSON.stringify(report)}\n`)
-      announce(report, cluster, Date.now() - startedAtUnixMs)
+      announce(report, cluster, { ...sites, tookMs: Date.now() - startedAtUnixMs })
       return true
     },
   })
-  return await running.finally(() => Promise.all([page?.close(), consortiumPage?.close()]))
-}
-
-/** Only for this machine. The marketplace does not need it, so any port will do if its own is taken. */
-async function openClusterPage(cluster: Cluster): Promise<ClusterPage> {
-  const { serveClusterPage } = await import('../page/server.ts')
-  const serveAt = (port: number) =>
-    serveClusterPage(cluster, { address: { host: '127.0.0.1', port }, hasControls: true })
-  return await serveAt(paymentAddress(cluster.config.paymentUrl).port + 1).catch(() => serveAt(0))
+  return await running.finally(() => sites?.close())
 }
 
 /** Why the cluster cannot start. Also stops what an earlier cluster has left behind. */
@@ -212,11 +202,13 @@ export function readyReport(
   { config, directory }: Cluster,
   processes: readonly ProcessRecord[],
   clusterPage: string,
+  office = '',
 ): ReadyReport {
   return {
     ...serverUrls(config),
     payment: withoutCredentials(config.paymentUrl),
     clusterPage,
+    office,
     ...portalAddresses(config),
     customers: config.customerDbs.map(formatHostPort),
     products: config.productDbs.map(formatHostPort),
@@ -228,7 +220,12 @@ export function readyReport(
   }
 }
 
-function announce(report: ReadyReport, { config }: Cluster, tookMs: number): void {
+function announce(
+  report: ReadyReport,
+  { config }: Cluster,
+  { tookMs, lacksOperators }: { readonly tookMs: number; readonly lacksOperators: boolean },
+): void {
+  const login = lacksOperators ? '   (to get in: ./agora operators add NAME)' : ''
   const rules = config.screeningRules === usualRules ? 'the usual rules' : config.screeningRules
   const consortium = report.partnersPage ? `\n  consortium page  ${report.partnersPage}` : ''
   say(`
@@ -241,6 +238,7 @@ Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
 Open in a browser:
   the shop         ${report.buyers[0]}
   seller's desk    ${report.sellers[0]}
+  the office       ${report.office}${login}
   cluster page     ${report.clusterPage}${consortium}
 
 Or try, in another terminal in this folder:

@@ -94,7 +94,9 @@ function define(consortium: Command, variable: string): Command {
   addClusterCommand(
     consortium,
     'page',
-    'serve the consortium page to this machine; ./agora up does that by itself',
-  ).action(async (flags) => (await commands()).page({ ...consortium.opts(), ...flags }))
+    'serve the office, with its consortium page, to this machine; ./agora up does that by itself',
+  ).action(async (flags) =>
+    (await import('../office/serve.ts')).consortiumPage({ ...consortium.opts(), ...flags }),
+  )
   return consortium
 }

@@ -1,5 +1,4 @@
 /** `./agora consortium` and its commands. Each sets the exit code. */
-import { once } from 'node:events'
 import { AppError, errorTable, isRetryable } from '../../common/errors.ts'
 import { formatMoney } from '../../common/money.ts'
 import type { Home } from '../../consortium/link.ts'
@@ -15,12 +14,14 @@ import {
   revokedText,
   type Statement,
 } from '../../consortium/views.ts'
+import { commandLineCall } from '../../office/work/office.ts'
+import { recorded } from '../../office/work/record.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
 import { printResult, say } from '../../roles/cli/output.ts'
 import { operatorCluster } from '../../cluster/cluster.ts'
-import { withHome } from '../../cluster/consortium/home.ts'
+import { withOffice } from '../../cluster/office/calls.ts'
 
 export type Flags = { readonly dataDir?: string; readonly json?: boolean }
 
@@ -32,12 +33,28 @@ export const print = ({ json = false }: Flags, result: unknown, text: string): v
 const table = <Row>(rows: readonly Row[], columns: readonly Column<Row>[]): string =>
   formatTable(rows, columns, { width: terminalWidth() })
 
+/** Makes a change, and puts it into the operators' record. */
+type Recorder = <Result>(
+  action: string,
+  subject: string,
+  change: () => Promise<Result>,
+) => Promise<Result>
+
+/** A name may be anything that was typed. The change says what is wrong with it. */
+const SUBJECT_LENGTH_MAX = 100
+
 export async function atHome(
   { dataDir }: Flags,
-  work: (home: Home) => Promise<number>,
+  work: (home: Home, record: Recorder) => Promise<number>,
 ): Promise<void> {
   try {
-    process.exitCode = await withHome(operatorCluster(dataDir), work)
+    process.exitCode = await withOffice(operatorCluster(dataDir), async (office) => {
+      const record: Recorder = (action, subject, change) => {
+        const entry = { action, subject: oneLine(subject).slice(0, SUBJECT_LENGTH_MAX) }
+        return recorded(commandLineCall(office), { ...entry, worksBeforeUpgrade: true }, change)
+      }
+      return await work(await office.home(), record)
+    })
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     say(error.message)
@@ -164,17 +181,11 @@ export function evidence(name: string, purchaseId: string, flags: Flags): Promis
 }
 
 export function revoke(name: string, flags: Flags & { readonly force?: boolean }): Promise<void> {
-  return atHome(flags, async (home) => {
-    const freed = await operator.revoke(home, name, { force: flags.force === true })
+  return atHome(flags, async (home, record) => {
+    const freed = await record('revoke partner', `partner ${name}`, () =>
+      operator.revoke(home, name, { force: flags.force === true }),
+    )
     print(flags, freed, revokedText(name, freed))
     return exitCodes.ok
   })
-}
-
-export async function page({ dataDir }: Flags): Promise<void> {
-  const { serveConsortiumPage } = await import('../../cluster/consortium/page.ts')
-  const served = await serveConsortiumPage(operatorCluster(dataDir))
-  say(`The consortium page: ${served.url}\nCtrl-C ends it.`)
-  await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])
-  await served.close()
 }

@@ -32,9 +32,13 @@ The number is how many of its units you may hold at a time. It can choose anothe
   }
   // With the variable, the marketplace need not run.
   if (marketplaceName !== '' && flags.name === undefined) return void show(marketplaceName)
-  await atHome(flags, async (home) => {
+  await atHome(flags, async (home, record) => {
     const { name = home.self.name } = flags
-    if (flags.name !== undefined) await joining.nameMarketplace(home, name, marketplaceName)
+    if (flags.name !== undefined) {
+      await record('name marketplace', `marketplace ${name}`, () =>
+        joining.nameMarketplace(home, name, marketplaceName),
+      )
+    }
     if (name === '') throw new UsageError(joining.namelessAdvice)
     return show(name)
   })
@@ -56,8 +60,11 @@ function lineOf(words: readonly string[]): string {
 const pausedNote = 'It stays paused since the restore. To trade again: ./agora consortium resume'
 
 export function add(words: readonly string[], flags: ChangeFlags): Promise<void> {
-  return atHome(flags, async (home) => {
-    const partner = await joining.addPartner(home, lineOf(words), flags)
+  return atHome(flags, async (home, record) => {
+    const line = lineOf(words)
+    const partner = await record('add partner', `partner ${joining.partnerOfLine(line).name}`, () =>
+      joining.addPartner(home, line, flags),
+    )
     const added = `${partner.name} is a partner. Trade begins within seconds once it has added you, too.
 To check: ./agora consortium`
     const isPaused = home.paused?.some(({ name }) => name === partner.name)
@@ -67,7 +74,7 @@ To check: ./agora consortium`
 
 /** `words`: the partner's name, or its whole line. */
 export function change(words: readonly string[], flags: ChangeFlags): Promise<void> {
-  return atHome(flags, async (home) => {
+  return atHome(flags, async (home, record) => {
     const line = lineOf(words)
     const whole = /\s/.test(line) ? joining.partnerOfLine(line) : undefined
     const given: joining.PartnerChange = {
@@ -79,23 +86,28 @@ export function change(words: readonly string[], flags: ChangeFlags): Promise<vo
     if (Object.values(given).every((value) => value === undefined)) {
       throw new UsageError('Say what to change: --url, --key or --units, or give the whole line.')
     }
-    const partner = await joining.changePartner(home, whole?.name ?? line, given)
+    const named = whole?.name ?? line
+    const partner = await record('change partner', `partner ${named}`, () =>
+      joining.changePartner(home, named, given),
+    )
     const isPaused = home.paused?.some(({ name }) => name === partner.name)
     return printStored(flags, partner, isPaused ? pausedNote : 'All servers follow within seconds.')
   })
 }
 
 export function remove(name: string, flags: Flags & { readonly force?: boolean }): Promise<void> {
-  return atHome(flags, async (home) => {
-    const freed = await joining.removePartner(home, name, { force: flags.force === true })
+  return atHome(flags, async (home, record) => {
+    const freed = await record('remove partner', `partner ${name}`, () =>
+      joining.removePartner(home, name, { force: flags.force === true }),
+    )
     print(flags, freed, removedText(name, freed))
     return exitCodes.ok
   })
 }
 
 export function resume(flags: Flags): Promise<void> {
-  return atHome(flags, async (home) => {
-    const resumed = await joining.resumePartners(home)
+  return atHome(flags, async (home, record) => {
+    const resumed = await record('resume partners', 'partners', () => joining.resumePartners(home))
     const text =
       resumed.length > 0
         ? `Trade with ${resumed.join(', ')} goes on within seconds.`

@@ -51,6 +51,7 @@ function quietCluster() {
       sellers: [],
       buyers: [],
       clusterPage: '',
+      office: '',
       payment: 'http://10.0.0.3:5090/payment',
       adminPortals: [],
       orderPortals: [],

@@ -1,0 +1,48 @@
+/** What `./agora up` serves in its own process: the office and the cluster page. */
+import { messageOf } from '../../common/errors.ts'
+import type { ServedOffice } from '../../office/server/serve.ts'
+import { say } from '../../roles/cli/output.ts'
+import type { Cluster } from '../cluster.ts'
+import { hasPartners } from '../consortium/home.ts'
+import { mayLackOperators } from '../office/calls.ts'
+import { startOffice } from '../office/start.ts'
+import { serveLocalClusterPage } from '../page/server.ts'
+
+export type Sites = {
+  readonly clusterPage: string
+  readonly office: string
+  /** Only with partners. */
+  readonly partnersPage: string | undefined
+  readonly lacksOperators: boolean
+  close(): Promise<void>
+}
+
+export async function openSites(cluster: Cluster): Promise<Sites> {
+  const page = await serveLocalClusterPage(cluster, { hasControls: true })
+  const [office, lacksOperators, isInConsortium] = await Promise.all([
+    officeOf(cluster, page.url),
+    mayLackOperators(cluster),
+    hasPartners(cluster),
+  ])
+  return {
+    clusterPage: page.url,
+    office: office.url,
+    partnersPage: isInConsortium ? `${office.url}/partners` : undefined,
+    lacksOperators,
+    async close() {
+      await Promise.all([page.close(), office.close(0)])
+    },
+  }
+}
+
+/** The marketplace does not need the office, so an address that cannot be used does not stop it. */
+async function officeOf(cluster: Cluster, clusterPage: string): Promise<ServedOffice> {
+  const [address] = cluster.config.officeServers
+  try {
+    return await startOffice(cluster, { address, clusterPage })
+  } catch (error) {
+    if (address === undefined) throw error
+    say(`The office cannot use the first address of OFFICE_SERVERS. ${messageOf(error)}`)
+    return await startOffice(cluster, { clusterPage })
+  }
+}
