@@ -20,6 +20,9 @@ import { addAuditCommand } from '../operator/audit/command-line.ts'
 import { addAfterRestoreCommand, addBackupCommands } from '../operator/backup/command-line.ts'
 import { addConsortiumCommands } from '../operator/consortium/command-line.ts'
 import { addFeedCommand } from '../operator/feed/command-line.ts'
+import { addModerationCommands } from '../operator/moderation/command-line.ts'
+import { addOfficeCommands, addRecordCommands } from '../operator/office/command-line.ts'
+import { addSettingsCommands } from '../operator/settings/command-line.ts'
 import { addSettleCommand } from '../operator/settle/command-line.ts'
 import { addPurchaseCommands } from '../operator/purchases/command-line.ts'
 import { isPackage, packageRoot } from '../platform/assets.ts'
@@ -36,8 +39,14 @@ const commands: Readonly<Record<string, readonly ((program: Command) => void)[]>
   'Buy and sell:': [addPromptCommands, addStartClientsCommand],
   'Watch the cluster:': [addStatusCommand, addDoctorCommand, addLogsCommand, addMonitoringCommands],
   'Run the marketplace:': [
+    addOfficeCommands,
+    addModerationCommands,
     addPurchaseCommands,
+    addSettingsCommands,
     addConsortiumCommands,
+    addRecordCommands,
+  ],
+  'Look after its data:': [
     addFeedCommand,
     addAuditCommand,
     addBackupCommands,

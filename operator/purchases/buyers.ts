@@ -1,33 +1,40 @@
 /** `./agora refund` and `./agora tier`. */
-import { randomBytes } from 'node:crypto'
 import { AppError } from '../../common/errors.ts'
-import { usernameKey } from '../../common/unicode.ts'
-import { printResult } from '../../roles/cli/output.ts'
+import * as asked from '../../office/api/requests.ts'
+import { accountNamed } from '../../office/work/accounts.ts'
+import { subjectOf } from '../../office/work/names.ts'
+import { checked } from '../../office/work/office.ts'
+import { readPurchase } from '../../office/work/purchases.ts'
+import { recorded } from '../../office/work/record.ts'
+import * as refunds from '../../office/work/refunds.ts'
 import { followRefund, refundText } from '../../roles/api/refunds.ts'
-import { refundBody } from '../../roles/server/wire.ts'
-import { type Desk, newWrite, soon } from './desk.ts'
+import { printResult } from '../../roles/cli/output.ts'
+import { type Desk, soon } from './desk.ts'
 
-type Asked = { readonly purchaseId: string; readonly restock: boolean }
-
-/** Repeating it is harmless: then nothing is left to refund. */
-export async function refund(desk: Desk, asked: Asked): Promise<void> {
-  const { customers } = desk
-  const refundId = `r${randomBytes(16).toString('base64url')}`
-  const opened = await customers
-    .openRefund({ ...asked, context: newWrite(), refundId }, soon())
-    .catch((refusal) => refundWithoutRecord(desk, asked, refusal))
+/** Repeating a refund of all is harmless: then nothing is left. */
+export async function refund(
+  desk: Desk,
+  purchaseId: string,
+  wanted: asked.RefundRequest,
+): Promise<void> {
+  const opened = await refunds
+    .refund(desk.call(), purchaseId, wanted)
+    .catch((refusal) => refundIfLost(desk, { purchaseId, wanted }, refusal))
   if (opened === undefined) return
-  const ended = await followRefund(refundBody(opened.refund), async () =>
-    refundBody((await customers.getRefund({ context: {}, refundId }, soon())).refund),
-  )
-  const note = ended.state === 'failed' ? '' : await partnersNote(desk, asked)
+  const ended = await followRefund(opened, (id) => refunds.getRefund(desk.call(), id))
+  const note = ended.state === 'failed' ? '' : await partnersNote(desk, purchaseId, ended.lines)
   printResult(desk, ended, refundText(ended, desk.currencyDecimals) + note)
 }
 
 /** `--restock` does not reach the items of partners. */
-async function partnersNote({ customers }: Desk, { purchaseId }: Asked): Promise<string> {
-  const { purchase } = await customers.getPurchase({ context: {}, purchaseId }, soon())
-  const partners = new Set(purchase?.lines.flatMap(({ soldBy }) => soldBy || []))
+async function partnersNote(
+  desk: Desk,
+  purchaseId: string,
+  refunded: readonly { readonly itemId: string }[],
+): Promise<string> {
+  const { lines } = await readPurchase(desk.call(), purchaseId)
+  const those = lines.filter((line) => refunded.some(({ itemId }) => itemId === line.itemId))
+  const partners = new Set(those.flatMap(({ reserved }) => reserved?.soldBy || []))
   const sentences = [...partners].map(
     (name) =>
       `\n${name} is told once it can be reached, unless it runs 0.2.0. It restocks only what has not left.`,
@@ -35,29 +42,43 @@ async function partnersNote({ customers }: Desk, { purchaseId }: Asked): Promise
   return sentences.join('')
 }
 
-/** After a restore, a purchase may be lost whose card was charged. Otherwise it throws `refusal`. */
-async function refundWithoutRecord(desk: Desk, asked: Asked, refusal: unknown): Promise<undefined> {
+/**
+ * After a restore, a purchase may be lost whose card was charged. That can only be refunded as a
+ * whole. Otherwise it throws `refusal`.
+ */
+async function refundIfLost(
+  desk: Desk,
+  { purchaseId, wanted }: { readonly purchaseId: string; readonly wanted: asked.RefundRequest },
+  refusal: unknown,
+): Promise<undefined> {
   const code = refusal instanceof AppError ? refusal.code : undefined
   if (code !== 'PURCHASE_NOT_FOUND' && code !== 'NOT_REFUNDABLE') throw refusal
+  const { lines, postageOf, restock, note } = checked(asked.refund, wanted)
+  if (lines !== undefined || postageOf !== undefined) throw refusal
   const { refundLost } = await import('../settle/settle.ts')
-  const steps = await refundLost(desk.cluster, asked)
-  if (steps.length === 0) throw refusal
-  const { purchaseId } = asked
+  const entry = { action: 'refund lost purchase', subject: `purchase ${purchaseId}`, note }
+  const steps = await recorded(desk.call(), { ...entry, worksBeforeUpgrade: true }, async () => {
+    const done = await refundLost(desk.cluster, { purchaseId, restock })
+    if (done.length === 0) throw refusal
+    return done
+  })
   printResult(desk, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
 }
 
-/** Without a tier, it shows the present one. */
+/** Without a tier, it shows the present one. It uses only calls that the groups of 0.2.0 know. */
 export async function tier(
   desk: Desk,
   { username, tier }: { readonly username: string; readonly tier: string | undefined },
 ): Promise<void> {
   const { customers } = desk
-  const named = { context: {}, role: 'BUYER', usernameKey: usernameKey(username) } as const
-  const { account } = await customers.getCredentials(named, soon())
-  if (account === null) {
-    throw new AppError('ACCOUNT_NOT_FOUND', { message: `There is no buyer ${username}.` })
+  const key = await accountNamed(desk.call(), { role: 'buyer', username })
+  if (tier) {
+    const entry = { action: 'set tier', subject: subjectOf(key), note: tier, account: key }
+    await recorded(desk.call(), { ...entry, worksBeforeUpgrade: true }, ({ context }) =>
+      customers.setTier({ context: context('tier'), accountId: key.id, tier }, soon()),
+    )
   }
-  if (tier) await customers.setTier({ context: newWrite(), accountId: account.id, tier }, soon())
-  const result = { id: account.id, username: account.username, tier: tier ?? account.tier }
+  const { account } = await customers.getAccount({ context: {}, role: 'BUYER', id: key.id }, soon())
+  const result = { id: key.id, username: account?.username, tier: tier ?? account?.tier }
   printResult(desk, result, `${result.username} is ${tier ? 'now ' : ''}a ${result.tier} buyer.`)
 }

@@ -1,22 +1,13 @@
 /** The operator's commands about purchases: `./agora screening`, `orders`, `refund` and `tier`. */
-import { Argument, type Command } from 'commander'
-import { addClusterCommand, dataDirOption } from '../../cluster/flags.ts'
+import { Argument, type Command, InvalidArgumentError } from 'commander'
+import { dataDirOption } from '../../cluster/flags.ts'
 import { tiers } from '../../common/fair-queue.ts'
+import { parseItemId } from '../../common/ids.ts'
 import { wholeNumber } from '../../roles/cli/program.ts'
 import { addOrdersCommand } from '../../seller/cli/orders.ts'
-import type { Desk } from './desk.ts'
-
-type Flags = { readonly dataDir?: string; readonly json?: boolean }
-
-async function atDesk(flags: Flags, work: (desk: Desk) => Promise<void>): Promise<void> {
-  const { withDesk } = await import('./desk.ts')
-  process.exitCode = await withDesk(flags, work)
-}
+import { addDeskCommand as add, atDesk, collect, type DeskFlags } from '../flags.ts'
 
 export function addPurchaseCommands(program: Command): void {
-  const add = (parent: Command, name: string, description: string): Command =>
-    addClusterCommand(parent, name, description).option('--json', 'print the result as JSON')
-
   const screening = program
     .command('screening')
     .description('review suspicious purchases, and try rules; see docs/operating/screening.md')
@@ -51,15 +42,7 @@ export function addPurchaseCommands(program: Command): void {
     )
 
   addHouseOrders(program)
-  add(
-    program,
-    'refund <purchase>',
-    'give the buyer back all that is left of a purchase, with its postage',
-  )
-    .option('--restock', 'put the units back on sale')
-    .action((purchaseId: string, { restock = false, ...flags }) =>
-      atDesk(flags, async (desk) => (await buyers()).refund(desk, { purchaseId, restock })),
-    )
+  addRefund(program)
   add(program, 'tier <username>', "show or set a buyer's tier in the queue of purchases")
     .addArgument(new Argument('[tier]').choices(tiers))
     .action((username: string, tier: string | undefined, flags) =>
@@ -67,8 +50,31 @@ export function addPurchaseCommands(program: Command): void {
     )
 }
 
+function parseLine(text: string): { readonly itemId: string; readonly quantity: number } {
+  const [, itemId = '', units = ''] = /^(.*)=(.*)$/.exec(text) ?? []
+  if (parseItemId(itemId) !== undefined) return { itemId, quantity: wholeNumber(1)(units) }
+  throw new InvalidArgumentError('Expected an item and its units, as in 2-1=3.')
+}
+
+function addRefund(program: Command): void {
+  add(program, 'refund <purchase>', 'give the buyer back all that is left of a purchase, or a part')
+    .option('--line <item=units>', 'only these, as in 2-1=3; may be repeated', collect(parseLine))
+    .option(
+      '--postage <seller>',
+      'only the postage of this seller, as in 7 or nord/3; may be repeated',
+      collect(String),
+    )
+    .option('--restock', 'put the units back on sale')
+    .option('--note <text>', 'why; only for the record')
+    .addHelpText('after', '\nTo see what is left: ./agora find PURCHASE')
+    .action((purchaseId: string, { line, postage, restock = false, note, ...flags }) => {
+      const wanted = { lines: line, postageOf: postage, restock, note }
+      return atDesk(flags, async (desk) => (await buyers()).refund(desk, purchaseId, wanted))
+    })
+}
+
 function addHouseOrders(program: Command): void {
-  let flags: Flags = {}
+  let flags: DeskFlags = {}
   const orders = addOrdersCommand(program, (work) =>
     atDesk(flags, async (desk) => work((await import('./house-orders.ts')).houseOrders(desk))),
   )

@@ -1,20 +1,28 @@
-/** What the operator's commands about purchases share: both groups, and how errors are told. */
+/** What the operator's commands share: both groups, and how errors are told. */
 import { randomUUID } from 'node:crypto'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
 import { purchaseOf } from '../../buyer/purchase/services.ts'
-import { AppError, errorTable, isRetryable } from '../../common/errors.ts'
+import { AppError, errorTable, isRetryable, messageOf } from '../../common/errors.ts'
 import type { Currency } from '../../common/money.ts'
-import { type BrowsePurchasesRequest, createCustomersClient } from '../../db-customers/api.ts'
-import { connectToProductGroups } from '../../db-products/api.ts'
-import { createLogger } from '../../platform/observability/log.ts'
+import type { BrowsePurchasesRequest } from '../../db-customers/api.ts'
+import { commandLineCall, type OfficeCall } from '../../office/work/office.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
+import { NoTerminalError } from '../../platform/terminal/secrets.ts'
+import { RefusedFile } from '../../platform/text-file.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
 import type { Groups } from '../../roles/server/groups.ts'
 import { type Cluster, operatorCluster } from '../../cluster/cluster.ts'
+import { withOffice } from '../../cluster/office/calls.ts'
 
-export type Desk = Groups & Currency & { readonly json: boolean; readonly cluster: Cluster }
+export type Desk = Groups &
+  Currency & {
+    readonly json: boolean
+    readonly cluster: Cluster
+    /** For one view or action of the office. */
+    call(): OfficeCall
+  }
 
 const timeoutMs = 10_000
 
@@ -29,30 +37,38 @@ export async function withDesk(
   work: (desk: Desk) => Promise<void>,
 ): Promise<number> {
   const cluster = operatorCluster(dataDir)
-  const { config } = cluster
-  const logger = createLogger({ name: 'operator', level: 'silent' })
-  const shared = { secret: config.clusterSecret, logger }
-  const customers = createCustomersClient({ members: config.customerDbs, ...shared })
-  const products = connectToProductGroups({ groups: config.productGroups, ...shared })
+  const { currency, currencyDecimals } = cluster.config
   try {
-    const { currency, currencyDecimals } = config
-    await work({ customers, products: products.all, json, cluster, currency, currencyDecimals })
+    await withOffice(cluster, (office) => {
+      const { customers, products } = office
+      const call = (): OfficeCall => commandLineCall(office)
+      return work({ customers, products, call, json, cluster, currency, currencyDecimals })
+    })
     return exitCodes.ok
   } catch (error) {
-    if (error instanceof UsageError) {
-      say(error.message)
-      return exitCodes.usage
-    }
-    if (!(error instanceof AppError || error instanceof ApiProblem)) throw error
-    say(error.message)
-    if (error instanceof ApiProblem) return exitCodeOfStatus(error.status)
-    if (!error.definite) say('It may still take effect, so look before you repeat it.')
-    if (isRetryable(error)) say('Check the cluster: ./agora status')
-    return exitCodeOfStatus(errorTable[error.code].http)
-  } finally {
-    customers.close()
-    products.close()
+    return reportFailure(error)
   }
+}
+
+/** Returns the exit code. Rethrows what the user cannot solve. */
+function reportFailure(error: unknown): number {
+  if ([UsageError, RefusedFile, NoTerminalError].some((kind) => error instanceof kind)) {
+    say(messageOf(error))
+    return exitCodes.usage
+  }
+  const { name, code, path } = Object(error)
+  // Ctrl-C at a question.
+  if (name === 'ExitPromptError') return exitCodes.error
+  if (code === 'ENOENT') {
+    say(`There is no file ${path}.`)
+    return exitCodes.usage
+  }
+  if (!(error instanceof AppError || error instanceof ApiProblem)) throw error
+  say(error.message)
+  if (error instanceof ApiProblem) return exitCodeOfStatus(error.status)
+  if (!error.definite) say('It may still take effect, so look before you repeat it.')
+  if (isRetryable(error)) say('Check the cluster: ./agora status')
+  return exitCodeOfStatus(errorTable[error.code].http)
 }
 
 /** At most `limit` purchases of all buyers. */

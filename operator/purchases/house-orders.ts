@@ -1,19 +1,21 @@
 /** The orders of the marketplace's own items. Nobody can log in as their seller. */
 import { z } from 'zod'
 import { HOUSE_SELLER } from '../../common/ids.ts'
-import type { FieldProblem } from '../../common/errors.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import type { Order__Output, OrderReply__Output } from '../../db-products/api.ts'
-import { invalid, parse } from '../../platform/http/route.ts'
+import { checked } from '../../office/work/office.ts'
+import { recorded } from '../../office/work/record.ts'
 import { cancellation, orderUnits, typedIfAny } from '../../roles/api/order-fields.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import type { OrderContext } from '../../roles/cli/orders/commands.ts'
+import type { WriteContext } from '../../roles/server/groups.ts'
 import { orderBody, orderIn, readRecipients } from '../../roles/server/order-bodies.ts'
 import type { Shipper } from '../../seller/cli/orders.ts'
-import { type Desk, newWrite, soon } from './desk.ts'
+import { type Desk, soon } from './desk.ts'
 
 const sellerId = HOUSE_SELLER
 
+/** These are checked as at a seller server, because buyers see the texts. */
 const shipment = z.object({
   lines: orderUnits,
   carrier: typedIfAny(orderLimits.carrier, ''),
@@ -21,20 +23,14 @@ const shipment = z.object({
 })
 const decision = z.object({ answer: typedIfAny(orderLimits.reason, '') })
 
-/** As a seller server does: buyers see these texts. Throws INVALID_ARGUMENT. */
-function checked<Output>(schema: z.ZodType<Output>, given: object): Output {
-  const problems: FieldProblem[] = []
-  const value = parse(schema, given, problems)
-  if (value === undefined) throw invalid(problems)
-  return value
-}
-
 export function houseOrders(desk: Desk): OrderContext<Shipper> {
   const { json, currencyDecimals } = desk
   return { client: shipperAt(desk), json, currencyDecimals, typed: (words) => `./agora ${words}` }
 }
 
-function shipperAt({ customers, products }: Desk): Shipper {
+type Write = { readonly context: WriteContext; readonly sellerId: number; readonly orderId: number }
+
+function shipperAt({ customers, products, call }: Desk): Shipper {
   const bodiesOf = async (orders: readonly Order__Output[]): Promise<OrderBody[]> => {
     const ids = orders.map(({ addressId }) => addressId)
     const recipients = await readRecipients(customers, ids, soon().deadline)
@@ -42,7 +38,18 @@ function shipperAt({ customers, products }: Desk): Shipper {
   }
   const bodyOf = async (reply: Promise<OrderReply__Output>): Promise<OrderBody> =>
     (await bodiesOf([orderIn(await reply)]))[0] as OrderBody
-  const write = (orderId: number) => ({ context: newWrite(), sellerId, orderId })
+  const change = (
+    action: string,
+    orderId: number,
+    send: (write: Write) => Promise<OrderReply__Output>,
+  ): Promise<OrderBody> => {
+    const entry = { action, subject: `order ${orderId}`, worksBeforeUpgrade: true }
+    return bodyOf(
+      recorded(call(), entry, ({ context }) =>
+        send({ context: context('order'), sellerId, orderId }),
+      ),
+    )
+  }
   return {
     me: async () => ({ name: 'The marketplace' }),
     async listOrders({ returns, state = '', purchaseId = '', cursor = '', limit = 20 } = {}) {
@@ -54,11 +61,15 @@ function shipperAt({ customers, products }: Desk): Shipper {
     getOrder: (orderId) => bodyOf(products.getOrder({ context: {}, sellerId, orderId }, soon())),
     async shipOrder(id, body = {}) {
       const { lines = [], ...told } = checked(shipment, body)
-      return await bodyOf(products.shipOrder({ ...write(id), lines, ...told }, soon()))
+      return await change('ship order', id, (write) =>
+        products.shipOrder({ ...write, lines, ...told }, soon()),
+      )
     },
     async cancelOrder(id, body = {}) {
       const { lines = [], reason } = checked(cancellation, body)
-      return await bodyOf(products.cancelOrder({ ...write(id), lines, reason }, soon()))
+      return await change('cancel order', id, (write) =>
+        products.cancelOrder({ ...write, lines, reason }, soon()),
+      )
     },
     async decideReturn({ orderId, number }, { state, restock = false, answer }) {
       const told = {
@@ -67,7 +78,10 @@ function shipperAt({ customers, products }: Desk): Shipper {
         restock,
         ...checked(decision, { answer }),
       }
-      return await bodyOf(products.decideReturn({ ...write(orderId), ...told }, soon()))
+      const action = told.refund ? 'accept return' : 'refuse return'
+      return await change(action, orderId, (write) =>
+        products.decideReturn({ ...write, ...told }, soon()),
+      )
     },
   }
 }

@@ -1,10 +1,11 @@
 /** `./agora screening list`, `show`, `approve` and `refuse`. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Purchase } from '../../buyer/purchase/ports.ts'
-import { purchaseIn } from '../../buyer/purchase/services.ts'
 import { factTypes, gatherFacts, type Subject } from '../../buyer/screening/facts.ts'
 import { formatMoney } from '../../common/money.ts'
 import { isOpen } from '../../common/purchase-states.ts'
+import { decideReview, readPurchase } from '../../office/work/purchases.ts'
+import { finishing } from '../../office/work/record.ts'
 import { terminalWidth } from '../../platform/terminal/style.ts'
 import { formatTable } from '../../platform/terminal/table.ts'
 import {
@@ -17,7 +18,7 @@ import {
   withDecimals,
 } from '../../roles/cli/output.ts'
 import { timeOf } from '../../roles/server/wire.ts'
-import { browse, type Desk, newWrite, soon } from './desk.ts'
+import { browse, type Desk, soon } from './desk.ts'
 
 /** A buyer server finds a decided review within 2.5 s. */
 const patienceMs = 15_000
@@ -65,12 +66,8 @@ export async function list(
   if (found.length === limit) say('There may be more: --limit')
 }
 
-async function find({ customers }: Desk, purchaseId: string): Promise<Purchase> {
-  return purchaseIn(await customers.getPurchase({ context: {}, purchaseId }, soon()))
-}
-
 export async function show(desk: Desk, purchaseId: string): Promise<void> {
-  const purchase = await find(desk, purchaseId)
+  const purchase = await readPurchase(desk.call(), purchaseId)
   const { state, screening, failure, buyerId: id } = purchase
   const { account } = await desk.customers.getAccount({ context: {}, role: 'BUYER', id }, soon())
   const subjects = Object.keys(factTypes) as Subject[]
@@ -103,12 +100,15 @@ export async function decide(
   desk: Desk,
   decision: { readonly purchaseId: string; readonly approve: boolean; readonly note: string },
 ): Promise<void> {
-  const request = { ...decision, context: newWrite() }
-  let purchase = purchaseIn(await desk.customers.decideReview(request, soon()))
+  const { purchaseId, ...verdict } = decision
+  await decideReview(desk.call(), purchaseId, verdict)
+  let purchase = await finishing('The review is decided.', () =>
+    readPurchase(desk.call(), purchaseId),
+  )
   const untilMs = Date.now() + patienceMs
   while (isOpen(purchase.state) && Date.now() < untilMs) {
     await sleep(pollMs)
-    purchase = await find(desk, purchase.id).catch(() => purchase)
+    purchase = await readPurchase(desk.call(), purchaseId).catch(() => purchase)
   }
   const decided = `Purchase ${purchase.id} is ${decision.approve ? 'approved' : 'refused'}.`
   printResult(desk, purchase, `${decided} ${consequence(purchase, desk)}`)

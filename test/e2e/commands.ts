@@ -4,7 +4,7 @@
  */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { join } from 'node:path'
-import { Command } from 'commander'
+import { Command, CommanderError } from 'commander'
 import { addAuditCommand } from '../../operator/audit/command-line.ts'
 import { addPurchaseCommands } from '../../operator/purchases/command-line.ts'
 import { existingCluster } from '../../cluster/cluster.ts'
@@ -14,6 +14,10 @@ import { withPurchases } from '../../cluster/status/purchases.ts'
 import { readStatus } from '../../cluster/status/status.ts'
 import { findCurrency, findServers } from '../../cluster/servers.ts'
 import { addConsortiumCommands } from '../../operator/consortium/command-line.ts'
+import { addModerationCommands } from '../../operator/moderation/command-line.ts'
+import { addOfficeCommands, addRecordCommands } from '../../operator/office/command-line.ts'
+import { addSettingsCommands } from '../../operator/settings/command-line.ts'
+import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import type { ServerFlags } from '../../roles/cli/run.ts'
 import type { AgoraRun } from '../../torture/cluster/temporary-cluster.ts'
 
@@ -26,7 +30,10 @@ const prompts = {
 }
 
 type PromptName = keyof typeof prompts
-type Name = PromptName | 'screening' | 'orders' | 'refund' | 'tier' | 'consortium' | 'audit'
+type Name =
+  | PromptName
+  | ('screening' | 'orders' | 'refund' | 'tier' | 'consortium' | 'audit')
+  | ('items' | 'accounts' | 'operators' | 'settings' | 'overview' | 'find' | 'record' | 'mail')
 
 const isPrompt = (name: Name): name is PromptName => name in prompts
 
@@ -81,7 +88,16 @@ async function asOperator(dataDir: string, words: readonly string[]): Promise<nu
   addAuditCommand(program)
   addPurchaseCommands(program)
   addConsortiumCommands(program)
-  await program.parseAsync([...words, '--data-dir', dataDir], { from: 'user' })
+  addOfficeCommands(program)
+  addModerationCommands(program)
+  addSettingsCommands(program)
+  addRecordCommands(program)
+  try {
+    await program.parseAsync([...words, '--data-dir', dataDir], { from: 'user' })
+  } catch (error) {
+    if (error instanceof CommanderError) return exitCodes.usage
+    throw error
+  }
   const status = Number(process.exitCode ?? 0)
   process.exitCode = undefined
   return status

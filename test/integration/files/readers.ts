@@ -10,6 +10,7 @@ import { ClusterDirectory } from '../../../cluster/directory.ts'
 import { readChangesFile } from '../../../cluster/member-changes.ts'
 import { itemLimits } from '../../../common/listings.ts'
 import { readContents } from '../../../operator/backup/restore.ts'
+import { readLogo } from '../../../operator/settings/settings.ts'
 import { Payments } from '../../../payment-soap/payments.ts'
 import { HistoryFile } from '../../../platform/terminal/history-file.ts'
 import { SessionFile } from '../../../platform/terminal/session-file.ts'
@@ -34,6 +35,7 @@ const readers = {
   catalogue: (path) =>
     readCatalogue(fileAt(path), { ...dollars, categoryNames: {}, limits: itemLimits }),
   picture: (path) => readPictures([path]),
+  logo: readLogo,
   ledger: (path) =>
     Payments.open({
       path,
