@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { seededRandom } from '../common/random.ts'
 import { openHome, routesForPartners } from '../consortium/http.ts'
 import { startMembership } from '../consortium/membership.ts'
+import { startMail } from '../mail/start.ts'
 import { createPaymentClient } from '../payment-soap/client.ts'
 import { paymentTls } from '../payment-soap/config.ts'
 import { loadConfigOrExit } from '../platform/config.ts'
@@ -25,6 +26,7 @@ import { ANSWER_WITHIN_MS } from './purchase/timing.ts'
 import { Turns } from './purchase/turns.ts'
 import { createScreen, followRules } from './screening/screen.ts'
 import { addBuyerOperations } from './server/operations.ts'
+import { sellerNames } from './server/seller-names.ts'
 
 const PAYMENT_TIMEOUT_MS = 4_000
 /** How long a stopping server waits for its purchases. Another server takes over the rest. */
@@ -92,6 +94,11 @@ const turn = {
   servers: config.buyerServers.length,
 }
 void eraseDeletedAccounts(shop, turn, stopping.signal)
+const mailer = await startMail(shop, {
+  config,
+  turn: { index: config.buyerServers.indexOf(shop.address), count: config.buyerServers.length },
+  sellerName: sellerNames(groups.customers),
+})
 
 const readiness: typeof shop.readiness = async () => {
   const { ready, checks } = await shop.readiness()
@@ -99,7 +106,9 @@ const readiness: typeof shop.readiness = async () => {
   const reason = watched.trouble()
   // It stays ready: carts and searches work, and another server may be no better.
   const payment = reason === undefined ? {} : { payment: { ready: true, reason } }
-  return { ready, checks: { ...checks, ...note, ...payment } }
+  const unsent = mailer.trouble()
+  const mail = unsent === undefined ? {} : { mail: { ready: true, reason: unsent } }
+  return { ready, checks: { ...checks, ...note, ...payment, ...mail } }
 }
 const others = routesForPartners(consortium.watch, forPartners, config)
 const buy = createBuy({ customers: groups.customers, checkout, config, serverName: name })
@@ -115,7 +124,7 @@ const app = createShopApp({ ...shop, readiness, others }, (api) =>
 
 await serveShop(shop, app, async () => {
   stopping.abort()
-  await Promise.all([recovery.stop(), checkout.drain(DRAIN_MS)])
+  await Promise.all([recovery.stop(), mailer.stop(), checkout.drain(DRAIN_MS)])
   payments.close()
   home.close()
 })

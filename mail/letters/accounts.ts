@@ -1,0 +1,87 @@
+/** The mails about an account: its links, its standing, and an item of its that was hidden. */
+import type { LinkKind } from '../../common/office/mail.ts'
+import { linkLastsMs, linkPaths, linkToken } from '../../roles/server/accounts/link-tokens.ts'
+import { type Content, isolated, type Occasion, quotes, says, summaryOf } from './content.ts'
+
+function linkPath(kind: LinkKind, { mail, config }: Occasion): string {
+  const link = {
+    role: mail.role === 'seller' ? 'SELLER' : 'BUYER',
+    accountId: mail.accountId,
+    stamp: mail.about,
+    expiresAtMs: Date.now() + linkLastsMs[kind],
+  } as const
+  return `${linkPaths[kind]}#token=${linkToken(kind, link, config.clusterSecret)}`
+}
+
+function lifetimeOf(kind: LinkKind): string {
+  const hours = linkLastsMs[kind] / 3_600_000
+  return `The link works once, for ${hours === 1 ? 'an hour' : `${hours} hours`}.`
+}
+
+/** Anybody can have this sent to a stranger. So it has no word that they choose, not even a name. */
+export function confirmMail(occasion: Occasion): Content {
+  const { market, mail } = occasion
+  return {
+    subject: `Confirm your e-mail address at ${market}`,
+    heading: 'Is this your address?',
+    blocks: [
+      says(`Somebody has entered it for a ${mail.role}'s account at ${market}.`),
+      says(`If that was you, please confirm it. ${lifetimeOf('confirm')}`),
+    ],
+    link: { label: 'Confirm this address', path: linkPath('confirm', occasion) },
+    footer: 'If it was not you, ignore this mail. The account cannot use your address then.',
+  }
+}
+
+export function resetMail(occasion: Occasion): Content {
+  const { market, mail, username } = occasion
+  const account = `your ${mail.role}'s account ${isolated(username)}`
+  return {
+    subject: `Reset your password at ${market}`,
+    heading: 'Choose a new password',
+    blocks: [
+      says(`Somebody has asked to reset the password of ${account}.`),
+      says(`${lifetimeOf('reset')} A new password logs you out on all devices.`),
+    ],
+    link: { label: 'Choose a new password', path: linkPath('reset', occasion) },
+    footer: 'If it was not you, ignore this mail. Your password stays as it is.',
+  }
+}
+
+export function standingMail({ market, mail, username }: Occasion): Content {
+  const trade = mail.role === 'seller' ? 'sell' : 'buy'
+  const standings: Readonly<Record<string, readonly [state: string, effect: string]>> = {
+    active: ['is active', `can ${trade} from now on.`],
+    suspended: ['is suspended', `cannot ${trade} for now. You can still finish its open orders.`],
+    unapproved: ['waits for approval', `can ${trade} once the marketplace has approved it.`],
+  }
+  const standing = standings[mail.about]
+  if (standing === undefined) throw new Error(`There is no standing "${mail.about}"`)
+  const [state, effect] = standing
+  return {
+    subject: `Your account at ${market} ${state}`,
+    heading: `Your account ${state}`,
+    blocks: [
+      says(`Your account ${isolated(username)} ${effect}`),
+      ...quotes('The marketplace says', mail.text),
+    ],
+    link: { label: 'Open your account', path: '/account' },
+  }
+}
+
+export async function hiddenMail({ market, mail, groups, deadline }: Occasion): Promise<Content> {
+  const wanted = { context: {}, ids: [mail.about], sellerId: mail.accountId }
+  const { items } = await groups.products.getItems(wanted, { deadline })
+  // It may have been removed since.
+  const name = items[0]?.name ?? `Item ${mail.about}`
+  return {
+    subject: `Your item is hidden: ${summaryOf([{ name }])}`,
+    heading: 'One of your items is hidden',
+    blocks: [
+      { kind: 'rows', rows: [{ label: isolated(name), value: mail.about }] },
+      says(`${market} has taken it off sale. You can still finish its open orders.`),
+      ...quotes('The marketplace says', mail.text),
+    ],
+    link: { label: 'Open the item', path: `/items/${mail.about}` },
+  }
+}

@@ -1,0 +1,144 @@
+/**
+ * The mails about an order. A seller's mail has neither the buyer's name, address nor words: these
+ * stay at the desk, where deleting the account erases them.
+ */
+import { assert } from '../../common/assert.ts'
+import { shipmentText } from '../../roles/api/order-progress.ts'
+import type { OrderBody } from '../../roles/api/orders.ts'
+import { orderBody, orderIn } from '../../roles/server/order-bodies.ts'
+import {
+  amountText,
+  type Block,
+  type Content,
+  isolated,
+  linesFor,
+  type Occasion,
+  postageRows,
+  pricedRow,
+  quotes,
+  type Row,
+  says,
+  summaryOf,
+  unitsRow,
+} from './content.ts'
+import { purchasePath } from './purchases.ts'
+
+async function orderOf({ mail, groups, deadline }: Occasion): Promise<OrderBody> {
+  const owner = mail.role === 'seller' ? { sellerId: mail.accountId } : { buyerId: mail.accountId }
+  const wanted = { context: {}, orderId: Number(mail.about), ...owner }
+  return orderBody(orderIn(await groups.products.getOrder(wanted, { deadline })), undefined)
+}
+
+const atDesk = ({ id }: OrderBody): Content['link'] => ({
+  label: 'Open the order',
+  path: `/orders/${id}`,
+})
+
+const inShop = ({ purchaseId }: OrderBody): Content['link'] => ({
+  label: 'See your order',
+  path: purchasePath(purchaseId),
+})
+
+export async function orderMail(occasion: Occasion): Promise<Content> {
+  const order = await orderOf(occasion)
+  const { id, lines, postage, total, boughtAt } = order
+  const rows: Row[] = [
+    ...lines.map((line) => pricedRow(line, occasion)),
+    ...postageRows(postage, occasion),
+    { label: 'Total', value: amountText(total, occasion), isTotal: true },
+  ]
+  const buyer = boughtAt ? `A buyer at the partner ${boughtAt}` : 'A buyer'
+  return {
+    subject: `New order ${id}: ${summaryOf(lines)}`,
+    heading: 'You have a new order',
+    blocks: [
+      says(`${buyer} has paid for order ${id}.`),
+      { kind: 'rows', rows },
+      says(deliveryText(order)),
+    ],
+    link: atDesk(order),
+  }
+}
+
+function deliveryText({ pickup, delivery, parts }: OrderBody): string {
+  if (pickup) return `The buyer collects it at ${isolated(pickup.name)}.`
+  if (parts.length > 0)
+    return 'Your stores are asked to deliver it. The desk shows what is left for you.'
+  return delivery === 'shipping' ? 'The desk has the address.' : 'The desk shows what to do next.'
+}
+
+export async function shipmentMail(occasion: Occasion): Promise<Content> {
+  const order = await orderOf(occasion)
+  const shipment = order.shipments[occasion.mail.number - 1]
+  assert(shipment !== undefined, 'an order keeps its shipments')
+  const { carrier, trackingNumber } = shipment
+  const lines = linesFor(shipment.lines, order.lines)
+  const seller = isolated(await occasion.sellerName(order, occasion.deadline))
+  const how = shipmentText(order, shipment, isolated)
+  const verb = /^(collected|handed over)/.exec(how)?.[0] ?? 'shipped'
+  const tracking: Row[] = [
+    ...(carrier ? [{ label: 'Carrier', value: isolated(carrier) }] : []),
+    ...(trackingNumber ? [{ label: 'Tracking number', value: isolated(trackingNumber) }] : []),
+  ]
+  const isPart = order.lines.some((line) => quantityIn(lines, line.itemId) < line.quantity)
+  const what = isPart ? 'Part of your order' : 'Your order'
+  const blocks: Block[] = [
+    says(`${what} ${order.id} from ${seller} was ${how}.`),
+    { kind: 'rows', rows: lines.map(unitsRow) },
+  ]
+  if (tracking.length > 0) blocks.push({ kind: 'rows', title: 'Tracking', rows: tracking })
+  return {
+    subject: `${what} was ${verb}: ${summaryOf(lines)}`,
+    heading: `${what} ${verb === 'shipped' ? 'is on its way' : `was ${verb}`}`,
+    blocks,
+    link: inShop(order),
+  }
+}
+
+const quantityIn = (lines: OrderBody['lines'], wanted: string): number =>
+  lines.find(({ itemId }) => itemId === wanted)?.quantity ?? 0
+
+export async function cancellationMail(occasion: Occasion): Promise<Content> {
+  const { role, by, text, lines: units } = occasion.mail
+  const order = await orderOf(occasion)
+  const lines = linesFor(units, order.lines)
+  const isPart = order.lines.some((line) => quantityIn(lines, line.itemId) < line.quantity)
+  const what = `${isPart ? 'part of ' : ''}order ${order.id}`
+  const canceller = by === 'buyer' || by === 'seller' ? `The ${by}` : 'The marketplace'
+  const isSeller = role === 'seller'
+  const from = isSeller
+    ? ''
+    : ` from ${isolated(await occasion.sellerName(order, occasion.deadline))}`
+  return {
+    subject: `Cancelled: ${summaryOf(lines)} (order ${order.id})`,
+    heading: `${isPart ? 'Part of an' : 'An'} order is cancelled`,
+    blocks: [
+      says(`${by === role ? 'You have' : `${canceller} has`} cancelled ${what}${from}.`),
+      { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
+      ...quotes(`${canceller} says`, by === 'buyer' ? '' : text),
+      says(
+        isSeller
+          ? 'Do not send these units. The buyer gets a refund for them.'
+          : 'You get your money back. Another mail tells you when it is refunded.',
+      ),
+    ],
+    link: isSeller ? atDesk(order) : inShop(order),
+  }
+}
+
+export async function returnMail(occasion: Occasion): Promise<Content> {
+  const order = await orderOf(occasion)
+  const asked = order.returns[occasion.mail.number - 1]
+  assert(asked !== undefined, 'an order keeps its returns')
+  const lines = linesFor(asked.lines, order.lines)
+  return {
+    subject: `Return requested: ${summaryOf(lines)} (order ${order.id})`,
+    heading: 'A buyer asks for a return',
+    blocks: [
+      says(`The buyer wants to return these units of order ${order.id}.`),
+      { kind: 'rows', rows: lines.map((line) => pricedRow(line, occasion)) },
+      says('At the desk you can read why, and refund them or decline.'),
+    ],
+    link: atDesk(order),
+  }
+}

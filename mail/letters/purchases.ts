@@ -1,0 +1,108 @@
+/** The mails that tell a buyer what was paid, and what was paid back. */
+import { assert } from '../../common/assert.ts'
+import { groupBy } from '../../common/group-by.ts'
+import { pickupCode } from '../../common/orders/orders.ts'
+import { senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
+import type { Purchase__Output } from '../../db-customers/api.ts'
+import { moneyOf } from '../../roles/server/wire.ts'
+import {
+  amountText,
+  type Block,
+  type Content,
+  isolated,
+  linesFor,
+  type Occasion,
+  postageRows,
+  pricedRow,
+  quotes,
+  type Row,
+  says,
+  summaryOf,
+} from './content.ts'
+
+/** A purchase has at most as many lines, and so as many orders. */
+const ORDERS_MAX = 100
+
+export const purchasePath = (id: string): string => `/purchases/${encodeURIComponent(id)}`
+
+async function purchaseOf(purchaseId: string, occasion: Occasion): Promise<Purchase__Output> {
+  const { groups, mail, deadline } = occasion
+  const wanted = { context: {}, purchaseId, buyerId: mail.accountId }
+  const { purchase } = await groups.customers.getPurchase(wanted, { deadline })
+  assert(purchase !== null, 'a reply about a purchase contains it')
+  return purchase
+}
+
+export async function purchaseMail(occasion: Occasion): Promise<Content> {
+  const purchase = await purchaseOf(occasion.mail.about, occasion)
+  const total = amountText(moneyOf(purchase.total), occasion)
+  const [parcels, pickups] = await Promise.all([
+    parcelsOf(purchase, occasion),
+    pickupsOf(purchase, occasion),
+  ])
+  return {
+    subject: `Your purchase: ${summaryOf(purchase.lines)}`,
+    heading: 'Thank you for your purchase',
+    blocks: [
+      says(`We have charged ${total} to your card ending in ${purchase.cardLast4}.`),
+      ...parcels,
+      { kind: 'rows', rows: [{ label: 'Total', value: total, isTotal: true }] },
+      ...pickups,
+    ],
+    link: { label: 'See your purchase', path: purchasePath(purchase.id) },
+  }
+}
+
+/** One for each seller. */
+function parcelsOf(purchase: Purchase__Output, occasion: Occasion): Promise<Block[]> {
+  const bySender = groupBy(purchase.lines, ({ sellerId, soldBy }) => senderOf(sellerId, soldBy))
+  const blocks = [...bySender].map(async ([sender, lines]): Promise<Block> => {
+    const name = await occasion.sellerName(lines[0], occasion.deadline)
+    const amount = sumOfPostage(purchase.postage.filter((one) => one.sender === sender))
+    const rows = lines.map((line) => pricedRow(line, occasion))
+    const postage = postageRows({ ...moneyOf(purchase.total), amount }, occasion)
+    return { kind: 'rows', title: `Sold by ${isolated(name)}`, rows: [...rows, ...postage] }
+  })
+  return Promise.all(blocks)
+}
+
+/** Only the orders know the stores by name. */
+async function pickupsOf({ id, delivery }: Purchase__Output, occasion: Occasion): Promise<Block[]> {
+  if (!delivery?.pickup.length) return []
+  const { groups, mail, deadline } = occasion
+  const wanted = { context: {}, buyerId: mail.accountId, purchaseId: id, limit: ORDERS_MAX }
+  const { orders } = await groups.products.listBuyerOrders(wanted, { deadline })
+  const stores = orders.flatMap(({ pickup }) =>
+    pickup ? { label: [pickup.name, pickup.where].filter(Boolean).map(isolated).join(', ') } : [],
+  )
+  const code = { label: 'Your pickup code', value: pickupCode(id) }
+  return [
+    { kind: 'rows', title: 'Pickup', rows: [...stores, code] },
+    says('The page of your purchase shows when it is ready for you.'),
+  ]
+}
+
+export async function refundMail(occasion: Occasion): Promise<Content> {
+  const { groups, mail, deadline } = occasion
+  const wanted = { context: {}, refundId: mail.about }
+  const { refund } = await groups.customers.getRefund(wanted, { deadline })
+  assert(refund !== null, 'a reply about a refund contains it')
+  const purchase = await purchaseOf(refund.purchaseId, occasion)
+  const money = moneyOf(refund.total)
+  const total = amountText(money, occasion)
+  const rows: Row[] = [
+    ...linesFor(refund.lines, purchase.lines).map((line) => pricedRow(line, occasion)),
+    ...postageRows({ ...money, amount: sumOfPostage(refund.postage) }, occasion),
+    { label: 'Refunded', value: total, isTotal: true },
+  ]
+  return {
+    subject: `Your refund of ${total}`,
+    heading: 'You get your money back',
+    blocks: [
+      says(`We have refunded ${total} to your card ending in ${purchase.cardLast4}.`),
+      { kind: 'rows', rows },
+      ...quotes('The reason', refund.reason),
+    ],
+    link: { label: 'See your purchase', path: purchasePath(purchase.id) },
+  }
+}

@@ -1,0 +1,50 @@
+/** Turns the row of a mail into its words. A new kind of mail needs a line in `writers`. */
+import type { Deadline } from '../../common/deadline.ts'
+import type { MailKind } from '../../common/office/mail.ts'
+import { colourPattern, DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
+import type { Addressed, Letter } from '../sender/ports.ts'
+import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
+import { isolated, oneLine, type Sources, type Writer } from './content.ts'
+import { asHtml, asText, type Page } from './layout.ts'
+import { cancellationMail, orderMail, returnMail, shipmentMail } from './orders.ts'
+import { purchaseMail, refundMail } from './purchases.ts'
+
+/** The accent of web/kit/style.css. */
+const USUAL_COLOUR = '#0b6b5d'
+
+const writers: Readonly<Record<MailKind, Writer>> = {
+  confirm: confirmMail,
+  reset: resetMail,
+  standing: standingMail,
+  hidden: hiddenMail,
+  purchase: purchaseMail,
+  refund: refundMail,
+  order: orderMail,
+  shipment: shipmentMail,
+  cancellation: cancellationMail,
+  return: returnMail,
+}
+
+/** Rejects if a group does not answer, or lacks what the mail is about. */
+export async function writeLetter(
+  addressed: Addressed,
+  sources: Sources,
+  deadline: Deadline,
+): Promise<Letter> {
+  const { mail, to } = addressed
+  if (!Object.hasOwn(writers, mail.kind)) throw new Error('This version does not know its kind')
+  const settings = await sources.groups.customers.getSettings({ context: {} }, { deadline })
+  const market = isolated(settings.name || DEFAULT_SHOP_NAME)
+  const write = writers[mail.kind as MailKind]
+  const content = await write({ ...addressed, ...sources, market, deadline })
+  const origin = sources.origins[mail.role === 'seller' ? 'seller' : 'buyer']
+  const page: Page = {
+    footer: `You get this mail because your ${mail.role}'s account at ${market} has this address.`,
+    ...content,
+    market,
+    colour: colourPattern.test(settings.colour) ? settings.colour : USUAL_COLOUR,
+    link: { label: content.link.label, url: origin + content.link.path },
+  }
+  const subject = oneLine(content.subject)
+  return { to, fromName: market, subject, text: asText(page), html: asHtml(page) }
+}

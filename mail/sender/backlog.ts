@@ -1,0 +1,76 @@
+/** The mails of one group that the sender has listed, until the group knows what became of them. */
+import { groupBy } from '../../common/group-by.ts'
+import type { Addressed, Contact, Fate, Mail, MailGroup, Ports, Settlement } from './ports.ts'
+
+/** The most that a group lists or settles in one call. */
+const BATCH = 500
+
+export class Backlog {
+  readonly #group: MailGroup
+  readonly #ports: Pick<Ports, 'contacts' | 'events'>
+  /** By id. Undefined: it waits, or is being sent. */
+  readonly #fates = new Map<number, Fate | undefined>()
+
+  constructor(group: MailGroup, ports: Pick<Ports, 'contacts' | 'events'>) {
+    this.#group = group
+    this.#ports = ports
+  }
+
+  get size(): number {
+    return this.#fates.size
+  }
+
+  /**
+   * The mails that are new, and for somebody. `hasMore`: others may be due behind them. Never call
+   * it during settle(), or it may take a mail for new that was just sent.
+   */
+  async read(): Promise<{ readonly fresh: Addressed[]; readonly hasMore: boolean }> {
+    const { name: group } = this.#group
+    const { mails, count } = await this.#group.list({ limit: BATCH, local: false })
+    this.#ports.events.due(group, count)
+    const unknown = mails.filter(({ id }) => !this.#fates.has(id)).slice(0, BATCH - this.size)
+    const contacts = unknown.length === 0 ? [] : await this.#ports.contacts(unknown)
+    const byAccount = groupBy(contacts, ({ role, id }) => `${role} ${id}`)
+    const fresh = unknown.flatMap((mail) => {
+      const [contact] = byAccount.get(`${mail.role} ${mail.accountId}`) ?? []
+      const to = contact && addressFor(mail, contact)
+      this.#fates.set(mail.id, undefined)
+      if (to) return { group, mail, to, username: contact.username }
+      this.decide(mail, { kind: 'dropped' })
+      return []
+    })
+    return { fresh, hasMore: count > mails.length }
+  }
+
+  /** Without a fate, its row stays as it is, and is listed again. */
+  decide({ id }: Mail, fate: Fate | undefined): void {
+    if (fate === undefined) this.#fates.delete(id)
+    else {
+      this.#fates.set(id, fate)
+      this.#ports.events.decided(fate.kind)
+    }
+  }
+
+  /** Tells the group all that is decided, in one write. False: there was nothing. */
+  async settle(): Promise<boolean> {
+    const { ended, postponed }: Settlement = { ended: [], postponed: [] }
+    for (const [id, fate] of this.#fates) {
+      if (fate?.kind === 'postponed') {
+        const { kind: _, ...postponement } = fate
+        postponed.push({ id, ...postponement })
+      } else if (fate !== undefined) ended.push(id)
+    }
+    const ids = [...ended, ...postponed.map(({ id }) => id)]
+    if (ids.length === 0) return false
+    await this.#group.settle({ ended, postponed })
+    for (const id of ids) this.#fates.delete(id)
+    return true
+  }
+}
+
+/** Empty: it is for nobody. Nobody gets a link that would not work. */
+function addressFor({ kind, about }: Mail, contact: Contact): string {
+  if (kind === 'confirm') return about === contact.confirmStamp ? contact.pendingEmail : ''
+  if (kind === 'reset') return about === contact.resetStamp ? contact.email : ''
+  return contact.email
+}

@@ -1,0 +1,147 @@
+/** Makes one attempt with one mail, and decides what becomes of its row. */
+import { unreachable } from '../../common/assert.ts'
+import { messageOf } from '../../common/errors.ts'
+import type { Addressed, Delivery, Fate, Letter, Ports } from './ports.ts'
+import {
+  EXCUSED_DELAY_MS,
+  GROUP_TIME_STEP_MS,
+  hasWaitedTooLong,
+  isOutage,
+  nextDelayMs,
+} from './timing.ts'
+
+/** The longest time for which a mail server that has failed is left alone. */
+const REST_MAX_MS = 20_000
+/** Another server has had the claim meanwhile, or no mail is left. */
+const TROUBLE_FORGOTTEN_MS = 120_000
+const PROBLEM_LENGTH_MAX = 300
+
+type Trouble = { readonly problem: string; readonly sinceMs: number; readonly untilMs: number }
+
+export type Attempt = {
+  /** Undefined: it was cut short. */
+  readonly fate: Fate | undefined
+  /** The mail server has failed, so the mails that wait need not try. */
+  readonly isTrouble?: true
+}
+
+/** `maySend` is asked at the last moment. `signal` cuts a connection. */
+export type Permit = { readonly maySend: () => boolean; readonly signal: AbortSignal }
+
+export const excused = (problem: string, delayMs = EXCUSED_DELAY_MS): Fate => ({
+  kind: 'postponed',
+  delayMs: Math.ceil(delayMs),
+  problem,
+  isExcused: true,
+})
+
+export class Courier {
+  readonly #ports: Ports
+  #trouble: Trouble | undefined
+
+  constructor(ports: Ports) {
+    this.#ports = ports
+  }
+
+  /** Whether the mail server is left alone at the moment. */
+  get isResting(): boolean {
+    return performance.now() < (this.#trouble?.untilMs ?? 0)
+  }
+
+  /** For a mail that is not tried, because the mail server has failed. Undefined: try it. */
+  excuse({ mail }: Addressed): Fate | undefined {
+    if (this.#trouble === undefined || hasWaitedTooLong(mail)) return undefined
+    const restMs = Math.max(0, this.#trouble.untilMs - performance.now())
+    return excused(this.#trouble.problem, restMs + GROUP_TIME_STEP_MS)
+  }
+
+  /** Never rejects. */
+  async attempt(addressed: Addressed, permit: Permit): Promise<Attempt> {
+    let letter: Letter | undefined
+    try {
+      letter = await this.#ports.write(addressed)
+      return await this.#deliver(addressed, letter, permit)
+    } catch (error) {
+      if (permit.signal.aborted) return { fate: undefined }
+      if (isOutage(error)) return { fate: excused('A database does not answer') }
+      this.#ports.events.failed(`a mail of the kind "${addressed.mail.kind}" has failed`, error)
+      const problem = `It cannot be made: ${messageOf(error)}`
+      return { fate: await this.#defer(addressed, letter, problem) }
+    }
+  }
+
+  async #deliver(addressed: Addressed, letter: Letter, permit: Permit): Promise<Attempt> {
+    const { send, keep, events } = this.#ports
+    if (!permit.maySend()) return { fate: undefined }
+    if (send === undefined) {
+      await keep(addressed, letter)
+      return { fate: { kind: 'kept' } }
+    }
+    const delivery: Delivery = await send(addressed, letter, permit.signal)
+    if (delivery.kind !== 'trouble') {
+      this.#trouble = undefined
+      events.trouble(undefined)
+    }
+    switch (delivery.kind) {
+      case 'sent':
+        return { fate: { kind: 'sent' } }
+      case 'refused':
+        return { fate: await this.#giveUp(addressed, letter, delivery.problem) }
+      case 'deferred':
+        return { fate: await this.#defer(addressed, letter, delivery.problem) }
+      case 'trouble':
+        return { fate: await this.#rest(addressed, letter, delivery.problem), isTrouble: true }
+      default:
+        return unreachable(delivery)
+    }
+  }
+
+  /** The longer the trouble has lasted, the longer the mail server is left alone. */
+  async #rest(addressed: Addressed, letter: Letter, told: string): Promise<Fate> {
+    const nowMs = performance.now()
+    const earlier = this.#trouble
+    const goesOn = earlier !== undefined && nowMs - earlier.untilMs < TROUBLE_FORGOTTEN_MS
+    const sinceMs = goesOn ? earlier.sinceMs : nowMs
+    const restMs = Math.min(REST_MAX_MS, nowMs - sinceMs)
+    const problem = anonymous(told, addressed)
+    this.#trouble = { problem, sinceMs, untilMs: nowMs + restMs }
+    this.#ports.events.trouble(problem)
+    if (hasWaitedTooLong(addressed.mail)) return await this.#giveUp(addressed, letter, told)
+    // It comes after the others next time, in case it is the cause.
+    return excused(problem, restMs + 2 * GROUP_TIME_STEP_MS)
+  }
+
+  async #defer(addressed: Addressed, letter: Letter | undefined, told: string): Promise<Fate> {
+    const delayMs = nextDelayMs(addressed.mail)
+    if (delayMs === undefined) return await this.#giveUp(addressed, letter, told)
+    return { kind: 'postponed', delayMs, problem: anonymous(told, addressed), isExcused: false }
+  }
+
+  /** The row stays until the outbox has the mail. */
+  async #giveUp(addressed: Addressed, letter: Letter | undefined, told: string): Promise<Fate> {
+    const { keep, events } = this.#ports
+    const { to, mail } = addressed
+    const blank = { to, subject: `A mail of the kind "${mail.kind}"`, text: '', html: '' }
+    const problem = anonymous(told, addressed)
+    try {
+      await keep(addressed, { ...(letter ?? blank), problem: told })
+    } catch (error) {
+      if (isOutage(error)) return excused(problem)
+      events.failed('the outbox does not take a mail', error)
+    }
+    events.givenUp(addressed, problem)
+    return { kind: 'given_up' }
+  }
+}
+
+/** For rows and logs. A mail server may quote the address, a part of it, or a link of the mail. */
+function anonymous(problem: string, { to }: Addressed): string {
+  const local = to.slice(0, to.indexOf('@')).toLowerCase()
+  const isPrivate = (word: string): boolean =>
+    /@|:\/\/|[\w-]{40}/.test(word) || word.toLowerCase().replace(/^\W+|\W+$/g, '') === local
+  const words = problem.replace(/[^!-~]+/g, ' ').split(' ')
+  return words
+    .map((word) => (isPrivate(word) ? '***' : word))
+    .join(' ')
+    .slice(0, PROBLEM_LENGTH_MAX)
+}

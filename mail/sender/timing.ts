@@ -1,0 +1,46 @@
+/** How long the sender waits, and when it gives up. */
+import { AppError, errorTable } from '../../common/errors.ts'
+import type { Mail } from './ports.ts'
+
+/** For each call to a group. */
+export const CALL_TIMEOUT_MS = 6_000
+/** Group time moves in steps of this size. So a postponed mail can be due this much sooner. */
+export const GROUP_TIME_STEP_MS = 5_000
+/** For a mail that must wait for something else: a group, or another mail to its address. */
+export const EXCUSED_DELAY_MS = 15_000
+
+const FIRST_DELAY_MS = 5_000
+const DELAY_MAX_MS = 3_600_000
+/** Their delays add up to three days. */
+const ATTEMPTS_MAX = 81
+const AGE_MAX_MS = 7 * 86_400_000
+
+/** After a problem of this mail's own. Undefined: give it up. */
+export function nextDelayMs({ attempts }: Pick<Mail, 'attempts'>): number | undefined {
+  if (attempts >= ATTEMPTS_MAX) return undefined
+  return Math.min(DELAY_MAX_MS, FIRST_DELAY_MS * 2 ** attempts)
+}
+
+/** Bounds what an outage piles up. Not by the clock, so a long stop of the cluster loses no mail. */
+export function hasWaitedTooLong({ causedAtMs, dueAtMs }: Mail): boolean {
+  return dueAtMs - causedAtMs > AGE_MAX_MS
+}
+
+/** A group is down, busy or too old. Its client has logged what is worth it. */
+export function isOutage(error: unknown): boolean {
+  return error instanceof AppError && errorTable[error.code].retry === 'elsewhere'
+}
+
+/** Ends early when `signal` is aborted, and never rejects. */
+export function pause(durationMs: number, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer)
+      signal.removeEventListener('abort', end)
+      resolve()
+    }
+    const timer = setTimeout(end, durationMs)
+    if (signal.aborted) end()
+    else signal.addEventListener('abort', end)
+  })
+}
