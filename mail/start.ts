@@ -27,13 +27,13 @@ export async function startMail(
   shop: ShopProcess,
   { config, turn, sellerName }: MailOptions,
 ): Promise<Sender & Pick<MailWatch, 'trouble'>> {
-  const { groups, logger } = shop
+  const { groups, settings, logger } = shop
   const { customers } = groups
   for (const warning of mailWarnings(config)) logger.warn(warning)
   const { events, trouble } = watchMail(logger, shop.metrics)
   const smtp = config.mail.smtp && (await loadSmtp(config.mail.smtp))
   const { from } = config.mail
-  const sources: Sources = { groups, sellerName, config, origins: linkOrigins(config) }
+  const sources: Sources = { groups, settings, sellerName, config, origins: linkOrigins(config) }
   const ports: Ports = {
     groups: [
       mailsOf('customers', customers),

@@ -3,6 +3,7 @@ import type { Deadline } from '../../common/deadline.ts'
 import { formatMoney, type Money } from '../../common/money.ts'
 import type { ShopConfig } from '../../roles/config.ts'
 import type { Groups } from '../../roles/server/groups.ts'
+import type { Settings } from '../../roles/server/settings.ts'
 import type { Origins } from '../config.ts'
 import type { Addressed } from '../sender/ports.ts'
 
@@ -29,6 +30,7 @@ type Seller = { readonly sellerId: number; readonly soldBy?: string | undefined 
 /** Where the words come from. */
 export type Sources = {
   readonly groups: Groups
+  readonly settings: Settings
   readonly sellerName: (seller: Seller, deadline: Deadline) => Promise<string>
   readonly config: Pick<ShopConfig, 'clusterSecret' | 'currencyDecimals'>
   readonly origins: Origins

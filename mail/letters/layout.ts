@@ -50,7 +50,7 @@ const escaped = (text: string): string =>
   oneLine(text).replace(/[&<>"']/g, (sign) => `&#${sign.charCodeAt(0)};`)
 
 export function asHtml({ subject, market, colour, heading, blocks, link, footer }: Page): string {
-  const filled = `background:${colour};color:${inkOn(colour)};font-weight:600`
+  const filled = `background:${escaped(colour)};color:${inkOn(colour)};font-weight:600`
   const url = escaped(link.url)
   return `<!doctype html>
 <html lang="en">

@@ -1,7 +1,7 @@
 /** Turns the row of a mail into its words. A new kind of mail needs a line in `writers`. */
 import type { Deadline } from '../../common/deadline.ts'
 import type { MailKind } from '../../common/office/mail.ts'
-import { colourPattern, DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
+import { SETTINGS_READ_MS } from '../../roles/server/settings.ts'
 import type { Addressed, Letter } from '../sender/ports.ts'
 import { confirmMail, hiddenMail, resetMail, standingMail } from './accounts.ts'
 import { isolated, oneLine, type Sources, type Writer } from './content.ts'
@@ -33,8 +33,8 @@ export async function writeLetter(
 ): Promise<Letter> {
   const { mail, to } = addressed
   if (!Object.hasOwn(writers, mail.kind)) throw new Error('This version does not know its kind')
-  const settings = await sources.groups.customers.getSettings({ context: {} }, { deadline })
-  const market = isolated(settings.name || DEFAULT_SHOP_NAME)
+  const { name, colour = USUAL_COLOUR } = await sources.settings.current(SETTINGS_READ_MS)
+  const market = isolated(name)
   const write = writers[mail.kind as MailKind]
   const content = await write({ ...addressed, ...sources, market, deadline })
   const origin = sources.origins[mail.role === 'seller' ? 'seller' : 'buyer']
@@ -42,7 +42,7 @@ export async function writeLetter(
     footer: `You get this mail because your ${mail.role}'s account at ${market} has this address.`,
     ...content,
     market,
-    colour: colourPattern.test(settings.colour) ? settings.colour : USUAL_COLOUR,
+    colour,
     link: { label: content.link.label, url: origin + content.link.path },
   }
   const subject = oneLine(content.subject)
