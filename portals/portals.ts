@@ -1,12 +1,13 @@
 /**
- * The AdminPortal and the OrderPortal. They keep nothing, not even a cache: the first products
- * group decides each call.
+ * The AdminPortal and the OrderPortal. They keep nothing but the names of the categories: the first
+ * products group decides each call.
  */
 import { AppError } from '../common/errors.ts'
 import { portalIdProblem } from '../common/ids.ts'
 import type { Currency } from '../common/money.ts'
 import { groupOfProduct } from '../common/product-groups.ts'
 import type { PortalOrders, PortalsGroupClient, ShownOrder } from '../db-products/api.ts'
+import { SETTINGS_READ_MS, type Settings } from '../roles/server/settings.ts'
 import type { Admit } from './access.ts'
 import type { Calls } from './calls.ts'
 import * as documents from './documents.ts'
@@ -27,23 +28,25 @@ export type PortalOptions = Currency & {
   readonly orders: PortalOrders
   readonly calls: Calls
   readonly admit: Admit
-  readonly categoryNames: Readonly<Record<number, string>>
+  readonly settings: Settings
 }
 
 export function adminHandlers(portal: PortalOptions): AdminPortalHandlers {
-  const { group, groups, calls, admit, currency, currencyDecimals, categoryNames } = portal
+  const { group, groups, calls, admit, currency, currencyDecimals, settings } = portal
   const putClient = (isNew: boolean) =>
     calls.write(admit, ({ CID, data }: Client__Output, context, options) => {
       const client = { id: checked('CID', CID), ...documents.readClient(data) }
       return group.putClient({ ...client, isNew, context }, options)
     })
   const putProduct = (isNew: boolean) =>
-    calls.write(admit, ({ PID, data }: Product__Output, context, options) => {
+    calls.write(admit, async ({ PID, data }: Product__Output, context, options) => {
+      // A category counts only at creation.
+      const categoryNames = isNew ? (await settings.current(SETTINGS_READ_MS)).categoryNames : {}
       const product = {
         id: checked('PID', PID),
         ...documents.readProduct(data, { currency, currencyDecimals, categoryNames, isNew }),
       }
-      return group.putProduct({ ...product, isNew, context }, options)
+      return await group.putProduct({ ...product, isNew, context }, options)
     })
   return {
     CreateClient: putClient(true),

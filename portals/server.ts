@@ -8,7 +8,7 @@ import { parseArgs, promisify } from 'node:util'
 import { logVerbosity, Server, ServerCredentials, setLogVerbosity } from '@grpc/grpc-js'
 import { AppError } from '../common/errors.ts'
 import { formatHostPort } from '../common/host-port.ts'
-import { createCustomersFeed } from '../db-customers/api.ts'
+import { createCustomersClient, createCustomersFeed } from '../db-customers/api.ts'
 import { createPortalsGroupClient, createProductsFeed, PortalOrders } from '../db-products/api.ts'
 import { loadConfigOrExit, readCredentials } from '../platform/config.ts'
 import { createHttpApp } from '../platform/http/app.ts'
@@ -20,6 +20,7 @@ import { createRequestLog } from '../platform/observability/request-log.ts'
 import { addReflection } from '../platform/rpc/reflection.ts'
 import { reasonsKeyOf } from '../platform/secrets/cluster-secret.ts'
 import { onShutdown } from '../platform/shutdown.ts'
+import { createSettings } from '../roles/server/settings.ts'
 import { requireStoredDecimals } from '../roles/server/stored-decimals.ts'
 import { admitting } from './access.ts'
 import { Calls } from './calls.ts'
@@ -108,8 +109,10 @@ async function serveCalls(): Promise<() => Promise<void>> {
     'grpc.keepalive_time_ms': 60_000,
   })
   const calls = new Calls(requestLog, metrics, stopping.signal, config.currencyDecimals)
-  const { currency, currencyDecimals, categoryNames } = config
-  const portal = { group, groups, orders, calls, admit, currency, currencyDecimals, categoryNames }
+  const { currency, currencyDecimals } = config
+  const customers = createCustomersClient({ members: config.customerDbs, ...shared })
+  const settings = createSettings(customers, config)
+  const portal = { group, groups, orders, calls, admit, currency, currencyDecimals, settings }
   for (const one of protos.underAllPaths(protos.adminPortal())) {
     server.addService(one, adminHandlers(portal))
   }
