@@ -8,12 +8,13 @@ import { itemAt, items } from '../items/tables.ts'
 import { markFor, markingsIn } from './hidden.ts'
 import { type Marking, markings, type StandingRow, standings } from './tables.ts'
 
-/** Group time moves every few seconds, and then allows five steps. */
-export const MARKED_AT_ONCE = 250
+/** Group time moves every few seconds, and then allows five steps. Other writes wait for them. */
+export const MARKED_AT_ONCE = 100
 
+/** With `=`, the planner could walk the primary key, and skip the items of all others. */
 export const itemsToMarkSql = `
-  SELECT serial FROM state.items WHERE seller_id = $1 AND serial > $2
-  ORDER BY serial LIMIT ${MARKED_AT_ONCE}`
+  SELECT serial FROM state.items WHERE seller_id BETWEEN $1 AND $1 AND serial > $2
+  ORDER BY seller_id, serial LIMIT ${MARKED_AT_ONCE}`
 
 /** From this command on, the standing holds for all items of the seller. */
 export async function putStanding(standing: StandingRow, tables: TableSession): Promise<void> {
