@@ -1,6 +1,7 @@
 /** The rules of docs/using/rules.md about the consortium, on three small marketplaces. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { auditOf } from '../audit.ts'
+import { hidingTests } from './hidden.ts'
 import { honestyTests } from './honesty.ts'
 import { joiningTests } from './joining.ts'
 import { orderTests } from './orders.ts'
@@ -16,6 +17,8 @@ afterAll(() => three?.remove())
 describe('trade', () => tradeTests(() => three))
 
 describe('orders', () => orderTests(() => three))
+
+describe('hidden goods', () => hidingTests(() => three))
 
 describe('joining', () => joiningTests(() => three))
 

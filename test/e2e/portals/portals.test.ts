@@ -5,6 +5,7 @@ import { differences } from '../../../torture/cluster/databases.ts'
 import { auditRules } from '../audit.ts'
 import { commandLineTests } from './command-line.ts'
 import { crashRules } from './crashes.ts'
+import { hidingRules } from './hidden.ts'
 import { operatorFeedRules } from './operator-feed.ts'
 import { outletRules } from './outlets.ts'
 import { closePortals, keys } from './portal.ts'
@@ -43,6 +44,7 @@ describe.concurrent('meanwhile', () => {
 })
 describe('the command line', () => commandLineTests(here))
 describe('the feed of the operator', () => operatorFeedRules(here))
+describe('hidden goods', () => hidingRules(here))
 describe('while a portal and the leader die', () => crashRules(here))
 describe('the audit', () => auditRules(here))
 

@@ -1,0 +1,25 @@
+/** Calls the products groups of a test cluster with the operator's key, as the office does. */
+import { randomUUID } from 'node:crypto'
+import { onTestFinished } from 'vitest'
+import { parseHostPort } from '../../../common/host-port.ts'
+import { connectToProductGroups } from '../../../db-products/api.ts'
+import { silent } from '../../../platform/testing/log.ts'
+import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+
+/** For one test. */
+export function operatorOf({ directory, report }: Pick<TestCluster, 'directory' | 'report'>) {
+  const groups = report.productGroups.map((all) => all.flatMap((one) => parseHostPort(one) ?? []))
+  const secret = directory.readSecret() ?? ''
+  const { all: products, close } = connectToProductGroups({ groups, secret, logger: silent })
+  onTestFinished(close)
+  const soon = () => ({ deadline: { atUnixMs: Date.now() + 60_000 } })
+  const write = () => ({ requestId: randomUUID() })
+  return {
+    ...{ products, soon, write },
+    hide: (itemId: string, reason: string) =>
+      products.setItemHidden({ context: write(), itemId, isHidden: true, reason }, soon()),
+    unhide: (itemId: string) => products.setItemHidden({ context: write(), itemId }, soon()),
+    setStanding: (sellerId: number, standing: { isSuspended: boolean; revision: number }) =>
+      products.setSellerStanding({ context: write(), sellerId, ...standing }, soon()),
+  }
+}
