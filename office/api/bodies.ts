@@ -60,10 +60,6 @@ export const item = z
   .object({
     ...shared.item.shape,
     seller,
-    hidden: z
-      .object({ by: z.enum(['item', 'seller']), reason: z.string() })
-      .optional()
-      .meta({ description: '`seller`: its seller is suspended or has left.' }),
     isRemoved: z.literal(true).optional().meta({ description: 'Its seller has removed it.' }),
   })
   .meta({ id: 'ManagedItem' })

@@ -52,8 +52,8 @@ export function addPurchaseRoutes(route: Routes): void {
       id: 'refund',
       summary: 'Refund all or part of a purchase',
       description:
-        'A buyer server finishes the refund within seconds. Refunded units that have not left are ' +
-        'cancelled. If that leaves nothing of an order to ship, its postage is refunded, too.',
+        'A buyer server finishes the refund within seconds. Refunded units that have not left ' +
+        'are cancelled. If that leaves nothing of an order to ship, its postage is refunded, too.',
       params: asked.purchaseKey,
       body: asked.refund,
       answer: refundBody,

@@ -36,7 +36,7 @@ export function routesOf(api: Api, office: Office): (tag: string) => Routes {
         tag,
         session: true,
         idempotent,
-        problems,
+        problems: idempotent ? [...problems, 'IDEMPOTENCY_MISMATCH'] : problems,
         replies: schema
           ? { 200: { description: idempotent ? 'It is done' : 'As it is now', schema } }
           : { 204: { description: 'It is done' } },

@@ -85,8 +85,8 @@ const description = `What operators see and do. Each action is recorded.
 - Log in, and send the token as \`Authorization: Bearer …\`. Nothing else works without it.
 - A write that is repeated with the same \`Idempotency-Key\`, at any office, has no second effect.
 - Lists come in pages: follow \`next\` until it is null.
-- Amounts of money are integers in the smallest unit of the currency. The header \`Currency-Decimals\`
-  says how many of their digits are decimals.
+- Amounts of money are integers in the smallest unit of the currency. The header
+  \`Currency-Decimals\` says how many of their digits are decimals.
 - Errors are problem documents (RFC 9457). Programs should act on their \`code\`.`
 
 /** Base64 makes a logo a third longer. A client that escapes all but ASCII triples a page. */

@@ -14,16 +14,12 @@ export async function itemBodies(
   items: readonly Item__Output[],
 ): Promise<ManagedItemBody[]> {
   const nameOf = await lookUpNames(call, items.map(sellerOf))
-  return items.map((item) => {
-    const { hidden: _, ...body } = { hidden: undefined, ...ownItemBody({ ...item, variants: [] }) }
-    const { by, reason = '' } = item.hidden ?? {}
-    return {
-      ...body,
-      seller: nameOf(sellerOf(item)),
-      ...(by && { hidden: { by: by === 'item' ? 'item' : 'seller', reason } }),
-      ...(item.isRemoved && { isRemoved: true }),
-    }
-  })
+  return items.map((item) => ({
+    // Otherwise each variant would list all the others.
+    ...ownItemBody({ ...item, variants: [] }),
+    seller: nameOf(sellerOf(item)),
+    ...(item.isRemoved && { isRemoved: true }),
+  }))
 }
 
 /** ITEM_NOT_FOUND */

@@ -71,7 +71,7 @@ export async function finishing<Result>(left: string, steps: () => Promise<Resul
   }
 }
 
-/** A repeat gets the serial of its first try. If a refusal has removed that entry, it needs another. */
+/** A repeat gets the serial of its first try. If that was refused, it needs a new entry. */
 async function begin(call: OfficeCall, entry: Entry): Promise<Action__Output> {
   const { customers } = call.office
   const { action, subject, note = '', account } = entry

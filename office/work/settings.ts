@@ -63,7 +63,9 @@ export async function changeSettings(
   )
 }
 
-const logoRule = `must be JPEG, PNG or WebP, of at most ${settingLimits.logoBytes / 1024} KiB and 4096 by 4096 pixels`
+const logoRule =
+  `must be JPEG, PNG or WebP, of at most ${settingLimits.logoBytes / 1024} KiB ` +
+  'and 4096 by 4096 pixels'
 
 /** No SVG: mail programs do not show it, and a real logo is more than the shapes that are safe. */
 function readLogo(base64: string): ReturnType<typeof readPicture> {

@@ -70,8 +70,10 @@ async function decide(
       { ...decision, context: context('decide') },
       call.soon(),
     )
-    const isLeft = standing === 'active' ? 'not be on sale yet' : 'still be on sale'
-    const left = `The seller is ${standing} now, but its items may ${isLeft}. An office finishes this as soon as it can, and so does a repeat.`
+    const lag = standing === 'active' ? 'not be on sale yet' : 'still be on sale'
+    const left =
+      `The seller is ${standing} now, but its items may ${lag}. ` +
+      'An office finishes this as soon as it can, and so does a repeat.'
     if (role === 'seller') await finishing(left, () => tellStanding(call, id))
     return await finishing(`The account is ${standing} now.`, () => readAccount(call, account))
   })
@@ -130,7 +132,8 @@ export async function deleteAccount(
     const deleting = { context: context('delete'), account: keyMessage(account) }
     await customers.deleteAccount(deleting, call.soon())
     const left =
-      'The seller is being deleted, but its items may still be on sale. A buyer server finishes this as soon as it can, and so does a repeat.'
+      'The seller is being deleted, but its items may still be on sale. ' +
+      'A buyer server finishes this as soon as it can, and so does a repeat.'
     const closing = { context: context('close'), sellerId: id }
     if (role === 'seller') await finishing(left, () => products.closeSeller(closing, call.soon()))
     return await finishing('The account is being deleted.', () => readAccount(call, account))

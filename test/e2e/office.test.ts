@@ -1,0 +1,33 @@
+/** The office and its commands, on the smallest cluster. */
+import { afterAll, beforeAll, describe, it } from 'vitest'
+import { expectNoDifferences } from './audit.ts'
+import { accessRules } from './office/access.ts'
+import { type OfficeMarket, openOfficeMarket } from './office/fixture.ts'
+import { moderationRules, outageRules } from './office/moderation.ts'
+import { purchaseRules, reviewRules } from './office/purchases.ts'
+import { partnerRules, settingsRules } from './office/settings.ts'
+
+let market: OfficeMarket
+
+beforeAll(async () => {
+  market = await openOfficeMarket()
+})
+afterAll(async () => {
+  await market?.remove()
+})
+
+const here = (): OfficeMarket => market
+
+describe('getting in', () => accessRules(here))
+// These mostly wait for a buyer server, so they run at the same time.
+describe.concurrent('purchases', () => purchaseRules(here))
+describe.concurrent('items and accounts', () => moderationRules(here))
+describe('reviews', () => reviewRules(here))
+describe('settings', () => settingsRules(here))
+describe('while the products group is down', () => outageRules(here))
+
+it('in the end, the audit finds nothing', async () => {
+  await expectNoDifferences(market)
+})
+
+describe('the consortium', () => partnerRules(here))

@@ -1,0 +1,100 @@
+/** The marketplace's settings and its partners, through the office. */
+import { expect, it } from 'vitest'
+import { settingLimits } from '../../../common/office/settings.ts'
+import { formatPartner } from '../../../consortium/config.ts'
+import { identityOf } from '../../../consortium/signatures.ts'
+import { lamp } from '../../../demo/people.ts'
+import { eventually } from '../../../platform/until.ts'
+import { send } from '../../rest/http.ts'
+import { newBuyer, newSeller, png } from '../people.ts'
+import { ask, codeOf } from '../rules/asking.ts'
+import type { OfficeMarket } from './fixture.ts'
+
+export function settingsRules(market: () => OfficeMarket): void {
+  it('name, colour, logo, categories and pages reach the running servers [X8]', async () => {
+    const { first, second, report, offices } = market()
+    const categories = [{ id: 4, name: 'Lamps' }]
+    await first.changeSettings({ name: ' Riverside ', colour: '#0B6E4F', categories })
+    const base64 = png('logo', settingLimits.logoBytes)
+    const { logo } = await first.setLogo(base64)
+    await second.setLegalPage('terms', { title: 'Terms', text: '# Cafe\u0301\r\n\r\n-\tOne\r\n' })
+    const longest = '"\n'.repeat(settingLimits.pageBytes / 2)
+    await second.setLegalPage('long', { title: 'Long', text: longest })
+    await second.removeLegalPage('long')
+
+    const pages = [{ slug: 'terms', title: 'Terms' }]
+    const brand = { name: 'Riverside', colour: '#0b6e4f', logo, pages }
+    expect(await second.getSettings()).toEqual({ ...brand, categories, sellersNeedApproval: false })
+    for (const client of [await newBuyer(report), await newSeller(report)]) {
+      await eventually(async () => expect(await client.marketplace()).toEqual(brand))
+      expect(await client.categories()).toContainEqual(categories[0])
+      expect((await client.legalPage('terms')).text).toBe('# Café\n\n- One')
+    }
+    const { headers } = await send({ method: 'GET', url: offices[1].url + logo })
+    expect(headers['content-type']).toBe('image/png')
+    await first.removeLogo()
+    const usual = await first.changeSettings({ name: '', colour: '', categories: [] })
+    expect(usual).toMatchObject({ name: 'Agora', colour: null, logo: null })
+    expect(usual.categories).toContainEqual({ id: 1, name: 'Books' })
+  })
+
+  it('what is refused says why, and leaves no entry in the record [X9]', async () => {
+    const { first } = market()
+    const before = await first.listActions()
+    const drawing = btoa('<svg xmlns="http://www.w3.org/2000/svg"><rect width="1"/></svg>')
+    for (const base64 of [drawing, btoa('text'), png('large', settingLimits.logoBytes + 1)]) {
+      await expect(first.setLogo(base64)).rejects.toThrow('must be JPEG, PNG or WebP, of at most')
+    }
+    await expect(first.changeSettings({})).rejects.toThrow('at least one setting')
+    await expect(first.changeSettings({ colour: 'red' })).rejects.toThrow('such as #0b6e4f')
+    await expect(first.overview({ timeZone: 'Mars/Olympus' })).rejects.toThrow('a time zone')
+    expect(await codeOf(first.removeLegalPage('none'))).toBe('PAGE_NOT_FOUND')
+    expect(await codeOf(first.setTier(999_999, 'guest'))).toBe('ACCOUNT_NOT_FOUND')
+    expect(await first.listActions()).toEqual(before)
+
+    const { next } = await first.listActions({ limit: 1 })
+    expect((await first.nextPage(next ?? '')).items).toEqual([before.items[1]])
+  })
+
+  it('a new seller waits in the office until it is approved [X6]', async () => {
+    const { first, report } = market()
+    await first.changeSettings({ sellersNeedApproval: true })
+    const seller = await newSeller(report)
+    await first.changeSettings({ sellersNeedApproval: false })
+    const account = { role: 'seller', id: (await seller.me()).id } as const
+    const waiting = async () => [
+      (await first.overview()).waiting.unapprovedSellers,
+      (await first.listAccounts({ role: 'seller', which: 'unapproved' })).items,
+    ]
+    expect(await waiting()).toMatchObject([1, [account]])
+    expect(await codeOf(seller.createItem(lamp))).toBe('ACCOUNT_RESTRICTED')
+    expect(await codeOf(first.reinstateAccount(account))).toBe('ILLEGAL_TRANSITION')
+    await first.approveAccount(account)
+    expect(await waiting()).toEqual([0, []])
+    expect((await seller.createItem(lamp)).item.hidden).toBeUndefined()
+  })
+}
+
+export function partnerRules(market: () => OfficeMarket): void {
+  it('a partner is added and changed in the office, and a repeat undoes nothing [X9]', async () => {
+    const { first, offices } = market()
+    expect(await first.getOwnLine()).toEqual({ line: null })
+    await first.nameMarketplace('sud')
+    expect((await first.getOwnLine()).line).toMatch(/^sud http/)
+    // An office is no partner, so this one never answers as one.
+    const [urls, { publicKey }] = [[offices[1].url], identityOf('nord', 'another secret')]
+    const line = formatPartner({ name: 'nord', urls, publicKey, unitsMax: 10 })
+    const adding = { method: 'post', path: '/v1/partners', idempotencyKey: 'add' } as const
+    const addAt = ({ url }: { url: string }) => ask(url, first.token, { ...adding, body: { line } })
+    expect((await addAt(offices[0])).status).toBe(200)
+    await first.changePartner('nord', { urls, key: publicKey, units: '20' })
+    expect((await addAt(offices[1])).status).toBe(200)
+    expect((await first.listPartners()).partners).toMatchObject([{ name: 'nord', unitsMax: 20 }])
+    expect(await codeOf(first.removePartner('west'))).toBe('INVALID_ARGUMENT')
+    expect((await first.listActions({ limit: 3 })).items).toMatchObject([
+      { action: 'change partner', subject: 'partner nord' },
+      { action: 'add partner', subject: 'partner nord' },
+      { action: 'name marketplace', subject: 'marketplace sud' },
+    ])
+  })
+}
