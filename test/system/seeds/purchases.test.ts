@@ -5,10 +5,10 @@ import { storeOrderStates } from '../../../common/stores.ts'
 import { orderScenarios } from '../../purchases/orders/scenario.ts'
 import { expectRulesKept } from '../../purchases/property.ts'
 import { run } from '../../purchases/run.ts'
-import { scenarios, storeScenarios } from '../../purchases/scenario.ts'
+import { hidingScenarios, storeScenarios } from '../../purchases/scenario.ts'
 
 it('purchases keep the rules in 150 runs, which reach every state', async () => {
-  const reached = await expectRulesKept(scenarios, run, { seed: 2, numRuns: 150 })
+  const reached = await expectRulesKept(hidingScenarios, run, { seed: 2, numRuns: 150 })
   expect(reached).toEqual([...purchaseStates, 'refund completed', 'refund failed'].sort())
 })
 
