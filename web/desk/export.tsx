@@ -4,20 +4,16 @@ import { Button } from '../kit/components.tsx'
 import { toast, toastProblem } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { serverInUse, settings } from '../kit/market.ts'
+import { saveFile } from '../kit/save-file.ts'
 import { counted } from '../kit/words.ts'
 import { loadOwnItems } from './import/run.ts'
 import { loadFormats } from './load-formats.ts'
-
-/** A browser may ask where to save the file before it reads it. */
-const keptForMs = 10 * 60_000
 
 async function download(): Promise<void> {
   const { exportParts } = await loadFormats()
   const own = await loadOwnItems()
   const parts = exportParts(own, { ...settings, server: serverInUse.value })
-  const href = URL.createObjectURL(new Blob([...parts], { type: 'text/csv' }))
-  Object.assign(document.createElement('a'), { href, download: 'items.csv' }).click()
-  setTimeout(() => URL.revokeObjectURL(href), keptForMs)
+  saveFile('items.csv', new Blob([...parts], { type: 'text/csv' }))
   toast(`items.csv has ${counted(own.length, 'item')}.`)
 }
 

@@ -9,11 +9,12 @@ type Props = {
   /** Whose value it is, for screen readers. */
   readonly of: string
   readonly value: string
+  readonly isOff?: boolean
   /** `seen`: the value when the typing began. Rejects with what is wrong. */
   readonly save: (typed: string, seen: string) => Promise<void>
 }
 
-export function InPlace({ label, of, value, save }: Props) {
+export function InPlace({ label, of, value, isOff = false, save }: Props) {
   const [draft, setDraft] = useState<{ readonly typed: string; readonly seen: string }>()
   const [isSaved, setSaved] = useState(false)
   // It may have been saved. Saving the same draft again could add its units twice.
@@ -34,7 +35,7 @@ export function InPlace({ label, of, value, save }: Props) {
       aria-label={`${label} of ${of}`}
       inputMode="decimal"
       value={draft?.typed ?? value}
-      readOnly={isBusy}
+      readOnly={isBusy || isOff}
       hint={isBusy ? 'Saving …' : isSaved ? 'Saved.' : undefined}
       problem={undecided ?? (error !== undefined && draft ? problemText(error) : undefined)}
       onInput={(event) => {

@@ -6,6 +6,7 @@ import { optionsText } from '../../common/listings.ts'
 import type { ItemVersion } from '../../seller/api.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { ItemBody } from '../../roles/api/bodies.ts'
+import { isRestricted, WhyNot } from '../kit/account/standing.tsx'
 import { Badge, Button, Choice, Dialog, Empty } from '../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../kit/frame.tsx'
 import { Paged, useAction, useLoad } from '../kit/loading.tsx'
@@ -13,6 +14,7 @@ import { amountText, categoryName, moneyFrom, priceHint, settings } from '../kit
 import { Picture, Votes } from '../kit/picture.tsx'
 import { abridged, isolated } from '../kit/words.ts'
 import { InPlace } from './in-place.tsx'
+import { HiddenReason } from './item/hidden.tsx'
 import { Rating } from './overview.tsx'
 import { shrink } from '../kit/shrink.ts'
 import { PictureInput } from './pictures.tsx'
@@ -34,9 +36,13 @@ export function ItemsPage() {
   return (
     <>
       <Heading title="Your items">
-        <a class="button primary" href="/items/new">
-          <Plus size={18} /> Put up an item
-        </a>
+        {isRestricted(session) ? (
+          <WhyNot session={session} deed="put up or change items" />
+        ) : (
+          <a class="button primary" href="/items/new">
+            <Plus size={18} /> Put up an item
+          </a>
+        )}
       </Heading>
       <Rating />
       <div class="row">
@@ -168,17 +174,22 @@ function Variant({ item }: Props) {
 function Facts({ item, lead }: Props & { readonly lead?: string }) {
   const facts = [item.id, lead && isolated(lead), item.condition, item.sku && `SKU ${item.sku}`]
   return (
-    <div class="row">
-      <small class="muted">{facts.filter(Boolean).join(' · ')}</small>
-      {item.quantity === 0 && <Badge tone="warning">Sold out</Badge>}
-      <Votes {...item.feedback} />
-    </div>
+    <>
+      <div class="row">
+        <small class="muted">{facts.filter(Boolean).join(' · ')}</small>
+        {item.hidden && <Badge tone="bad">Hidden</Badge>}
+        {item.quantity === 0 && <Badge tone="warning">Sold out</Badge>}
+        <Votes {...item.feedback} />
+      </div>
+      {item.hidden?.by === 'item' && <HiddenReason id={item.id} known={item.hidden.reason} />}
+    </>
   )
 }
 
 function Edits({ item }: Props) {
   const { id, quantity } = item
   const name = isolated(item.name)
+  const isOff = isRestricted(session)
   const [isRemoving, setRemoving] = useState(false)
   async function savePrice(typed: string): Promise<void> {
     const price = moneyFrom(typed)
@@ -198,9 +209,10 @@ function Edits({ item }: Props) {
           label={`Price (${settings.currency})`}
           of={name}
           value={amountText(item.price.amount)}
+          isOff={isOff}
           save={savePrice}
         />
-        <InPlace label="Units" of={name} value={String(quantity)} save={saveUnits} />
+        <InPlace label="Units" of={name} value={String(quantity)} isOff={isOff} save={saveUnits} />
         <div class="tools">
           <a class="button quiet icon-only" href={`/items/${id}`} aria-label={`Edit ${name}`}>
             <Pencil size={18} />

@@ -1,6 +1,8 @@
 /** The seller's desk. A new page needs a line in `pages`; with `link`, it is in the header, too. */
 import { FileUp, Globe, Package, ReceiptText, Store, Truck } from 'lucide-preact'
 import { AccountMenu, NeedsAccount } from '../kit/account.tsx'
+import { accountPages } from '../kit/account/pages.tsx'
+import { StandingBanner } from '../kit/account/standing.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
 import { ImportPage, useDroppedFiles } from './import/page.tsx'
@@ -45,6 +47,10 @@ const pages: readonly SitePage[] = [
   { path: '/shipping', page: forSellers(ShippingPage), link: { text: 'Shipping', icon: Globe } },
   { path: '/stores', page: forSellers(StoresPage), link: { text: 'Stores', icon: Store } },
   { path: '/import', page: forSellers(ImportPage), link: { text: 'Import', icon: FileUp } },
+  ...accountPages({
+    session,
+    orders: { listOrders: seller.listOrders, pathOf: ({ id }) => `/orders/${id}` },
+  }),
   legalPage(seller),
 ]
 
@@ -53,4 +59,10 @@ function HeaderEnd() {
   return <AccountMenu session={session} />
 }
 
-startSite({ name: 'Seller’s desk', pages, end: <HeaderEnd />, footer: <LegalFooter /> })
+startSite({
+  name: 'Seller’s desk',
+  pages,
+  end: <HeaderEnd />,
+  banner: <StandingBanner session={session} />,
+  footer: <LegalFooter />,
+})

@@ -35,6 +35,10 @@ function apply(changes: readonly ChangeBody[]): void {
   const edits = items.filter(({ op }) => op !== 'ADD')
   if (edits.length > 0)
     noteItems(edits.map(({ op, key, data }) => [key, op === 'DELETE' ? null : data]))
+  // Suspending a seller, and undoing it, changes all the seller's items.
+  const isStopped = session.account.value?.standing !== undefined
+  if (edits.some(({ data }) => (data?.hidden?.by === 'seller') !== isStopped))
+    void session.refreshAccount()
   if (edits.length < items.length) news.items.value += 1
   if (sales.length > 0) news.sales.value += 1
   // A vote is a change of its item.

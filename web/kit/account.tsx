@@ -1,12 +1,12 @@
-/** Logging in and out, and creating an account. */
+/** The account's place in the header, and pages that need a login. account/ has the rest. */
 import { LogOut, UserRound } from 'lucide-preact'
 import { type ComponentChildren, Fragment } from 'preact'
-import { useState } from 'preact/hooks'
-import { Button, Choice, Dialog, Field, Form, Notice } from './components.tsx'
+import { LoginForm } from './account/login.tsx'
+import { Button, Dialog } from './components.tsx'
 import { Heading } from './frame.tsx'
 import { useAction } from './loading.tsx'
 import type { Session } from './session.ts'
-import { fieldProblem, formProblem } from './words.ts'
+import './account/account.css'
 
 type Props = { readonly session: Session }
 
@@ -23,7 +23,10 @@ export function AccountMenu({ session }: Props) {
         </Button>
       ) : (
         <>
-          <bdi class="holder">{holder.name}</bdi>
+          <a class="button quiet to-account" href="/account" title="Your account">
+            <UserRound size={18} />
+            <span class="unseen">Your account:</span> <bdi class="holder">{holder.name}</bdi>
+          </a>
           <Button
             look="quiet"
             icon={LogOut}
@@ -59,66 +62,5 @@ export function NeedsAccount({ session, title, reason, children }: NeedsAccountP
       <p class="muted">{reason}</p>
       {session.prompt.value === undefined && <LoginForm session={session} />}
     </div>
-  )
-}
-
-const ways = [
-  ['known', 'I have an account'],
-  ['new', 'I am new here'],
-] as const
-
-function LoginForm({ session }: Props) {
-  const [way, setWay] = useState('known')
-  const { isBusy, error, run } = useAction()
-  const isNew = way === 'new'
-  const problem = formProblem(error)
-  const submit = (text: (name: string) => string) => {
-    const name = text('name').trim()
-    const account = {
-      username: text('username').trim(),
-      password: text('password'),
-      ...(name && { name }),
-    }
-    return run(() => session.logIn(account, { isNew }))
-  }
-  return (
-    <Form onSubmit={submit}>
-      {session.hasExpired.value && (
-        <Notice tone="plain">Your session has ended. Log in again to go on where you were.</Notice>
-      )}
-      <Choice label="Account" value={way} options={ways} onChange={setWay} />
-      <Field
-        label="Username"
-        name="username"
-        autocomplete="username"
-        autocapitalize="none"
-        dir="auto"
-        required
-        problem={fieldProblem(error, 'username')}
-      />
-      <Field
-        label="Password"
-        name="password"
-        type="password"
-        autocomplete={isNew ? 'new-password' : 'current-password'}
-        required
-        hint={isNew ? 'At least 8 characters.' : undefined}
-        problem={fieldProblem(error, 'password')}
-      />
-      {isNew && (
-        <Field
-          label="Name to show"
-          name="name"
-          autocomplete="nickname"
-          dir="auto"
-          hint="Optional. Without one, your username is shown."
-          problem={fieldProblem(error, 'name')}
-        />
-      )}
-      {problem && <Notice tone="bad">{problem}</Notice>}
-      <Button type="submit" look="primary" isBusy={isBusy}>
-        {isNew ? 'Create account' : 'Log in'}
-      </Button>
-    </Form>
   )
 }

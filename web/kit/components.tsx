@@ -9,7 +9,7 @@ export type Tone = 'plain' | 'good' | 'warning' | 'bad'
 
 type ButtonProps = Children &
   Pick<ButtonHTMLAttributes, 'type' | 'aria-pressed' | 'aria-label'> & {
-    readonly look?: 'primary' | 'plain' | 'quiet' | 'danger'
+    readonly look?: 'primary' | 'plain' | 'quiet' | 'danger' | 'link'
     readonly icon?: LucideIcon
     /** The name of a button that shows only its icon. */
     readonly label?: string
@@ -82,6 +82,17 @@ export function TextArea({ label, hint, problem, ...area }: Labelled & Component
     <Labelling {...{ label, hint, problem }}>
       {(described) => <textarea rows={6} {...described} {...area} />}
     </Labelling>
+  )
+}
+
+type TickProps = { readonly label: string; readonly name: string; readonly required?: boolean }
+
+/** A checkbox. In a Form, its text is empty unless it is ticked. */
+export function Tick({ label, name, required }: TickProps) {
+  return (
+    <label class="tick">
+      <input type="checkbox" name={name} required={required} /> {label}
+    </label>
   )
 }
 

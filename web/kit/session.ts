@@ -2,59 +2,79 @@
 import { signal } from '@preact/signals'
 import type { AccountClient } from '../../roles/api/account-client.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
-import type { AccountRequest } from '../../roles/api/bodies.ts'
+import type { AccountBody, AccountRequest } from '../../roles/api/bodies.ts'
 import { Cancelled } from './loading.tsx'
 import { stored } from './settings.ts'
+import { hasCode } from './words.ts'
 
 type Holder = { readonly token: string; readonly id: number; readonly name: string }
+
+type LoginOptions = { readonly isNew: boolean; readonly stayLoggedIn: boolean }
 
 const isUnauthorized = (error: unknown): boolean =>
   error instanceof ApiProblem && error.status === 401
 
 export class Session {
   readonly holder = signal<Holder | undefined>(undefined)
+  /** As it was last seen. Undefined until a server has answered. */
+  readonly account = signal<AccountBody | undefined>(undefined)
   /** Whether the last session has ended without a logout. */
   readonly hasExpired = signal(false)
+  /** Whether its account was waiting to be deleted then. */
+  wasBeingDeleted = false
   /** Set while something waits for a login. */
   readonly prompt = signal<{ resolve(): void; cancel(): void } | undefined>(undefined)
-  readonly #client: AccountClient<unknown>
+  readonly role: 'buyer' | 'seller'
+  readonly client: AccountClient<AccountBody>
   readonly #store
   #created: string | undefined
 
-  constructor(role: 'buyer' | 'seller', client: AccountClient<unknown>) {
-    this.#client = client
+  constructor(role: 'buyer' | 'seller', client: AccountClient<AccountBody>) {
+    this.role = role
+    this.client = client
     this.#store = stored<Holder>(role)
     this.#use(this.#store.read())
     this.#store.watch(() => this.#use(this.#store.read()))
   }
 
-  async logIn(request: AccountRequest, { isNew }: { readonly isNew: boolean }): Promise<void> {
+  async logIn(request: AccountRequest, { isNew, stayLoggedIn }: LoginOptions): Promise<void> {
     const { username, password } = request
     // Not again, if only the login has failed.
-    if (isNew && username !== this.#created) await this.#client.createAccount(request)
+    if (isNew && username !== this.#created) await this.client.createAccount(request)
     if (isNew) this.#created = username
-    const { token, account } = await this.#client.login({ username, password })
+    const { token, account } = await this.client.login({ username, password, stayLoggedIn })
     this.#created = undefined
     this.hasExpired.value = false
     this.#keep({ token, id: account.id, name: account.name })
+    this.account.value = account
+  }
+
+  /** Never rejects: if no server answers, the account stays as it was last seen. */
+  async refreshAccount(): Promise<void> {
+    const { token } = this.client
+    if (token === undefined) return
+    const account = await this.call(() => this.client.me()).catch(() => undefined)
+    if (account !== undefined && token === this.client.token) this.account.value = account
   }
 
   /** This browser forgets the session even if no server answers. Then it expires by itself. */
   async logOut(): Promise<void> {
-    await this.#client.logout().catch(() => undefined)
+    await this.client.logout().catch(() => undefined)
     this.#keep(undefined)
   }
 
   /** Notices when the session has ended. Pages that need one then ask for a login. */
   async call<Value>(work: () => Promise<Value>): Promise<Value> {
-    const { token } = this.#client
+    const { token } = this.client
     try {
       return await work()
     } catch (error) {
-      if (isUnauthorized(error) && token !== undefined && token === this.#client.token) {
+      if (isUnauthorized(error) && token !== undefined && token === this.client.token) {
+        this.wasBeingDeleted = this.account.value?.isBeingDeleted === true
         this.hasExpired.value = true
         this.#keep(undefined)
       }
+      if (hasCode(error, 'ACCOUNT_RESTRICTED')) void this.refreshAccount()
       throw error
     }
   }
@@ -99,7 +119,8 @@ export class Session {
   }
 
   #use(holder: Holder | undefined): void {
-    this.#client.token = holder?.token
+    if (holder?.token !== this.holder.value?.token) this.account.value = undefined
+    this.client.token = holder?.token
     this.holder.value = holder
     if (holder === undefined) return
     this.prompt.value?.resolve()

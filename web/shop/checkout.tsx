@@ -6,6 +6,7 @@ import type { CartBody } from '../../buyer/api.ts'
 import type { Card } from '../../common/card.ts'
 import { type CardBehaviour, testCards } from '../../payment-soap/card.ts'
 import { ApiProblem } from '../../roles/api/api-problem.ts'
+import { isRestricted, WhyNot } from '../kit/account/standing.tsx'
 import { Button, Field, Form, Notice, Select } from '../kit/components.tsx'
 import { toast } from '../kit/frame.tsx'
 import { LegalNote } from '../kit/legal/pages.tsx'
@@ -122,7 +123,8 @@ function Payment({ seen, delivering }: PaymentProps) {
   const isRepeat = !isBusy && isUnanswered(seen)
   const isOver = isAboutCart(error) && !refusal.stands
   const problem = isRepeat ? noAnswer : explain(isOver ? undefined : error, seen)
-  const isOff = isBusy || ((isBlocked(seen) || delivering.isBusy) && !isRepeat)
+  const isOff =
+    isBusy || ((isBlocked(seen) || isRestricted(session) || delivering.isBusy) && !isRepeat)
   if (!delivering.isSettled && !isRepeat && !isBusy) {
     return (
       <section class="card stack" aria-label="Payment">
@@ -160,6 +162,7 @@ function Payment({ seen, delivering }: PaymentProps) {
         {isBlocked(seen) && !isBusy && !isRepeat && (
           <p class="muted">You can pay once the notes on this page are settled.</p>
         )}
+        <WhyNot session={session} deed="pay" />
         <LegalNote before="you pay" />
         <div class="stack" onPointerDown={isOff ? undefined : notePress}>
           <Button type="submit" look="primary" icon={LockKeyhole} isBusy={isBusy} isOff={isOff}>

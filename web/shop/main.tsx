@@ -4,12 +4,14 @@ import { DEFAULT_SHOP_NAME } from '../../common/office/settings.ts'
 import { brand } from '../kit/brand/brand.tsx'
 import { settings } from '../kit/market.ts'
 import { AccountMenu } from '../kit/account.tsx'
+import { accountPages } from '../kit/account/pages.tsx'
+import { StandingBanner } from '../kit/account/standing.tsx'
 import { type SitePage, startSite } from '../kit/frame.tsx'
 import { LegalFooter, legalPage } from '../kit/legal/pages.tsx'
 import { buyer, session, unitsInCart } from './buyer.ts'
 import { CartPage } from './cart/page.tsx'
 import { CheckoutPage } from './checkout.tsx'
-import { AddressesPage } from './delivery/addresses.tsx'
+import { AddressesPage, AddressesSection } from './delivery/addresses.tsx'
 import { FrontPage } from './front.tsx'
 import { ItemPage } from './item/page.tsx'
 import { OrdersPage, PurchasePage } from './orders/pages.tsx'
@@ -29,6 +31,14 @@ const pages: readonly SitePage[] = [
   { path: '/purchases/:id', page: PurchasePage },
   { path: '/cart', page: CartPage, link: { text: 'Cart', icon: ShoppingBag, count: unitsInCart } },
   { path: '/checkout', page: CheckoutPage },
+  ...accountPages({
+    session,
+    orders: {
+      listOrders: buyer.listOrders,
+      pathOf: ({ purchaseId }) => `/purchases/${purchaseId}`,
+    },
+    sections: <AddressesSection />,
+  }),
   legalPage(buyer),
 ]
 
@@ -38,5 +48,6 @@ startSite({
   pages,
   middle: <SearchBox />,
   end: <AccountMenu session={session} />,
+  banner: <StandingBanner session={session} />,
   footer: <LegalFooter />,
 })

@@ -12,6 +12,13 @@ it('names the postage if only that has risen', () => {
   )
 })
 
+it('does not blame other buyers for an item that is taken off sale', () => {
+  const gone = { itemId: '2-1', code: 'SOLD_OUT', withdrawn: true, message: '' } as const
+  const refusal = new ApiProblem(409, { code: 'OUT_OF_STOCK', detail: '' })
+  expect(explain(refusal, { version: 'a', problems: [gone] })).toMatch(/no longer for sale/)
+  expect(explain(refusal, clear)).toMatch(/Somebody else was faster/)
+})
+
 it('ends a refusal when the cart has changed, and nothing is in its way', () => {
   expect(isMended(risen, clear)).toBe(true)
   expect(isMended(risen, { ...risen, version: 'b' })).toBe(false)

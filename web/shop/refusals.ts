@@ -40,6 +40,8 @@ export function explain(error: unknown, now: Cart): string | undefined {
   if (hasCode(error, 'PURCHASE_IN_PROGRESS'))
     return 'There is another purchase of this cart, so it was not paid for a second time.'
   if (error instanceof ApiProblem && isAboutCart(error)) {
+    if (now.problems.some(({ withdrawn }) => withdrawn))
+      return 'An item of your cart is no longer for sale. You were not charged.'
     const changes = error.code === 'PRICE_CHANGED' ? changesIn(now) : undefined
     return `${changes ?? ofCart[error.code]} You were not charged.`
   }

@@ -4,10 +4,12 @@ import { DEFAULT_CATEGORY } from '../../../common/listings.ts'
 import { planImport } from '../../../seller/import/plan/plan.ts'
 import { ImportRun, type Outcome } from '../../../seller/import/run.ts'
 import { recognised } from '../../../seller/import/summary.ts'
+import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Button, Notice, Select } from '../../kit/components.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { categories, categoryName, settings } from '../../kit/market.ts'
 import { counted, listed, problemText, sentence } from '../../kit/words.ts'
+import { session } from '../seller.ts'
 import { checkFile, type Reading } from './check-file.ts'
 import { ColumnChoice } from './columns.tsx'
 import { PictureChoice, pictureFiles } from './pictures.tsx'
@@ -123,12 +125,13 @@ function Start({ prepared, outcome, isOld, onDone }: StartProps) {
         <Button
           look="primary"
           isBusy={isBusy}
-          isOff={isOld || steps.length === 0}
+          isOff={isOld || steps.length === 0 || isRestricted(session)}
           onClick={() => run(async () => onDone(await runImport(prepared)))}
         >
           {isBusy ? progress.value : error ? 'Go on' : label}
         </Button>
       </div>
+      <WhyNot session={session} deed="import items" />
       {error !== undefined && (
         <Notice tone="bad">
           Stopped after {progress.value}. {problemText(error)}

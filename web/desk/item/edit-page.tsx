@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks'
 import { OPTIONS_MAX, type Option } from '../../../common/listings.ts'
 import type { ItemVersion } from '../../../seller/api.ts'
+import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Button, Field, Form } from '../../kit/components.tsx'
 import { Heading, NotFound, toast } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
@@ -27,6 +28,7 @@ import {
   SharedFields,
   useLeaveWarning,
 } from './fields.tsx'
+import { HiddenNotice } from './hidden.tsx'
 import { PictureList, usePictureFiles } from './picture-list.tsx'
 import { save } from './save.ts'
 import { Variants } from './variants.tsx'
@@ -100,6 +102,7 @@ function Editor({ first }: { readonly first: ItemVersion }) {
       <Heading title={`Edit ${isolated(abridged(item.name))}`}>
         <small class="muted">Item {item.id}</small>
       </Heading>
+      <HiddenNotice hidden={item.hidden} />
       <Form onSubmit={() => run(submit)}>
         <Section
           title={shared}
@@ -113,8 +116,14 @@ function Editor({ first }: { readonly first: ItemVersion }) {
           <OwnFields {...form} />
         </Section>
         <FormProblem error={error} />
+        <WhyNot session={session} deed="change items" />
         <div class="row">
-          <Button type="submit" look="primary" isBusy={isBusy} isOff={!hasChanges || files.isBusy}>
+          <Button
+            type="submit"
+            look="primary"
+            isBusy={isBusy}
+            isOff={!hasChanges || files.isBusy || isRestricted(session)}
+          >
             Save
           </Button>
           <a href="/items">Back to your items</a>

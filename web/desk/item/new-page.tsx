@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { ItemRequest } from '../../../seller/api.ts'
+import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Form, Notice } from '../../kit/components.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
@@ -74,8 +75,14 @@ export function NewItemPage() {
         ) : (
           <FormProblem error={error} />
         )}
+        <WhyNot session={session} deed="put items up" />
         <div class="row">
-          <Button type="submit" look="primary" isBusy={isBusy} isOff={files.isBusy}>
+          <Button
+            type="submit"
+            look="primary"
+            isBusy={isBusy}
+            isOff={files.isBusy || isRestricted(session)}
+          >
             {isInDoubt ? 'Try again' : 'Put it up'}
           </Button>
           <a href="/items">Back to your items</a>

@@ -3,6 +3,7 @@ import { Plus } from 'lucide-preact'
 import { useRef, useState } from 'preact/hooks'
 import { haveSameValues, type Option, optionsText } from '../../../common/listings.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
+import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Field, Form } from '../../kit/components.tsx'
 import { toast } from '../../kit/frame.tsx'
@@ -38,9 +39,10 @@ export function Variants({ item, onAdded }: Props) {
         </ul>
       )}
       <div class="row">
-        <Button icon={Plus} onClick={() => setAdding(true)}>
+        <Button icon={Plus} isOff={isRestricted(session)} onClick={() => setAdding(true)}>
           Add a variant
         </Button>
+        <WhyNot session={session} deed="add variants" />
       </div>
       {isAdding && <NewVariant item={item} onAdded={onAdded} onClose={() => setAdding(false)} />}
     </Section>

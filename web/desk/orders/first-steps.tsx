@@ -2,6 +2,8 @@
 import { Circle, CircleCheck, PackageCheck } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
 import { isAnywhereForFree } from '../../../seller/api/orders.ts'
+import { EmailHint } from '../../kit/account/email.tsx'
+import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Empty } from '../../kit/components.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { news, seller, session } from '../seller.ts'
@@ -19,6 +21,9 @@ async function progress() {
   }
 }
 
+const whoFindsThem = (): string =>
+  isRestricted(session) ? 'Buyers cannot find them at present.' : 'Buyers can find them.'
+
 export function NothingToShip() {
   const steps = useLoad(String(news.items.value), () => session.call(progress))
   return (
@@ -33,15 +38,19 @@ export function NothingToShip() {
             <h2>No orders yet</h2>
             <ol class="lines">
               <Step isDone={hasItems} title="Add your items">
-                <p class="muted">{hasItems ? 'Buyers can find them.' : 'You have no items yet.'}</p>
-                <div class="row">
-                  <a class={`button ${hasItems ? '' : 'primary'}`} href="/items/new">
-                    Put up an item
-                  </a>
-                  <a class="button" href="/import">
-                    Import a catalogue
-                  </a>
-                </div>
+                <p class="muted">{hasItems ? whoFindsThem() : 'You have no items yet.'}</p>
+                {isRestricted(session) ? (
+                  <WhyNot session={session} deed="add any" />
+                ) : (
+                  <div class="row">
+                    <a class={`button ${hasItems ? '' : 'primary'}`} href="/items/new">
+                      Put up an item
+                    </a>
+                    <a class="button" href="/import">
+                      Import a catalogue
+                    </a>
+                  </div>
+                )}
               </Step>
               <Step isDone={hasTerms} title="Say where you ship, and for how much">
                 {!hasTerms && <p class="muted">Until then, you ship anywhere for free.</p>}
@@ -55,6 +64,7 @@ export function NothingToShip() {
                 <p class="muted">It shows up here the moment it is paid.</p>
               </Step>
             </ol>
+            <EmailHint session={session}>to hear of new orders while the desk is closed.</EmailHint>
           </section>
         )
       }

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import { OTHER_COUNTRIES, shippingLimits } from '../../../common/orders/shipping.ts'
 import type { StoreBody } from '../../../common/stores.ts'
 import type { ShippingTermsBody } from '../../../roles/api/orders.ts'
+import { restrictionOf, WhyNot } from '../../kit/account/standing.tsx'
 import { Button, Field, Form, Notice } from '../../kit/components.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
@@ -14,6 +15,9 @@ import { CountriesDialog } from './countries.tsx'
 import { type Draft, draftOf, newZone, type ZoneDraft, zoneFrom } from './draft.ts'
 import { Zone } from './zone.tsx'
 import './shipping.css'
+
+/** New sellers can get ready while they wait for approval. */
+const isStopped = (): boolean => (restrictionOf(session) ?? 'unapproved') !== 'unapproved'
 
 export function ShippingPage() {
   const loaded = useLoad('', () =>
@@ -95,8 +99,9 @@ function Terms({ terms, stores }: Props) {
           onChange={(pickup) => setDraft({ zones, pickup })}
         />
         {problem && <Notice tone="bad">{problem}</Notice>}
+        {isStopped() && <WhyNot session={session} deed="change these terms" />}
         <div class="row">
-          <Button type="submit" look="primary" isBusy={isBusy}>
+          <Button type="submit" look="primary" isBusy={isBusy} isOff={isStopped()}>
             Save the terms
           </Button>
           {draft !== saved && <span class="muted">You have changes that are not saved.</span>}

@@ -32,7 +32,7 @@ export function applyBrand(wanted: MarketplaceBody): void {
   }
 }
 
-/** In letters. A longer name is written smaller, on two lines. */
+/** In letters. A longer name is written smaller. */
 const SHORT_NAME_MAX = 12
 
 /** The link to the front page. `siteName` follows the name of the marketplace. */

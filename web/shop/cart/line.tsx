@@ -42,8 +42,12 @@ export function CartLine({
   const prices = `from ${moneyText(price)} to ${moneyText(currentPrice)}`
   const accept = { way: acceptText(seen), solve: () => change(() => buyer.acceptPrices(seen)) }
   const takeOut = { way: 'Take it out', solve: remove }
+  const isWithdrawn = seen.problems.some((one) => one.itemId === itemId && one.withdrawn)
   const explanations: Partial<Record<CartProblemCode, typeof takeOut & { text: string }>> = {
-    SOLD_OUT: { text: 'This has sold out since you added it.', ...takeOut },
+    SOLD_OUT: {
+      text: isWithdrawn ? 'This is no longer for sale.' : 'This has sold out since you added it.',
+      ...takeOut,
+    },
     UNREACHABLE: {
       text: line.soldBy
         ? `${line.soldBy} sells this, and cannot be reached right now.`
@@ -84,7 +88,7 @@ export function CartLine({
     })
   return (
     <Line {...{ itemId, name, quantity }} amount={currentPrice.amount}>
-      {canEdit && (
+      {canEdit && !isWithdrawn && (
         <div class="row spread below">
           <Stepper
             label={`Units of ${isolated(name)}`}

@@ -5,6 +5,7 @@ import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { CartBody } from '../../../buyer/api.ts'
 import { NeedsAccount } from '../../kit/account.tsx'
+import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Empty, Notice } from '../../kit/components.tsx'
 import { Heading } from '../../kit/frame.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
@@ -43,7 +44,9 @@ export function CartPage() {
             </div>
             <div class="card stack">
               <Total seen={seen} />
-              {isBlocked(seen) ? (
+              {isRestricted(session) ? (
+                <WhyNot session={session} deed="check out" />
+              ) : isBlocked(seen) ? (
                 <p class="muted">You can check out once the notes on this page are settled.</p>
               ) : (
                 <a class="button primary" href="/checkout">

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import type { RememberedAddressBody } from '../../../buyer/api.ts'
 import { type Address, addressLines } from '../../../common/orders/address.ts'
 import { NeedsAccount } from '../../kit/account.tsx'
+import { Section } from '../../kit/account/parts.tsx'
 import { Button, Dialog, Empty, Notice } from '../../kit/components.tsx'
 import { Heading, toast } from '../../kit/frame.tsx'
 import { Loaded, type Loading, useAction, useLoad } from '../../kit/loading.tsx'
@@ -98,16 +99,47 @@ function AddressList() {
             <p>The checkout asks for one.</p>
           </Empty>
         ) : (
-          <ul class="card lines">
-            {entries.map((entry) => (
-              <li key={entry.id} class="remembered">
-                <AddressText entry={entry} />
-                <EraseButton entry={entry} onErased={addresses.reload} />
-              </li>
-            ))}
-          </ul>
+          <div class="card">
+            <Entries entries={entries} onErased={addresses.reload} />
+          </div>
         )
       }
     </Loaded>
+  )
+}
+
+/** For the account page. */
+export function AddressesSection() {
+  const addresses = useAddresses()
+  return (
+    <Section title="Delivery addresses" note="The checkout remembers those that you use.">
+      <Loaded from={addresses}>
+        {(entries) =>
+          entries.length === 0 ? (
+            <p>No address is remembered.</p>
+          ) : (
+            <Entries entries={entries} onErased={addresses.reload} />
+          )
+        }
+      </Loaded>
+    </Section>
+  )
+}
+
+type EntriesProps = {
+  readonly entries: readonly RememberedAddressBody[]
+  readonly onErased: () => void
+}
+
+function Entries({ entries, onErased }: EntriesProps) {
+  return (
+    <ul class="lines">
+      {entries.map((entry) => (
+        <li key={entry.id} class="remembered">
+          <AddressText entry={entry} />
+          <EraseButton entry={entry} onErased={onErased} />
+        </li>
+      ))}
+    </ul>
   )
 }

@@ -20,6 +20,11 @@ type Props = {
   reload(): void
 }
 
+function refusalText(error: unknown): string {
+  if (hasCode(error, 'OUT_OF_STOCK')) return 'There are not that many left.'
+  return hasCode(error, 'ITEM_NOT_FOUND') ? 'This is no longer for sale.' : problemText(error)
+}
+
 export function AddToCart({ item, values, isLoading, reload }: Props) {
   const [units, setUnits] = useState(1)
   const { isBusy, error, run } = useAction((error) => hasCode(error, 'OUT_OF_STOCK') && reload())
@@ -62,11 +67,7 @@ export function AddToCart({ item, values, isLoading, reload }: Props) {
           </Button>
         </div>
       )}
-      {error !== undefined && (
-        <Notice tone="bad">
-          {hasCode(error, 'OUT_OF_STOCK') ? 'There are not that many left.' : problemText(error)}
-        </Notice>
-      )}
+      {error !== undefined && <Notice tone="bad">{refusalText(error)}</Notice>}
       {inCart > 0 && (
         <Notice tone="good" action={toCart}>
           You have {inCart} in your cart{values && `: ${isolated(values)}`}.

@@ -16,6 +16,7 @@ import { AddToCart, ChooseFirst } from './add-to-cart.tsx'
 import { chosenVariant, variantsWith } from './choice.ts'
 import { Gallery } from './gallery.tsx'
 import { Picker, usePicking } from './picker.tsx'
+import { Report } from './report.tsx'
 
 export function ItemPage({ id }: { readonly id: string }) {
   const loading = useLoad(id, () => session.browse(() => buyer.getItem(id)).then(rememberItem))
@@ -95,6 +96,7 @@ function Offer({ id, item, reload }: Props & { readonly id: string; reload(): vo
             </a>
           ))}
         </p>
+        <Report key={item.id} itemId={item.id} />
       </div>
     </article>
   )

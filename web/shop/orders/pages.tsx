@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import type { PurchaseBody } from '../../../buyer/api.ts'
 import { isOpen } from '../../../common/purchase-states.ts'
 import { NeedsAccount } from '../../kit/account.tsx'
+import { EmailHint } from '../../kit/account/email.tsx'
 import { Button, Empty, Notice } from '../../kit/components.tsx'
 import { Heading, NotFound } from '../../kit/frame.tsx'
 import { Loaded, type Loading } from '../../kit/loading.tsx'
@@ -115,6 +116,9 @@ function Outcome({ id }: { readonly id: string }) {
           <>
             {isOpen(purchase.state) && <Progress purchase={purchase} />}
             <Receipts purchases={[purchase]} from={loading} orders={orders} />
+            {purchase.state !== 'failed' && (
+              <EmailHint session={session}>to hear when your parcels leave.</EmailHint>
+            )}
             <div class="row">
               <a class="button primary" href="/">
                 Go on shopping

@@ -1,6 +1,7 @@
 /** The buyer's vote on an item that was bought. */
 import { signal } from '@preact/signals'
 import { ThumbsDown, ThumbsUp } from 'lucide-preact'
+import { isRestricted, whyNot } from '../../kit/account/standing.tsx'
 import { Button } from '../../kit/components.tsx'
 import { toastProblem } from '../../kit/frame.tsx'
 import { useAction, useLoad } from '../../kit/loading.tsx'
@@ -27,7 +28,7 @@ export function Vote({ itemId, isEarly }: Props) {
     })
   const button = (own: 'up' | 'down') => ({
     'aria-pressed': vote === own,
-    isOff: isBusy || isLoading || Boolean(vote),
+    isOff: isBusy || isLoading || Boolean(vote) || isRestricted(session),
     onClick: () => cast(own),
   })
   const invitation = isEarly
@@ -38,7 +39,7 @@ export function Vote({ itemId, isEarly }: Props) {
       <Button icon={ThumbsUp} label="Vote up" {...button('up')} />
       <Button icon={ThumbsDown} label="Vote down" {...button('down')} />
       <small class="muted" aria-live="polite">
-        {vote ? `You voted ${vote}.` : vote === null && invitation}
+        {vote ? `You voted ${vote}.` : vote === null && (whyNot(session, 'vote') ?? invitation)}
       </small>
     </div>
   )

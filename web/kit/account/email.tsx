@@ -1,0 +1,159 @@
+/** The account's e-mail address, and the hint for those who have none. */
+import { signal } from '@preact/signals'
+import { Mail } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { EmailBody, EmailRequest } from '../../../roles/api/account-bodies.ts'
+import { Badge, Button, Field } from '../components.tsx'
+import { toast } from '../frame.tsx'
+import { Loaded, type Loading, useLoad } from '../loading.tsx'
+import type { Session } from '../session.ts'
+import { fieldProblem } from '../words.ts'
+import { PasswordDialog, Section } from './parts.tsx'
+
+type Props = { readonly session: Session }
+
+/** A counter that triggers a reload. */
+const changes = signal(0)
+
+function noteChange(): void {
+  changes.value += 1
+}
+
+function useEmail(session: Session): Loading<EmailBody> {
+  // The link is mostly opened in another window.
+  useEffect(() => {
+    addEventListener('focus', noteChange)
+    return () => removeEventListener('focus', noteChange)
+  }, [])
+  return useLoad(String(changes.value), () => session.call(() => session.client.email()))
+}
+
+/** `confirmed`: the address that the account has. Setting that again sends no mail. */
+export async function setEmail(
+  session: Session,
+  request: EmailRequest,
+  confirmed?: string | null,
+): Promise<void> {
+  await session.call(() => session.client.setEmail(request)).finally(noteChange)
+  const { email } = request
+  toast(
+    email === confirmed
+      ? `Your address stays ${email}.`
+      : `A mail is on its way to ${email}. Open its link to confirm the address.`,
+  )
+}
+
+type Task = 'set' | 'repeat' | 'remove'
+
+export function EmailSection({ session }: Props) {
+  const loading = useEmail(session)
+  const [asked, setAsked] = useState<{ readonly task: Task; readonly email: EmailBody }>()
+  return (
+    <Section title="E-mail" note="For news of your orders, and to reset a forgotten password.">
+      <Loaded from={loading}>
+        {(email) => <Addresses email={email} onTask={(task) => setAsked({ task, email })} />}
+      </Loaded>
+      {asked && <TaskDialog session={session} {...asked} onClose={() => setAsked(undefined)} />}
+    </Section>
+  )
+}
+
+type AddressesProps = { readonly email: EmailBody; readonly onTask: (task: Task) => void }
+
+function Addresses({ email: { address, pending }, onTask }: AddressesProps) {
+  const hasAny = address !== null || pending !== null
+  return (
+    <>
+      {address !== null && (
+        <p class="row">
+          <strong>{address}</strong> <Badge tone="good">Confirmed</Badge>
+        </p>
+      )}
+      {pending !== null && (
+        <div class="stack tight">
+          <p class="row">
+            <strong>{pending}</strong> <Badge tone="warning">Not confirmed yet</Badge>
+          </p>
+          <small class="muted">
+            Open the link that we have sent there. It works for a day.
+            {address !== null && ' Until then, mails go to your confirmed address.'}
+          </small>
+        </div>
+      )}
+      {!hasAny && <p>You have given no address.</p>}
+      <div class="row">
+        {pending !== null && <Button onClick={() => onTask('repeat')}>Send the link again</Button>}
+        <Button look={hasAny ? 'plain' : 'primary'} onClick={() => onTask('set')}>
+          {hasAny ? 'Change address' : 'Add an address'}
+        </Button>
+        {hasAny && <Button onClick={() => onTask('remove')}>Remove</Button>}
+      </div>
+    </>
+  )
+}
+
+type TaskProps = Props & {
+  readonly task: Task
+  readonly email: EmailBody
+  readonly onClose: () => void
+}
+
+function TaskDialog({ task, email: { address, pending }, ...dialog }: TaskProps) {
+  const { session } = dialog
+  if (task === 'remove') {
+    const remove = async (password: string): Promise<void> => {
+      await session.call(() => session.client.removeEmail({ password })).finally(noteChange)
+      toast('Your address is removed.')
+    }
+    return (
+      <PasswordDialog
+        {...dialog}
+        title="Remove your address?"
+        deed="Remove it"
+        isDangerous
+        work={remove}
+      >
+        {() => <p>You then get no more mails, and cannot reset a forgotten password.</p>}
+      </PasswordDialog>
+    )
+  }
+  return (
+    <PasswordDialog
+      {...dialog}
+      title={task === 'repeat' ? 'Send the link again' : 'Your e-mail address'}
+      deed="Send the link"
+      work={(password, text) =>
+        setEmail(session, { email: text('email').trim(), password }, address)
+      }
+    >
+      {(error) => (
+        <Field
+          label="E-mail address"
+          name="email"
+          type="email"
+          autocomplete="email"
+          required
+          defaultValue={task === 'repeat' ? (pending ?? '') : ''}
+          hint="It counts once you have opened the link that we send there."
+          problem={fieldProblem(error, 'email')}
+        />
+      )}
+    </PasswordDialog>
+  )
+}
+
+/** Only for an account without a confirmed address. `children` go on: "… to hear of this". */
+export function EmailHint({ session, children }: Props & { readonly children: ComponentChildren }) {
+  const { value } = useEmail(session)
+  if (value === undefined || value.address !== null) return null
+  return (
+    <p class="email-hint muted">
+      <Mail size={18} />
+      <span>
+        <a href="/account">{value.pending === null ? 'Add an' : 'Confirm your'} e-mail address</a>{' '}
+        {children}
+      </span>
+    </p>
+  )
+}

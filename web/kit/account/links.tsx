@@ -1,0 +1,150 @@
+/** The pages to which the links in mails lead. They need no login: the token is the proof. */
+import type { ComponentChildren } from 'preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
+import { newKey } from '../client-runtime.ts'
+import { Button, Form, Notice } from '../components.tsx'
+import { Heading } from '../frame.tsx'
+import { Loaded, useAction, useLoad } from '../loading.tsx'
+import type { Session } from '../session.ts'
+import { fieldProblem, formProblem, hasCode } from '../words.ts'
+import { ForgottenForm } from './login.tsx'
+import { NewPasswordField } from './parts.tsx'
+
+type Props = { readonly session: Session }
+
+/** With the same key, a second try gets the answer to the first, which has used the link up. */
+type Link = { readonly token: string; readonly idempotencyKey: string }
+
+function linkInAddress(): Link | undefined {
+  const token = new URLSearchParams(location.hash.slice(1)).get('token')
+  return token ? { token, idempotencyKey: newKey() } : undefined
+}
+
+/** Removes the token from the address, so that neither onlookers nor the history have it. */
+function useLink(): Link | undefined {
+  const [link, setLink] = useState(linkInAddress)
+  useLayoutEffect(() => {
+    history.replaceState(null, '', location.pathname)
+    // Another link is opened in this window.
+    const take = (): void => setLink(linkInAddress())
+    addEventListener('hashchange', take)
+    return () => removeEventListener('hashchange', take)
+  }, [link])
+  return link
+}
+
+const isUseless = (error: unknown): boolean =>
+  hasCode(error, 'LINK_INVALID') || fieldProblem(error, 'token') !== undefined
+
+function Card({
+  title,
+  children,
+}: {
+  readonly title: string
+  readonly children: ComponentChildren
+}) {
+  return (
+    <div class="card stack narrow">
+      <Heading title={title} />
+      {children}
+    </div>
+  )
+}
+
+export function ConfirmPage({ session }: Props) {
+  const link = useLink()
+  const confirming = useLoad(link?.idempotencyKey ?? '', async () => {
+    if (link === undefined) return false
+    const { token, idempotencyKey } = link
+    return await session
+      .browse(() => session.client.confirmEmail({ token }, { idempotencyKey }))
+      .then(
+        () => true,
+        (error) => (isUseless(error) ? false : Promise.reject(error)),
+      )
+  })
+  return (
+    <Card title="Your e-mail address">
+      <Loaded from={{ ...confirming, value: confirming.isBusy ? undefined : confirming.value }}>
+        {(isConfirmed) => (
+          <>
+            {isConfirmed ? (
+              <Notice tone="good">Thank you. Your address is confirmed.</Notice>
+            ) : (
+              <Notice tone="warning">
+                {link
+                  ? 'This link is used or has expired.'
+                  : 'This page needs the link in your mail.'}{' '}
+                Your account page shows whether your address is confirmed, and can send a new link.
+              </Notice>
+            )}
+            <a class="button primary" href="/account">
+              Go to your account
+            </a>
+          </>
+        )}
+      </Loaded>
+    </Card>
+  )
+}
+
+export function ResetPage({ session }: Props) {
+  const link = useLink()
+  return (
+    <Card title="Reset your password">
+      {link ? (
+        <Reset key={link.idempotencyKey} session={session} link={link} />
+      ) : (
+        <ForgottenForm session={session} />
+      )}
+    </Card>
+  )
+}
+
+function Reset({ session, link }: Props & { readonly link: Link }) {
+  const [isDone, setDone] = useState(false)
+  // A key stands for one request, so each password that is tried has its own.
+  const [keys] = useState(() => new Map<string, string>())
+  const { isBusy, error, run } = useAction()
+  const reset = (text: (name: string) => string) =>
+    run(async () => {
+      const request = { token: link.token, newPassword: text('newPassword') }
+      const idempotencyKey = keys.get(request.newPassword) ?? newKey()
+      keys.set(request.newPassword, idempotencyKey)
+      await session.browse(() => session.client.resetPassword(request, { idempotencyKey }))
+      // A login of this browser has ended too, unless it is that of another account.
+      await session.refreshAccount()
+      setDone(true)
+    })
+  if (isDone) {
+    return (
+      <>
+        <Notice tone="good">Your password is changed, and all your logins have ended.</Notice>
+        <a class="button primary" href="/account">
+          Log in with the new password
+        </a>
+      </>
+    )
+  }
+  if (isUseless(error)) {
+    return (
+      <>
+        <Notice tone="warning">
+          This link is used or has expired, so your password stays as it is. Ask for a new one.
+        </Notice>
+        <ForgottenForm session={session} />
+      </>
+    )
+  }
+  const problem = formProblem(error)
+  return (
+    <Form onSubmit={reset}>
+      <p class="muted">This logs you out on all your devices.</p>
+      <NewPasswordField error={error} />
+      {problem && <Notice tone="bad">{problem}</Notice>}
+      <Button type="submit" look="primary" isBusy={isBusy}>
+        Set the password
+      </Button>
+    </Form>
+  )
+}

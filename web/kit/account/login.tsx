@@ -1,0 +1,162 @@
+/** The form that logs in or creates an account, and the one for a forgotten password. */
+import { useEffect, useState } from 'preact/hooks'
+import { isEmail } from '../../../common/office/mail.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
+import { Button, Choice, Field, Form, Notice, Tick } from '../components.tsx'
+import { toast } from '../frame.tsx'
+import { LegalNote } from '../legal/pages.tsx'
+import { useAction } from '../loading.tsx'
+import type { Session } from '../session.ts'
+import { fieldProblem, formProblem, problemText } from '../words.ts'
+import { setEmail } from './email.tsx'
+import { NEW_PASSWORD_HINT } from './parts.tsx'
+
+type Props = { readonly session: Session }
+
+const ways = [
+  ['known', 'I have an account'],
+  ['new', 'I am new here'],
+] as const
+
+export function LoginForm({ session }: Props) {
+  const [way, setWay] = useState('known')
+  const { isBusy, error, run } = useAction()
+  if (way === 'forgotten') {
+    return (
+      <>
+        <ForgottenForm session={session} />
+        <Button look="quiet" onClick={() => setWay('known')}>
+          Back to the login
+        </Button>
+      </>
+    )
+  }
+  const isNew = way === 'new'
+  const problem = formProblem(error)
+  return (
+    <Form onSubmit={(text) => run(() => enter(session, text, isNew))}>
+      {session.hasExpired.value && (
+        <Notice tone="plain">
+          {session.wasBeingDeleted
+            ? 'Your session has ended. If your last order has ended too, your account is deleted.'
+            : 'Your session has ended. Log in again to go on where you were.'}
+        </Notice>
+      )}
+      <Choice label="Account" value={way} options={ways} onChange={setWay} />
+      <Field
+        label="Username"
+        name="username"
+        autocomplete="username"
+        autocapitalize="none"
+        dir="auto"
+        required
+        problem={fieldProblem(error, 'username')}
+      />
+      <Field
+        label="Password"
+        name="password"
+        type="password"
+        autocomplete={isNew ? 'new-password' : 'current-password'}
+        required
+        hint={isNew ? NEW_PASSWORD_HINT : undefined}
+        problem={fieldProblem(error, 'password')}
+      />
+      {isNew && <NewcomerFields error={error} />}
+      <Tick label="Stay logged in" name="stay" />
+      {isNew && <LegalNote before="you create an account" />}
+      {problem && <Notice tone="bad">{problem}</Notice>}
+      <Button type="submit" look="primary" isBusy={isBusy}>
+        {isNew ? 'Create account' : 'Log in'}
+      </Button>
+      {!isNew && (
+        <Button look="link" onClick={() => setWay('forgotten')}>
+          Forgot your password?
+        </Button>
+      )}
+    </Form>
+  )
+}
+
+function NewcomerFields({ error }: { readonly error: unknown }) {
+  return (
+    <>
+      <Field
+        label="Name to show"
+        name="name"
+        autocomplete="nickname"
+        dir="auto"
+        hint="Optional. Without one, your username is shown."
+        problem={fieldProblem(error, 'name')}
+      />
+      <Field
+        label="E-mail"
+        name="email"
+        type="email"
+        autocomplete="email"
+        hint="Optional. For news of your orders, and to reset a forgotten password."
+        problem={fieldProblem(error, 'email')}
+      />
+    </>
+  )
+}
+
+async function enter(
+  session: Session,
+  text: (name: string) => string,
+  isNew: boolean,
+): Promise<void> {
+  const [name, email, password] = [text('name').trim(), text('email').trim(), text('password')]
+  // Once the account exists, this form is gone and cannot show it.
+  if (email !== '' && !isEmail(email)) {
+    const errors = [{ path: 'email', message: 'must be an address like ada@example.com' }]
+    throw new ApiProblem(400, { errors })
+  }
+  const account = { username: text('username').trim(), password, ...(name && { name }) }
+  await session.logIn(account, { isNew, stayLoggedIn: text('stay') !== '' })
+  if (email === '') return
+  await setEmail(session, { email, password }).catch((error: unknown) => {
+    const advice = 'You can add it on your account page.'
+    toast(`Your account is made, but without your address. ${problemText(error)} ${advice}`, 'bad')
+  })
+}
+
+/** Asks for the mail with a link that resets the password. */
+export function ForgottenForm({ session }: Props) {
+  const [isAsked, setAsked] = useState(false)
+  // The button that has led here is gone.
+  useEffect(() => document.querySelector<HTMLElement>('[name=usernameOrEmail]')?.focus(), [])
+  const { isBusy, error, run } = useAction()
+  const ask = (text: (name: string) => string) =>
+    run(async () => {
+      const usernameOrEmail = text('usernameOrEmail').trim()
+      await session.browse(() => session.client.askForPasswordReset({ usernameOrEmail }))
+      setAsked(true)
+    })
+  const problem = formProblem(error)
+  if (isAsked) {
+    return (
+      <Notice tone="good">
+        If that account has a confirmed address, a mail is on its way. Its link works once, for an
+        hour. If none arrives, look into your spam folder.
+      </Notice>
+    )
+  }
+  return (
+    <Form onSubmit={ask}>
+      <p>We send you a link with which you can choose a new password.</p>
+      <Field
+        label="Username or e-mail"
+        name="usernameOrEmail"
+        autocomplete="username"
+        autocapitalize="none"
+        dir="auto"
+        required
+        problem={fieldProblem(error, 'usernameOrEmail')}
+      />
+      {problem && <Notice tone="bad">{problem}</Notice>}
+      <Button type="submit" look="primary" isBusy={isBusy}>
+        Send me a link
+      </Button>
+    </Form>
+  )
+}

@@ -1,0 +1,99 @@
+/** What the sections of the account page are made of. */
+import type { ComponentChildren } from 'preact'
+import { Button, Dialog, Field, Form, Notice } from '../components.tsx'
+import { useAction } from '../loading.tsx'
+import type { Session } from '../session.ts'
+import { fieldProblem, formProblem, hasCode } from '../words.ts'
+
+export const NEW_PASSWORD_HINT = 'At least 8 characters.'
+
+type SectionProps = {
+  readonly title: string
+  /** Below the title. */
+  readonly note?: string | undefined
+  /** Beside the title. */
+  readonly action?: ComponentChildren
+  readonly children?: ComponentChildren
+}
+
+export function Section({ title, note, action, children }: SectionProps) {
+  return (
+    <section class="card stack" aria-label={title}>
+      <div class="with-action">
+        <div class="stack tight">
+          <h2>{title}</h2>
+          {note && <p class="muted">{note}</p>}
+        </div>
+        {action}
+      </div>
+      {children}
+    </section>
+  )
+}
+
+type PasswordDialogProps = {
+  readonly session: Session
+  readonly title: string
+  /** The text of the button. */
+  readonly deed: string
+  readonly isDangerous?: boolean
+  /** `text` gives the other fields. The dialog closes once this has succeeded. */
+  readonly work: (password: string, text: (name: string) => string) => Promise<void>
+  readonly onClose: () => void
+  /** Before and after the field for the password. They get the error of the last try. */
+  readonly children?: (error: unknown) => ComponentChildren
+  readonly after?: (error: unknown) => ComponentChildren
+}
+
+/** For a change that needs the password, so that an open browser is not enough to make it. */
+export function PasswordDialog(props: PasswordDialogProps) {
+  const { session, title, deed, isDangerous, work, onClose, children, after } = props
+  const { isBusy, error, run } = useAction()
+  const submit = (text: (name: string) => string) =>
+    run(async () => {
+      await work(text('password'), text)
+      onClose()
+    })
+  const isWrong = hasCode(error, 'WRONG_PASSWORD')
+  const ofField = fieldProblem(error, 'password') ?? fieldProblem(error, 'currentPassword')
+  const problem = isWrong ? undefined : formProblem(error)
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <Form onSubmit={submit}>
+        {children?.(error)}
+        <Field
+          label="Current password"
+          name="password"
+          type="password"
+          autocomplete="current-password"
+          required
+          problem={isWrong ? 'This is not your password.' : ofField}
+        />
+        {after?.(error)}
+        {/* It tells a password manager which account this is. */}
+        <input hidden readOnly autocomplete="username" value={session.account.value?.username} />
+        {problem && <Notice tone="bad">{problem}</Notice>}
+        <div class="row">
+          <Button type="submit" look={isDangerous ? 'danger' : 'primary'} isBusy={isBusy}>
+            {deed}
+          </Button>
+          <Button onClick={onClose}>Cancel</Button>
+        </div>
+      </Form>
+    </Dialog>
+  )
+}
+
+export function NewPasswordField({ error }: { readonly error: unknown }) {
+  return (
+    <Field
+      label="New password"
+      name="newPassword"
+      type="password"
+      autocomplete="new-password"
+      required
+      hint={NEW_PASSWORD_HINT}
+      problem={fieldProblem(error, 'newPassword')}
+    />
+  )
+}
