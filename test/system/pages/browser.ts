@@ -101,9 +101,9 @@ export async function createAccount(page: Page, username: string, name = ''): Pr
   await page.getByRole('button', { name: 'Log out' }).waitFor()
 }
 
-export async function logIn(page: Page, username: string): Promise<void> {
+export async function logIn(page: Page, username: string, given = password): Promise<void> {
   await page.getByLabel('Username').fill(username)
-  await page.getByLabel('Password').fill(password)
+  await page.getByLabel('Password').fill(given)
   await page.getByLabel('Password').press('Enter')
   await page.getByRole('button', { name: 'Log out' }).waitFor()
 }

@@ -2,6 +2,8 @@
 import { afterAll, beforeAll, describe } from 'vitest'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { needs } from '../../../platform/testing/needs.ts'
+import { type Mailbox, openMailbox } from '../../e2e/mail/mailbox.ts'
+import { accountTests } from './account.ts'
 import { useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { deskTests } from './desk.ts'
@@ -10,24 +12,33 @@ import { failoverTests } from './failover.ts'
 import { importTests } from './import.ts'
 import { listingTests } from './listings.ts'
 import { loadingTests } from './loading.ts'
+import { operatedTests } from './operated.ts'
 import { shopTests } from './shop.ts'
 
 describe('in a browser', needs(browser), () => {
   let cluster: TestCluster
+  let mailbox: Mailbox
   const windows = useWindows()
   const visit = () => ({ cluster, windows })
 
   beforeAll(async () => {
     const flags = ['--customers', '1', '--products', '1', '--sellers', '2', '--buyers', '2']
-    cluster = await startCluster({ flags, environment: { ARGON2_MEMORY_KIB: '1024' } })
+    mailbox = await openMailbox()
+    const environment = { ARGON2_MEMORY_KIB: '1024', ...mailbox.settings }
+    cluster = await startCluster({ flags, environment })
   })
-  afterAll(() => cluster?.remove())
+  afterAll(async () => {
+    await cluster?.remove()
+    await mailbox?.close()
+  })
 
   describe('the shop', () => shopTests(visit))
   describe('the desk', () => deskTests(visit))
   describe('orders at the desk', () => deskOrderTests(visit))
   describe('listings', () => listingTests(visit))
   describe('the import', () => importTests(visit))
+  describe('the account', () => accountTests(visit, () => mailbox))
+  describe("the operator's decisions", () => operatedTests(visit))
   describe('a first load', () => loadingTests(visit))
   describe('when servers fail', () => failoverTests(visit))
 })

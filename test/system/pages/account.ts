@@ -1,0 +1,203 @@
+/** The account page, and the links that a real mail server has received. */
+import { readFile } from 'node:fs/promises'
+import type { Page } from 'playwright-core'
+import { expect, it } from 'vitest'
+import { createBuyerClient } from '../../../buyer/api.ts'
+import { offer } from '../../e2e/checkout/market.ts'
+import { linkIn, type Mailbox } from '../../e2e/mail/mailbox.ts'
+import { newBuyer, newSeller } from '../../e2e/people.ts'
+import { createAccount, follow, logIn, look, password, press, see, type Visit } from './browser.ts'
+import { checkOut, newUsername, withCart } from './shopping.ts'
+
+/** In the dialog that is open. */
+async function confirmWith(page: Page, given: string, button: string): Promise<void> {
+  await page.getByLabel('Current password').fill(given)
+  await press(page, button)
+}
+
+async function askForLink(page: Page, usernameOrEmail: string): Promise<void> {
+  await page.getByLabel('Username or e-mail').fill(usernameOrEmail)
+  await press(page, 'Send me a link')
+  await see(page, 'a mail is on its way')
+}
+
+async function deleteAccount(page: Page): Promise<void> {
+  await page.getByLabel('nobody can undo this').check()
+  await confirmWith(page, password, 'Delete my account')
+}
+
+/** 401 once the client's login has ended. */
+const statusOf = (client: { me(): Promise<unknown> }): Promise<number> =>
+  client.me().then(
+    () => 200,
+    (error) => error.status,
+  )
+
+export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
+  const openShop = (path: string) => visit().windows.open(visit().cluster.report.buyers[0] + path)
+  const openDesk = (path: string) => visit().windows.open(visit().cluster.report.sellers[0] + path)
+
+  it('a buyer confirms an address, and resets the password by a mail [A10, A11]', async () => {
+    const username = newUsername()
+    const address = `${username}@example.com`
+    const page = await openShop('/account')
+    await press(page, 'I am new here')
+    await page.getByLabel('E-mail').fill(address)
+    await createAccount(page, username)
+    await see(page, 'Not confirmed yet')
+    await look(page, 'account-pending')
+
+    const confirmation = linkIn(await mailbox().waitFor(address, /Confirm/))
+    const stranger = await visit().windows.open(confirmation)
+    await see(stranger, 'Your address is confirmed.')
+    expect(stranger.url()).toMatch(/\/account\/confirm$/)
+    await look(stranger, 'account-confirmed')
+    await stranger.goto(confirmation)
+    await see(stranger, 'This link is used or has expired.')
+    await page.reload()
+    await see(page, /^Confirmed$/)
+
+    await follow(stranger, 'Go to your account')
+    await press(stranger, 'Forgot your password?')
+    await look(stranger, 'account-forgotten')
+    await askForLink(stranger, address)
+    const reset = linkIn(await mailbox().waitFor(address, /Reset/))
+    await stranger.goto(reset)
+    await stranger.getByLabel('New password').fill('short')
+    expect(stranger.url()).toMatch(/\/account\/reset$/)
+    await press(stranger, 'Set the password')
+    await see(stranger, /must be .*8/)
+    await look(stranger, 'account-reset')
+    const newPassword = 'a much better one'
+    await stranger.getByLabel('New password').fill(newPassword)
+    await press(stranger, 'Set the password')
+    await see(stranger, 'all your logins have ended')
+
+    await page.reload()
+    await see(page, 'Your session has ended.')
+    await stranger.goto(reset)
+    await stranger.getByLabel('New password').fill('that of a thief')
+    await press(stranger, 'Set the password')
+    await see(stranger, 'This link is used or has expired')
+    await look(stranger, 'account-link-used')
+    await page.getByLabel('Username').fill(username)
+    await page.getByLabel('Password').fill(password)
+    await press(page, 'Log in')
+    await see(page, /wrong/i)
+    await logIn(page, username, newPassword)
+  })
+
+  it('keeps a new account whose address could not be set', async () => {
+    const page = await openShop('/account')
+    const json = { code: 'RATE_LIMITED', detail: 'Too many mails have been asked for' }
+    const headers = { 'Retry-After': '3600' }
+    await page.route('**/v1/me/email', (route) =>
+      route.request().method() === 'PUT'
+        ? route.fulfill({ status: 429, headers, json })
+        : route.continue(),
+    )
+    await press(page, 'I am new here')
+    await page.getByLabel('E-mail').fill('ada@example.com')
+    await createAccount(page, newUsername())
+    await see(page, 'Your account is made, but without your address. Too many mails')
+    await see(page, 'You have given no address.')
+  })
+
+  it('a seller adds an address, changes the password, and removes the address', async () => {
+    const username = newUsername()
+    const address = `${username}@example.com`
+    const other = await newSeller(visit().cluster.report, username)
+    const page = await openDesk('/')
+    await logIn(page, username)
+    await follow(page, 'Add an e-mail address')
+    await press(page, 'Add an address')
+    await page.getByLabel('E-mail address', { exact: true }).fill(address)
+    await confirmWith(page, 'a wrong one', 'Send the link')
+    await see(page, 'This is not your password.')
+    await look(page, 'account-add-address')
+    await confirmWith(page, password, 'Send the link')
+    await mailbox().waitFor(address, /Confirm/)
+    await press(page, 'Send the link again')
+    await confirmWith(page, password, 'Send the link')
+    await page.goto(linkIn(await mailbox().waitFor(address, /Confirm/)))
+    await follow(page, 'Go to your account')
+    await see(page, /^Confirmed$/)
+    await look(page, 'account-desk')
+
+    await press(page, 'Change password')
+    await page.getByLabel('New password').fill('a much better one')
+    await confirmWith(page, password, 'Change it')
+    await see(page, 'Your password is changed.')
+    expect(await statusOf(other)).toBe(401)
+    await press(page, 'Remove')
+    await confirmWith(page, 'a much better one', 'Remove it')
+    await see(page, 'You have given no address.')
+  })
+
+  it('stays logged in only if asked to, and ends other logins [S12]', async () => {
+    const { report } = visit().cluster
+    const username = newUsername()
+    const first = await newBuyer(report, username)
+    const second = createBuyerClient({ servers: report.buyers })
+    await second.login({ username, password })
+    const page = await openShop('/account')
+    const idleSecondsOfLogin = async (): Promise<number> => {
+      const answer = page.waitForResponse(
+        (one) => one.request().method() === 'POST' && one.url().endsWith('/v1/sessions'),
+      )
+      await logIn(page, username)
+      return (await (await answer).json()).idleTimeoutSeconds
+    }
+    expect(await idleSecondsOfLogin()).toBe(300)
+    await press(page, 'Log out')
+    await page.getByLabel('Stay logged in').check()
+    expect(await idleSecondsOfLogin()).toBe(30 * 86_400)
+
+    await see(page, 'This browser')
+    await press(page, /^End the login/)
+    await see(page, 'That login has ended.')
+    const statuses = async () => (await Promise.all([first, second].map(statusOf))).sort()
+    expect(await statuses()).toEqual([200, 401])
+    await press(page, 'End all others')
+    await see(page, 'Your other logins have ended.')
+    expect(await statuses()).toEqual([401, 401])
+  })
+
+  it('a buyer downloads the data, and the deletion waits for an order [A13, A14]', async () => {
+    const seller = await newSeller(visit().cluster.report)
+    const { page, buyer } = await withCart(visit(), [await offer(seller)])
+    await checkOut(page)
+    await press(page, /^Pay/)
+    await see(page, 'to hear when your parcels leave')
+    await follow(page, 'Your account')
+    await see(page, '12 Main Street')
+    await look(page, 'account-shop')
+    const download = page.waitForEvent('download')
+    await press(page, 'Download my data')
+    const text = await readFile(await (await download).path(), 'utf8')
+    expect(JSON.parse(text).account).toMatchObject({ id: (await buyer.me()).id })
+    expect(text).toContain('12 Main Street')
+
+    await press(page, 'Delete account')
+    await look(page, 'account-delete')
+    await deleteAccount(page)
+    await see(page, 'Your account is being deleted.')
+    await see(page, 'To be shipped or cancelled')
+    await look(page, 'account-waiting')
+    await follow(page, /^Order \d+/)
+    await see(page, 'Not shipped yet')
+    await see(page, 'See what it waits for.')
+  })
+
+  it('says goodbye to an account that has nothing open [A14]', async () => {
+    const username = newUsername()
+    const other = await newSeller(visit().cluster.report, username)
+    const page = await openDesk('/account')
+    await logIn(page, username)
+    await press(page, 'Delete account')
+    await deleteAccount(page)
+    await see(page, 'Your account is being erased now')
+    await look(page, 'account-goodbye')
+    await expect.poll(() => statusOf(other), { interval: 500 }).toBe(401)
+  })
+}
