@@ -13,10 +13,6 @@ const sites = {
   cluster: { title: 'Cluster · Agora', description: 'Both database groups of Agora at work.' },
   till: { title: 'Till · Agora', description: 'The till of a store.' },
   office: { title: 'Office · Agora', description: 'Where operators run the marketplace.' },
-  consortium: {
-    title: 'Partners · Agora',
-    description: 'The marketplaces that trade with this one.',
-  },
 }
 
 /** By the path of a site's index.html, which is no file. */

@@ -1,4 +1,88 @@
-/** The office, the site for operators. */
-import { startSite } from '../kit/frame.tsx'
+/** The office. A new page needs a line in `pages`; with `link`, it is in the header, too. */
+import {
+  Gauge,
+  Handshake,
+  Mail,
+  Package,
+  ReceiptText,
+  ScrollText,
+  Settings,
+  Users,
+} from 'lucide-preact'
+import { type SitePage, startSite } from '../kit/frame.tsx'
+import { AccountsPage } from './accounts/list.tsx'
+import { BuyerPage, SellerPage } from './accounts/page.tsx'
+import { ItemsPage } from './items/list.tsx'
+import { ItemPage } from './items/page.tsx'
+import { NeedsOperator, OperatorMenu } from './login.tsx'
+import { MailPage } from './mail/page.tsx'
+import { OverviewPage } from './overview/page.tsx'
+import { countOf, WatchWaiting } from './overview/waiting.tsx'
+import { PartnersPage } from './partners/page.tsx'
+import { StatementPage } from './partners/statement.tsx'
+import { RecordPage } from './record.tsx'
+import { SalesPage } from './sales/lists.tsx'
+import { OrderPage } from './sales/order-page.tsx'
+import { PurchasePage } from './sales/purchase-page.tsx'
+import { SearchBox, SearchPage } from './search.tsx'
+import { operator } from './session.ts'
+import { SettingsPage } from './settings/page.tsx'
+import './office.css'
 
-startSite({ name: 'Office', pages: [] })
+const pages: readonly SitePage[] = [
+  { path: '/', page: OverviewPage, link: { text: 'Overview', icon: Gauge } },
+  { path: '/search', page: SearchPage },
+  {
+    path: '/sales',
+    page: SalesPage,
+    link: { text: 'Sales', icon: ReceiptText, count: () => countOf('reviews') },
+  },
+  { path: '/purchases/:id', page: PurchasePage },
+  { path: '/orders/:id', page: OrderPage },
+  {
+    path: '/items',
+    page: ItemsPage,
+    link: { text: 'Items', icon: Package, count: () => countOf('reports') },
+  },
+  { path: '/items/:id', page: ItemPage },
+  {
+    path: '/accounts',
+    page: AccountsPage,
+    link: { text: 'Accounts', icon: Users, count: () => countOf('unapprovedSellers') },
+  },
+  { path: '/sellers/:id', page: SellerPage },
+  { path: '/buyers/:id', page: BuyerPage },
+  {
+    path: '/mail',
+    page: MailPage,
+    link: { text: 'Mail', icon: Mail, count: () => countOf('mailsStuck') },
+  },
+  { path: '/partners', page: PartnersPage, link: { text: 'Partners', icon: Handshake } },
+  { path: '/partners/:id', page: StatementPage },
+  { path: '/record', page: RecordPage, link: { text: 'Record', icon: ScrollText } },
+  { path: '/settings', page: SettingsPage, link: { text: 'Settings', icon: Settings } },
+]
+
+/** With the key, a page never offers its buttons for the thing that it showed before. */
+const forOperators = (Page: SitePage['page']) => (props: { readonly id: string }) => (
+  <NeedsOperator>
+    <Page key={props.id} {...props} />
+  </NeedsOperator>
+)
+
+function HeaderMiddle() {
+  if (operator.value === undefined) return null
+  return (
+    <>
+      <SearchBox />
+      <WatchWaiting />
+    </>
+  )
+}
+
+startSite({
+  name: 'Office',
+  pages: pages.map((one) => ({ ...one, page: forOperators(one.page) })),
+  middle: <HeaderMiddle />,
+  end: <OperatorMenu />,
+})

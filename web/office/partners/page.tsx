@@ -1,5 +1,5 @@
 /** The operator's page about partners: who can be reached, and who owes what. */
-import { Handshake } from 'lucide-preact'
+import { Handshake, Plus } from 'lucide-preact'
 import { useEffect, useState } from 'preact/hooks'
 import {
   catalogueText,
@@ -7,20 +7,21 @@ import {
   overruledText,
   type PartnerView,
   revokedText,
-} from '../../consortium/views.ts'
-import { Badge, Button, Dialog, Empty, Notice } from '../kit/components.tsx'
-import { Heading, startSite, toast, toastProblem } from '../kit/frame.tsx'
-import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
-import { counted } from '../kit/words.ts'
+} from '../../../consortium/views.ts'
+import { Badge, Button, Dialog, Empty, Notice } from '../../kit/components.tsx'
+import { Heading, toast, toastProblem } from '../../kit/frame.tsx'
+import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
+import { counted } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { asOperator } from '../session.ts'
 import { AddPartner, ChangePartner, PausedNotice, RemovePartner } from './joining.tsx'
-import { moneyIn, readOverview, revoke } from './server.ts'
-import { StatementPage } from './statement.tsx'
-import './consortium.css'
+import { moneyIn } from './money.ts'
+import './partners.css'
 
 const refreshEveryMs = 2_000
 
-function PartnersPage() {
-  const overview = useLoad('', readOverview)
+export function PartnersPage() {
+  const overview = useLoad('', () => asOperator(office.listPartners))
   const [isAdding, setAdding] = useState(false)
   useEffect(() => {
     if (overview.isBusy) return
@@ -29,10 +30,11 @@ function PartnersPage() {
   }, [overview.isBusy, overview.reload])
   return (
     <>
-      <Heading title={overview.value?.name ? `Partners of ${overview.value.name}` : 'Partners'} />
-      <div class="row">
-        <Button onClick={() => setAdding(true)}>Add a partner</Button>
-      </div>
+      <Heading title={overview.value?.name ? `Partners of ${overview.value.name}` : 'Partners'}>
+        <Button icon={Plus} onClick={() => setAdding(true)}>
+          Add a partner
+        </Button>
+      </Heading>
       {isAdding && <AddPartner onClose={() => setAdding(false)} />}
       <PausedNotice partners={overview.value?.partners ?? []} />
       {overview.value?.overruled.map((name) => (
@@ -44,7 +46,10 @@ function PartnersPage() {
         {(value) =>
           value.partners.length === 0 ? (
             <Empty icon={Handshake} title="This marketplace has no partners">
-              <p>Partners sell each other's goods.</p>
+              <p>
+                Partners sell each other's goods. Each would be shown here, with what you owe each
+                other.
+              </p>
             </Empty>
           ) : (
             <div class="partners">
@@ -95,7 +100,7 @@ function Partner({ partner, overview }: Props & { readonly overview: Overview })
         <Notice tone="warning">Nobody can buy its items here. The reason: {problem}</Notice>
       )}
       <div class="row">
-        <a class="button" href={`/statements/${name}`}>
+        <a class="button" href={`/partners/${name}`}>
           Statement
         </a>
         {partner.isListed && <Button onClick={() => setDialog('change')}>Change</Button>}
@@ -111,7 +116,7 @@ function Revoke({ partner: { name, unitsHeld }, onClose }: Props & { onClose(): 
   const { isBusy, run } = useAction(toastProblem)
   const confirm = () =>
     run(async () => {
-      toast(revokedText(name, await revoke(name)))
+      toast(revokedText(name, await asOperator(() => office.revokePartner(name))))
       onClose()
     })
   return (
@@ -130,11 +135,3 @@ function Revoke({ partner: { name, unitsHeld }, onClose }: Props & { onClose(): 
     </Dialog>
   )
 }
-
-startSite({
-  name: 'Consortium',
-  pages: [
-    { path: '/', page: PartnersPage, link: { text: 'Partners', icon: Handshake } },
-    { path: '/statements/:id', page: StatementPage },
-  ],
-})

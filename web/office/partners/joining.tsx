@@ -1,10 +1,12 @@
 /** The dialogs that add, change and remove a partner. */
 import { useState } from 'preact/hooks'
-import { type Overview, type PartnerView, removedText } from '../../consortium/views.ts'
-import { Button, Dialog, Field, Form, Notice, TextArea } from '../kit/components.tsx'
-import { toast, toastProblem } from '../kit/frame.tsx'
-import { Loaded, useAction, useLoad } from '../kit/loading.tsx'
-import * as server from './server.ts'
+import { type Overview, type PartnerView, removedText } from '../../../consortium/views.ts'
+import { Button, Dialog, Field, Form, Notice, TextArea } from '../../kit/components.tsx'
+import { toast, toastProblem } from '../../kit/frame.tsx'
+import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
+import { office } from '../office.ts'
+import { act } from '../views.ts'
+import { asOperator } from '../session.ts'
 
 type Closing = { onClose(): void }
 type OfPartner = Closing & { readonly partner: PartnerView }
@@ -15,7 +17,7 @@ function useSubmit(onDone: () => void) {
   const { isBusy, run } = useAction((error) => setProblem((error as Error).message))
   const submit = (work: () => Promise<string>) =>
     run(async () => {
-      toast(await work())
+      toast(await asOperator(work))
       onDone()
     })
   return { isBusy, submit, notice: problem && <Notice tone="bad">{problem}</Notice> }
@@ -33,7 +35,7 @@ function Buttons(props: Closing & { readonly isBusy: boolean; readonly text: str
 }
 
 export function AddPartner({ onClose }: Closing) {
-  const own = useLoad('', server.readOwnLine)
+  const own = useLoad('', () => asOperator(office.getOwnLine))
   return (
     <Dialog title="Add a partner" onClose={onClose}>
       <Loaded from={own}>
@@ -52,7 +54,7 @@ export function AddPartner({ onClose }: Closing) {
 function ChooseName({ onNamed, onClose }: Closing & { onNamed(): void }) {
   const { isBusy, submit, notice } = useSubmit(onNamed)
   const save = (name: string) =>
-    submit(() => server.nameMarketplace(name).then(() => `This marketplace is called ${name}.`))
+    submit(() => office.nameMarketplace(name).then(() => `This marketplace is called ${name}.`))
   return (
     <Form onSubmit={(text) => save(text('name').trim())}>
       <Field
@@ -70,7 +72,7 @@ function ChooseName({ onNamed, onClose }: Closing & { onNamed(): void }) {
 function SwapLines({ ownLine, onClose }: Closing & { readonly ownLine: string }) {
   const { isBusy, submit, notice } = useSubmit(onClose)
   const add = (line: string) =>
-    submit(async () => `${(await server.addPartner(line)).name} is a partner.`)
+    submit(async () => `${(await office.addPartner(line)).name} is a partner.`)
   return (
     <Form onSubmit={(text) => add(text('line'))}>
       <TextArea
@@ -101,7 +103,7 @@ export function ChangePartner({
   const save = (text: (field: string) => string) =>
     submit(async () => {
       const urls = text('urls').split(/\s+/).filter(Boolean)
-      await server.changePartner(name, { urls, key: text('key').trim(), units: text('units') })
+      await office.changePartner(name, { urls, key: text('key').trim(), units: text('units') })
       return `${name} is changed.`
     })
   return (
@@ -125,7 +127,7 @@ export function ChangePartner({
 
 export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
   const { isBusy, submit, notice } = useSubmit(onClose)
-  const remove = () => submit(async () => removedText(name, await server.removePartner(name)))
+  const remove = () => submit(async () => removedText(name, await office.removePartner(name)))
   return (
     <Dialog title={`Remove ${name}?`} onClose={onClose}>
       <Form onSubmit={remove}>
@@ -144,7 +146,7 @@ export function PausedNotice({ partners }: Pick<Overview, 'partners'>) {
   const { isBusy, run } = useAction(toastProblem)
   if (!partners.some(({ isPaused }) => isPaused)) return null
   const resume = (
-    <Button isBusy={isBusy} onClick={() => run(async () => void (await server.resumePartners()))}>
+    <Button isBusy={isBusy} onClick={() => run(() => act(office.resumePartners))}>
       Resume trade
     </Button>
   )

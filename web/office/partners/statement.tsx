@@ -1,16 +1,20 @@
 /** The statement of one month with one partner, and where the lists of both sides differ. */
 import { useState } from 'preact/hooks'
-import { monthOf, monthPattern } from '../../common/trades.ts'
-import { balanceText, postageText, type Statement } from '../../consortium/views.ts'
-import { Field, Notice } from '../kit/components.tsx'
-import { Heading } from '../kit/frame.tsx'
-import { Loaded, useLoad } from '../kit/loading.tsx'
-import { counted } from '../kit/words.ts'
-import { moneyIn, readStatement } from './server.ts'
+import { monthOf, monthPattern } from '../../../common/trades.ts'
+import { balanceText, postageText, type Statement } from '../../../consortium/views.ts'
+import { Field, Notice } from '../../kit/components.tsx'
+import { Heading } from '../../kit/frame.tsx'
+import { Loaded, useLoad } from '../../kit/loading.tsx'
+import { counted } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { asOperator } from '../session.ts'
+import { moneyIn } from './money.ts'
 
 export function StatementPage({ id: name }: { readonly id: string }) {
   const [month, setMonth] = useState(monthOf(Date.now()))
-  const statement = useLoad(`${name} ${month}`, () => readStatement(name, month))
+  const statement = useLoad(`${name} ${month}`, () =>
+    asOperator(() => office.getStatement(name, month)),
+  )
   return (
     <>
       <Heading title={`Statement with ${name}`} />

@@ -1,0 +1,182 @@
+/** What an operator can do about an account. Each button shows only where it applies. */
+import { Ban, Check, Gauge, Trash2, Undo2 } from 'lucide-preact'
+import { useState } from 'preact/hooks'
+import { type Tier, tiers } from '../../../common/fair-queue.ts'
+import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
+import { Choice, Field, Notice } from '../../kit/components.tsx'
+import { capitalized, isolated } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
+
+type Props = { readonly account: ManagedAccountBody }
+
+const is = ({ standing, deletion }: ManagedAccountBody, wanted: typeof standing): boolean =>
+  deletion === null && standing === wanted
+
+export function Approve({ account }: Props) {
+  const name = isolated(account.username)
+  return (
+    <Opener
+      text="Approve"
+      label={`Approve ${name}`}
+      icon={Check}
+      look="primary"
+      isOffered={is(account, 'unapproved')}
+    >
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title={`Approve ${name}?`}
+          verb="Approve"
+          takesNote
+          work={async (text, options) => {
+            await office.approveAccount(account, { note: text('note') }, options)
+            return `${name} is approved.`
+          }}
+        >
+          <p>The seller can then put up items and sell them.</p>
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+const suspensions = {
+  seller:
+    'Nobody can find or buy this seller’s items then. The seller can still log in, and ship or refund open orders.',
+  buyer: 'The buyer can buy nothing then, but can still log in. Open orders go on.',
+}
+
+export function Suspend({ account }: Props) {
+  const name = isolated(account.username)
+  return (
+    <Opener
+      text="Suspend"
+      icon={Ban}
+      isOffered={is(account, 'active') || is(account, 'unapproved')}
+    >
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title={`Suspend ${name}?`}
+          verb="Suspend"
+          look="danger"
+          reasonHint={`The ${account.role} sees it in the account, and in a mail. Operators see it, too.`}
+          work={async (text, options) => {
+            await office.suspendAccount(account, { reason: text('reason') }, options)
+            return `${name} is suspended.`
+          }}
+        >
+          <p>{suspensions[account.role]} You can undo this.</p>
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+const reinstatements = {
+  seller: 'The seller’s items are for sale again, except those that were hidden one by one.',
+  buyer: 'The buyer can buy again.',
+}
+
+export function Reinstate({ account }: Props) {
+  const name = isolated(account.username)
+  return (
+    <Opener text="Reinstate" icon={Undo2} look="primary" isOffered={is(account, 'suspended')}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title={`Reinstate ${name}?`}
+          verb="Reinstate"
+          takesNote
+          work={async (text, options) => {
+            await office.reinstateAccount(account, { note: text('note') }, options)
+            return `${name} is reinstated.`
+          }}
+        >
+          <p>{reinstatements[account.role]}</p>
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+export function ChangeTier({ account }: Props) {
+  return (
+    <Opener
+      text="Change tier"
+      icon={Gauge}
+      isOffered={account.tier !== null && account.deletion === null}
+    >
+      {(closing) => <TierDialog account={account} {...closing} />}
+    </Opener>
+  )
+}
+
+function TierDialog({ account, onClose }: Props & Closing) {
+  const [tier, setTier] = useState(account.tier ?? 'standard')
+  const name = isolated(account.username)
+  return (
+    <ActionDialog
+      title={`The tier of ${name}`}
+      verb="Save"
+      onClose={onClose}
+      work={async (_text, options) => {
+        await office.setTier(account.id, tier, options)
+        return `${name} is now a ${tier} buyer.`
+      }}
+    >
+      <p>When purchases have to queue, a higher tier is served more often.</p>
+      <Choice
+        label="Tier"
+        value={tier}
+        options={tiers.map((one) => [one, capitalized(one)])}
+        onChange={(chosen) => setTier(chosen as Tier)}
+      />
+    </ActionDialog>
+  )
+}
+
+export function Delete({ account }: Props) {
+  return (
+    <Opener text="Delete" icon={Trash2} look="danger" isOffered={account.deletion === null}>
+      {(closing) => <DeleteDialog account={account} {...closing} />}
+    </Opener>
+  )
+}
+
+function DeleteDialog({ account, onClose }: Props & Closing) {
+  const [typed, setTyped] = useState('')
+  const name = isolated(account.username)
+  return (
+    <ActionDialog
+      title={`Delete ${name} for good?`}
+      verb="Delete for good"
+      look="danger"
+      isOff={typed.trim().normalize() !== account.username}
+      takesNote
+      onClose={onClose}
+      work={async (text, options) => {
+        await office.deleteAccount(account, { note: text('note') }, options)
+        return `${name} is being deleted.`
+      }}
+    >
+      <Notice tone="warning">
+        <strong>Nobody can undo this.</strong> To stop an account for a while, suspend it.
+      </Notice>
+      <p>
+        {account.role === 'seller' ? 'Its items go off sale at once.' : 'It can buy nothing more.'}{' '}
+        When its open orders have ended, its names, addresses and own words are erased, and so are
+        the notes about it. The amounts stay.
+      </p>
+      <Field
+        label="Type the username to confirm"
+        autocomplete="off"
+        autocapitalize="none"
+        dir="auto"
+        value={typed}
+        onInput={(event) => setTyped(event.currentTarget.value)}
+      />
+    </ActionDialog>
+  )
+}

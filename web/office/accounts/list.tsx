@@ -1,0 +1,114 @@
+/** The lists of sellers and buyers. */
+import { Ban, UserRoundCheck, Users } from 'lucide-preact'
+import type { ManagedAccountBody } from '../../../office/api/bodies.ts'
+import { Badge, Empty } from '../../kit/components.tsx'
+import { capitalized, timeText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { countOf } from '../overview/waiting.tsx'
+import { Entry, List, Tabbed, Words } from '../parts/layout.tsx'
+import { nameOf, Party } from '../parts/links.tsx'
+import { Approve } from './actions.tsx'
+
+const lists = [
+  {
+    name: 'sellers',
+    text: 'Sellers',
+    query: { role: 'seller' },
+    icon: Users,
+    title: 'There are no sellers yet',
+    hint: 'Whoever creates an account at the desk shows up here.',
+  },
+  {
+    name: 'buyers',
+    text: 'Buyers',
+    query: { role: 'buyer' },
+    icon: Users,
+    title: 'There are no buyers yet',
+    hint: 'Whoever creates an account in the shop shows up here.',
+  },
+  {
+    name: 'waiting',
+    text: 'To approve',
+    query: { role: 'seller', which: 'unapproved' },
+    icon: UserRoundCheck,
+    title: 'No seller waits',
+    hint: 'If the settings ask for approval, new sellers wait here until you decide.',
+  },
+  {
+    name: 'suspended-sellers',
+    text: 'Suspended sellers',
+    query: { role: 'seller', which: 'suspended' },
+    icon: Ban,
+    title: 'No seller is suspended',
+    hint: 'A seller whom you suspend shows up here, with the reason.',
+  },
+  {
+    name: 'suspended-buyers',
+    text: 'Suspended buyers',
+    query: { role: 'buyer', which: 'suspended' },
+    icon: Ban,
+    title: 'No buyer is suspended',
+    hint: 'A buyer whom you suspend shows up here, with the reason.',
+  },
+] as const
+
+export function AccountsPage() {
+  const tabs = lists.map(({ name, text, query, icon, title, hint }) => ({
+    name,
+    text,
+    count: name === 'waiting' ? countOf('unapprovedSellers') : 0,
+    content: (
+      <List
+        load={() => office.listAccounts(query)}
+        row={accountRow}
+        empty={
+          <Empty {...{ icon, title }}>
+            <p>{hint}</p>
+          </Empty>
+        }
+      />
+    ),
+  }))
+  return <Tabbed title="Accounts" tabs={tabs} />
+}
+
+export function accountRow(account: ManagedAccountBody) {
+  const { role, id, name, email, createdAt, standing, reason } = account
+  return (
+    <Entry
+      key={`${role} ${id}`}
+      title={<Party account={account} />}
+      about={
+        <>
+          {capitalized(role)} {id}
+          {name !== nameOf(account) && (
+            <>
+              {' '}
+              · <bdi>{name}</bdi>
+            </>
+          )}
+          {email && ` · ${email}`} · since {timeText(createdAt)}
+        </>
+      }
+      end={
+        <>
+          <StandingBadge account={account} />
+          <Approve account={account} />
+        </>
+      }
+    >
+      {standing === 'suspended' && <Words text={reason} />}
+    </Entry>
+  )
+}
+
+/** Nothing for an account that can trade. */
+function StandingBadge({
+  account: { standing, deletion },
+}: {
+  readonly account: ManagedAccountBody
+}) {
+  if (deletion !== null) return <Badge>{deletion === 'done' ? 'Deleted' : 'Being deleted'}</Badge>
+  if (standing === 'suspended') return <Badge tone="bad">Suspended</Badge>
+  return standing === 'unapproved' ? <Badge tone="warning">Waits for approval</Badge> : null
+}

@@ -1,0 +1,126 @@
+/** The page of a seller or a buyer: who it is, what it has traded, and what was done to it. */
+import type { AccountRole } from '../../../common/office/standing.ts'
+import type { AccountDetailBody, ManagedAccountBody } from '../../../office/api/bodies.ts'
+import { Notice } from '../../kit/components.tsx'
+import { Heading } from '../../kit/frame.tsx'
+import { capitalized, isolated, timeText } from '../../kit/words.ts'
+import { itemRow } from '../items/list.tsx'
+import { office } from '../office.ts'
+import { Card, Detail, Facts, ListCard, Missing, Words } from '../parts/layout.tsx'
+import { nameOf } from '../parts/links.tsx'
+import { actionRow } from '../record.tsx'
+import { orderRow, purchaseRow } from '../sales/lists.tsx'
+import { useRefresh, useView } from '../views.ts'
+import { Approve, ChangeTier, Delete, Reinstate, Suspend } from './actions.tsx'
+
+const refreshEveryMs = 3_000
+
+const pageOf = (role: AccountRole) =>
+  function AccountPage({ id }: { readonly id: string }) {
+    const view = useView(id, () => office.getAccount({ role, id: Number(id) }))
+    const account = view.value?.account
+    const isChanging = account?.isUntold || (account?.deletion ?? 'done') !== 'done'
+    useRefresh(view, isChanging ? refreshEveryMs : undefined)
+    return (
+      <Detail title={capitalized(role)} from={view}>
+        {(detail) => <Account {...detail} />}
+      </Detail>
+    )
+  }
+
+export const SellerPage = pageOf('seller')
+export const BuyerPage = pageOf('buyer')
+
+function Account({ account, purchases, items, orders, actions, missing }: AccountDetailBody) {
+  const { role, id, name, email, pendingEmail, tier, createdAt } = account
+  return (
+    <>
+      <Heading title={isolated(nameOf(account))}>
+        <div class="row">
+          <Approve account={account} />
+          <Reinstate account={account} />
+          <Suspend account={account} />
+          <ChangeTier account={account} />
+          <Delete account={account} />
+        </div>
+      </Heading>
+      <Standing account={account} />
+      <Missing sentences={missing} />
+      <div class="with-side side-first">
+        <div class="stack wide">
+          <Card title={`${capitalized(role)} ${id}`}>
+            <Facts
+              of={{
+                Name: <bdi>{name}</bdi>,
+                'E-mail': email ?? 'None is confirmed',
+                Unconfirmed: pendingEmail,
+                Tier: tier && capitalized(tier),
+                Since: timeText(createdAt),
+              }}
+            />
+          </Card>
+          <ListCard
+            title="What was done"
+            first={actions}
+            row={actionRow}
+            empty="What operators do about this account shows up here."
+          />
+        </div>
+        <div class="stack wide">
+          {role === 'buyer' ? (
+            <ListCard
+              title="Purchases"
+              first={purchases}
+              row={purchaseRow}
+              empty="This buyer’s purchases would show up here."
+            />
+          ) : (
+            <ListCard
+              title="Items"
+              first={items}
+              row={itemRow}
+              empty="This seller’s items would show up here, also hidden ones."
+            />
+          )}
+          <ListCard
+            title="Orders"
+            first={orders}
+            row={orderRow}
+            empty={`This ${role}’s orders would show up here.`}
+          />
+        </div>
+      </div>
+    </>
+  )
+}
+
+const deletionTexts = {
+  waiting: 'This account is being deleted. It is erased when its open orders have ended.',
+  erasing: 'This account is being erased. Nobody can log in to it any more.',
+  done: 'This account is deleted. Only its amounts are left.',
+}
+
+function Standing({ account }: { readonly account: ManagedAccountBody }) {
+  const { standing, reason, deletion, isUntold } = account
+  if (deletion !== null) return <Notice tone="plain">{deletionTexts[deletion]}</Notice>
+  return (
+    <>
+      {standing === 'suspended' && (
+        <Notice tone="warning">
+          This account is suspended: <Words text={reason} />
+        </Notice>
+      )}
+      {standing === 'unapproved' && (
+        <Notice tone="warning">
+          This seller waits for your approval, and can offer nothing yet.
+        </Notice>
+      )}
+      {isUntold && (
+        <Notice tone="warning">
+          The seller’s items do not follow this yet, because their products group has not answered.
+          The office keeps trying.
+        </Notice>
+      )}
+    </>
+  )
+}

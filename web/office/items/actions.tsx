@@ -1,0 +1,102 @@
+/** Hiding an item, undoing that, and dismissing its reports. */
+import { Eye, EyeOff, FlagOff } from 'lucide-preact'
+import type { ManagedItemBody } from '../../../office/api/bodies.ts'
+import { abridged, counted, isolated } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { ActionDialog, Opener } from '../parts/action.tsx'
+
+type Props = { readonly item: ManagedItemBody; readonly variants: readonly ManagedItemBody[] }
+
+const shortened = (name: string): string => isolated(abridged(name))
+
+function WholeListing({ variants }: Pick<Props, 'variants'>) {
+  if (variants.length < 2) return null
+  return (
+    <label class="tick">
+      <input type="checkbox" name="wholeListing" /> The whole listing, with all {variants.length}{' '}
+      variants
+    </label>
+  )
+}
+
+const subjectOf = (item: ManagedItemBody, changed: readonly unknown[]): string =>
+  changed.length > 1 ? `${changed.length} variants are` : `${shortened(item.name)} is`
+
+export function Hide({ item, variants }: Props) {
+  const owner = item.seller
+    ? 'The seller sees it at the desk, and in a mail.'
+    : 'Only operators see it: this item has no seller here.'
+  return (
+    <Opener text="Hide" icon={EyeOff} look="danger" isOffered={item.hidden?.by !== 'item'}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title={`Hide ${shortened(item.name)}?`}
+          verb="Hide"
+          look="danger"
+          reasonHint={`${owner} Buyers do not.`}
+          work={async (text, options) => {
+            const asked = { reason: text('reason'), wholeListing: text('wholeListing') !== '' }
+            const { items } = await office.hideItem(item.id, asked, options)
+            return `${subjectOf(item, items)} hidden.`
+          }}
+        >
+          <p>
+            Nobody can find or buy it then, not even from a cart. Its reports are closed, and open
+            orders go on. You can undo this.
+          </p>
+          <WholeListing variants={variants} />
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+export function Unhide({ item, variants }: Props) {
+  return (
+    <Opener text="Unhide" icon={Eye} look="primary" isOffered={item.hidden?.by === 'item'}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title={`Unhide ${shortened(item.name)}?`}
+          verb="Unhide"
+          takesNote
+          work={async (text, options) => {
+            const asked = { note: text('note'), wholeListing: text('wholeListing') !== '' }
+            const { items } = await office.unhideItem(item.id, asked, options)
+            const isStillHidden = items.some(({ hidden }) => hidden !== undefined)
+            return `${subjectOf(item, items)} ${isStillHidden ? 'now hidden only with the seller' : 'back in the shop'}.`
+          }}
+        >
+          <p>It comes back as it was.</p>
+          <WholeListing variants={variants} />
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+export function Dismiss({ id, name }: { readonly id: string; readonly name: string }) {
+  return (
+    <Opener text="Dismiss" label={`Dismiss the reports about ${shortened(name)}`} icon={FlagOff}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title={`Dismiss the reports about ${shortened(name)}?`}
+          verb="Dismiss them"
+          takesNote
+          work={async (text, options) => {
+            const { reportsClosed } = await office.dismissReports(
+              id,
+              { note: text('note') },
+              options,
+            )
+            return `${counted(reportsClosed, 'report')} dismissed.`
+          }}
+        >
+          <p>All reports about this item are closed, and it stays as it is. Nobody is told.</p>
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}

@@ -1,0 +1,106 @@
+/** The lists of items: the newest, the reported and the hidden ones. */
+import { EyeOff, Flag, Package } from 'lucide-preact'
+import type { ManagedItemBody, ReportBody } from '../../../office/api/bodies.ts'
+import { Badge, Empty } from '../../kit/components.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { Picture } from '../../kit/picture.tsx'
+import { counted, timeText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { countOf } from '../overview/waiting.tsx'
+import { Entry, List, Tabbed, Words } from '../parts/layout.tsx'
+import { ItemLink, Party, Seller } from '../parts/links.tsx'
+import { Dismiss } from './actions.tsx'
+
+export function ItemsPage() {
+  const newest = (
+    <List
+      load={() => office.listItems()}
+      row={itemRow}
+      empty={
+        <Empty icon={Package} title="There are no items yet">
+          <p>What sellers put up shows up here, the newest first.</p>
+        </Empty>
+      }
+    />
+  )
+  const reported = (
+    <List
+      load={() => office.listReports()}
+      row={reportRow}
+      empty={
+        <Empty icon={Flag} title="No item is reported">
+          <p>
+            When a buyer reports an item, it waits here until you hide it or dismiss the report.
+          </p>
+        </Empty>
+      }
+    />
+  )
+  const hidden = (
+    <List
+      load={() => office.listItems({ which: 'hidden' })}
+      row={itemRow}
+      empty={
+        <Empty icon={EyeOff} title="No item is hidden">
+          <p>An item that you hide shows up here, with the reason.</p>
+        </Empty>
+      }
+    />
+  )
+  const tabs = [
+    { name: 'newest', text: 'Newest', content: newest },
+    { name: 'reported', text: 'Reported', count: countOf('reports'), content: reported },
+    { name: 'hidden', text: 'Hidden', content: hidden },
+  ]
+  return <Tabbed title="Items" tabs={tabs} />
+}
+
+export function itemRow(item: ManagedItemBody) {
+  const { id, name, price, quantity, hidden } = item
+  return (
+    <Entry
+      key={id}
+      picture={<Picture item={item} />}
+      title={<ItemLink id={id} name={name} />}
+      about={
+        <>
+          Item {id} · {counted(quantity, 'unit')} · sold by <Seller of={item} />
+        </>
+      }
+      end={
+        <>
+          {hidden && (
+            <Badge tone="bad">{hidden.by === 'item' ? 'Hidden' : 'Hidden with its seller'}</Badge>
+          )}
+          <strong class="figure">{moneyText(price)}</strong>
+        </>
+      }
+    >
+      <Words text={hidden?.reason} />
+    </Entry>
+  )
+}
+
+function reportRow({ itemId, item, buyer, reason, reportedAt }: ReportBody) {
+  return (
+    <Entry
+      key={`${itemId} ${buyer?.id} ${reportedAt}`}
+      picture={<Picture item={item ?? undefined} />}
+      title={item ? <ItemLink id={itemId} name={item.name} /> : `Item ${itemId} cannot be found`}
+      about={
+        <>
+          Reported by <Party account={buyer} /> · {timeText(reportedAt)}
+          {item && (
+            <>
+              {' '}
+              · sold by <Seller of={item} />
+            </>
+          )}
+        </>
+      }
+      end={<Dismiss id={itemId} name={item?.name ?? `item ${itemId}`} />}
+    >
+      <Words text={reason} />
+    </Entry>
+  )
+}

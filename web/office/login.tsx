@@ -1,0 +1,92 @@
+/** Logging in and out. */
+import { LogOut } from 'lucide-preact'
+import { type ComponentChildren, Fragment } from 'preact'
+import { Button, Dialog, Field, Form, Notice } from '../kit/components.tsx'
+import { Heading } from '../kit/frame.tsx'
+import { useAction } from '../kit/loading.tsx'
+import { fieldProblem, formProblem } from '../kit/words.ts'
+import { site } from './office.ts'
+import { hasEnded, logIn, logOut, operator } from './session.ts'
+
+/** Without a session, the login stands in the place of every page. */
+export function NeedsOperator({ children }: { readonly children: ComponentChildren }) {
+  if (operator.value !== undefined) return <Fragment key={operator.value}>{children}</Fragment>
+  return (
+    <div class="card stack narrow">
+      <Heading title="Office" />
+      {site.hasOperators ? (
+        <p class="muted">Log in to run the marketplace. Operators have accounts of their own.</p>
+      ) : (
+        <>
+          <p>
+            There is no operator yet. Make the first one in a terminal, where the marketplace runs.
+            Then log in here.
+          </p>
+          <code class="command">./agora operators add USERNAME</code>
+        </>
+      )}
+      <LoginForm />
+    </div>
+  )
+}
+
+/** For the header. It also holds the dialog that asks for a new login. */
+export function OperatorMenu() {
+  const { isBusy, run } = useAction()
+  const username = operator.value
+  if (username === undefined) return null
+  return (
+    <div class="account">
+      <bdi class="holder">{username}</bdi>
+      <Button
+        look="quiet"
+        icon={LogOut}
+        label="Log out"
+        isBusy={isBusy}
+        onClick={() => run(logOut)}
+      />
+      {hasEnded.value && (
+        <Dialog title="Log in to go on" onClose={logOut}>
+          <Notice tone="plain">
+            Your session has ended. Log in again to go on where you were.
+          </Notice>
+          <LoginForm username={username} />
+        </Dialog>
+      )}
+    </div>
+  )
+}
+
+function LoginForm({ username = '' }: { readonly username?: string }) {
+  const { isBusy, error, run } = useAction()
+  const problem = formProblem(error)
+  const submit = (text: (name: string) => string) =>
+    run(() => logIn({ username: text('username').trim(), password: text('password') }))
+  return (
+    <Form onSubmit={submit}>
+      <Field
+        label="Username"
+        name="username"
+        autocomplete="username"
+        autocapitalize="none"
+        dir="auto"
+        required
+        defaultValue={username}
+        problem={fieldProblem(error, 'username')}
+      />
+      <Field
+        label="Password"
+        name="password"
+        type="password"
+        autocomplete="current-password"
+        autofocus={username !== ''}
+        required
+        problem={fieldProblem(error, 'password')}
+      />
+      {problem && <Notice tone="bad">{problem}</Notice>}
+      <Button type="submit" look="primary" isBusy={isBusy}>
+        Log in
+      </Button>
+    </Form>
+  )
+}

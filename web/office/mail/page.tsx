@@ -1,0 +1,138 @@
+/** The mails that no mail server has taken, and those that have yet to be sent. */
+import { Inbox, MailCheck } from 'lucide-preact'
+import type { DueMailBody, KeptMailBody } from '../../../office/api/marketplace-bodies.ts'
+import { Badge, Empty, Notice } from '../../kit/components.tsx'
+import { Loaded } from '../../kit/loading.tsx'
+import { capitalized, counted, timeText } from '../../kit/words.ts'
+import { office, site } from '../office.ts'
+import { countOf } from '../overview/waiting.tsx'
+import { Entry, List, Missing, Tabbed } from '../parts/layout.tsx'
+import { Party } from '../parts/links.tsx'
+import { useRefresh, useView } from '../views.ts'
+import { piecesOf } from './own-links.ts'
+
+const refreshEveryMs = 5_000
+
+const ownSites = [site.shopUrl, site.deskUrl].filter((url) => url !== null)
+
+export function MailPage() {
+  const outbox = (
+    <List
+      load={() => office.listOutbox()}
+      row={keptRow}
+      empty={
+        <Empty icon={Inbox} title="The outbox is empty">
+          <p>
+            Without <code>SMTP_URL</code>, every mail shows up here instead of being sent. With it,
+            only those that were given up do.
+          </p>
+        </Empty>
+      }
+    />
+  )
+  const tabs = [
+    { name: 'outbox', text: 'Outbox', content: outbox },
+    { name: 'due', text: 'Due or stuck', count: countOf('mailsStuck'), content: <Due /> },
+  ]
+  return <Tabbed title="Mail" tabs={tabs} />
+}
+
+function keptRow({ messageId, keptAt, account, isGivenUp, mail }: KeptMailBody) {
+  if (mail === null) {
+    const title = 'This mail was sealed with another CLUSTER_SECRET'
+    return <Entry key={messageId} title={title} about={timeText(keptAt)} />
+  }
+  return (
+    <li key={messageId}>
+      <details class="mail">
+        <summary>
+          <bdi>{mail.subject}</bdi> {isGivenUp && <Badge tone="bad">Given up</Badge>}
+          <small class="muted">
+            To {mail.to} · {timeText(keptAt)}
+          </small>
+        </summary>
+        <div class="stack">
+          {mail.problem && (
+            <Notice tone="warning">
+              It was given up: <bdi>{mail.problem}</bdi>
+            </Notice>
+          )}
+          <MailText text={mail.text} />
+          <small class="muted">
+            For <Party account={account} /> · Message-ID {messageId}
+          </small>
+        </div>
+      </details>
+    </li>
+  )
+}
+
+/** The plain part. The HTML of a mail never gets into this page. */
+function MailText({ text }: { readonly text: string }) {
+  return (
+    <p class="written letter">
+      {piecesOf(text.trim(), ownSites).map(({ text, isLink }, place) =>
+        isLink ? (
+          <a key={place} href={text} target="_blank" rel="noreferrer">
+            {text}
+          </a>
+        ) : (
+          text
+        ),
+      )}
+    </p>
+  )
+}
+
+function Due() {
+  const view = useView('', office.listDueMails)
+  useRefresh(view, refreshEveryMs)
+  return (
+    <Loaded from={view}>
+      {({ items, count, missing }) => (
+        <>
+          <Missing sentences={missing} />
+          {count > items.length && (
+            <p class="muted">
+              These are the first {items.length} of {counted(count, 'mail')}.
+            </p>
+          )}
+          {items.length === 0 ? (
+            <Empty icon={MailCheck} title="No mail waits">
+              <p>A mail shows up here until it is sent. If that fails, you see why.</p>
+            </Empty>
+          ) : (
+            <ul class="card lines">{items.map(dueRow)}</ul>
+          )}
+        </>
+      )}
+    </Loaded>
+  )
+}
+
+const kindTexts: Readonly<Record<string, string>> = {
+  confirm: 'Link to confirm an address',
+  reset: 'Link to reset a password',
+  standing: 'Decision about the account',
+  hidden: 'Hidden item',
+  order: 'New order',
+}
+
+function dueRow(mail: DueMailBody, place: number) {
+  const { kind, account, causedAt, dueAt, attempts, problem, isStuck } = mail
+  const retry = ` · ${counted(attempts, 'failed attempt')}, the next on ${timeText(dueAt)}`
+  return (
+    <Entry
+      key={place}
+      title={
+        <>
+          {kindTexts[kind] ?? capitalized(kind)}, for <Party account={account} />
+        </>
+      }
+      about={`Due since ${timeText(causedAt)}${attempts > 0 ? retry : ''}`}
+      end={isStuck && <Badge tone="warning">Stuck</Badge>}
+    >
+      {problem && <bdi>{problem}</bdi>}
+    </Entry>
+  )
+}

@@ -1,0 +1,143 @@
+/** The dialog that each action of an operator goes through, and the button that opens it. */
+import type { LucideIcon } from 'lucide-preact'
+import type { ComponentChildren } from 'preact'
+import { useRef, useState } from 'preact/hooks'
+import { REASON_LENGTH_MAX } from '../../../common/office/standing.ts'
+import type { WriteOptions } from '../../../roles/api/account-client.ts'
+import { ApiProblem } from '../../../roles/api/api-problem.ts'
+import { newKey } from '../../kit/client-runtime.ts'
+import { Button, Dialog, Form, Notice, TextArea } from '../../kit/components.tsx'
+import { toast } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import { fieldProblem, isUndecided, problemText } from '../../kit/words.ts'
+import { act } from '../views.ts'
+
+/** `text` gets a field of the form by its name. Resolves with a sentence about the outcome. */
+type Work = (text: (name: string) => string, options: WriteOptions) => Promise<string>
+
+export type Closing = { readonly onClose: () => void }
+
+type Look = 'primary' | 'danger'
+
+/** After no answer, the next attempt has the same idempotency key, so it cannot act twice. */
+export function useWork(work: Work, onDone?: () => void) {
+  const idempotencyKey = useRef(newKey())
+  const { isBusy, error, run } = useAction((error) => {
+    if (!isUndecided(error)) idempotencyKey.current = newKey()
+  })
+  const submit = (text: (name: string) => string = () => '') =>
+    run(async () => {
+      toast(await act(() => work(text, { idempotencyKey: idempotencyKey.current })))
+      idempotencyKey.current = newKey()
+      onDone?.()
+    })
+  return { isBusy, error, submit }
+}
+
+/** Nothing if one of the `fields` shows it. */
+export function Problem(props: { readonly error: unknown; readonly fields?: readonly string[] }) {
+  const { error, fields = [] } = props
+  if (error === undefined || fields.some((field) => fieldProblem(error, field))) return null
+  const awaitsAnswer = isUndecided(error) && error instanceof ApiProblem
+  // The office's own words: they tell an upgrade under way from a group that is down.
+  return (
+    <Notice tone="bad">
+      {problemText(error)} {awaitsAnswer && <small>({error.detail})</small>}
+    </Notice>
+  )
+}
+
+/** `isFixed`: the request is under way or has had no answer, so it must stay as it is. */
+type FormState = { readonly error: unknown; readonly isFixed: boolean }
+
+type DialogProps = Closing & {
+  readonly title: string
+  /** On the button that does it. */
+  readonly verb: string
+  readonly look?: Look
+  readonly isOff?: boolean
+  /** Asks for the field `reason`. This says who will see it. */
+  readonly reasonHint?: string
+  /** Asks for the field `note`. */
+  readonly takesNote?: boolean
+  /** The names of the fields among the children that show their own problems. */
+  readonly fields?: readonly string[]
+  readonly work: Work
+  readonly children: ComponentChildren | ((state: FormState) => ComponentChildren)
+}
+
+export function ActionDialog(props: DialogProps) {
+  const { title, verb, look = 'primary', isOff = false, reasonHint, takesNote } = props
+  const { fields = [], work, onClose, children } = props
+  const { isBusy, error, submit } = useWork(work, onClose)
+  const isFixed = isBusy || isUndecided(error)
+  const words = { maxLength: REASON_LENGTH_MAX, dir: 'auto', readOnly: isFixed } as const
+  return (
+    <Dialog title={title} onClose={onClose}>
+      <Form onSubmit={(text) => isOff || submit(text)}>
+        {typeof children === 'function' ? children({ error, isFixed }) : children}
+        {reasonHint && (
+          <TextArea
+            {...words}
+            label="Reason"
+            name="reason"
+            rows={3}
+            required
+            autofocus
+            hint={reasonHint}
+            problem={fieldProblem(error, 'reason')}
+          />
+        )}
+        {takesNote && (
+          <TextArea
+            {...words}
+            label="Note"
+            name="note"
+            rows={2}
+            hint="Optional. Only operators see it, in the record."
+            problem={fieldProblem(error, 'note')}
+          />
+        )}
+        <Problem error={error} fields={['reason', 'note', ...fields]} />
+        <div class="row">
+          <Button type="submit" look={look} isBusy={isBusy} isOff={isOff}>
+            {verb}
+          </Button>
+          <Button onClick={onClose}>Cancel</Button>
+        </div>
+      </Form>
+    </Dialog>
+  )
+}
+
+type OpenerProps = {
+  readonly text: string
+  /** In a list, where `text` does not tell the buttons apart. */
+  readonly label?: string
+  readonly icon: LucideIcon
+  readonly look?: Look | 'plain' | 'quiet'
+  /** False: no button. A dialog that is open stays, because it may have something to say. */
+  readonly isOffered?: boolean
+  readonly children: (closing: Closing) => ComponentChildren
+}
+
+export function Opener({
+  text,
+  label,
+  icon,
+  look = 'plain',
+  isOffered = true,
+  children,
+}: OpenerProps) {
+  const [isOpen, setOpen] = useState(false)
+  return (
+    <>
+      {isOffered && (
+        <Button {...{ icon, look }} aria-label={label} onClick={() => setOpen(true)}>
+          {text}
+        </Button>
+      )}
+      {isOpen && children({ onClose: () => setOpen(false) })}
+    </>
+  )
+}

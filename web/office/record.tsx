@@ -1,0 +1,86 @@
+/** The record of what operators have done. */
+import { ScrollText } from 'lucide-preact'
+import type { ActionBody } from '../../office/api/bodies.ts'
+import { Badge, Empty } from '../kit/components.tsx'
+import { Heading } from '../kit/frame.tsx'
+import { capitalized, timeText } from '../kit/words.ts'
+import { office } from './office.ts'
+import { Entry, List, Words } from './parts/layout.tsx'
+import { Party } from './parts/links.tsx'
+
+export function RecordPage() {
+  return (
+    <>
+      <Heading title="Record" />
+      <List
+        load={() => office.listActions({ limit: 50 })}
+        row={actionRow}
+        empty={
+          <Empty icon={ScrollText} title="Nobody has done anything yet">
+            <p>Each action of an operator shows up here, also those on the command line.</p>
+          </Empty>
+        }
+      />
+    </>
+  )
+}
+
+const kindsWithPage = ['item', 'purchase', 'order', 'seller', 'buyer']
+
+/** `hide item` and `item 3-1042` read as `Hide item: 3-1042`, with a link to its page. */
+function Subject({ action, subject }: Pick<ActionBody, 'action' | 'subject'>) {
+  const [, kind = '', id = ''] = /^(\w+) (.+)$/.exec(subject) ?? []
+  const text = kind !== '' && action.endsWith(` ${kind}`) ? id : subject
+  if (!kindsWithPage.includes(kind)) return <bdi>{text}</bdi>
+  return <a href={`/${kind}s/${encodeURIComponent(id)}`}>{text}</a>
+}
+
+export function actionRow({
+  serial,
+  at,
+  operator,
+  action,
+  subject,
+  note,
+  account,
+  isDone,
+}: ActionBody) {
+  const isAboutAccount = account !== null && subject === `${account.role} ${account.id}`
+  return (
+    <Entry
+      key={serial}
+      title={
+        <>
+          {capitalized(action)}
+          {subject !== 'settings' && (
+            <>
+              :{' '}
+              {isAboutAccount ? <Party account={account} /> : <Subject {...{ action, subject }} />}
+            </>
+          )}
+        </>
+      }
+      about={
+        <>
+          {timeText(at)} ·{' '}
+          {operator === null ? (
+            'on the command line'
+          ) : (
+            <>
+              by <bdi>{operator}</bdi>
+            </>
+          )}
+          {account && !isAboutAccount && (
+            <>
+              {' '}
+              · concerns <Party account={account} />
+            </>
+          )}
+        </>
+      }
+      end={!isDone && <Badge tone="warning">Begun, outcome unknown</Badge>}
+    >
+      <Words text={note} />
+    </Entry>
+  )
+}

@@ -1,0 +1,141 @@
+/** The lists of purchases and orders. */
+import { ReceiptText, ShieldCheck, Truck } from 'lucide-preact'
+import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
+import { Badge, Empty } from '../../kit/components.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { OrderBadges } from '../../kit/orders.tsx'
+import { abridged, isolated, timeText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { countOf } from '../overview/waiting.tsx'
+import { Entry, List, Tabbed } from '../parts/layout.tsx'
+import { Party, PurchaseLink, Seller } from '../parts/links.tsx'
+import { limitText, stateOf } from './words.ts'
+
+const purchaseLists = [
+  {
+    name: 'purchases',
+    text: 'Purchases',
+    which: 'all',
+    icon: ReceiptText,
+    title: 'Nobody has bought anything yet',
+    hint: 'Each checkout shows up here, also those that have failed.',
+  },
+  {
+    name: 'reviews',
+    text: 'To review',
+    which: 'review',
+    icon: ShieldCheck,
+    title: 'No purchase waits for a review',
+    hint: 'When a screening rule asks for a review, the purchase waits here until you decide.',
+  },
+  {
+    name: 'screened',
+    text: 'Screened',
+    which: 'screened',
+    icon: ShieldCheck,
+    title: 'No screening rule has fired yet',
+    hint: 'Each purchase for which a rule has fired shows up here, with its outcome.',
+  },
+] as const
+
+export function SalesPage() {
+  const purchases = purchaseLists.map(({ name, text, which, icon, title, hint }) => ({
+    name,
+    text,
+    count: which === 'review' ? countOf('reviews') : 0,
+    content: (
+      <List
+        load={() => office.listPurchases({ which })}
+        row={purchaseRow}
+        empty={
+          <Empty {...{ icon, title }}>
+            <p>{hint}</p>
+          </Empty>
+        }
+      />
+    ),
+  }))
+  const orders = (
+    <List
+      load={() => office.listOrders()}
+      row={orderRow}
+      empty={
+        <Empty icon={Truck} title="There are no orders yet">
+          <p>A purchase makes one order for each of its sellers. The latest show up here.</p>
+        </Empty>
+      }
+    />
+  )
+  return (
+    <Tabbed
+      title="Sales"
+      tabs={[{ name: 'orders', text: 'Orders', content: orders }, ...purchases]}
+    />
+  )
+}
+
+/** `2 × Shirt and 3 more`. */
+function goodsText(lines: ManagedPurchaseBody['lines'] | ManagedOrderBody['lines']): string {
+  const [first, ...others] = lines
+  if (first === undefined) return 'Nothing'
+  const text = `${first.quantity} × ${isolated(abridged(first.name ?? `item ${first.itemId}`))}`
+  return others.length === 0 ? text : `${text} and ${others.length} more`
+}
+
+export function PurchaseBadge({ purchase }: { readonly purchase: ManagedPurchaseBody }) {
+  const { text, tone } = stateOf(purchase)
+  return <Badge tone={tone}>{text}</Badge>
+}
+
+export function purchaseRow(purchase: ManagedPurchaseBody) {
+  const { id, lines, buyer, total, screening, createdAt } = purchase
+  return (
+    <Entry
+      key={id}
+      title={<PurchaseLink id={id}>{goodsText(lines)}</PurchaseLink>}
+      about={
+        <>
+          {timeText(createdAt)} · bought by <Party account={buyer} />
+        </>
+      }
+      end={
+        <>
+          <PurchaseBadge purchase={purchase} />
+          <strong class="figure">{moneyText(total)}</strong>
+        </>
+      }
+    >
+      {screening && (
+        <small>
+          Rule: <bdi>{screening.rule}</bdi>. {screening.limit && limitText(screening.limit)}
+        </small>
+      )}
+    </Entry>
+  )
+}
+
+export function orderRow(order: ManagedOrderBody) {
+  const { id, lines, buyer, boughtAt, total, placedAt } = order
+  return (
+    <Entry
+      key={id}
+      title={
+        <a href={`/orders/${id}`}>
+          Order {id}: {goodsText(lines)}
+        </a>
+      }
+      about={
+        <>
+          {timeText(placedAt)} · from <Seller of={order} /> to{' '}
+          <Party account={buyer} partner={boughtAt} />
+        </>
+      }
+      end={
+        <>
+          <OrderBadges order={order} />
+          <strong class="figure">{moneyText(total)}</strong>
+        </>
+      }
+    />
+  )
+}

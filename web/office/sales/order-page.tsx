@@ -1,0 +1,165 @@
+/** The page of an order: its goods, where they go, and what has happened to them. */
+import type { ManagedOrderBody } from '../../../office/api/bodies.ts'
+import { shipmentText } from '../../../roles/api/order-progress.ts'
+import { Badge } from '../../kit/components.tsx'
+import { Heading } from '../../kit/frame.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { Address, OrderBadges, unitsText } from '../../kit/orders.tsx'
+import { capitalized, isolated, timeText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { Card, Detail, Entry, Facts, Words } from '../parts/layout.tsx'
+import { ItemLink, Party, PurchaseLink, Seller } from '../parts/links.tsx'
+import { useView } from '../views.ts'
+
+type Props = { readonly order: ManagedOrderBody }
+
+export function OrderPage({ id }: { readonly id: string }) {
+  return (
+    <Detail title="Order" from={useView(id, () => office.getOrder(Number(id)))}>
+      {(order) => <Order order={order} />}
+    </Detail>
+  )
+}
+
+function Order({ order }: Props) {
+  const { id, purchaseId, buyer, boughtAt, postage, total, refunded } = order
+  return (
+    <>
+      <Heading title={`Order ${id}`}>
+        <div class="row">
+          <OrderBadges order={order} />
+        </div>
+      </Heading>
+      <div class="with-side">
+        <div class="stack wide">
+          <Lines order={order} />
+          <History order={order} />
+        </div>
+        <div class="stack wide">
+          <Card title="Payment">
+            <Facts
+              of={{
+                Seller: <Seller of={order} />,
+                Buyer: <Party account={buyer} partner={boughtAt} />,
+                Postage: moneyText(postage),
+                Total: moneyText(total),
+                Refunded: refunded.amount > 0 && moneyText(refunded),
+              }}
+            />
+            {boughtAt === undefined ? (
+              <PurchaseLink id={purchaseId}>Its purchase, and refunds</PurchaseLink>
+            ) : (
+              <small class="muted">
+                The buyer has paid at {boughtAt}, in {purchaseId}.
+              </small>
+            )}
+          </Card>
+          <Card title="Delivery">
+            <Destination order={order} />
+          </Card>
+        </div>
+      </div>
+    </>
+  )
+}
+
+const places = ['open', 'shipped', 'cancelled', 'returned'] as const
+
+function Lines({ order }: Props) {
+  return (
+    <Card title="Goods">
+      <ul class="lines">
+        {order.lines.map((line) => (
+          <Entry
+            key={line.itemId}
+            title={<ItemLink id={line.itemId} name={line.name} />}
+            about={`${line.quantity} × ${moneyText(line.price)}`}
+            end={places.map(
+              (place) =>
+                line[place] > 0 && (
+                  <Badge key={place}>
+                    {line[place]} {place}
+                  </Badge>
+                ),
+            )}
+          />
+        ))}
+      </ul>
+    </Card>
+  )
+}
+
+function Destination({ order: { address, contact, pickup, delivery } }: Props) {
+  if (address !== null) {
+    return (
+      <>
+        <Address address={address} />
+        {contact && <Facts of={{ Contact: <bdi>{contact}</bdi> }} />}
+      </>
+    )
+  }
+  if (pickup !== null) {
+    return (
+      <p>
+        Pickup at <bdi>{pickup.name}</bdi>, <bdi>{pickup.where}</bdi>
+      </p>
+    )
+  }
+  return (
+    <p class="muted">
+      {delivery === 'shipping' ? 'The address has been erased.' : 'The buyer has given no address.'}
+    </p>
+  )
+}
+
+function History({ order }: Props) {
+  const { placedAt, parts, shipments, cancellation, returns } = order
+  return (
+    <Card title="What has happened">
+      <ul class="lines">
+        <Entry title="Ordered" about={timeText(placedAt)} />
+        {parts.map(({ id, state, storeName, lines }) => (
+          <Entry
+            key={`part ${id}`}
+            title={
+              storeName === null || state === 'waiting'
+                ? 'Waits for a store'
+                : `${state === 'offered' ? 'Offered to' : 'Accepted by'} ${isolated(storeName)}`
+            }
+          >
+            {unitsText(order, lines)}
+          </Entry>
+        ))}
+        {shipments.map((shipment, place) => (
+          <Entry
+            key={`shipment ${place}`}
+            title={capitalized(shipmentText(order, shipment, isolated))}
+            about={
+              timeText(shipment.shippedAt) +
+              (shipment.trackingNumber ? ` · ${isolated(shipment.trackingNumber)}` : '')
+            }
+          >
+            {unitsText(order, shipment.lines)}
+          </Entry>
+        ))}
+        {cancellation && (
+          <Entry title={`Cancellation by the ${cancellation.by}: ${cancellation.state}`}>
+            <Words text={cancellation.reason} />
+          </Entry>
+        )}
+        {returns.map(({ number, state, lines, reason, answer, requestedAt }) => (
+          <Entry key={`return ${number}`} title={`Return ${state}`} about={timeText(requestedAt)}>
+            <span>
+              {unitsText(order, lines)}: <Words text={reason} />
+            </span>
+            {answer && (
+              <span>
+                The seller’s answer: <Words text={answer} />
+              </span>
+            )}
+          </Entry>
+        ))}
+      </ul>
+    </Card>
+  )
+}

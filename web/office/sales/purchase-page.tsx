@@ -1,0 +1,179 @@
+/** The page of a purchase: what was paid for, its orders and refunds, and how it was screened. */
+import { isOpen, isRefundOpen } from '../../../common/purchase-states.ts'
+import type { ManagedPurchaseBody, PurchaseDetailBody } from '../../../office/api/bodies.ts'
+import type { RefundBody } from '../../../roles/api/bodies.ts'
+import { refundFailure } from '../../../roles/api/refunds.ts'
+import { Badge, Notice } from '../../kit/components.tsx'
+import { Heading } from '../../kit/frame.tsx'
+import { moneyText } from '../../kit/market.ts'
+import { unitsTexts } from '../../kit/orders.tsx'
+import { capitalized, listed, sentence, timeText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { Card, Detail, Entry, Facts, ListCard, Missing, Words, whole } from '../parts/layout.tsx'
+import { ItemLink, Party, Seller } from '../parts/links.tsx'
+import { useRefresh, useView } from '../views.ts'
+import { orderRow, PurchaseBadge } from './lists.tsx'
+import { Refund } from './refund.tsx'
+import { Decide, ScreeningCard } from './screening.tsx'
+import { limitText, stepTexts } from './words.ts'
+
+type Props = { readonly purchase: ManagedPurchaseBody }
+
+/** A buyer server ends what is under way within seconds. A review may take an hour. */
+function refreshEveryMs({ state, refunds }: ManagedPurchaseBody): number | undefined {
+  if (state === 'review') return 15_000
+  return isOpen(state) || refunds.some((refund) => isRefundOpen(refund.state)) ? 1_000 : undefined
+}
+
+export function PurchasePage({ id }: { readonly id: string }) {
+  const view = useView(id, () => office.getPurchase(id))
+  useRefresh(view, view.value && refreshEveryMs(view.value.purchase))
+  return (
+    <Detail title="Purchase" from={view}>
+      {(detail) => <Purchase {...detail} />}
+    </Detail>
+  )
+}
+
+function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
+  const { id, state, buyer, total, refundable, cardLast4, failure, screening, refunds, steps } =
+    purchase
+  return (
+    <>
+      <Heading title={`Purchase of ${moneyText(total)}`}>
+        <div class="row">
+          <Decide purchase={purchase} approve />
+          <Decide purchase={purchase} approve={false} />
+          <Refund purchase={purchase} />
+        </div>
+      </Heading>
+      {screening?.limit && (
+        <Notice tone="warning">
+          The rule <Words text={screening.rule} /> asks for a review. {limitText(screening.limit)}
+        </Notice>
+      )}
+      {failure && (
+        <Notice tone="plain">
+          It has failed with {failure.code}. {failure.message && sentence(failure.message)}
+        </Notice>
+      )}
+      <Missing sentences={missing} />
+      <div class="with-side">
+        <div class="stack wide">
+          <Lines purchase={purchase} />
+          {refunds.length > 0 && (
+            <ListCard
+              title="Refunds"
+              first={whole(refunds)}
+              row={(refund) => refundRow(purchase, refund)}
+              empty=""
+            />
+          )}
+          {orders.length > 0 && (
+            <ListCard title="Orders" first={whole(orders)} row={orderRow} empty="" />
+          )}
+          <ScreeningCard {...{ purchase, facts }} />
+        </div>
+        <div class="stack wide">
+          <Card title="Payment" action={<PurchaseBadge purchase={purchase} />}>
+            <Facts
+              of={{
+                Buyer: <Party account={buyer} />,
+                Card: `Ending in ${cardLast4}`,
+                Total: moneyText(total),
+                Refundable: state === 'completed' && moneyText(refundable),
+                Id: <code class="id">{id}</code>,
+              }}
+            />
+          </Card>
+          <Card title="Steps">
+            <Facts
+              of={Object.fromEntries(
+                steps.map(({ state, at }) => [stepTexts[state], timeText(at)]),
+              )}
+            />
+          </Card>
+        </div>
+      </div>
+    </>
+  )
+}
+
+function Lines({ purchase: { lines, postage } }: Props) {
+  return (
+    <Card title="Goods">
+      <ul class="lines">
+        {lines.map((line) => {
+          const { itemId, name, price, quantity, refunded } = line
+          return (
+            <Entry
+              key={itemId}
+              title={<ItemLink id={itemId} name={name} />}
+              about={
+                <>
+                  {quantity} × {moneyText(price)}
+                  {name !== null && (
+                    <>
+                      {' '}
+                      · sold by <Seller of={line} />
+                    </>
+                  )}
+                </>
+              }
+              end={
+                <>
+                  {refunded > 0 && <Badge>{refunded} refunded</Badge>}
+                  <strong class="figure">{moneyText({ amount: price.amount * quantity })}</strong>
+                </>
+              }
+            />
+          )
+        })}
+        {postage.map((one) => (
+          <Entry
+            key={one.sender}
+            title="Postage"
+            about={
+              <>
+                From <Seller of={one} />
+              </>
+            }
+            end={
+              <>
+                {one.isRefunded && <Badge>Refunded</Badge>}
+                <strong class="figure">{moneyText(one.amount)}</strong>
+              </>
+            }
+          />
+        ))}
+      </ul>
+    </Card>
+  )
+}
+
+const refundBadges = {
+  pending: <Badge>On its way</Badge>,
+  repaid: <Badge tone="good">Paid back</Badge>,
+  completed: <Badge tone="good">Paid back</Badge>,
+  failed: <Badge tone="bad">Failed</Badge>,
+}
+
+function refundRow({ lines }: ManagedPurchaseBody, refund: RefundBody) {
+  const { id, state, total, postage, restock, reason, createdAt } = refund
+  const what = [...unitsTexts(lines, refund.lines), ...(postage ? ['postage'] : [])]
+  return (
+    <Entry
+      key={id}
+      title={capitalized(listed(what))}
+      about={`${timeText(createdAt)}${restock && state === 'completed' && refund.lines.length > 0 ? ' · back on sale' : ''}`}
+      end={
+        <>
+          {refundBadges[state]}
+          <strong class="figure">{moneyText(total)}</strong>
+        </>
+      }
+    >
+      {state === 'failed' ? refundFailure(refund) : reason && <bdi>{reason}</bdi>}
+    </Entry>
+  )
+}

@@ -1,0 +1,100 @@
+/** One field that finds accounts, items, purchases and orders. */
+import { Search, SearchX } from 'lucide-preact'
+import { useLocation } from 'preact-iso/router'
+import type { FoundBody } from '../../office/api/bodies.ts'
+import { Empty } from '../kit/components.tsx'
+import { Heading } from '../kit/frame.tsx'
+import { Loaded } from '../kit/loading.tsx'
+import { isolated } from '../kit/words.ts'
+import { accountRow } from './accounts/list.tsx'
+import { itemRow } from './items/list.tsx'
+import { office } from './office.ts'
+import { Card, Missing } from './parts/layout.tsx'
+import { orderRow, purchaseRow } from './sales/lists.tsx'
+import { useView } from './views.ts'
+
+function useSought(): string {
+  const { path, query } = useLocation()
+  return path === '/search' ? (query.q ?? '').trim() : ''
+}
+
+export function SearchBox() {
+  const { route } = useLocation()
+  const sought = useSought()
+  return (
+    <search class="search-box">
+      <form
+        onSubmit={(event) => {
+          event.preventDefault()
+          const q = String(new FormData(event.currentTarget).get('q')).trim()
+          route(`/search?${new URLSearchParams({ q })}`)
+        }}
+      >
+        <Search size={18} />
+        <input
+          key={sought}
+          type="search"
+          name="q"
+          aria-label="Search"
+          placeholder="Account, item, purchase or order"
+          dir="auto"
+          autocapitalize="none"
+          maxLength={254}
+          defaultValue={sought}
+        />
+      </form>
+    </search>
+  )
+}
+
+const help = (
+  <p>
+    Search for the beginning of a username, a whole e-mail address, the words of an item, or the id
+    of an item, a purchase or an order.
+  </p>
+)
+
+export function SearchPage() {
+  const sought = useSought()
+  return (
+    <>
+      <Heading title={sought ? `Results for “${isolated(sought)}”` : 'Search'} />
+      {sought ? (
+        <Results key={sought} sought={sought} />
+      ) : (
+        <Empty icon={Search} title="What are you looking for?">
+          {help}
+        </Empty>
+      )}
+    </>
+  )
+}
+
+function Results({ sought }: { readonly sought: string }) {
+  const found = useView(sought, () => office.find(sought))
+  return <Loaded from={found}>{(value) => <Found {...value} />}</Loaded>
+}
+
+function Found({ accounts, items, purchases, orders, missing }: FoundBody) {
+  const kinds = Object.entries({
+    Accounts: accounts.map(accountRow),
+    Purchases: purchases.map(purchaseRow),
+    Orders: orders.map(orderRow),
+    Items: items.map(itemRow),
+  }).filter(([, rows]) => rows.length > 0)
+  return (
+    <>
+      <Missing sentences={missing} />
+      {kinds.length === 0 && (
+        <Empty icon={SearchX} title="Nothing was found">
+          {help}
+        </Empty>
+      )}
+      {kinds.map(([title, rows]) => (
+        <Card key={title} title={title}>
+          <ul class="lines">{rows}</ul>
+        </Card>
+      ))}
+    </>
+  )
+}

@@ -1,0 +1,65 @@
+/**
+ * Which operator is logged in. All windows of a browser share the session. When it ends, the page
+ * stays as it is, and its calls wait for the next login.
+ */
+import { batch, signal } from '@preact/signals'
+import { ApiProblem } from '../../roles/api/api-problem.ts'
+import type { LoginRequest } from '../../roles/api/bodies.ts'
+import { Cancelled } from '../kit/loading.tsx'
+import { stored } from '../kit/settings.ts'
+import { office } from './office.ts'
+
+type Holder = { readonly token: string; readonly username: string }
+
+const store = stored<Holder>('operator')
+
+/** A username. It stays when the session ends without a logout. */
+export const operator = signal<string | undefined>(undefined)
+export const hasEnded = signal(false)
+
+/** The calls that wait for a login, or for a logout. */
+const waiting: (() => void)[] = []
+
+function use(holder: Holder | undefined): void {
+  office.token = holder?.token
+  batch(() => {
+    operator.value = holder?.username
+    hasEnded.value = false
+  })
+  for (const goOn of waiting.splice(0)) goOn()
+}
+
+function keep(holder: Holder | undefined): void {
+  store.write(holder)
+  use(holder)
+}
+
+use(store.read())
+store.watch(() => use(store.read()))
+
+export async function logIn(request: LoginRequest): Promise<void> {
+  const session = await office.login(request)
+  keep({ token: session.token, username: session.operator.username })
+}
+
+/** This browser forgets the session even if no office answers. Then it expires by itself. */
+export async function logOut(): Promise<void> {
+  if (!hasEnded.value) await office.logout().catch(() => undefined)
+  keep(undefined)
+}
+
+/** Repeats the call after a new login. Rejects with Cancelled unless it is the same operator's. */
+export async function asOperator<Value>(call: () => Promise<Value>): Promise<Value> {
+  const asker = operator.peek()
+  for (;;) {
+    if (hasEnded.peek()) await new Promise<void>((resolve) => waiting.push(resolve))
+    if (asker === undefined || asker !== operator.peek()) throw new Cancelled()
+    const { token } = office
+    try {
+      return await call()
+    } catch (error) {
+      if (!(error instanceof ApiProblem && error.status === 401)) throw error
+      if (token === office.token) hasEnded.value = true
+    }
+  }
+}

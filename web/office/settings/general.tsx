@@ -1,0 +1,192 @@
+/** The marketplace's name, colour and logo, and whether new sellers need approval. */
+import { ImageUp, Landmark, Trash2 } from 'lucide-preact'
+import { useRef, useState } from 'preact/hooks'
+import { colourPattern, DEFAULT_SHOP_NAME, settingLimits } from '../../../common/office/settings.ts'
+import type { SettingsBody } from '../../../office/api/marketplace-bodies.ts'
+import { type Scheme, schemes, shadesOf } from '../../kit/brand/shades.ts'
+import { Badge, Button, Field, Form } from '../../kit/components.tsx'
+import { toast } from '../../kit/frame.tsx'
+import { useAction } from '../../kit/loading.tsx'
+import { shrink } from '../../kit/shrink.ts'
+import { fieldProblem } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { Problem, useWork } from '../parts/action.tsx'
+import { Card } from '../parts/layout.tsx'
+import { act } from '../views.ts'
+
+type Props = { readonly settings: SettingsBody }
+
+/** As in kit/style.css. */
+const usualColours = { light: '#0b6b5d', dark: '#62d0b8' }
+
+/** Four times as wide as the header shows it. */
+const logoShape = {
+  sideMaxPixels: 448,
+  maxBytes: settingLimits.logoBytes,
+  type: 'image/png',
+} as const
+
+export function General({ settings }: Props) {
+  return (
+    <>
+      <Looks settings={settings} />
+      <div class="halves">
+        <Logo settings={settings} />
+        <Approval settings={settings} />
+      </div>
+    </>
+  )
+}
+
+function Looks({ settings }: Props) {
+  const [name, setName] = useState(settings.name)
+  const [typed, setTyped] = useState(settings.colour ?? '')
+  const colour = typed.trim().toLowerCase()
+  const valid = colourPattern.test(colour) ? colour : undefined
+  const { isBusy, error, submit } = useWork(async (_text, options) => {
+    await office.changeSettings({ name, colour }, options)
+    return 'The name and the colour are saved.'
+  })
+  return (
+    <Card title="Name and colour">
+      <div class="halves">
+        <Form onSubmit={submit}>
+          <Field
+            label="Name"
+            dir="auto"
+            maxLength={settingLimits.name}
+            placeholder={DEFAULT_SHOP_NAME}
+            value={name}
+            hint="In the shop, at the desk and in mails."
+            problem={fieldProblem(error, 'name')}
+            onInput={(event) => setName(event.currentTarget.value)}
+          />
+          <div class="colour">
+            <Field
+              label="Colour"
+              autocomplete="off"
+              placeholder={usualColours.light}
+              value={typed}
+              hint="Empty: the usual green. Text gets a shade that can be read."
+              problem={fieldProblem(error, 'colour')}
+              onInput={(event) => setTyped(event.currentTarget.value)}
+            />
+            <input
+              type="color"
+              aria-label="Pick it"
+              value={valid ?? usualColours.light}
+              onInput={(event) => setTyped(event.currentTarget.value)}
+            />
+          </div>
+          <Problem error={error} fields={['name', 'colour']} />
+          <div class="row">
+            <Button type="submit" look="primary" isBusy={isBusy}>
+              Save
+            </Button>
+          </div>
+        </Form>
+        <div class="stack" role="img" aria-label="A preview, in light and dark">
+          {schemes.map((scheme) => (
+            <Preview key={scheme} {...{ scheme, name }} colour={valid} logo={settings.logo} />
+          ))}
+        </div>
+      </div>
+    </Card>
+  )
+}
+
+type PreviewProps = {
+  readonly scheme: Scheme
+  readonly name: string
+  readonly colour: string | undefined
+  readonly logo: string | null
+}
+
+function Preview({ scheme, name, colour = usualColours[scheme], logo }: PreviewProps) {
+  const shades = Object.entries(shadesOf(colour, scheme))
+  const style = Object.fromEntries(shades.map(([use, shade]) => [`--${use}`, shade]))
+  return (
+    <div class={`preview ${scheme}`} style={style}>
+      <span class="brand">
+        {logo ? <img src={logo} alt="" /> : <Landmark size={26} />}
+        <strong dir="auto">{name.trim() || DEFAULT_SHOP_NAME}</strong>
+      </span>
+      <div class="row">
+        <span class="button primary">Add to cart</span>
+        <u>More like this</u>
+      </div>
+    </div>
+  )
+}
+
+function Logo({ settings: { logo } }: Props) {
+  const input = useRef<HTMLInputElement>(null)
+  const { isBusy, error, run } = useAction()
+  const pick = (field: HTMLInputElement): void => {
+    const file = field.files?.[0]
+    field.value = ''
+    if (file === undefined) return
+    void run(async () => {
+      const base64 = await shrink(file, logoShape)
+      await act(() => office.setLogo(base64))
+      toast('The logo is saved.')
+    })
+  }
+  const remove = () =>
+    run(async () => {
+      await act(() => office.removeLogo())
+      toast('The logo is removed.')
+    })
+  return (
+    <Card title="Logo">
+      {logo && <img class="logo" src={logo} alt="The logo" />}
+      <p class="muted">
+        It stands beside the name. Any picture will do: a large one is made smaller.
+      </p>
+      <input
+        ref={input}
+        type="file"
+        accept="image/*"
+        aria-label="File of the logo"
+        hidden
+        onChange={(event) => pick(event.currentTarget)}
+      />
+      <Problem error={error} />
+      <div class="row">
+        <Button icon={ImageUp} isBusy={isBusy} onClick={() => input.current?.click()}>
+          Choose a picture
+        </Button>
+        {logo && (
+          <Button look="quiet" icon={Trash2} onClick={remove}>
+            Remove the logo
+          </Button>
+        )}
+      </div>
+    </Card>
+  )
+}
+
+function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
+  const { isBusy, error, submit } = useWork(async (_text, options) => {
+    await office.changeSettings({ sellersNeedApproval: !isOn }, options)
+    return isOn ? 'New sellers can now sell at once.' : 'New sellers now need your approval.'
+  })
+  return (
+    <Card
+      title="Approval of new sellers"
+      action={<Badge tone={isOn ? 'good' : 'plain'}>{isOn ? 'On' : 'Off'}</Badge>}
+    >
+      <p class="muted">
+        {isOn
+          ? 'A new seller can offer nothing until you approve. If you turn this off, those who wait still need your approval.'
+          : 'Anybody who creates an account can sell at once. If you turn this on, the present sellers go on as before.'}
+      </p>
+      <Problem error={error} />
+      <div class="row">
+        <Button isBusy={isBusy} onClick={() => submit()}>
+          {isOn ? 'Turn approval off' : 'Turn approval on'}
+        </Button>
+      </div>
+    </Card>
+  )
+}

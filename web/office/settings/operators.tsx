@@ -1,0 +1,149 @@
+/** Who the operators are, and one's own password. */
+import { KeyRound, Trash2, UserRoundPlus } from 'lucide-preact'
+import type { OperatorBody } from '../../../office/api/marketplace-bodies.ts'
+import { Badge, Field } from '../../kit/components.tsx'
+import { Loaded } from '../../kit/loading.tsx'
+import { fieldProblem, isolated, timeText } from '../../kit/words.ts'
+import { office } from '../office.ts'
+import { ActionDialog, Opener } from '../parts/action.tsx'
+import { Entry, ListCard } from '../parts/layout.tsx'
+import { operator } from '../session.ts'
+import { useView } from '../views.ts'
+
+export function Operators() {
+  return (
+    <Loaded from={useView('', office.listOperators)}>
+      {(first) => (
+        <ListCard title="Operators" first={first} row={operatorRow} empty="">
+          <Add />
+        </ListCard>
+      )}
+    </Loaded>
+  )
+}
+
+function operatorRow({ username, createdAt }: OperatorBody) {
+  const isSelf = username === operator.value
+  return (
+    <Entry
+      key={username}
+      title={
+        <>
+          <bdi>{username}</bdi> {isSelf && <Badge>You</Badge>}
+        </>
+      }
+      about={`Since ${timeText(createdAt)}`}
+      end={isSelf ? <ChangePassword /> : <Remove username={username} />}
+    />
+  )
+}
+
+const newPassword = {
+  type: 'password',
+  autocomplete: 'new-password',
+  required: true,
+  hint: 'At least 8 characters.',
+} as const
+
+function Add() {
+  return (
+    <Opener text="Add an operator" icon={UserRoundPlus}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title="Add an operator"
+          verb="Add"
+          fields={['username', 'password']}
+          work={async (text, options) => {
+            const asked = { username: text('username').trim(), password: text('password') }
+            const { username } = await office.addOperator(asked, options)
+            return `${isolated(username)} is an operator.`
+          }}
+        >
+          {({ error }) => (
+            <>
+              <p>An operator can do all that you can, also refund purchases and remove you.</p>
+              <Field
+                label="Username"
+                name="username"
+                autocomplete="off"
+                autocapitalize="none"
+                dir="auto"
+                required
+                problem={fieldProblem(error, 'username')}
+              />
+              <Field
+                {...newPassword}
+                label="First password"
+                name="password"
+                problem={fieldProblem(error, 'password')}
+              />
+            </>
+          )}
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+function Remove({ username }: { readonly username: string }) {
+  const name = isolated(username)
+  return (
+    <Opener text="Remove" label={`Remove ${name}`} icon={Trash2} look="quiet">
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title={`Remove ${name}?`}
+          verb="Remove"
+          look="danger"
+          work={async (_text, options) => {
+            await office.removeOperator(username, options)
+            return `${name} is no longer an operator.`
+          }}
+        >
+          <p>This operator is logged out at once. The record keeps what they have done.</p>
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
+
+function ChangePassword() {
+  return (
+    <Opener text="Change your password" icon={KeyRound}>
+      {(closing) => (
+        <ActionDialog
+          {...closing}
+          title="Change your password"
+          verb="Change it"
+          fields={['currentPassword', 'newPassword']}
+          work={async (text, options) => {
+            const asked = { currentPassword: text('current'), newPassword: text('new') }
+            await office.changePassword(asked, options)
+            return 'Your password is changed.'
+          }}
+        >
+          {({ error }) => (
+            <>
+              <p>This logs you out everywhere else.</p>
+              <Field
+                label="Current password"
+                name="current"
+                type="password"
+                autocomplete="current-password"
+                required
+                problem={fieldProblem(error, 'currentPassword')}
+              />
+              <Field
+                {...newPassword}
+                label="New password"
+                name="new"
+                problem={fieldProblem(error, 'newPassword')}
+              />
+            </>
+          )}
+        </ActionDialog>
+      )}
+    </Opener>
+  )
+}
