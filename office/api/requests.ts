@@ -27,7 +27,10 @@ const note = typed([0, REASON_LENGTH_MAX], 'Asked for by phone.').default('')
 
 export const page = z.strictObject({
   cursor: field.page.cursor,
-  limit: z.preprocess(asNumber, field.integer(1, field.PAGE_LIMIT_MAX)).default(20),
+  limit: z
+    .preprocess(asNumber, field.integer(1, field.PAGE_LIMIT_MAX))
+    .default(20)
+    .meta({ default: 20 }),
 })
 
 export const accountKey = z.strictObject({ role, id })
@@ -46,10 +49,14 @@ function isTimeZone(timeZone: string): boolean {
   }
 }
 
+const periods = [7, 30, 90, 365] as const
+
 export const overview = z.strictObject({
   days: z
-    .preprocess(asNumber, z.literal([7, 30, 90, 365], { error: 'must be 7, 30, 90 or 365' }))
-    .default(30),
+    .preprocess(asNumber, z.literal(periods, { error: 'must be 7, 30, 90 or 365' }))
+    .default(30)
+    // The document would name only the first.
+    .meta({ enum: [...periods] }),
   timeZone: z
     .string(field.notText)
     .refine(isTimeZone, { error: 'must be a time zone such as Europe/Berlin' })
