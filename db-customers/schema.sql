@@ -131,6 +131,8 @@ CREATE TABLE IF NOT EXISTS state.purchases (
 CREATE INDEX IF NOT EXISTS purchases_by_buyer ON state.purchases (buyer_id, serial);
 CREATE INDEX IF NOT EXISTS purchases_standing ON state.purchases (stepped_at_ms, serial)
   WHERE state NOT IN ('completed', 'failed');
+CREATE INDEX IF NOT EXISTS purchases_ended ON state.purchases (serial)
+  WHERE state IN ('completed', 'failed');
 CREATE INDEX IF NOT EXISTS purchases_screened ON state.purchases (serial)
   WHERE screening IS NOT NULL;
 

@@ -4,11 +4,11 @@ import { selectRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
 import { query } from '../declare.ts'
-import type { Overview__Output, SalesOfHour__Output } from '../gen/index.ts'
+import type { Overview__Output, SalesOfPeriod__Output } from '../gen/index.ts'
 import { type HourRow, salesByHour } from './tables.ts'
 
 const HOUR_MS = 3_600_000
-const HOURS_MAX = 370 * 24
+const PERIODS_MAX = 366
 const COUNTED_MAX = 1_000
 
 const countOf = (rows: string): string =>
@@ -21,19 +21,27 @@ const waitingSql = `
       AS "unapprovedSellers",
     ${countOf('state.outbox WHERE is_given_up')} AS "mailsGivenUp"`
 
-const hoursSql = `
-  SELECT start_ms AS "startMs", purchases, amount, refunded FROM state.sales_by_hour
-  WHERE start_ms >= $1 ORDER BY start_ms LIMIT ${HOURS_MAX}`
+const sumOf = (column: string): string =>
+  `least(sum(${column}), ${Number.MAX_SAFE_INTEGER})::bigint AS ${column}`
+
+/** `period` counts from 1. */
+const salesSql = `
+  SELECT width_bucket(start_ms, $1::bigint[]) AS period,
+    ${sumOf('purchases')}, ${sumOf('amount')}, ${sumOf('refunded')}
+  FROM state.sales_by_hour WHERE start_ms >= ($1::bigint[])[1] GROUP BY period`
 
 export const overviewQueries = {
   getOverview: query({
     callers: [],
-    shape: z.object({ fromMs: integer(0, Number.MAX_SAFE_INTEGER) }),
-    async answer({ fromMs }, { pool }) {
-      type Waiting = Omit<Overview__Output, 'hours'>
+    shape: z.object({ startsMs: z.array(integer(0, Number.MAX_SAFE_INTEGER)).max(PERIODS_MAX) }),
+    async answer({ startsMs }, { pool }) {
+      type Waiting = Omit<Overview__Output, 'sales'>
       const [waiting] = await selectRows<Waiting>(pool, 'waiting', waitingSql, [])
-      const hours = await selectRows<SalesOfHour__Output>(pool, 'hours', hoursSql, [fromMs])
-      return { ...waiting, hours }
+      type Sums = SalesOfPeriod__Output & { period: number }
+      const found = await selectRows<Sums>(pool, 'sales', salesSql, [startsMs])
+      const sales = startsMs.map(() => ({ purchases: 0, amount: 0, refunded: 0 }))
+      for (const { period, ...sums } of found) sales[period - 1] = sums
+      return { ...waiting, sales }
     },
   }),
 }

@@ -30,7 +30,7 @@ const buyerPage = z.object({
 })
 
 const operatorPage = z.object({
-  which: z.enum(['ALL', 'SCREENED', 'UNDER_REVIEW']),
+  which: z.enum(['ALL', 'SCREENED', 'UNDER_REVIEW', 'NEWEST']),
   cursor: field.ascii(0, 64),
   limit: pageLimit,
 })
@@ -129,15 +129,21 @@ const screenedSql = (condition: string): string => `
   SELECT * FROM state.purchases
   WHERE screening IS NOT NULL AND ${condition} AND serial < $1 ORDER BY serial DESC LIMIT $2`
 
+/** Ended and open purchases have an index each. One for all would be written at every step. */
+const newestSql = (states: string): string => `(
+  SELECT * FROM state.purchases
+  WHERE state ${states} ('completed', 'failed') AND serial < $1 ORDER BY serial DESC LIMIT $2)`
+
 const browseSql: Readonly<Record<OperatorPage['which'], string>> = {
   ALL: 'SELECT * FROM state.purchases WHERE id > $1 ORDER BY id LIMIT $2',
   SCREENED: screenedSql('true'),
   UNDER_REVIEW: screenedSql("state = 'review'"),
+  NEWEST: `${newestSql('IN')} UNION ALL ${newestSql('NOT IN')} ORDER BY serial DESC LIMIT $2`,
 }
 
 /**
- * The purchases of all buyers, newest first. ALL comes in the order of the ids instead, which needs
- * no further index. Ids are random, so any number of its pages is a fair sample.
+ * The purchases of all buyers, newest first. ALL comes in the order of the ids instead. Ids are
+ * random, so any number of its pages is a fair sample.
  */
 async function browsePurchases(
   { which, cursor, limit }: OperatorPage,

@@ -1,11 +1,15 @@
-/** Adds the sales of hours up to the days of a time zone. */
-import type { SalesOfHour__Output } from '../../db-customers/api.ts'
+/** The days of a time zone, for sales that are stored by the hour. */
 
-const DAY_MS = 86_400_000
+const HOUR_MS = 3_600_000
+const DAY_MS = 24 * HOUR_MS
 /** No time zone is further ahead of UTC. */
-const AHEAD_MAX_MS = 14 * 3_600_000
+const AHEAD_MAX_MS = 14 * HOUR_MS
 
-export type SalesOfDay = { date: string; purchases: number; amount: number; refunded: number }
+/**
+ * `startMs`: of its first hour. An hour counts for the day on which it begins. That is exact unless
+ * the zone differs from UTC by a part of an hour, as India does.
+ */
+export type Day = { readonly date: string; readonly startMs: number }
 
 /** Returns a function that gives the date of a moment, as in 2026-03-01. */
 function datesIn(timeZone: string): (unixMs: number) => string {
@@ -17,36 +21,17 @@ function datesIn(timeZone: string): (unixMs: number) => string {
   }
 }
 
-export type Period = {
-  /** No hour before this belongs to it. */
-  readonly fromMs: number
-  /**
-   * All its days, oldest first. An hour counts for the day on which it begins. That is exact unless
-   * the zone differs from UTC by a part of an hour, as India does.
-   */
-  daysOf(hours: readonly SalesOfHour__Output[]): SalesOfDay[]
-}
-
-/** The last `count` days, with today. */
-export function lastDays(count: number, timeZone: string, nowMs: number): Period {
+/** The last `count` days, with today. Oldest first. */
+export function lastDays(count: number, timeZone: string, nowMs: number): Day[] {
   const dateOf = datesIn(timeZone)
   // Counted in UTC, where all days are of the same length.
   const firstMs = Date.parse(dateOf(nowMs)) - (count - 1) * DAY_MS
-  return {
-    fromMs: firstMs - AHEAD_MAX_MS,
-    daysOf(hours) {
-      const days = Array.from({ length: count }, (_, place) => {
-        const date = new Date(firstMs + place * DAY_MS).toISOString().slice(0, 10)
-        return { date, purchases: 0, amount: 0, refunded: 0 }
-      })
-      for (const hour of hours) {
-        const day = days[(Date.parse(dateOf(hour.startMs)) - firstMs) / DAY_MS]
-        if (day === undefined) continue
-        day.purchases += hour.purchases
-        day.amount += hour.amount
-        day.refunded += hour.refunded
-      }
-      return days
-    },
-  }
+  let startMs = firstMs - AHEAD_MAX_MS - DAY_MS
+  return Array.from({ length: count }, (_, place) => {
+    const date = new Date(firstMs + place * DAY_MS).toISOString().slice(0, 10)
+    // No day has fewer hours.
+    startMs += 22 * HOUR_MS
+    while (dateOf(startMs) < date) startMs += HOUR_MS
+    return { date, startMs }
+  })
 }

@@ -1,7 +1,8 @@
 /** The first page: what waits for a decision, and the sales per day. */
+import type { SalesOfPeriod__Output } from '../../db-customers/api.ts'
 import type { OverviewBody } from '../api/marketplace-bodies.ts'
 import * as asked from '../api/requests.ts'
-import { lastDays, type SalesOfDay } from './days.ts'
+import { lastDays } from './days.ts'
 import { isStuck, readDueMails } from './mails.ts'
 import { checked, type OfficeCall, Parts } from './office.ts'
 
@@ -11,17 +12,17 @@ export async function overview(
 ): Promise<OverviewBody> {
   const { days: count, timeZone } = checked(asked.overview, query)
   const { office } = call
-  const period = lastDays(count, timeZone, Date.now())
+  const days = lastDays(count, timeZone, Date.now())
+  const startsMs = days.map(({ startMs }) => startMs)
   const parts = new Parts(call)
-  const [{ hours, ...waiting }, { mails }, home] = await Promise.all([
-    office.customers.getOverview({ context: {}, fromMs: period.fromMs }, call.soon()),
+  const [{ sales, ...waiting }, { mails }, home] = await Promise.all([
+    office.customers.getOverview({ context: {}, startsMs }, call.soon()),
     readDueMails(call, parts),
     parts.read('Paused partners', (part) => office.home(part.soon().deadline)),
   ])
-  const days = period.daysOf(hours)
   const { currency } = office.config
-  const salesOf = (some: readonly SalesOfDay[]): OverviewBody['total'] => {
-    const sum = (name: Exclude<keyof SalesOfDay, 'date'>): number =>
+  const salesOf = (some: readonly SalesOfPeriod__Output[]): OverviewBody['total'] => {
+    const sum = (name: keyof SalesOfPeriod__Output): number =>
       some.reduce((before, day) => before + day[name], 0)
     return {
       purchases: sum('purchases'),
@@ -36,8 +37,8 @@ export async function overview(
       pausedPartners: (home?.paused ?? []).map(({ name }) => name),
     },
     timeZone,
-    days: days.map((day) => ({ date: day.date, ...salesOf([day]) })),
-    total: salesOf(days),
+    days: days.map(({ date }, place) => ({ date, ...salesOf(sales.slice(place, place + 1)) })),
+    total: salesOf(sales),
     missing: parts.missing,
   }
 }

@@ -95,7 +95,7 @@ export async function getPurchase(call: OfficeCall, id: string): Promise<Purchas
   return { purchase, orders, facts, missing: parts.missing }
 }
 
-const wireLists = { all: 'ALL', screened: 'SCREENED', review: 'UNDER_REVIEW' } as const
+const wireLists = { all: 'NEWEST', screened: 'SCREENED', review: 'UNDER_REVIEW' } as const
 
 export async function listPurchases(
   call: OfficeCall,

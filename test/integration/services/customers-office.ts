@@ -178,10 +178,9 @@ export function officeCalls(client: () => CustomersClient): void {
   test('a deletion waits for a purchase and its refund, which count as sales [A14]', async () => {
     const { key: account, session, proven } = await newAccount()
     const sales = async () => {
-      const { hours } = await call('getOverview', {})
-      return (['purchases', 'amount', 'refunded'] as const).map((name) =>
-        hours.reduce((sum, hour) => sum + hour[name], 0),
-      )
+      const { sales } = await call('getOverview', { startsMs: [0, 3_600_000, 2 ** 50] })
+      expect([sales[0]?.amount, sales[2]?.amount]).toEqual([0, 0])
+      return [sales[1]?.purchases ?? 0, sales[1]?.amount ?? 0, sales[1]?.refunded ?? 0]
     }
     const before = await sales()
     const line = { itemId: '1-1', price: usd(250) }
@@ -193,6 +192,9 @@ export function officeCalls(client: () => CustomersClient): void {
     const erase = () => call('eraseAccount', { account })
     const purchaseId = randomUUID()
     await open(purchaseId)
+    const newest = async () =>
+      (await call('browsePurchases', { which: 'NEWEST', limit: 1 })).purchases
+    expect(await newest()).toMatchObject([{ id: purchaseId }])
     expect(await codeOf(erase())).toBe('FORBIDDEN')
     expect(await codeOf(call('askForDeletion', session))).toBe('WRONG_PASSWORD')
     await call('askForDeletion', proven)
@@ -215,6 +217,7 @@ export function officeCalls(client: () => CustomersClient): void {
     expect(await codeOf(erase())).toBe('PURCHASE_IN_PROGRESS')
     for (const to of ['repaid', 'completed']) await call('advanceRefund', { refundId: 'r-one', to })
     await erase()
+    expect(await newest()).toMatchObject([{ id: purchaseId }])
     const login = { ...session, accountId: account.id, idleTimeoutSeconds: 300 }
     expect(await codeOf(call('createSession', login))).toBe('ACCOUNT_NOT_FOUND')
     expect((await call('getPurchase', { purchaseId })).purchase?.total).toEqual(usd(500))
