@@ -8,6 +8,7 @@ import { cutPage, selectRows } from '../../platform/postgres/tables/committed-ro
 import { integer, pageLimit } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { accountKeyMessage } from '../accounts/messages.ts'
+import { accounts, isErased } from '../accounts/tables.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Action__Output } from '../gen/index.ts'
@@ -32,7 +33,17 @@ export const actionCalls = {
     async apply({ action: { account, ...told } }, tables, groupTimeMs) {
       const serial = await nextNumber('action', tables)
       const concerns = { role: account?.role ?? null, account_id: account?.id ?? null }
-      tables.put(actions, { serial, at_ms: groupTimeMs, ...told, ...concerns, is_done: false })
+      const holder = account && (await tables.get(accounts, account))
+      // Nothing would erase it later.
+      const note = holder && isErased(holder) ? '' : told.note
+      tables.put(actions, {
+        serial,
+        at_ms: groupTimeMs,
+        ...told,
+        note,
+        ...concerns,
+        is_done: false,
+      })
       return succeed({ serial })
     },
     reply: ({ serial }) => ({ serial }),

@@ -122,11 +122,9 @@ export async function deleteAccount(
   request: asked.NoteRequest = {},
 ): Promise<ManagedAccountBody> {
   const { note } = checked(asked.withNote, request)
-  const { role, id, deletion } = await readAccount(call, key)
+  const { role, id } = await readAccount(call, key)
   const account = { role, id }
-  // Nothing would erase the note of an account that is erased already.
-  const isErased = deletion === 'erasing' || deletion === 'done'
-  const entry = { subject: subjectOf(account), note: isErased ? '' : note, account }
+  const entry = { subject: subjectOf(account), note, account }
   const { customers, products } = call.office
   return await recorded(call, { ...entry, action: 'delete account' }, async ({ context }) => {
     const deleting = { context: context('delete'), account: keyMessage(account) }

@@ -216,7 +216,14 @@ export function officeCalls(client: () => CustomersClient): void {
     ])
     expect(await codeOf(erase())).toBe('PURCHASE_IN_PROGRESS')
     for (const to of ['repaid', 'completed']) await call('advanceRefund', { refundId: 'r-one', to })
+    const note = () => call('beginAction', { action: { action: 'refund', note: 'Ada', account } })
+    await note()
     await erase()
+    await note()
+    expect((await call('listActions', { account })).actions).toMatchObject([
+      { note: '' },
+      { note: '' },
+    ])
     expect(await newest()).toMatchObject([{ id: purchaseId }])
     const login = { ...session, accountId: account.id, idleTimeoutSeconds: 300 }
     expect(await codeOf(call('createSession', login))).toBe('ACCOUNT_NOT_FOUND')
