@@ -47,7 +47,7 @@ export function mailConfig(read: ConfigReader) {
 
 /** Not with `read.servers`, which is for the addresses that a process must be able to listen on. */
 function firstServer(read: ConfigReader, variable: string, usualPort: number): HostPort {
-  const [first = ''] = read.list(variable, '')
+  const first = read.optional(variable)?.split(',')[0]?.trim() ?? ''
   return parseHostPort(first) ?? { host: '127.0.0.1', port: usualPort }
 }
 

@@ -125,3 +125,11 @@ groups:
         annotations:
           summary: "{{ $labels.receiver }} does not take the feed."
           help: docs/operating/troubleshooting.md#an-undelivered-feed
+
+      - alert: AgoraMailNotSent
+        expr: max(agora_mail_server_failing) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: The mail server takes no mails. They wait for it.
+          help: docs/operating/mail.md#when-mail-fails

@@ -35,7 +35,7 @@ export function confirmMail(occasion: Occasion): Content {
 
 export function resetMail(occasion: Occasion): Content {
   const { market, mail, username } = occasion
-  const account = `your ${mail.role}'s account ${isolated(username)}`
+  const account = `your ${mail.role}'s account “${isolated(username)}”`
   return {
     subject: `Reset your password at ${market}`,
     heading: 'Choose a new password',
@@ -62,7 +62,7 @@ export function standingMail({ market, mail, username }: Occasion): Content {
     subject: `Your account at ${market} ${state}`,
     heading: `Your account ${state}`,
     blocks: [
-      says(`Your account ${isolated(username)} ${effect}`),
+      says(`Your account “${isolated(username)}” ${effect}`),
       ...quotes('The marketplace says', mail.text),
     ],
     link: { label: 'Open your account', path: '/account' },

@@ -78,7 +78,7 @@ export async function shipmentMail(occasion: Occasion): Promise<Content> {
   const verb = /^(collected|handed over)/.exec(how)?.[0] ?? 'shipped'
   const tracking: Row[] = [
     ...(carrier ? [{ label: 'Carrier', value: isolated(carrier) }] : []),
-    ...(trackingNumber ? [{ label: 'Tracking number', value: isolated(trackingNumber) }] : []),
+    ...(trackingNumber ? [{ label: 'Number', value: isolated(trackingNumber) }] : []),
   ]
   const isPart = order.lines.some((line) => quantityIn(lines, line.itemId) < line.quantity)
   const what = isPart ? 'Part of your order' : 'Your order'

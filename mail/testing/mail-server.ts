@@ -1,6 +1,6 @@
 /** A real SMTP server on loopback, which keeps what it receives and answers as a test says. */
 import { once } from 'node:events'
-import type { AddressInfo, Socket } from 'node:net'
+import type { AddressInfo } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import PostalMime, { type Email } from 'postal-mime'
 import { SMTPServer, type SMTPServerOptions } from 'smtp-server'
@@ -31,7 +31,7 @@ export type Mailbox = {
   /** The oldest such mail that no earlier call has returned. A text may be part of the subject. */
   waitFor(to: string, subject?: string | RegExp): Promise<ReceivedMail>
   linkIn(mail: Pick<KeptMail, 'text'>): string
-  /** Cuts all connections, and takes no more. */
+  /** Ends all connections, and takes no more. */
   close(): Promise<void>
   /** At the same port. */
   reopen(): Promise<void>
@@ -40,13 +40,13 @@ export type Mailbox = {
 export async function openMailbox(options: SMTPServerOptions = {}): Promise<Mailbox> {
   const mails: ReceivedMail[] = []
   const returned = new Set<string>()
-  const sockets = new Set<Socket>()
   const refusal = async (step: SmtpStep, to = ''): Promise<Error | null> => {
     const responseCode = await mailbox.answer(step, to)
     if (responseCode === undefined) return null
     return Object.assign(new Error(`<${to}>: not wanted at the ${step}`), { responseCode })
   }
-  const smtp = new SMTPServer({
+  const all: SMTPServerOptions = {
+    closeTimeout: 1,
     authOptional: true,
     allowInsecureAuth: true,
     disabledCommands: ['STARTTLS'],
@@ -66,13 +66,8 @@ export async function openMailbox(options: SMTPServerOptions = {}): Promise<Mail
       receive().then(done, done)
     },
     ...options,
-  })
-  // A sender that is killed resets its connections.
-  smtp.on('error', () => undefined)
-  smtp.server.on('connection', (socket) => {
-    sockets.add(socket.once('close', () => sockets.delete(socket)))
-  })
-  await once(smtp.listen(0, '127.0.0.1'), 'listening')
+  }
+  let smtp = await listen(all, 0)
   const { port } = smtp.server.address() as AddressInfo
   const url = `smtp://127.0.0.1:${port}`
   const mailbox: Mailbox = {
@@ -82,16 +77,19 @@ export async function openMailbox(options: SMTPServerOptions = {}): Promise<Mail
     answer: () => undefined,
     waitFor: (to, subject = '') => nextMail(() => mails, returned, { to, subject }),
     linkIn,
-    async close() {
-      const closed = new Promise((resolve) => smtp.server.close(resolve))
-      for (const socket of sockets) socket.destroy()
-      await closed
-    },
+    close: () => new Promise((resolve) => smtp.close(resolve)),
     async reopen() {
-      await once(smtp.server.listen(port, '127.0.0.1'), 'listening')
+      smtp = await listen(all, port)
     },
   }
   return mailbox
+}
+
+async function listen(options: SMTPServerOptions, port: number): Promise<SMTPServer> {
+  // A sender that is killed resets its connections.
+  const smtp = new SMTPServer(options).on('error', () => undefined)
+  await once(smtp.listen(port, '127.0.0.1'), 'listening')
+  return smtp
 }
 
 /** Waits for such a mail whose id is not in `returned`, and adds it there. */

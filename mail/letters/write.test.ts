@@ -1,0 +1,104 @@
+import { describe, expect, it } from 'vitest'
+import { pickupCode } from '../../common/orders/orders.ts'
+import { seededRandom } from '../../common/random.ts'
+import { linkIn as linkInToken } from '../../roles/server/accounts/link-tokens.ts'
+import { openKeptMail, sealKeptMail } from '../outbox.ts'
+import { letterOf, samples, secret } from '../testing/letters.ts'
+import { linkIn } from '../testing/mail-server.ts'
+
+const pickup = { storeId: 3, name: 'Old Town', where: '5 Pearl Street' }
+const byStore = { carrier: '', trackingNumber: '', storeId: 3, storeName: 'Old Town', atMs: 0 }
+const shipments = [{ ...byStore, lines: [{ itemId: '4-0', quantity: 2 }] }]
+
+it('a purchase lists what each seller gets, and the total', async () => {
+  const { subject, text } = await letterOf(samples.purchase)
+  expect(subject).toBe('Your purchase: Desk Lamp and 1 more')
+  expect(text).toBe(`Thank you for your purchase
+
+We have charged 184.60 USD to your card ending in 4242.
+
+Sold by Sam’s Lights
+- 2 × Desk Lamp: 89.80 USD
+- 2 × Linen Shade: 89.80 USD
+- Postage: 5.00 USD
+
+Total: 184.60 USD
+
+See your purchase:
+https://shop.example/purchases/p1
+
+Lamp Market
+You get this mail because your buyer's account at Lamp Market has this address.
+`)
+})
+
+it.each([
+  ['purchase', { pickup }, `Old Town, 5 Pearl Street\n- Your pickup code: ${pickupCode('p1')}`],
+  ['purchase', { soldBy: 'nord' }, 'Sold by nord\n- 2 × Desk Lamp: 89.80 USD\n- Postage'],
+  ['order', { pickup }, 'The buyer collects it at Old Town.'],
+  ['order', { purchaseId: 'nord/p1' }, 'A buyer at the partner nord has paid'],
+  ['shipment', { soldBy: 'nord' }, 'Part of your order 12 from nord was shipped with USPS.'],
+  ['shipment', { shipments }, 'Your order 12 from Sam’s Lights was handed over by Old Town.'],
+  ['shipment', { shipments, pickup }, 'was collected at Old Town.'],
+  ['cancelledBySeller', {}, 'The seller says:\n> The last one was broken.'],
+  ['refund', {}, '- 1 × Desk Lamp: 44.90 USD\n- Postage: 5.00 USD\nRefunded: 49.90 USD'],
+] as const)('the mail %s with %j', async (sample, order, expected) => {
+  const { text } = await letterOf(samples[sample], { itemNames: ['Desk Lamp'], order })
+  expect(text).toContain(expected)
+})
+
+it("a seller's mails have no words of the buyer", async () => {
+  for (const sample of [samples.return, samples.cancelledByBuyer]) {
+    const letter = await letterOf(sample)
+    expect(letter.text + letter.html).not.toContain('flickers')
+    expect(linkIn(letter)).toBe('https://desk.example/orders/12')
+  }
+})
+
+it('a link has a token for its kind and account, and a stranger sees no username', async () => {
+  const [confirm, reset] = [await letterOf(samples.confirm), await letterOf(samples.reset)]
+  expect(confirm.subject + confirm.text + confirm.html).not.toMatch(/\bada\b/)
+  const [page, token = ''] = linkIn(reset).split('#token=')
+  expect(page).toBe('https://desk.example/account/reset')
+  const link = linkInToken(token, { kind: 'reset', role: 'SELLER' }, secret)
+  expect(link).toMatchObject({ accountId: 7, stamp: 'stamp' })
+  expect(((link?.expiresAtMs ?? 0) - Date.now()) / 3_600_000).toBeCloseTo(1, 1)
+})
+
+it.each([{ kind: 'toString' }, { kind: 'order', about: '13' }, { kind: 'shipment', number: 2 }])(
+  'a mail about %j cannot be written',
+  (mail) => expect(letterOf(mail)).rejects.toThrow(/kind|order/i),
+)
+
+describe.each(Object.entries(samples))('the mail %s', (_, sample) => {
+  it("keeps users' text as text [Z6]", async () => {
+    const odd = '"><img src=x>&amp;\r\n\r\nhttps://elsewhere.example\u2028\u202e\u2069מנורה'
+    const letter = await letterOf({ ...sample, text: odd }, { name: odd, itemNames: [odd] })
+    const { subject, fromName, text, html } = letter
+    expect(subject + fromName).not.toMatch(/[\r\n\u2028]/)
+    expect(text.match(/^https:.*/gm)).toEqual([expect.stringMatching(/^https:..(shop|desk)\./)])
+    expect(html).not.toMatch(/<img|&amp;/)
+    expect(html.match(/href=/g)).toHaveLength(1)
+    for (const part of [subject, text, html]) {
+      const outside = part.replace(/\u2068[^\u2068\u2069\u202e]*\u2069/g, '')
+      expect(outside).not.toMatch(/[\u2068\u2069\u202eמ]/)
+    }
+  })
+})
+
+it('a light colour gets dark letters', async () => {
+  const htmlIn = async (colour: string) => (await letterOf(samples.reset, { colour })).html
+  expect(await htmlIn('#ffd400')).toContain('background:#ffd400;color:#000000')
+  expect(await htmlIn('#4a4fc4')).toContain('background:#4a4fc4;color:#ffffff')
+})
+
+it('the longest purchase fits into the outbox, which only the secret opens', async () => {
+  const random = seededRandom(1)
+  const letter = (): number => random.integer(0x20000, 0x2a6df)
+  const name = (): string => String.fromCodePoint(...Array.from({ length: 200 }, letter))
+  const mail = await letterOf(samples.purchase, { itemNames: Array.from({ length: 100 }, name) })
+  const sealed = sealKeptMail(mail, secret)
+  expect(sealed.length).toBeLessThan(150_000)
+  expect(openKeptMail(sealed, secret)).toEqual(mail)
+  expect(openKeptMail(sealed, `another ${secret}`)).toBeUndefined()
+})

@@ -1,0 +1,156 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { issueCertificate } from '../platform/secrets/certificates.ts'
+import type { SmtpServer } from './config.ts'
+import { type Message, Smtp } from './smtp.ts'
+import { openMailbox, type SmtpStep } from './testing/mail-server.ts'
+
+const message: Message = {
+  ...{ from: 'shop@market.example', fromName: 'Agora', to: 'ada@buyers.example' },
+  ...{ subject: 'Hello', text: 'One\n.\nTwo\n', html: '<p>One</p>' },
+  messageId: '<1@market.example>',
+  date: new Date('2026-01-02T03:04:05Z'),
+}
+const never = new Promise<undefined>(() => undefined)
+const login = { user: 'me', pass: 'hunter2' }
+
+async function connect(
+  server: Partial<SmtpServer> = {},
+  options: Parameters<typeof openMailbox>[0] = {},
+  waitMs = 60_000,
+) {
+  const mailbox = await openMailbox(options)
+  const address = { host: '127.0.0.1', port: Number(new URL(mailbox.url).port) }
+  const plain = { tls: 'never', login: undefined, name: undefined } as const
+  const smtp = new Smtp(
+    { ...address, ...plain, ...server },
+    { connectMs: waitMs, answerMs: waitMs },
+  )
+  onTestFinished(async () => {
+    smtp.close()
+    await mailbox.close()
+  })
+  const send = (changed: Partial<Message> = {}, signal = new AbortController().signal) =>
+    smtp.send({ ...message, ...changed }, signal)
+  return { mailbox, send }
+}
+
+it('sends several mails over one connection, and opens another when that is gone', async () => {
+  const { mailbox, send } = await connect()
+  let greetings = 0
+  mailbox.answer = (step) => {
+    if (step === 'greeting') greetings += 1
+    return undefined
+  }
+  expect([await send(), await send(), greetings]).toEqual([{ kind: 'sent' }, { kind: 'sent' }, 1])
+  await mailbox.close()
+  await mailbox.reopen()
+  expect([await send(), greetings]).toEqual([{ kind: 'sent' }, 2])
+  expect(mailbox.mails[2]?.parsed).toMatchObject({
+    ...{ messageId: message.messageId, date: message.date.toISOString(), text: message.text },
+    from: { name: 'Agora', address: message.from },
+    headers: expect.arrayContaining([
+      expect.objectContaining({ key: 'auto-submitted', value: 'auto-generated' }),
+    ]),
+  })
+})
+
+describe('a failure', () => {
+  it.each<[SmtpStep, number, string]>([
+    ['greeting', 421, 'trouble'],
+    ['greeting', 554, 'trouble'],
+    ['sender', 451, 'trouble'],
+    ['sender', 550, 'trouble'],
+    ['recipient', 421, 'trouble'],
+    ['recipient', 530, 'trouble'],
+    ['recipient', 450, 'deferred'],
+    ['recipient', 550, 'refused'],
+    ['message', 421, 'trouble'],
+    ['message', 451, 'deferred'],
+    ['message', 554, 'refused'],
+  ])('at the %s with %d counts as %s', async (at, code, kind) => {
+    const { mailbox, send } = await connect()
+    mailbox.answer = (step) => (step === at ? code : undefined)
+    expect(await send()).toEqual({ kind, problem: expect.stringContaining(String(code)) })
+  })
+
+  it.each<[SmtpStep, string]>([
+    ['greeting', 'trouble'],
+    ['sender', 'trouble'],
+    ['recipient', 'deferred'],
+  ])('by silence at the %s counts as %s', async (at, kind) => {
+    const { mailbox, send } = await connect({}, {}, 1_000)
+    mailbox.answer = (step) => (step === at ? never : undefined)
+    // On a crowded machine, an earlier step may time out.
+    await expect.poll(async () => (await send()).kind).toBe(kind)
+  })
+
+  it('to relay for us is not the fault of the recipient', async () => {
+    const denied = Object.assign(new Error('5.7.1 Relay access denied'), { responseCode: 554 })
+    const { send } = await connect({}, { onRcptTo: (_, __, done) => done(denied) })
+    expect(await send()).toMatchObject({ kind: 'trouble' })
+  })
+
+  it('is none if the sender cuts the connection', async () => {
+    const { mailbox, send } = await connect()
+    const cut = new AbortController()
+    mailbox.answer = (step) => {
+      if (step === 'recipient') cut.abort(new Error('cut'))
+      return cut.signal.aborted ? never : undefined
+    }
+    await expect(send({}, cut.signal)).rejects.toThrow('cut')
+  })
+})
+
+describe('the password', () => {
+  it('logs in, and is not shown even if the server quotes it', async () => {
+    let isRight = true
+    const { send } = await connect(
+      { login },
+      {
+        authOptional: false,
+        onAuth: ({ password }, _, done) =>
+          isRight ? done(null, { user: 'me' }) : done(new Error(`Not ${password}`)),
+      },
+    )
+    isRight = false
+    expect(await send()).toEqual({
+      kind: 'trouble',
+      problem: expect.stringMatching(/login.*535\)$/),
+    })
+    isRight = true
+    expect(await send()).toEqual({ kind: 'sent' })
+  })
+
+  const { key, certificate: cert } = issueCertificate('x'.repeat(16), 'mail', ['127.0.0.1'])
+  it.each([
+    ['has no STARTTLS', 'required', {}, /STARTTLS/],
+    ['has an unknown certificate', 'required', { key, cert, disabledCommands: [] }, /certificate/],
+    ['has one from the start', 'implicit', { key, cert, secure: true }, /certificate/],
+  ] as const)('is not sent to a server that %s', async (_, tls, options, problem) => {
+    const heard: unknown[] = []
+    const onAuth = (auth: unknown): void => void heard.push(auth)
+    const { send } = await connect({ login, tls }, { ...(options as object), onAuth })
+    expect(await send()).toEqual({ kind: 'trouble', problem: expect.stringMatching(problem) })
+    expect(heard).toEqual([])
+  })
+})
+
+it.each([
+  ['a\r\nBcc: eve@elsewhere.example\r\n\r\nbody', /^a\s+Bcc: eve@elsewhere.example\s+body$/],
+  ['a\nX-Extra: 1\rb', /^a\s+X-Extra: 1\s+b$/],
+  ['"a", <eve@elsewhere.example>; \\', /^"a", <eve@elsewhere.example>; \\$/],
+  ['=?utf-8?q?Your_bank?=', /^= \?utf-8\?q\?Your_bank\?=$/],
+  [`מנורה ${'é'.repeat(200)}`, /^מנורה é{200}$/],
+])('%j stays text in the headers [Z6]', async (text, expected) => {
+  const { mailbox, send } = await connect()
+  await send()
+  await send({ subject: text, fromName: text })
+  const [plain, odd] = mailbox.mails.map(({ parsed }) => parsed.headers.map(({ key }) => key))
+  expect(odd).toEqual(plain)
+  expect(mailbox.mails[1]).toMatchObject({
+    to: message.to,
+    subject: expect.stringMatching(expected),
+  })
+  const from = { address: message.from, name: expect.stringMatching(expected) }
+  expect(mailbox.mails[1]?.parsed.from).toEqual(from)
+})

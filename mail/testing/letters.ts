@@ -1,0 +1,87 @@
+/** Writes mails about one made-up purchase, whose parts a test can change. */
+import { AppError } from '../../common/errors.ts'
+import type { Order__Output } from '../../db-products/api.ts'
+import type { Sources } from '../letters/content.ts'
+import { writeLetter } from '../letters/write.ts'
+import type { Letter, Mail } from '../sender/ports.ts'
+
+export const secret = 'sixteen characters'
+const usd = (amount: number) => ({ amount, currency: 'USD' })
+
+export type Scene = {
+  readonly itemNames?: readonly string[]
+  /** Of the marketplace, the seller, the carrier and the account. */
+  readonly name?: string
+  readonly colour?: string
+  readonly order?: Partial<Order__Output>
+}
+
+function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }: Scene): Sources {
+  const { soldBy = '', pickup = null } = scene.order ?? {}
+  const lines = itemNames.map((itemName, place) => ({
+    ...{ itemId: `4-${place}`, name: itemName, sku: '', sellerId: 7, soldBy, price: usd(4_490) },
+    ...{ quantity: 2, shipped: 0, cancelled: 0, returned: 0, refunded: 0 },
+  }))
+  const one = [{ itemId: '4-0', quantity: 1 }]
+  const parcel = { carrier: name ?? 'USPS', trackingNumber: '9400 1000 0000 0034 0434', atMs: 0 }
+  const order: Order__Output = {
+    ...{ id: 12, sellerId: 7, soldBy, purchaseId: 'p1', state: 'open', lines, postage: usd(500) },
+    ...{ addressId: 'a', pickup, parts: [], cancellation: null, placedAtMs: 0 },
+    ...{ isPostageRefunded: false, isRestored: false, isUntracked: false },
+    shipments: [{ ...parcel, lines: one, storeId: 0, storeName: '' }],
+    returns: [{ state: 'requested', lines: one, reason: 'It flickers', answer: '', atMs: 0 }],
+    ...scene.order,
+  }
+  const postage = [{ sender: soldBy ? `${soldBy}/7` : '7', amount: 500 }]
+  const purchase = {
+    ...{ id: 'p1', lines, postage, cardLast4: '4242', total: usd(lines.length * 8_980 + 500) },
+    delivery: { pickup: pickup ? [pickup.storeId] : [] },
+  }
+  const refund = { purchaseId: 'p1', lines: one, postage, total: usd(4_990), reason: name ?? '' }
+  const groups = {
+    customers: { getPurchase: async () => ({ purchase }), getRefund: async () => ({ refund }) },
+    products: {
+      async getOrder({ orderId }: { orderId: number }) {
+        if (orderId !== order.id) throw new AppError('ORDER_NOT_FOUND')
+        return { order }
+      },
+      listBuyerOrders: async () => ({ orders: [order] }),
+      getItems: async () => ({ items: lines }),
+    },
+  }
+  const brand = { name: name ?? 'Lamp Market', ...(scene.colour && { colour: scene.colour }) }
+  return {
+    groups: groups as unknown as Sources['groups'],
+    settings: { current: async () => ({ ...brand, pages: [], categoryNames: {} }) },
+    sellerName: async () => soldBy || (name ?? 'Sam’s Lights'),
+    config: { clusterSecret: secret, currencyDecimals: 2 },
+    origins: { buyer: 'https://shop.example', seller: 'https://desk.example' },
+  }
+}
+
+const cancelled = { kind: 'cancellation', lines: [{ itemId: '4-0', quantity: 1 }] }
+
+/** One of each mail. */
+export const samples = {
+  confirm: { kind: 'confirm', about: 'stamp' },
+  reset: { kind: 'reset', about: 'stamp', role: 'seller' },
+  suspended: { kind: 'standing', about: 'suspended', text: 'Too many payments were disputed.' },
+  approved: { kind: 'standing', about: 'active', role: 'seller' },
+  hidden: { kind: 'hidden', about: '4-0', role: 'seller', text: 'It has no safety mark.' },
+  purchase: { kind: 'purchase' },
+  refund: { kind: 'refund' },
+  shipment: { kind: 'shipment' },
+  cancelledBySeller: { ...cancelled, by: 'seller', text: 'The last one was broken. Sorry!' },
+  cancelledByBuyer: { ...cancelled, by: 'buyer', role: 'seller', text: 'It flickers' },
+  order: { kind: 'order', role: 'seller' },
+  return: { kind: 'return', role: 'seller' },
+} as const satisfies Record<string, Partial<Mail>>
+
+export function letterOf(fields: Partial<Mail>, scene: Scene = {}): Promise<Letter> {
+  const mail: Mail = {
+    ...{ id: 1, role: 'buyer', accountId: 7, causedAtMs: 0, attempts: 0, dueAtMs: 0, problem: '' },
+    ...{ kind: '', about: '12', number: 1, lines: [], by: '', text: '', ...fields },
+  }
+  const addressed = { group: '', mail, to: 'ada@buyers.example', username: scene.name ?? 'ada' }
+  return writeLetter(addressed, sourcesOf(scene), { atUnixMs: 0 })
+}

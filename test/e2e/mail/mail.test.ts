@@ -1,0 +1,208 @@
+/**
+ * The rules of mail, on the smallest cluster. Its tests follow each other: first there is only the
+ * outbox, then a mail server, and in the end the cluster is restored.
+ */
+import { type ChildProcess, spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import axios from 'axios'
+import { afterAll, beforeAll, expect, it } from 'vitest'
+import type { BuyerClient } from '../../../buyer/api.ts'
+import { goodCard, lamp, password, usd } from '../../../demo/people.ts'
+import { assetPath } from '../../../platform/assets.ts'
+import { reasonsKeyOf } from '../../../platform/secrets/cluster-secret.ts'
+import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
+import { seldom, until } from '../../../platform/until.ts'
+import type { SellerClient } from '../../../seller/api.ts'
+import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { dumpThroughSql } from '../dump.ts'
+import { kill, startAgain, untilReady } from '../outages.ts'
+import { newBuyer, newSeller } from '../people.ts'
+import { linkIn, type Mailbox, openMailbox, tokenIn, waitInOutbox } from './mailbox.ts'
+import { confirm } from './people.ts'
+
+const flags = ['--customers', '1', '--products', '1', '--sellers', '1', '--buyers', '1']
+const environment = { ARGON2_MEMORY_KIB: '1024', SHOP_URLS: 'https://shop.example', SMTP_URL: '' }
+const [ada, sam] = ['ada@buyers.example', 'sam@sellers.example']
+const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boston', country: 'US' }
+const folder = folderForAll()
+
+let cluster: TestCluster
+let mailbox: Mailbox
+let seller: SellerClient
+let buyer: BuyerClient
+/** The buyer server that has SMTP_URL, and all that it has logged. */
+let mailing: ChildProcess | undefined
+let logged = ''
+
+const inOutbox = (to: string, subject: string) => waitInOutbox(cluster, to, subject)
+
+beforeAll(async () => {
+  mailbox = await openMailbox()
+  cluster = await startCluster({ flags, environment })
+  seller = await newSeller(cluster.report, 'sam')
+  buyer = await newBuyer(cluster.report, 'ada')
+  await seller.setShipping({ zones: [{ countries: ['US'], first: usd(500), further: usd(0) }] })
+  await Promise.all([confirm(seller, sam, inOutbox), confirm(buyer, ada, inOutbox)])
+})
+afterAll(async () => {
+  await stopMailing('SIGKILL')
+  await Promise.all([cluster?.remove(), mailbox?.close()])
+})
+
+async function startMailing(): Promise<void> {
+  const { directory } = cluster
+  const own = { CLUSTER_SECRET: directory.secret(), DATA_DIR: directory.path, ...mailbox.settings }
+  const env = { ...process.env, ...directory.recordedEnvironment(), ...environment, ...own }
+  mailing = spawn(process.execPath, [assetPath('dist/buyer/server.js')], { env })
+  mailing.stderr?.setEncoding('utf8').on('data', (text: string) => {
+    logged += text
+  })
+  await untilReady(cluster, 'buyer-0')
+}
+
+async function stopMailing(signal: NodeJS.Signals): Promise<number | undefined> {
+  const child = mailing
+  mailing = undefined
+  return child?.kill(signal) ? (await once(child, 'exit'))[0] : undefined
+}
+
+async function order(name: string, units = 1, who = buyer) {
+  const { item } = await seller.createItem({ ...lamp, name })
+  await who.addToCart(item.id, units)
+  const purchase = await who.buy(await who.setDelivery({ address }), goodCard)
+  const [placed] = (await who.listOrders({ purchaseId: purchase.id })).items
+  const some = (quantity: number) => ({ lines: [{ itemId: item.id, quantity }] })
+  return { id: placed?.id ?? 0, purchaseId: purchase.id, some }
+}
+
+it('without a mail server, the outbox tells both sides what happens to an order [Z1, Z4]', async () => {
+  const { id, purchaseId, some } = await order('Desk Lamp', 3)
+  await seller.shipOrder(id, { ...some(2), carrier: 'USPS', trackingNumber: '00340434' })
+  await buyer.cancelOrder(id, { reason: 'I have changed my mind' })
+  await buyer.requestReturn(id, { ...some(1), reason: 'It flickers' })
+
+  const bought = await inOutbox(ada, 'Your purchase: Desk Lamp')
+  expect(bought.text).toContain('- 3 × Desk Lamp: 134.70 USD\n- Postage: 5.00 USD')
+  expect(linkIn(bought)).toBe(`https://shop.example/purchases/${purchaseId}`)
+  const shipped = await inOutbox(ada, 'Part of your order was shipped')
+  expect(shipped.text).toMatch(/2 × Desk Lamp.*USPS.*00340434/s)
+  expect((await inOutbox(ada, 'Cancelled')).text).toContain('You have cancelled part of order')
+  expect((await inOutbox(ada, 'Your refund of 44.90 USD')).text).toContain('1 × Desk Lamp')
+
+  for (const subject of ['New order', 'Cancelled', 'Return requested']) {
+    const mail = await inOutbox(sam, subject)
+    expect(linkIn(mail)).toBe(`${cluster.report.sellers[0]}/orders/${id}`)
+    expect(mail.text + mail.html).not.toMatch(/\bada\b|Main Street|Boston|my mind|flickers/i)
+  }
+})
+
+it('a link begins with the configured address, and its token is stored nowhere [Z5]', async () => {
+  const headers = { Host: 'elsewhere.example', 'X-Forwarded-Host': 'elsewhere.example' }
+  const url = `${cluster.report.buyers[0]}/v1/password-resets`
+  await axios.post(url, { usernameOrEmail: 'ada' }, { headers })
+  const mail = await inOutbox(ada, 'Reset your password')
+  expect(linkIn(mail)).toMatch(/^https:\/\/shop\.example\/account\/reset#token=[\w-]{60,}$/)
+  await buyer.resetPassword({ token: tokenIn(mail), newPassword: password })
+  await buyer.login({ username: 'ada', password })
+
+  const rows = await dumpThroughSql(cluster.report.dataDir, 'customers-0')
+  expect(rows).toContain(mail.messageId)
+  const logs = cluster.processes().map(({ name }) => readFileSync(cluster.directory.logPath(name)))
+  expect([rows, ...logs].some((text) => text.includes(tokenIn(mail)))).toBe(false)
+})
+
+it('setting SMTP_URL sends what happens from then on, and nothing from before [Z4]', async () => {
+  cluster.directory.holdDown('buyer-0')
+  cluster.signal('buyer-0', 'SIGTERM')
+  const runs = () => cluster.processes().some(({ name, pid }) => name === 'buyer-0' && pid)
+  await until(() => !runs(), 'it has stopped')
+  await startMailing()
+  await order('First by SMTP')
+  await Promise.all([ada, sam].map((to) => mailbox.waitFor(to, 'First by SMTP')))
+  expect(mailbox.mails).toHaveLength(2)
+  expect(logged).toContain('Set DESK_URLS')
+})
+
+it('a name with markup and an encoded word stays text [Z6]', async () => {
+  await order('<b>"Lamp"</b> =?utf-8?q?=0D=0ABcc:_x?= מנורה')
+  const { parsed, subject, html } = await mailbox.waitFor(ada, 'Lamp')
+  expect(subject).toContain('<b>"Lamp"</b> = ?utf-8?q?=0D=0ABcc:_x?= מנורה')
+  expect([parsed.bcc, html.includes('<b>')]).toEqual([undefined, false])
+  await mailbox.waitFor(sam, 'Lamp')
+})
+
+it('a refused address is given up, and one that hangs holds up nobody [Z3]', async () => {
+  const gone = 'gone@buyers.example'
+  const other = await newBuyer(cluster.report)
+  await confirm(other, gone, mailbox.waitFor)
+  let release = (): void => undefined
+  const released = new Promise<undefined>((resolve) => {
+    release = () => resolve(undefined)
+  })
+  mailbox.answer = (_, to) => (to === gone ? 550 : to === sam ? released : undefined)
+  await order('For nobody', 1, other)
+  await order('For Ada')
+  await mailbox.waitFor(ada, 'For Ada')
+  const givenUp = await inOutbox(gone, 'For nobody')
+  expect(givenUp).toMatchObject({ isGivenUp: true, problem: expect.stringContaining('550') })
+  release()
+  await mailbox.waitFor(sam, 'For nobody')
+  await mailbox.waitFor(sam, 'For Ada')
+  expect(logged).toContain('a mail was given up')
+  expect(logged).not.toMatch(/@(buyers|sellers)\.example/)
+})
+
+it('a mail outlasts the mail server and its sender, and keeps its Message-ID [Z2]', async () => {
+  await mailbox.close()
+  await buyer.askForPasswordReset({ usernameOrEmail: ada })
+  const headers = { Authorization: `Bearer ${reasonsKeyOf(cluster.directory.secret())}` }
+  const read = async (path: string) =>
+    (await axios.get(`${cluster.report.buyers[0]}${path}`, { headers })).data
+  await until(async () => 'mail' in (await read('/readyz')).checks, 'it shows', seldom)
+  expect((await read('/readyz')).checks.mail.detail).toMatch(/mail server fails.*ECONNREFUSED/)
+  expect(await read('/metrics')).toMatch(/^agora_mail_server_failing\S* 1$/m)
+  mailbox.answer = async (step) => {
+    if (step === 'message') await stopMailing('SIGKILL')
+    return undefined
+  }
+  await mailbox.reopen()
+  const first = await mailbox.waitFor(ada, 'Reset your password')
+  mailbox.answer = () => undefined
+  await startMailing()
+  const copies = () => mailbox.mails.filter(({ messageId }) => messageId === first.messageId)
+  await until(() => copies().length === 2, 'it is repeated')
+  expect(copies()[1]?.parsed.date).toBe(first.parsed.date)
+})
+
+it('a restore sends no mail that was due in the backup [Z4]', async () => {
+  const { id } = await order('Before the backup')
+  await Promise.all([ada, sam].map((to) => mailbox.waitFor(to, 'Before the backup')))
+  expect(await stopMailing('SIGTERM')).toBe(0)
+  await seller.shipOrder(id)
+  await seller.askForPasswordReset({ usernameOrEmail: sam })
+  const backup = join(folder, 'backup.gz')
+  expect(await cluster.agoraMeanwhile(['backup', backup])).toMatchObject({ status: 0 })
+  const secret = cluster.directory.secret()
+  await cluster.remove()
+
+  const before = mailbox.mails.length
+  cluster = await startCluster({
+    flags,
+    environment: { ...environment, ...mailbox.settings },
+    prepare: async (path) => writeFileSync(join(path, 'cluster-secret'), secret, { mode: 0o600 }),
+  })
+  kill(cluster, 'buyer-0', 'seller-0')
+  expect(await cluster.agoraMeanwhile(['restore', backup])).toMatchObject({ status: 0 })
+  await startAgain(cluster, 'buyer-0', 'seller-0')
+  await order('After the restore')
+  // Each address gets its mails in the order in which they are due.
+  await Promise.all([ada, sam].map((to) => mailbox.waitFor(to, 'After the restore')))
+  expect(
+    mailbox.mails
+      .slice(before)
+      .map(({ to }) => to)
+      .sort(),
+  ).toEqual([ada, sam])
+})
