@@ -1,7 +1,8 @@
-/** The shop with the goods of partners, and the operator's page about them, in a real browser. */
+/** The shop with the goods of partners, and the office's pages about them, in a real browser. */
 import { afterAll, beforeAll, describe, it } from 'vitest'
-import { createAccount, follow, look, press, see, seeLater, useWindows } from './browser.ts'
+import { createAccount, follow, logIn, look, press, see, seeLater, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
+import { ensureOperator, openOffice, username } from './office-steps.ts'
 import { checkOut } from './shopping.ts'
 import { needs } from '../../../platform/testing/needs.ts'
 import { uniqueName } from '../../e2e/people.ts'
@@ -37,9 +38,10 @@ describe('in a browser', needs(browser), () => {
   it('the operator sees partners come and go, reads a statement, and revokes [U2, U11]', async () => {
     const { sud, est } = three
     const copy = await sud.find(await est.offer({ name: 'Amber Bowl' }))
-    const stranger = await windows.open(new URL(sud.report.partnersPage ?? '').origin)
-    await see(stranger, 'with its key')
+    ensureOperator(sud.report)
     const page = await windows.open(sud.report.partnersPage ?? '')
+    await see(page, 'Log in to run the marketplace.')
+    await logIn(page, username)
     await see(page, 'Partners of sud')
     await follow(page, 'Statement')
     await see(page, 'Both lists agree')
@@ -63,7 +65,7 @@ describe('in a browser', needs(browser), () => {
 
   it('the operator removes a partner, adds it again, and changes its limit [U12]', async () => {
     const { sud, est } = three
-    const page = await windows.open(sud.report.partnersPage ?? '')
+    const page = await openOffice({ cluster: sud, windows }, '/partners')
     const card = page.getByRole('region', { name: 'est' })
     await card.getByRole('button', { name: 'Remove' }).click()
     await press(page, 'End the trade')

@@ -1,0 +1,129 @@
+/** What an operator does in the office about purchases and orders. */
+import { expect, it } from 'vitest'
+import { goodCard, usd } from '../../../demo/people.ts'
+import { begin, cardNumber, offer, outcomeOf } from '../../e2e/checkout/market.ts'
+import { buyCart, newBuyer, newSeller } from '../../e2e/people.ts'
+import { follow, look, press, see, type Visit } from './browser.ts'
+import { confirm, officeClient, openOffice, search } from './office-steps.ts'
+import { newUsername } from './shopping.ts'
+
+const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder', country: 'US' }
+
+export function salesTests(visit: () => Visit): void {
+  it('finds an order, and refunds its purchase in two parts [X7]', async () => {
+    const { report } = visit().cluster
+    const name = newUsername()
+    const [seller, buyer] = [await newSeller(report), await newBuyer(report, name)]
+    await seller.setShipping({ zones: [{ countries: ['*'], first: usd(500), further: usd(0) }] })
+    const jug = await offer(seller, { name: 'Stoneware Jug', price: usd(2_000) })
+    const cup = await offer(seller, { name: 'Stoneware Cup', price: usd(800) })
+    await buyer.addToCart(jug.id, 3)
+    await buyer.addToCart(cup.id, 1)
+    await buyer.setDelivery({ address })
+    const purchase = await buyCart(buyer)
+    const orderId = (await seller.listOrders()).items[0]?.id ?? 0
+    await seller.shipOrder(orderId, { carrier: 'USPS', trackingNumber: '9400 1000' })
+
+    const page = await openOffice(visit(), '/sales')
+    await see(page, `Order ${orderId}:`)
+    await look(page, 'office-orders')
+    await search(page, String(orderId))
+    await see(page, 'Results for')
+    await follow(page, `Order ${orderId}:`)
+    await see(page, '12 Main Street')
+    await look(page, 'office-order')
+    await follow(page, 'Its purchase')
+    await press(page, 'Refund')
+    await see(page, 'Refund $73.00')
+    await press(page, 'A part')
+    const jugs = page.getByLabel(/Units of .Stoneware Jug/)
+    await jugs.fill('4')
+    await see(page, 'Write a number from 0 to 3.')
+    await jugs.fill('1')
+    await page.getByLabel('$5.00 of postage').check()
+    await page.getByLabel('Put the units back on sale').check()
+    await look(page, 'office-refund')
+    await confirm(page, 'Refund $25.00')
+    await see(page, 'Partly refunded')
+    await see(page, 'back on sale')
+    await look(page, 'office-purchase')
+    expect((await buyer.getItem(jug.id)).quantity).toBe(3)
+
+    await press(page, 'Refund')
+    await confirm(page, 'Refund $48.00')
+    await page.getByRole('button', { name: 'Refund', exact: true }).waitFor({ state: 'detached' })
+    expect((await buyer.getPurchase(purchase.id)).refunds).toMatchObject([
+      { total: usd(2_500), postage: usd(500), restock: true },
+      { total: usd(4_800), restock: false },
+    ])
+    await follow(page, name)
+    await see(page, `Refund: purchase ${purchase.id}`)
+    await look(page, 'office-buyer')
+    await search(page, 'stoneware')
+    await see(page, 'Stoneware Cup')
+    await look(page, 'office-search')
+  })
+
+  it('decides reviews, with the facts that the rules have seen [G4, G5]', async () => {
+    const { report } = visit().cluster
+    const item = await offer(await newSeller(report), { name: 'Brass Sextant', quantity: 20 })
+    const buyer = await newBuyer(report)
+    const buyWith = (card: number) =>
+      begin(buyer, item.id, 1, { ...goodCard, number: cardNumber(card) })
+    // The usual rules send the eleventh card of an account to review. Some cards are declined.
+    for (let card = 1; card <= 10; card += 1) {
+      await buyWith(card).then(
+        (begun) => outcomeOf(buyer, begun),
+        () => buyer.clearCart(),
+      )
+    }
+    const bad = await buyWith(11)
+    const page = await openOffice(visit())
+    await see(page, '1 purchase to review')
+    await look(page, 'office-overview')
+    await follow(page, '1 purchase to review')
+    await see(page, 'If nobody decides, it is refused')
+    await look(page, 'office-reviews')
+    await follow(page, 'Brass Sextant')
+    await see(page, 'account.declinedCards')
+    await look(page, 'office-review')
+    await press(page, 'Refuse')
+    await page.getByLabel('Note').fill('The bank has called.')
+    await confirm(page, 'Refuse')
+    await see(page, /^Refused$/)
+    await see(page, 'The bank has called.')
+    expect(await outcomeOf(buyer, bad)).toMatchObject({ failure: { code: 'PURCHASE_REFUSED' } })
+
+    const good = await buyer.startPurchase(await buyer.cart(), goodCard)
+    await search(page, good.id)
+    await see(page, 'Results for')
+    await follow(page, 'Brass Sextant')
+    await press(page, 'Approve')
+    await confirm(page, 'Approve')
+    await page.getByRole('button', { name: 'Refund' }).waitFor()
+    expect(await outcomeOf(buyer, good)).toMatchObject({ state: 'completed' })
+  })
+
+  it("shows the sales by the days of the browser's time zone, also as a table", async () => {
+    const { report } = visit().cluster
+    await begin(await newBuyer(report), (await offer(await newSeller(report))).id)
+    const page = await openOffice(visit())
+    // It is a day ahead of UTC for 14 hours a day.
+    const timeZone = 'Pacific/Kiritimati'
+    const devTools = await page.context().newCDPSession(page)
+    await devTools.send('Emulation.setTimezoneOverride', { timezoneId: timeZone })
+    await page.reload()
+    await see(page, timeZone)
+    await press(page, '365 days')
+    await page.getByText('The days as a table').click()
+    const { days } = await (await officeClient(visit())).overview({ days: 7, timeZone })
+    const { date = '', amount } = days.findLast(({ purchases }) => purchases > 0) ?? {}
+    const day = new Date(date).toLocaleDateString('en-US', { dateStyle: 'medium', timeZone: 'UTC' })
+    const paid = ((amount?.amount ?? 0) / 100).toLocaleString('en-US', {
+      style: 'currency',
+      currency: 'USD',
+    })
+    await page.getByRole('row', { name: `${day} ${paid}` }).waitFor()
+    await look(page, 'office-overview-year')
+  })
+}

@@ -1,0 +1,136 @@
+/** The settings and the mail in the office. */
+import { expect, it, onTestFinished } from 'vitest'
+import { settingLimits } from '../../../common/office/settings.ts'
+import type { Mailbox } from '../../e2e/mail/mailbox.ts'
+import { newBuyer } from '../../e2e/people.ts'
+import { follow, look, password, press, see, type Visit } from './browser.ts'
+import { confirm, officeClient, openOffice } from './office-steps.ts'
+import { newUsername } from './shopping.ts'
+
+/** A disc on a transparent ground. Its noise makes it hard to compress. */
+const largeLogo = `(() => {
+  const canvas = Object.assign(document.createElement('canvas'), { width: 1000, height: 1000 })
+  const context = canvas.getContext('2d')
+  context.arc(500, 500, 480, 0, 7)
+  context.clip()
+  for (let y = 0; y < 1000; y += 3) for (let x = 0; x < 1000; x += 3) {
+    context.fillStyle = 'hsl(' + (280 + x / 12) + ' 60% ' + (20 + 40 * Math.random()) + '%)'
+    context.fillRect(x, y, 3, 3)
+  }
+  return canvas.toDataURL().split(',')[1]
+})()`
+
+const terms = `# Returns
+You can return what you have bought within 30 days.
+
+- Keep the receipt.
+- <b>Nothing</b> here is HTML.`
+
+export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void {
+  it('changes the name, colour, logo and categories, and the shop follows [X8]', async () => {
+    const office = await officeClient(visit())
+    const shop = await newBuyer(visit().cluster.report)
+    onTestFinished(async () => {
+      await office.removeLogo()
+      await office.changeSettings({ name: '', colour: '', categories: [] })
+      for (const server of [...visit().cluster.report.buyers, ...visit().cluster.report.sellers]) {
+        await expect.poll(async () => (await fetch(server)).text()).not.toContain('Plum Market')
+      }
+    })
+    const page = await openOffice(visit(), '/settings')
+    await page.getByLabel('Name', { exact: true }).fill('Plum Market')
+    await page.getByLabel('Colour', { exact: true }).fill('plum')
+    await press(page, 'Save')
+    await see(page, 'This must be a colour such as')
+    await page.getByLabel('Pick it').fill('#7a2e8e')
+    await press(page, 'Save')
+    await expect.poll(() => page.title()).toBe('Settings · Plum Market')
+
+    const logo = page.getByLabel('File of the logo')
+    await logo.setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer: Buffer.from('no') })
+    await see(page, 'This file is not a picture')
+    const buffer = Buffer.from(await page.evaluate<string>(largeLogo), 'base64')
+    expect(buffer.length).toBeGreaterThan(settingLimits.logoBytes)
+    await logo.setInputFiles({ name: 'logo.png', mimeType: 'image/png', buffer })
+    await page.locator('header .brand img').waitFor()
+    await look(page, 'office-settings')
+    await expect
+      .poll(() => shop.marketplace())
+      .toMatchObject({ name: 'Plum Market', colour: '#7a2e8e', logo: expect.any(String) })
+
+    await follow(page, 'Categories')
+    await page.getByLabel('Category 1', { exact: true }).fill('Jams')
+    await press(page, 'Remove category 2')
+    await press(page, 'Add a category')
+    await page.getByRole('textbox').last().fill('Saplings')
+    await look(page, 'office-categories')
+    await press(page, 'Save')
+    await see(page, 'The categories are saved.')
+    const { categories } = await office.getSettings()
+    expect(categories).toContainEqual({ id: 1, name: 'Jams' })
+    expect(categories.map(({ id }) => id)).not.toContain(2)
+    expect(categories.at(-1)?.name).toBe('Saplings')
+  })
+
+  it('writes a legal page with a preview, changes it and removes it [X8]', async () => {
+    const shop = await newBuyer(visit().cluster.report)
+    const page = await openOffice(visit(), '/settings?show=legal')
+    await see(page, 'There are no legal pages yet')
+    await press(page, 'Write a page')
+    await page.getByLabel('Title').fill('Conditions générales')
+    await page.getByLabel('Text').fill(terms)
+    const preview = page.getByRole('region', { name: 'Preview' })
+    await preview.getByRole('heading', { name: 'Returns' }).waitFor()
+    await preview.getByText('<b>Nothing</b> here is HTML.').waitFor()
+    await look(page, 'office-legal-editor')
+    await press(page, 'Publish')
+    await press(page, 'Write a page')
+    await page.getByLabel('Address').fill('conditions-generales')
+    await see(page, 'Another page has this address.')
+    await press(page, 'Cancel')
+    await look(page, 'office-legal-pages')
+
+    await press(page, /^Edit /)
+    expect(await page.getByLabel('Text').inputValue()).toBe(terms)
+    await page.getByLabel('Text').fill('All sales are final.')
+    await press(page, 'Publish')
+    await expect
+      .poll(() => shop.legalPage('conditions-generales').catch(() => undefined))
+      .toMatchObject({ text: 'All sales are final.' })
+    await press(page, /^Remove /)
+    await confirm(page, 'Remove it')
+    await see(page, 'There are no legal pages yet')
+  })
+
+  it('shows a stuck mail, and one in the outbox whose link works [Z3, Z4]', async () => {
+    const { report } = visit().cluster
+    const [stuck, refused] = [`${newUsername()}@full.example`, `${newUsername()}@gone.example`]
+    const codes = { [stuck]: 452, [refused]: 550 }
+    const { answer } = mailbox()
+    mailbox().answer = (step, to) => (step === 'recipient' ? codes[to] : undefined)
+    onTestFinished(() => {
+      mailbox().answer = answer
+    })
+    const buyer = await newBuyer(report)
+    await buyer.setEmail({ email: refused, password })
+    await (await newBuyer(report)).setEmail({ email: stuck, password })
+    const page = await openOffice(visit(), '/mail?show=due')
+    await see(page, /^Stuck$/)
+    await see(page, /452/)
+    await look(page, 'office-mail-due')
+
+    const office = await officeClient(visit())
+    await expect.poll(async () => (await office.listOutbox()).items[0]?.mail?.to).toBe(refused)
+    await follow(page, 'Outbox')
+    await page.getByText(`To ${refused}`).click()
+    await see(page, /It was given up: .*550/)
+    await look(page, 'office-outbox')
+    const link = page
+      .locator('.letter')
+      .getByRole('link', { name: /#token=/ })
+      .first()
+    const shop = await visit().windows.open((await link.getAttribute('href')) ?? '')
+    await see(shop, 'Your address is confirmed.')
+    expect(await buyer.email()).toMatchObject({ email: refused })
+  })
+}

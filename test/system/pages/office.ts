@@ -1,0 +1,90 @@
+/** The office: logging in, and its operators. It also lists the other tests of the office. */
+import { describe, expect, it } from 'vitest'
+import type { Mailbox } from '../../e2e/mail/mailbox.ts'
+import { follow, logIn, look, password, press, see, type Visit } from './browser.ts'
+import { moderationTests } from './office-moderation.ts'
+import { salesTests } from './office-sales.ts'
+import { settingsTests } from './office-settings.ts'
+import { confirm, ensureOperator, officeClient, openOffice, username } from './office-steps.ts'
+import { newUsername } from './shopping.ts'
+
+export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
+  // It must be the first that makes an operator.
+  it('says how to make the first operator, who then logs in and out [X1]', async () => {
+    const { cluster, windows } = visit()
+    const page = await windows.open(`${cluster.report.office}/record`)
+    await see(page, './agora operators add')
+    await look(page, 'office-first-login')
+    ensureOperator(cluster.report)
+    await page.getByLabel('Username').fill(username)
+    await page.getByLabel('Password').fill('a wrong one')
+    await press(page, 'Log in')
+    await see(page, /wrong username or password/i)
+    await logIn(page, username)
+    await see(page, `Add operator: ${username}`)
+    await see(page, 'on the command line')
+
+    await follow(page, 'Overview')
+    const hrefOf = (name: string) =>
+      page.getByRole('link', { name, exact: true }).getAttribute('href')
+    expect(await hrefOf('Shop')).toBe(cluster.report.buyers[0])
+    expect(await hrefOf('Desk')).toBe(cluster.report.sellers[0])
+    expect(await hrefOf('Cluster')).toBe(cluster.report.clusterPage)
+    await page.goto(`${cluster.report.office}/orders/nonsense`)
+    await see(page, 'There is nothing at this address')
+    await press(page, 'Log out')
+    await page.getByLabel('Password').waitFor()
+    await page.reload()
+    await see(page, 'Log in to run the marketplace.')
+  })
+
+  it('asks for the login when the session has ended, and goes on with what was typed', async () => {
+    const [second, third] = [newUsername(), newUsername()]
+    const first = await openOffice(visit(), '/settings?show=operators')
+    await press(first, 'Add an operator')
+    await first.getByLabel('Username').fill(second)
+    await first.getByLabel('First password').fill('short')
+    await press(first, 'Add')
+    await see(first, /^This must/)
+    await look(first, 'office-add-operator')
+    await first.getByLabel('First password').fill(password)
+    await confirm(first, 'Add')
+
+    const { cluster, windows } = visit()
+    const openAsSecond = async () => {
+      const page = await windows.open(`${cluster.report.office}/settings?show=operators`)
+      await logIn(page, second)
+      return page
+    }
+    const [page, elsewhere] = [await openAsSecond(), await openAsSecond()]
+    await press(page, 'Add an operator')
+    await page.getByLabel('Username').fill(third)
+    await page.getByLabel('First password').fill(password)
+    await press(elsewhere, 'Change your password')
+    await elsewhere.getByLabel('Current password').fill(password)
+    await elsewhere.getByLabel('New password').fill('another good password')
+    await confirm(elsewhere, 'Change it')
+
+    // Unless the page has noticed already, and asks.
+    await page.evaluate("document.querySelector('main dialog form').requestSubmit()")
+    const login = page.getByRole('dialog', { name: 'Log in to go on' })
+    await login.getByLabel('Password').fill('another good password')
+    await look(page, 'office-session-ended')
+    await login.getByLabel('Password').press('Enter')
+    await see(page, /is an operator\./)
+
+    await first.reload()
+    await see(first, third)
+    await look(first, 'office-operators')
+    for (const name of [second, third]) {
+      await press(first, new RegExp(`^Remove .${name}`))
+      await confirm(first, 'Remove')
+    }
+    const { items } = await (await officeClient(visit())).listOperators()
+    expect(items).toMatchObject([{ username }])
+  })
+
+  describe('moderation', () => moderationTests(visit))
+  describe('sales', () => salesTests(visit))
+  describe('settings and mail', () => settingsTests(visit, mailbox))
+}
