@@ -5,8 +5,7 @@ import { Button, Dialog, Field, Form, Notice } from '../kit/components.tsx'
 import { Heading } from '../kit/frame.tsx'
 import { useAction } from '../kit/loading.tsx'
 import { fieldProblem, formProblem } from '../kit/words.ts'
-import { site } from './office.ts'
-import { hasEnded, logIn, logOut, operator } from './session.ts'
+import { hasEnded, hasOperators, logIn, logOut, operator } from './session.ts'
 
 /** Without a session, the login stands in the place of every page. */
 export function NeedsOperator({ children }: { readonly children: ComponentChildren }) {
@@ -14,7 +13,7 @@ export function NeedsOperator({ children }: { readonly children: ComponentChildr
   return (
     <div class="card stack narrow">
       <Heading title="Office" />
-      {site.hasOperators ? (
+      {hasOperators.value ? (
         <p class="muted">Log in to run the marketplace. Operators have accounts of their own.</p>
       ) : (
         <>

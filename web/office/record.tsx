@@ -50,7 +50,7 @@ export function actionRow({
     <Entry
       key={serial}
       title={
-        <>
+        <span>
           {capitalized(action)}
           {subject !== 'settings' && (
             <>
@@ -58,7 +58,7 @@ export function actionRow({
               {isAboutAccount ? <Party account={account} /> : <Subject {...{ action, subject }} />}
             </>
           )}
-        </>
+        </span>
       }
       about={
         <>

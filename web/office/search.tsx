@@ -1,5 +1,6 @@
 /** One field that finds accounts, items, purchases and orders. */
 import { Search, SearchX } from 'lucide-preact'
+import { useLayoutEffect, useState } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { FoundBody } from '../../office/api/bodies.ts'
 import { Empty } from '../kit/components.tsx'
@@ -21,26 +22,26 @@ function useSought(): string {
 export function SearchBox() {
   const { route } = useLocation()
   const sought = useSought()
+  const [typed, setTyped] = useState(sought)
+  useLayoutEffect(() => setTyped(sought), [sought])
   return (
     <search class="search-box">
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          const q = String(new FormData(event.currentTarget).get('q')).trim()
-          route(`/search?${new URLSearchParams({ q })}`)
+          route(`/search?${new URLSearchParams({ q: typed.trim() })}`)
         }}
       >
         <Search size={18} />
         <input
-          key={sought}
           type="search"
-          name="q"
           aria-label="Search"
           placeholder="Account, item, purchase or order"
           dir="auto"
           autocapitalize="none"
           maxLength={254}
-          defaultValue={sought}
+          value={typed}
+          onInput={(event) => setTyped(event.currentTarget.value)}
         />
       </form>
     </search>

@@ -7,7 +7,7 @@ import { ApiProblem } from '../../roles/api/api-problem.ts'
 import type { LoginRequest } from '../../roles/api/bodies.ts'
 import { Cancelled } from '../kit/loading.tsx'
 import { stored } from '../kit/settings.ts'
-import { office } from './office.ts'
+import { office, site } from './office.ts'
 
 type Holder = { readonly token: string; readonly username: string }
 
@@ -16,6 +16,9 @@ const store = stored<Holder>('operator')
 /** A username. It stays when the session ends without a logout. */
 export const operator = signal<string | undefined>(undefined)
 export const hasEnded = signal(false)
+
+/** The first one may have been made since the page was loaded. */
+export const hasOperators = signal(site.hasOperators)
 
 /** The calls that wait for a login, or for a logout. */
 const waiting: (() => void)[] = []
@@ -39,6 +42,7 @@ store.watch(() => use(store.read()))
 
 export async function logIn(request: LoginRequest): Promise<void> {
   const session = await office.login(request)
+  hasOperators.value = true
   keep({ token: session.token, username: session.operator.username })
 }
 

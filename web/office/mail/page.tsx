@@ -20,6 +20,7 @@ export function MailPage() {
     <List
       load={() => office.listOutbox()}
       row={keptRow}
+      reloadsOnReturn
       empty={
         <Empty icon={Inbox} title="The outbox is empty">
           <p>
@@ -54,7 +55,7 @@ function keptRow({ messageId, keptAt, account, isGivenUp, mail }: KeptMailBody) 
         <div class="stack">
           {mail.problem && (
             <Notice tone="warning">
-              It was given up: <bdi>{mail.problem}</bdi>
+              It was given up. <bdi>{mail.problem}</bdi>
             </Notice>
           )}
           <MailText text={mail.text} />
@@ -125,9 +126,9 @@ function dueRow(mail: DueMailBody, place: number) {
     <Entry
       key={place}
       title={
-        <>
+        <span>
           {kindTexts[kind] ?? capitalized(kind)}, for <Party account={account} />
-        </>
+        </span>
       }
       about={`Due since ${timeText(causedAt)}${attempts > 0 ? retry : ''}`}
       end={isStuck && <Badge tone="warning">Stuck</Badge>}

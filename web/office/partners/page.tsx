@@ -1,6 +1,6 @@
 /** The operator's page about partners: who can be reached, and who owes what. */
 import { Handshake, Plus } from 'lucide-preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import {
   catalogueText,
   type Overview,
@@ -10,10 +10,11 @@ import {
 } from '../../../consortium/views.ts'
 import { Badge, Button, Dialog, Empty, Notice } from '../../kit/components.tsx'
 import { Heading, toast, toastProblem } from '../../kit/frame.tsx'
-import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
+import { Loaded, useAction } from '../../kit/loading.tsx'
 import { counted } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { asOperator } from '../session.ts'
+import { useRefresh, useView } from '../views.ts'
 import { AddPartner, ChangePartner, PausedNotice, RemovePartner } from './joining.tsx'
 import { moneyIn } from './money.ts'
 import './partners.css'
@@ -21,13 +22,9 @@ import './partners.css'
 const refreshEveryMs = 2_000
 
 export function PartnersPage() {
-  const overview = useLoad('', () => asOperator(office.listPartners))
+  const overview = useView('', office.listPartners)
   const [isAdding, setAdding] = useState(false)
-  useEffect(() => {
-    if (overview.isBusy) return
-    const timer = setTimeout(overview.reload, refreshEveryMs)
-    return () => clearTimeout(timer)
-  }, [overview.isBusy, overview.reload])
+  useRefresh(overview, refreshEveryMs)
   return (
     <>
       <Heading title={overview.value?.name ? `Partners of ${overview.value.name}` : 'Partners'}>

@@ -1,6 +1,7 @@
 /** What the office's pages are laid out with: tabs, lists, cards and facts. */
 import { ExternalLink } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
+import { useEffect } from 'preact/hooks'
 import { useLocation } from 'preact-iso/router'
 import type { PageBody } from '../../../roles/api/bodies.ts'
 import { Notice } from '../../kit/components.tsx'
@@ -50,13 +51,22 @@ type RowsProps<Value> = {
 
 const nextPage = <Value,>(next: string) => asOperator(() => office.nextPage<Value>(next))
 
+type ListProps<Value> = RowsProps<Value> & {
+  readonly load: () => Promise<PageBody<Value>>
+  /** For what people cause in another window, and then come back to see. */
+  readonly reloadsOnReturn?: boolean
+}
+
 /** A list that is all of its page. */
-export function List<Value>(
-  props: RowsProps<Value> & { readonly load: () => Promise<PageBody<Value>> },
-) {
-  const { load, row, empty } = props
+export function List<Value>({ load, row, empty, reloadsOnReturn }: ListProps<Value>) {
+  const view = useView('', load)
+  useEffect(() => {
+    if (!reloadsOnReturn) return
+    addEventListener('focus', view.reload)
+    return () => removeEventListener('focus', view.reload)
+  }, [reloadsOnReturn])
   return (
-    <Paged from={useView('', load)} nextPage={nextPage<Value>}>
+    <Paged from={view} nextPage={nextPage<Value>}>
       {(all) => (all.length === 0 ? empty : <ul class="card lines">{all.map(row)}</ul>)}
     </Paged>
   )

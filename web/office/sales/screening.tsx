@@ -64,7 +64,7 @@ export function ScreeningCard({ purchase, facts }: Pick<PurchaseDetailBody, 'pur
             {facts.map(({ name, value }) => (
               <div key={name}>
                 <dt class="muted">{name}</dt>
-                <dd>{value}</dd>
+                <dd>{value.replaceAll(',', ', ')}</dd>
               </div>
             ))}
           </dl>
