@@ -123,7 +123,7 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     await expect.poll(async () => (await office.listOutbox()).items[0]?.mail?.to).toBe(refused)
     await follow(page, 'Outbox')
     await page.getByText(`To ${refused}`).click()
-    await see(page, /It was given up: .*550/)
+    await see(page, /It was given up\. .*550/)
     await look(page, 'office-outbox')
     const link = page
       .locator('.letter')
@@ -131,6 +131,6 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
       .first()
     const shop = await visit().windows.open((await link.getAttribute('href')) ?? '')
     await see(shop, 'Your address is confirmed.')
-    expect(await buyer.email()).toMatchObject({ email: refused })
+    expect(await buyer.email()).toMatchObject({ address: refused })
   })
 }

@@ -30,12 +30,11 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
     expect(await hrefOf('Shop')).toBe(cluster.report.buyers[0])
     expect(await hrefOf('Desk')).toBe(cluster.report.sellers[0])
     expect(await hrefOf('Cluster')).toBe(cluster.report.clusterPage)
-    await page.goto(`${cluster.report.office}/orders/nonsense`)
-    await see(page, 'There is nothing at this address')
     await press(page, 'Log out')
-    await page.getByLabel('Password').waitFor()
-    await page.reload()
     await see(page, 'Log in to run the marketplace.')
+    await page.goto(`${cluster.report.office}/orders/nonsense`)
+    await logIn(page, username)
+    await see(page, 'There is nothing at this address')
   })
 
   it('asks for the login when the session has ended, and goes on with what was typed', async () => {
