@@ -14,6 +14,7 @@ import { type MixName, mixes } from './marketplace/mixes.ts'
 import { besideHelp, besideOption } from './marketplace/setups.ts'
 import { measureInTurns } from './marketplace/turns.ts'
 import { consortiumBench } from './consortium/command.ts'
+import { officeBench } from './office/command.ts'
 import { ordersBench } from './orders/command.ts'
 import { raftBench } from './raft.ts'
 import { catalogueBench } from './search/catalogue.ts'
@@ -65,6 +66,7 @@ export async function runBench(words: readonly string[]): Promise<number> {
     .addCommand(feedBench())
     .addCommand(spikeBench())
     .addCommand(ordersBench())
+    .addCommand(officeBench())
     .addCommand(storesBench())
     .addCommand(consortiumBench())
     .addCommand(raftBench())

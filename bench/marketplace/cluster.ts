@@ -20,7 +20,7 @@ import { otherName } from '../../platform/former-names.ts'
 import { dropDatabase } from '../../platform/postgres/primary.ts'
 import { sendSignal } from '../../platform/postgres/processes.ts'
 import { withDatabase } from '../../platform/postgres/url.ts'
-import { readText } from '../../platform/text-file.ts'
+import { readJson, readText } from '../../platform/text-file.ts'
 import type { Scope } from '../benchmark.ts'
 import { say } from '../command-line.ts'
 import { type Counted, findProcesses, pidsOf, processorTimeIsKnown } from '../processor-time.ts'
@@ -78,6 +78,8 @@ export class NewCluster {
   readonly #databaseUrl: string | undefined
   readonly #settings: Environment
   #paused: number[] = []
+  /** The address of its office, once it has started. */
+  office = ''
 
   constructor({ signal, stops }: Scope, differences: Partial<Setup> = {}) {
     const setup = { ...thisBuild, ...differences }
@@ -87,7 +89,9 @@ export class NewCluster {
     // The user may have set one of our variables under its former name.
     const formerNames = Object.keys(setup.settings).flatMap((name) => otherName(name) ?? [])
     const unset = Object.fromEntries(formerNames.map((name) => [name, '']))
-    const given = { ...inherited, PATH, ...generousLimits, ...unset, ...setup.settings }
+    // These belong to a real marketplace.
+    const unused = { OFFICE_SERVERS: '', SMTP_URL: '' }
+    const given = { ...inherited, PATH, ...generousLimits, ...unused, ...unset, ...setup.settings }
     this.#setup = setup
     this.#signal = signal
     this.#databaseUrl = ownDatabase(given, basename(this.#directory.path))
@@ -126,6 +130,7 @@ export class NewCluster {
       if (this.#signal.aborted && !child.killed) child.kill()
       await sleep(50)
     }
+    this.office = Object(readJson(readyFile)).office
     rmSync(readyFile)
     return targetOf(asRecorded(this.#directory, this.#settings))
   }

@@ -10,7 +10,12 @@ import { findPostmasterIn } from '../../platform/postgres/embedded/postmaster.ts
 import { createSellerClient, type SellerClient } from '../../seller/api.ts'
 import type { Target } from '../marketplace/cluster.ts'
 
-const address = { name: 'Ada Lovelace', line1: '12 Main Street', city: 'Boulder', country: 'US' }
+export const address = {
+  name: 'Ada Lovelace',
+  line1: '12 Main Street',
+  city: 'Boulder',
+  country: 'US',
+}
 
 /** Each copy is newer than all orders before it, and has a purchase of its own. */
 const copySql = `
@@ -45,16 +50,27 @@ export async function sellerWithOrders(
   const copies: [model: number, count: number][] = [[await place(), open - 1]]
   if (orders > open) copies.push([(await seller.shipOrder(await place())).id, orders - open - 1])
 
-  const postmaster = await findPostmasterIn(join(target.cluster.directory.path, 'products-0'))
+  await inDatabaseOf(target, 'products-0', async (client) => {
+    for (const [model, count] of copies) await client.query(copySql, [model, count, ID_GAP])
+  })
+  return seller
+}
+
+/** `work` gets a connection to the PostgreSQL of a replica. */
+export async function inDatabaseOf<T>(
+  { cluster }: Target,
+  replica: string,
+  work: (client: ReturnType<typeof newClient>) => Promise<T>,
+): Promise<T> {
+  const postmaster = await findPostmasterIn(join(cluster.directory.path, replica))
   if (postmaster === undefined) throw new Error('This needs the embedded PostgreSQL.')
   const client = newClient(
     clientConfig({ kind: 'socket', socketDir: postmaster.socketDir }, 'fill'),
   )
   await client.connect()
   try {
-    for (const [model, count] of copies) await client.query(copySql, [model, count, ID_GAP])
+    return await work(client)
   } finally {
     await client.end()
   }
-  return seller
 }
