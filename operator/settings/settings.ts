@@ -1,6 +1,8 @@
 /** The commands of `./agora settings`. */
 import { settingLimits } from '../../common/office/settings.ts'
+import { isPlainText } from '../../common/unicode.ts'
 import type { SettingsBody } from '../../office/api/marketplace-bodies.ts'
+import * as asked from '../../office/api/requests.ts'
 import * as settings from '../../office/work/settings.ts'
 import { readBytes, readTextOrInput } from '../../platform/text-file.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
@@ -81,10 +83,20 @@ export async function logo(
 const titleOf = (slug: string): string =>
   slug.replaceAll('-', ' ').replace(/^./, (first) => first.toUpperCase())
 
+/** The office says only that a page is not plain text, and nobody finds an invisible character. */
+function refuseControls(text: string, file: string): void {
+  const rule = asked.legalPage.shape.text
+  const place = text
+    .split('\n')
+    .findIndex((line) => !isPlainText(line) && !rule.safeParse(`.${line}`).success)
+  if (place >= 0) throw new UsageError(`${file}, line ${place + 1} has a control character.`)
+}
+
 type PageFile = { readonly slug: string; readonly file: string; readonly title: string | undefined }
 
 export async function setPage(desk: Desk, { slug, file, title: given }: PageFile): Promise<void> {
   const text = await readTextOrInput(file)
+  refuseControls(text, file)
   const { pages } = await settings.getSettings(desk.call())
   const title = given ?? pages.find((page) => page.slug === slug)?.title ?? titleOf(slug)
   const changed = await settings.setLegalPage(desk.call(), slug, { title, text })
