@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { expectNoDifferences } from './audit.ts'
 import { accessRules } from './office/access.ts'
+import { commandRules } from './office/commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './office/fixture.ts'
 import { moderationRules, outageRules } from './office/moderation.ts'
 import { purchaseRules, reviewRules } from './office/purchases.ts'
@@ -24,6 +25,7 @@ describe.concurrent('purchases', () => purchaseRules(here))
 describe.concurrent('items and accounts', () => moderationRules(here))
 describe('reviews', () => reviewRules(here))
 describe('settings', () => settingsRules(here))
+describe('commands', () => commandRules(here))
 describe('while the products group is down', () => outageRules(here))
 
 it('in the end, the audit finds nothing', async () => {
