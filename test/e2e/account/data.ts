@@ -2,7 +2,7 @@
  * The download of an account's data, and its deletion. The tests follow one buyer and one seller,
  * whose words appear nowhere else, and run in this order.
  */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { beforeAll, expect, it } from 'vitest'
@@ -14,6 +14,7 @@ import { withDatabase } from '../../../torture/cluster/databases.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { expectNoDifferences } from '../audit.ts'
 import { dumpThroughSql } from '../dump.ts'
+import { readOutbox } from '../mail/mailbox.ts'
 import { newBuyer, uniqueName } from '../people.ts'
 import { ask, codeOf, putUp } from '../rules/asking.ts'
 import { giveAddress } from './addresses.ts'
@@ -228,6 +229,13 @@ export function dataRules(cluster: () => TestCluster): void {
     const rows = backup.split('\n').filter((line) => line.includes(purchase.id))
     expect(rows.filter((line) => line.includes(String(purchase.total.amount)))).not.toEqual([])
     await expectNoDifferences(cluster())
+
+    // The outbox is sealed, so the search above could not see into it.
+    const mails = JSON.stringify(await readOutbox(cluster()))
+    const logs = join(report().dataDir, 'logs')
+    const logged = readdirSync(logs).map((name) => readFileSync(join(logs, name), 'utf8'))
+    expect(foundIn(mails, [...before, reason])).toEqual([])
+    expect(foundIn(logged.join(), [...before, reason, password])).toEqual([])
 
     for (const [client, { username }] of [
       [buyer, ofBuyer],
