@@ -1,4 +1,5 @@
-import { renameSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
 
 /**
  * Only its owner can read the file. Others see the old content or the new, never a part of it, also
@@ -15,4 +16,12 @@ export function writeFileAtomically(path: string, text: string | Uint8Array): vo
     rmSync(draft, { force: true })
     throw error
   }
+}
+
+/** For a path that a user gives. A link stays a link, and a pipe or a device is not replaced. */
+export function saveFile(file: string, content: string | Uint8Array): void {
+  if (!existsSync(file))
+    writeFileAtomically(join(realpathSync(dirname(file)), basename(file)), content)
+  else if (statSync(file).isFile()) writeFileAtomically(realpathSync(file), content)
+  else writeFileSync(file, content)
 }

@@ -1,8 +1,6 @@
 /** The commands that download the data of an account, and delete the account. */
-import { existsSync, realpathSync, statSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
 import type { Command } from 'commander'
-import { writeFileAtomically } from '../../../platform/atomic-file.ts'
+import { saveFile } from '../../../platform/atomic-file.ts'
 import { readSecret } from '../../../platform/terminal/secrets.ts'
 import { writeFileContent } from '../../../platform/terminal/style.ts'
 import type { AccountClient } from '../../api/account-client.ts'
@@ -40,14 +38,6 @@ async function download(file: string, context: Context): Promise<void> {
   if (file === '-') return writeFileContent(text)
   saveFile(file, text)
   printResult(context, { file }, `Wrote your data to ${file}.`)
-}
-
-/** A link stays a link, and a pipe or a device is not replaced with a file. */
-function saveFile(file: string, content: string | Uint8Array): void {
-  if (!existsSync(file))
-    writeFileAtomically(join(realpathSync(dirname(file)), basename(file)), content)
-  else if (statSync(file).isFile()) writeFileAtomically(realpathSync(file), content)
-  else writeFileSync(file, content)
 }
 
 async function isSure({ client }: Context): Promise<boolean> {

@@ -1,8 +1,6 @@
 /** `./agora seller export`: writes all items as CSV. */
-import { existsSync, realpathSync, statSync, writeFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
 import type { Command } from 'commander'
-import { writeFileAtomically } from '../../../platform/atomic-file.ts'
+import { saveFile } from '../../../platform/atomic-file.ts'
 import { writeFileContent } from '../../../platform/terminal/style.ts'
 import { currencyOf } from '../../../roles/cli/items.ts'
 import { printResult } from '../../../roles/cli/output.ts'
@@ -45,14 +43,6 @@ async function exportItems(file: string, context: Context): Promise<void> {
     for (const part of parts) writeFileContent(part)
     return
   }
-  save(file, Buffer.concat(Array.from(parts, (part) => Buffer.from(part))))
+  saveFile(file, Buffer.concat(Array.from(parts, (part) => Buffer.from(part))))
   printResult(context, { items: own.length, file }, `${file} has ${counted(own.length, 'item')}.`)
-}
-
-/** A link stays a link, and a pipe or a device is not replaced with a file. */
-function save(file: string, bytes: Buffer): void {
-  if (!existsSync(file))
-    writeFileAtomically(join(realpathSync(dirname(file)), basename(file)), bytes)
-  else if (statSync(file).isFile()) writeFileAtomically(realpathSync(file), bytes)
-  else writeFileSync(file, bytes)
 }
