@@ -183,14 +183,17 @@ class Downloads {
   readonly #accountIds = new Set<number>()
   readonly #addresses = new AddressSlots(DOWNLOADS_PER_ADDRESS_MAX)
 
-  /** RATE_LIMITED if the account has one already. OVERLOADED. */
+  /** RATE_LIMITED if the account has one already, or the address too many. OVERLOADED. */
   async run({ account, address }: Reader, download: () => Promise<void>): Promise<void> {
     if (this.#accountIds.has(account.id)) {
       const message = 'Your data is being downloaded already. Wait until that has ended.'
       throw new AppError('RATE_LIMITED', { message })
     }
-    if (this.#accountIds.size >= DOWNLOADS_MAX || !this.#addresses.take(address)) {
-      throw new AppError('OVERLOADED')
+    if (this.#accountIds.size >= DOWNLOADS_MAX) throw new AppError('OVERLOADED')
+    if (!this.#addresses.take(address)) {
+      throw new AppError('RATE_LIMITED', {
+        message: 'Too many downloads from this address at once',
+      })
     }
     this.#accountIds.add(account.id)
     try {
