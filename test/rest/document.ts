@@ -44,6 +44,7 @@ export type OperationObject = {
 
 export type ApiDocument = {
   readonly openapi: string
+  readonly info: { readonly title: string }
   readonly paths: Readonly<Record<string, Readonly<Record<string, OperationObject>>>>
   readonly components: {
     readonly schemas: Readonly<Record<string, JsonSchema>>

@@ -1,4 +1,8 @@
 /** Makes a call of any operation from the examples in its OpenAPI document. */
+import type { LinkKind } from '../../common/office/mail.ts'
+import { shopConfig } from '../../roles/config.ts'
+import { linkToken } from '../../roles/server/accounts/link-tokens.ts'
+import { testConfig } from '../../roles/testing/role.ts'
 import { TOKEN } from '../../roles/testing/serve.ts'
 import type { ApiDocument, JsonSchema, PlacedOperation } from './document.ts'
 
@@ -10,8 +14,24 @@ export type ExampleCall = {
   readonly token: string | undefined
 }
 
+/** Of the links in example calls. */
+export const STAMP = 'stamp'
+
+const linkKinds: Readonly<Record<string, LinkKind>> = {
+  confirmEmail: 'confirm',
+  resetPassword: 'reset',
+}
+
+/** No document can have an example of it, because it depends on the cluster's secret. */
+function tokenOfLink(kind: LinkKind, { info }: ApiDocument): string {
+  const role = info.title.includes('seller') ? 'SELLER' : 'BUYER'
+  const link = { role, accountId: 7, stamp: STAMP, expiresAtMs: Number.MAX_SAFE_INTEGER } as const
+  return linkToken(kind, link, testConfig(shopConfig).clusterSecret)
+}
+
 /** It has the required parameters, all fields of the body, and a well-formed token. */
-export function exampleCall(placed: PlacedOperation, { components }: ApiDocument): ExampleCall {
+export function exampleCall(placed: PlacedOperation, document: ApiDocument): ExampleCall {
+  const { components } = document
   const { parameters = [], requestBody } = placed.operation
   let { path } = placed
   const query = new URLSearchParams()
@@ -21,10 +41,12 @@ export function exampleCall(placed: PlacedOperation, { components }: ApiDocument
     if (place === 'query') query.set(name, value)
   }
   const schema = requestBody?.content['application/json'].schema
+  const body = schema && exampleOf(schema, components.schemas)
+  const kind = linkKinds[placed.id]
   return {
     method: placed.method,
     path: query.size === 0 ? path : `${path}?${query}`,
-    body: schema && exampleOf(schema, components.schemas),
+    body: kind ? { ...(body as object), token: tokenOfLink(kind, document) } : body,
     token: TOKEN,
   }
 }

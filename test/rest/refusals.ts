@@ -13,15 +13,18 @@ const calls: Calls = { ...customersCalls, ...productsCalls }
 
 /** Codes that an rpc has, but that no REST operation can get from it. */
 const outOfReach: Readonly<Record<string, ErrorCode>> = {
-  // The account or the sale was found just before, and accounts and purchases are never deleted.
+  // The account or the sale was found just before, and the rows of accounts and purchases stay.
   createSession: 'ACCOUNT_NOT_FOUND',
   openRefund: 'PURCHASE_NOT_FOUND',
   // The server passes on the prices of the items in the cart. The marketplace has one currency.
   acceptCartPrices: 'CURRENCY_MISMATCH',
   mergeCart: 'CURRENCY_MISMATCH',
-  // These requests have only their path, which is part of the request id, and passwords, which the
-  // fingerprint leaves out.
+  // These requests have only their path, which is part of the request id, and passwords and
+  // tokens, which the fingerprint leaves out.
   changePassword: 'IDEMPOTENCY_MISMATCH',
+  askForDeletion: 'IDEMPOTENCY_MISMATCH',
+  confirmEmail: 'IDEMPOTENCY_MISMATCH',
+  resetPassword: 'IDEMPOTENCY_MISMATCH',
   endSessionById: 'IDEMPOTENCY_MISMATCH',
   endOtherSessions: 'IDEMPOTENCY_MISMATCH',
 }
@@ -32,7 +35,9 @@ export function refusalsOf({ rpc, isKeyed, request }: CalledRpc): readonly Error
   const call = calls[rpc]
   assert(call !== undefined, `a group declares ${rpc}`)
   const codes = [...(call.refusals ?? [])]
-  if (isKeyed) codes.push('IDEMPOTENCY_MISMATCH')
+  // Removing an address takes only the password, too.
+  const removesEmail = rpc === 'setEmail' && 'email' in request && request.email === ''
+  if (isKeyed && !removesEmail) codes.push('IDEMPOTENCY_MISMATCH')
   if ('isCostly' in call) codes.push('OVERLOADED')
   if (rpc === 'setDelivery' && !('addressId' in request))
     codes.splice(codes.indexOf('ADDRESS_NOT_FOUND'), 1)

@@ -14,7 +14,7 @@ import { serve } from '../../roles/testing/serve.ts'
 import { sellerConfig } from '../../seller/config.ts'
 import { addSellerOperations } from '../../seller/server/operations.ts'
 import type { ApiDocument } from './document.ts'
-import type { ExampleCall } from './examples.ts'
+import { type ExampleCall, STAMP } from './examples.ts'
 
 export type Failure = {
   /** The rpc that rejects with `refuses`. */
@@ -24,6 +24,8 @@ export type Failure = {
   readonly nothingFound?: boolean
   /** Items are those of a partner that cannot be reached. */
   readonly isUnreachable?: boolean
+  /** The operator has suspended the account. */
+  readonly isSuspended?: boolean
   /** Why purchases fail. */
   readonly fails?: ErrorCode
 }
@@ -135,8 +137,12 @@ function settled(purchase: Purchase, fails: ErrorCode | undefined): Purchase {
 }
 
 /** One reply with the fields of all rpcs. */
-function replyTo(role: Role, { nothingFound = false, isUnreachable = false }: Failure) {
-  const holder = account({ role: role === 'seller' ? 'SELLER' : 'BUYER' })
+function replyTo(
+  role: Role,
+  { nothingFound = false, isUnreachable = false, isSuspended }: Failure,
+) {
+  const standing = isSuspended ? 'suspended' : 'active'
+  const holder = account({ role: role === 'seller' ? 'SELLER' : 'BUYER', standing })
   const items = nothingFound ? [] : [item({ isUnreachable })]
   return {
     account: holder,
@@ -153,6 +159,12 @@ function replyTo(role: Role, { nothingFound = false, isUnreachable = false }: Fa
     answered: false,
     ended: 0,
     sessions: [],
+    contacts: nothingFound ? [] : [{ confirmStamp: STAMP, resetStamp: STAMP }],
+    categories: [],
+    pages: [],
+    reports: [],
+    votes: [],
+    orderIds: [],
     item: item(),
     items,
     ids: ['3-1'],

@@ -5,9 +5,11 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { accountContract } from './contract/accounts.ts'
+import { emailContract } from './contract/email.ts'
 import { everyOperationContract } from './contract/every.ts'
 import { itemContract } from './contract/items.ts'
 import { idleSeconds, limits, type Market, openMarket } from './contract/market.ts'
+import { officeContract } from './contract/office.ts'
 import { orderContract } from './contract/orders.ts'
 import { needNoGroup, outageContract } from './contract/outages.ts'
 import { purchaseContract } from './contract/purchases.ts'
@@ -42,11 +44,13 @@ describe('the contract of', () => {
   beforeEach(() => market.logInAgain())
   describe('every operation', () => everyOperationContract(here))
   describe('accounts and sessions', () => accountContract(here))
+  describe('e-mail addresses and links', () => emailContract(here))
   describe('items', () => itemContract(here))
   describe('a request repeated under its key', () => repeatContract(here))
   describe('a purchase', () => purchaseContract(here))
   describe('stores', () => storeContract(here))
   describe('orders', () => orderContract(here))
+  describe('what the operator decides', () => officeContract(here))
   describe('outages', () => outageContract(here))
 })
 
@@ -71,8 +75,8 @@ const notHere = [
   // Only for large listings, and for items in stores: see db-products/items/listings.test.ts.
   'editItems 409 QUANTITY_LIMIT',
   'changePrice 409 TOO_FEW_UNITS',
-  // Not for these, which ask no database. Both roles have the first.
-  ...['listCategories', ...needNoGroup].flatMap((id) => [
+  // Not for these, which ask no database. Both roles have the first two.
+  ...['listCategories', 'showMarketplace', ...needNoGroup].flatMap((id) => [
     `${id} 503 UNAVAILABLE`,
     `${id} 504 DEADLINE_EXCEEDED`,
   ]),

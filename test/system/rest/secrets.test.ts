@@ -22,6 +22,7 @@ import { createSellerClient } from '../../../seller/api.ts'
 import { makeCertificates } from '../../certificates.ts'
 import { eventually } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
+import { tokenSentTo } from '../../e2e/account/addresses.ts'
 import { dumpThroughSql } from '../../e2e/dump.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
 import { anywhere, asWholeValue, filesHolding, openToOthers } from './leaks.ts'
@@ -315,12 +316,21 @@ describe('secrets', withOpenssl, () => {
       }
     }
     const { newPassword } = secrets
+    const email = `${uniqueName('m')}@example.com`
+    await buyer.setEmail({ email, password: secrets.password })
+    const confirming = await tokenSentTo(cluster, email, 'Confirm')
+    await buyer.confirmEmail({ token: confirming })
     await buyer.changePassword({ currentPassword: secrets.password, newPassword })
+    await buyer.askForPasswordReset({ usernameOrEmail: email })
+    const resetting = await tokenSentTo(cluster, email, 'Reset')
+    await buyer.resetPassword({ token: resetting, newPassword })
+    secrets.tokens.push(confirming, resetting)
+    expect(filesHolding(join(cluster.report.dataDir, 'logs'), [email])).toEqual([])
   })
 
   it('are in no log, no database, no dump and no file of the cluster', async () => {
     const { securityCode, expiration, tokens, ...unmistakable } = secrets
-    expect(tokens.length).toBe(3)
+    expect(tokens.length).toBe(5)
     const { badCard, badPassword, card, password, newPassword, apiKey } = unmistakable
     const texts = [
       ...[badCard, badPassword, card, password, newPassword, apiKey, ...tokens].flatMap(anywhere),

@@ -38,6 +38,17 @@ export function accountContract(market: () => Market): void {
     }
   })
 
+  it('can be downloaded and deleted', async () => {
+    const { seller, buyer, goodOptions } = market()
+    for (const call of [seller, buyer]) {
+      const { username, token } = await newSession(call)
+      expect((await call('downloadData', { token })).body.account).toMatchObject({ username })
+      const wrong = { ...goodOptions('deleteAccount'), token }
+      expect(outcomeOf(await call('deleteAccount', wrong))).toBe('403 WRONG_PASSWORD')
+      expect(await statusOf(call('deleteAccount', { body: { password }, token }))).toBe(202)
+    }
+  })
+
   it('are limited across all servers; repeats of successful requests do not count', async () => {
     const { seller, goodOptions } = market()
     const from = '127.0.9.1'

@@ -12,6 +12,9 @@ import {
   password,
 } from '../../../rest/caller.ts'
 import { readContract } from '../../../rest/contract.ts'
+import type { LinkKind } from '../../../../common/office/mail.ts'
+import { linkToken } from '../../../../roles/server/accounts/link-tokens.ts'
+import type { Role } from '../../../../roles/server/sessions.ts'
 import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp, usd } from '../../../../demo/people.ts'
 import { inUs, termsOf } from '../../../e2e/checkout/shopping.ts'
@@ -56,13 +59,26 @@ export async function openMarket(cluster: TestCluster) {
   const store = (await sell('openStore', { body: { name: 'Main Street' } })).body
   const [params, tillKey] = [{ id: String(store.id) }, store.key as string]
   const noOrder = { id: '999999' }
+  /** Only the customers group can tell that it does not work. */
+  const usedLink = (kind: LinkKind, role: Role): string => {
+    const link = { role, accountId: 1, stamp: 'used', expiresAtMs: Number.MAX_SAFE_INTEGER }
+    return linkToken(kind, link, cluster.directory.secret())
+  }
 
   /** Correct options of each operation that needs more than the id of an item. */
-  const good: Readonly<Record<string, () => CallOptions>> = {
+  const good: Readonly<Record<string, (role: Role) => CallOptions>> = {
     createAccount: () => ({ body: { username: `u${newKey()}`.slice(0, 30), password } }),
     logIn: () => ({ body: { username: 'nobody', password } }),
     // Refused, because the other tests need the password.
     changePassword: () => ({ body: { currentPassword: 'wrong one', newPassword: password } }),
+    setEmail: () => ({ body: { email: 'ada@example.com', password: 'wrong one' } }),
+    removeEmail: () => ({ body: { password: 'wrong one' } }),
+    deleteAccount: () => ({ body: { password: 'wrong one' } }),
+    confirmEmail: (role) => ({ body: { token: usedLink('confirm', role) } }),
+    askForPasswordReset: () => ({ body: { usernameOrEmail: 'nobody' } }),
+    resetPassword: (role) => ({ body: { token: usedLink('reset', role), newPassword: password } }),
+    showLegalPage: () => ({ params: { slug: 'terms' } }),
+    reportItem: () => ({ params: { id: itemId }, body: { reason: 'This is a forgery.' } }),
     endSession: () => ({ params: { id: '5f2b9c0de1a47386' } }),
     createItem: () => ({ body: lamp }),
     createItems: () => ({ body: { items: [lamp] } }),
@@ -102,8 +118,10 @@ export async function openMarket(cluster: TestCluster) {
   const ofItem = [seller, buyer]
     .flatMap(({ contract }) => contract.operations)
     .flatMap(({ id, path }) => (path.includes('/items/{id}') ? id : []))
-  const goodOptions = (id: string): CallOptions =>
-    good[id]?.() ?? (ofItem.includes(id) ? { params: { id: itemId } } : {})
+  /** `call`: only links depend on it. */
+  const goodOptions = (id: string, call: Call = buy): CallOptions =>
+    good[id]?.(call === sell ? 'SELLER' : 'BUYER') ??
+    (ofItem.includes(id) ? { params: { id: itemId } } : {})
   const sides = [
     { call: sell, caller: seller, server: sellerServer },
     { call: buy, caller: buyer, server: buyerServer },
@@ -121,7 +139,7 @@ export async function openMarket(cluster: TestCluster) {
     among = operations(),
   ): Promise<Set<string>> => {
     const answers = await Promise.all(
-      among.map((one) => one.call(one.id, vary(goodOptions(one.id), one))),
+      among.map((one) => one.call(one.id, vary(goodOptions(one.id, one.call), one))),
     )
     return new Set(answers.map(outcomeOf))
   }

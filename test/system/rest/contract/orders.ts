@@ -48,6 +48,8 @@ export function orderContract(market: () => Market): void {
       [buy, 'requestReturn', { params, body: why }, '201'],
       [sell, 'decideReturn', first, '200'],
       [sell, 'decideReturn', first, '409 NOT_RETURNABLE'],
+      [buy, 'downloadData', {}, '200'],
+      [sell, 'downloadData', {}, '200'],
       [buy, 'eraseAddress', erasure, '204'],
       [buy, 'showOrder', { params }, '200'],
       [sell, 'showOrder', { params }, '200'],

@@ -12,7 +12,7 @@ const expiredSql = `SELECT count(*) AS count FROM state.sessions, state.group_ti
 
 const noAnswer = ['503 UNAVAILABLE', '504 DEADLINE_EXCEEDED']
 
-export const needNoGroup = ['listCategories', 'showItemLimits']
+export const needNoGroup = ['listCategories', 'showMarketplace', 'showItemLimits']
 
 export function outageContract(market: () => Market): void {
   const customers = ['customers-0']
@@ -33,7 +33,9 @@ export function outageContract(market: () => Market): void {
     let left = among
     const allGaveIt = async (): Promise<boolean> => {
       const outcomes = await during(() =>
-        Promise.all(left.map(async ({ call, id }) => outcomeOf(await call(id, goodOptions(id))))),
+        Promise.all(
+          left.map(async ({ call, id }) => outcomeOf(await call(id, goodOptions(id, call)))),
+        ),
       )
       expect(outcomes.filter((outcome) => !noAnswer.includes(outcome))).toEqual([])
       left = left.filter((_, place) => outcomes[place] !== wanted)

@@ -43,6 +43,8 @@ export function storeContract(market: () => Market): void {
     expect(outcomeOf(await send(voided))).toBe('400 INVALID_ARGUMENT')
     await send({ ...voided, receipt: { number: 1, id: 'abcdefgh' } })
     expect((await sell('listReceipts', { params })).body.items).toMatchObject([{ isVoid: true }])
+    const { receipts } = (await sell('downloadData')).body
+    expect(receipts).toMatchObject([{ storeId: Number(params.id), isVoid: true }])
     expect(outcomeOf(await sell('removeItems', { body: { ids: [itemId] } }))).toBe(
       '409 STILL_IN_STORES',
     )
