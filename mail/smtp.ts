@@ -1,6 +1,6 @@
 /**
- * Hands mails to the mail server, and says whose fault a failure is. It uses nodemailer's connection
- * and not its pool, whose errors do not tell a server that hangs from a recipient that does.
+ * Hands mails to the mail server, and says whose fault a failure is. It uses nodemailer's
+ * connection, not its pool, whose errors do not tell a server that hangs from a recipient.
  */
 import MailComposer from 'nodemailer/lib/mail-composer'
 import SMTPConnection from 'nodemailer/lib/smtp-connection'
@@ -120,7 +120,7 @@ export class Smtp {
   }
 }
 
-/** A connection reports some failures to the callback, some as an event, and some only by ending. */
+/** A connection reports a failure to the callback, as an event, or only by ending. */
 function step(
   connection: SMTPConnection,
   begin: (done: (error?: Error | null) => void) => void,

@@ -18,7 +18,7 @@ function lifetimeOf(kind: LinkKind): string {
   return `The link works once, for ${hours === 1 ? 'an hour' : `${hours} hours`}.`
 }
 
-/** Anybody can have this sent to a stranger. So it has no word that they choose, not even a name. */
+/** Anybody can have this sent to a stranger. So it has no word of theirs, not even a name. */
 export function confirmMail(occasion: Occasion): Content {
   const { market, mail } = occasion
   return {

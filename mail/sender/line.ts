@@ -1,6 +1,6 @@
 /**
- * The mails that wait for their attempt, and those that have it. An address gets one mail at a time,
- * so it can occupy only one connection. The backlogs bound how many wait.
+ * The mails that wait for their attempt, and those that have it. An address gets one mail at a
+ * time, so it occupies only one connection. The backlogs bound how many wait.
  */
 import type { Backlog } from './backlog.ts'
 import { type Courier, excused, type Permit } from './courier.ts'

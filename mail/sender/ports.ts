@@ -1,4 +1,4 @@
-/** What the sender needs of the groups and of the mail server. Each call ends within a time limit. */
+/** What the sender needs of the groups and of the mail server. Each call has a time limit. */
 import type { AccountRole } from '../../common/office/standing.ts'
 import type { Contact__Output, CustomersClient } from '../../db-customers/api.ts'
 import type { KeptMail } from '../outbox.ts'

@@ -187,14 +187,17 @@ describe('a server', () => {
   })
 
   it('that cannot renew its claim stops sending before another begins', async () => {
-    world.answer = ({ mail }) => (mail.accountId < 12 ? 'hang' : sent)
-    times(400, (n) => world.add('products', n))
+    world.add('products', 1)
     const servers = startServers(2)
     await pass(2)
     const first = world.holder
-    for (const server of servers) server.isCutOff = server === first
-    await pass(100)
-    expect([world.trespasses, world.holder === first]).toEqual([0, false])
+    for (const server of servers) server.cannotClaim = server === first
+    for (let second = 0; second < 30; second += 1) {
+      world.add('products', 1)
+      await pass(1)
+    }
+    await pass(10)
+    expect([world.trespasses, world.sent.length]).toEqual([0, 31])
   })
 })
 

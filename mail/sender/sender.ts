@@ -1,6 +1,6 @@
 /**
- * Sends the mails that are due (docs/internals/decisions/0052). The buyer servers take turns to look
- * for some. One that finds any takes the claim, and works a shift.
+ * Sends the mails that are due (docs/internals/decisions/0052). The buyer servers take turns to
+ * look for some. One that finds any takes the claim, and works a shift.
  */
 import { setMaxListeners } from 'node:events'
 import { AppError } from '../../common/errors.ts'

@@ -1,6 +1,6 @@
 /**
- * What a server does while it has the claim: it lists, sends and settles, until nothing has been due
- * for a while. Each group has a loop of its own, so one that is down holds up no other.
+ * What a server does while it has the claim: it lists, sends and settles, until nothing has been
+ * due for a while. Each group has a loop of its own, so one that is down holds up no other.
  */
 import { setMaxListeners } from 'node:events'
 import { unlessAborted } from '../../platform/abort.ts'

@@ -21,7 +21,7 @@ export function nextDelayMs({ attempts }: Pick<Mail, 'attempts'>): number | unde
   return Math.min(DELAY_MAX_MS, FIRST_DELAY_MS * 2 ** attempts)
 }
 
-/** Bounds what an outage piles up. Not by the clock, so a long stop of the cluster loses no mail. */
+/** Bounds what an outage piles up. Not by the clock, so a long stop of the cluster loses none. */
 export function hasWaitedTooLong({ causedAtMs, dueAtMs }: Mail): boolean {
   return dueAtMs - causedAtMs > AGE_MAX_MS
 }

@@ -14,6 +14,8 @@ export type Server = Sender & {
   kill(): void
   /** While true, its calls to the groups time out. It still reaches the mail server. */
   isCutOff: boolean
+  /** While true, only its calls about the claim fail. */
+  cannotClaim: boolean
 }
 
 /** `hang`: no answer for a minute. */
@@ -122,7 +124,7 @@ export class World {
       void sender.stop()
     }
     const sender = startSender(ports, turn)
-    const server: Server = { ...sender, kill, isCutOff: false }
+    const server: Server = { ...sender, kill, isCutOff: false, cannotClaim: false }
     return server
   }
 
@@ -136,7 +138,7 @@ export class World {
 
   #settle({ ended, postponed }: Parameters<MailGroup['settle']>[0]): void {
     this.calls.settle += 1
-    if (Math.max(ended.length, postponed.length) > 500) throw new AppError('VALIDATION')
+    if (Math.max(ended.length, postponed.length) > 500) throw new RangeError('too many')
     for (const id of ended) this.rows.delete(id)
     for (const { id, delayMs, problem, isExcused } of postponed) {
       const row = this.rows.get(id)
@@ -158,6 +160,7 @@ export class World {
 
   #take(holder: string, claimMs: number, server: Server): void {
     this.calls.claim += 1
+    if (server.cannotClaim) throw new AppError('OVERLOADED')
     if (this.holder !== undefined && this.#claim.holder !== holder)
       throw new AppError('STALE_CLAIM')
     this.#claim = { holder, untilMs: groupTimeMs() + claimMs, server }

@@ -98,6 +98,24 @@ it('without a mail server, the outbox tells both sides what happens to an order 
   }
 })
 
+it('it also tells where to collect, and what the operator has decided [Z1]', async () => {
+  const [other, email] = [await newSeller(cluster.report, 'tom'), 'tom@sellers.example']
+  await confirm(other, email, inOutbox)
+  const { id: storeId } = await other.openStore({ name: 'Old Town' })
+  await other.setShipping({ zones: [], pickup: [{ storeId, where: '5 Pearl Street' }] })
+  const { item } = await other.createItem({ ...lamp, name: 'Floor Lamp' })
+  await buyer.addToCart(item.id, 1)
+  await buyer.buy(await buyer.setDelivery({ pickup: [storeId] }), goodCard)
+  expect((await inOutbox(ada, 'Floor Lamp')).text).toContain('Old Town, 5 Pearl Street')
+
+  const because = ['--reason', 'No safety mark']
+  await cluster.agoraMeanwhile(['items', 'hide', item.id, ...because])
+  await cluster.agoraMeanwhile(['accounts', 'suspend', 'seller', 'tom', ...because])
+  for (const subject of ['Your item is hidden: Floor Lamp', 'is suspended']) {
+    expect((await inOutbox(email, subject)).text).toContain('> No safety mark')
+  }
+})
+
 it('a link begins with the configured address, and its token is stored nowhere [Z5]', async () => {
   const headers = { Host: 'elsewhere.example', 'X-Forwarded-Host': 'elsewhere.example' }
   const url = `${cluster.report.buyers[0]}/v1/password-resets`
