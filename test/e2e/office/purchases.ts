@@ -41,9 +41,11 @@ export function purchaseRules(market: () => OfficeMarket): void {
     const [item] = (await first.find(shop.itemId)).items
     expect((await first.find(item?.name ?? '')).items[0]).toMatchObject({ id: shop.itemId, seller })
     const nothing = { accounts: [], items: [], purchases: [], orders: [], missing: [] }
-    for (const text of ['%', 'nobody@example.com', '99-999999999999999', '999999999999999']) {
+    for (const text of ['%', 'nobody@example.com', '99-999999', '999999999999999']) {
       expect(await first.find(text)).toEqual(nothing)
     }
+    // Too large for an id, so its words are searched for. A random name may begin with 99.
+    expect((await first.find('99-999999999999999')).missing).toEqual([])
     expect(await first.getAccount({ role: 'buyer', id: buyer.id })).toMatchObject({
       purchases: { items: [purchase] },
       orders: { items: orders },
