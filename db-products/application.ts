@@ -1,7 +1,7 @@
 /** The products group as an Application: its schema, its commands, and what time does to it. */
 import { readFileSync } from 'node:fs'
 import { assetPath } from '../platform/assets.ts'
-import { dropAllMails } from '../replication/mail/rows.ts'
+import { restoreMails } from '../replication/mail/rows.ts'
 import { dispatchTo } from '../replication/replica/declarations.ts'
 import type { Application } from '../replication/state-machine/application.ts'
 import { productsViews } from './audit/views.ts'
@@ -52,7 +52,7 @@ export function productsApplication(currency: string, group = 1): Application<Pr
       await restoreStores(gap, tables)
       await pausePartners(tables)
       await restoreOrders(tables)
-      await dropAllMails(tables)
+      await restoreMails(gap, tables)
     },
     feed: productsFeed(currency),
   }

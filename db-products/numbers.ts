@@ -11,7 +11,7 @@ import { items } from './items/tables.ts'
 const uniqueNumbers = ['item_serial', 'sale_serial', 'store', 'store_order']
 
 /** Every group counts these from 1. Its other counters are quantities, and no ids. */
-const ownNumbers = ['listing', 'offer', 'order', 'mail']
+const ownNumbers = ['listing', 'offer', 'order']
 
 /** Moves the counters of a new group to its slot (common/product-groups.ts). */
 export async function enterSlot(group: number, tables: TableSession): Promise<void> {

@@ -8,17 +8,21 @@ import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { GetOpenBusinessRequest, OpenBusiness__Output } from '../gen/index.ts'
 import type { ProductGroup } from '../groups/route.ts'
-import { eraseRows, rowCursor } from './erase.ts'
+import { eraseWords, rowCursor } from './erase.ts'
 import { tracesOf } from './traces.ts'
 
 const account = z.object({ role: z.enum(['seller', 'buyer']), id: field.accountId })
 
 const ORDERS_NAMED_MAX = 20
 
+/** No shipment ever reaches the copy of an order that its partner does not share. */
+const isOpenSql = "state = 'open' AND (origin IS NULL OR sharing IS NOT NULL)"
+
 const openOrdersSql = (owner: string): string => `
   SELECT coalesce(jsonb_agg(id ORDER BY id), '[]') AS "orderIds" FROM (
     SELECT id FROM state.seller_orders
-    WHERE ${owner} = $1 AND (state = 'open' OR has_open_return OR is_due) LIMIT ${ORDERS_NAMED_MAX}
+    WHERE ${owner} = $1 AND (${isOpenSql} OR has_open_return OR is_due)
+    LIMIT ${ORDERS_NAMED_MAX}
   ) AS open`
 
 /** One statement each, so that units cannot slip through while a hold becomes an order. */
@@ -53,7 +57,7 @@ export const deletionCalls = {
     route: 'chosen',
     shape: z.object({ account, cursor: rowCursor }),
     apply: async ({ account, cursor }, tables) =>
-      succeed({ nextCursor: await eraseRows(account, cursor, tables) }),
+      succeed({ nextCursor: await eraseWords(account, cursor, tables) }),
     reply: ({ nextCursor }) => ({ nextCursor }),
   }),
 

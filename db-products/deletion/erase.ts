@@ -34,7 +34,7 @@ const reservationsSql = `
 const storesSql = "UPDATE state.stores SET name = $2, key_hash = '' WHERE seller_id = $1"
 
 /** Returns the next cursor. It is empty when all is done. */
-export async function eraseRows(
+export async function eraseWords(
   account: Addressee,
   cursor: string,
   tables: TableSession,

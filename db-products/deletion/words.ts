@@ -1,5 +1,6 @@
 /** What an order or a place of pickup looks like without the words of a deleted account. */
 import type { AccountRole } from '../../common/office/standing.ts'
+import type { News } from '../consortium/orders/shapes.ts'
 import type { SellerOrderRow } from '../orders/tables.ts'
 import type { PickupPlace } from '../shipping/tables.ts'
 
@@ -36,7 +37,11 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
     })),
     sharing:
       sharing?.side === 'buying'
-        ? { ...sharing, wish: { ...sharing.wish, reason: erased(sharing.wish.reason) } }
+        ? {
+            ...sharing,
+            isErased: true,
+            wish: { ...sharing.wish, reason: erased(sharing.wish.reason) },
+          }
         : sharing,
   }
   if (deleted === 'buyer') return wordless
@@ -47,5 +52,17 @@ export function withoutWords<Order extends Worded>(order: Order, deleted: Accoun
       ...one,
       store: one.store && { id: one.store.id, name: ERASED },
     })),
+  }
+}
+
+/** For what we have told a partner about the order of a deleted seller. */
+export function newsWithoutWords(news: News): News {
+  const { parts, shipments, cancellation, returns } = news
+  return {
+    ...news,
+    parts: parts.map((one) => ({ ...one, storeName: erased(one.storeName) })),
+    shipments: shipments.map((one) => ({ ...one, storeName: erased(one.storeName) })),
+    cancellation: cancellation && { ...cancellation, reason: erased(cancellation.reason) },
+    returns: returns.map((one) => ({ ...one, answer: erased(one.answer) })),
   }
 }

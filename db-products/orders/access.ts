@@ -4,6 +4,7 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { HOUSE_SELLER, itemId } from '../../common/ids.ts'
 import { orderLimits } from '../../common/orders/orders.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { onlyOperator } from '../../replication/replica/declarations.ts'
 import * as field from '../fields.ts'
 import { serialNumber } from '../stores/access.ts'
 import { type SellerOrderRow, sellerOrders, type Units } from './tables.ts'
@@ -25,7 +26,7 @@ export const ownOrder = z
 
 /** For `callersWith`. Only the operator acts as the seller of the marketplace's own items. */
 export const unlessOfHouse = ({ sellerId }: { readonly sellerId?: number | undefined }) =>
-  sellerId === HOUSE_SELLER ? [] : undefined
+  sellerId === HOUSE_SELLER ? onlyOperator : undefined
 
 type OwnOrder = z.output<typeof ownOrder>
 

@@ -3,6 +3,7 @@
  * a cancellation cannot both get the same unit. The refund follows (refunds.ts).
  */
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { isGroupAt } from '../../replication/state-machine/state-tables.ts'
 import { updateStore } from '../stores/units.ts'
 import { freeUnits, type Placed, unitsIn, withParts } from './parts.ts'
 import { noteCancellation, openOf, orderAt, putOrder, withRequest } from './rows.ts'
@@ -37,11 +38,12 @@ export const restoredOrdersSql =
 /** For the rows of a backup. From now on, only its seller can cancel an order that is open. */
 export async function restoreOrders(tables: TableSession): Promise<void> {
   const open = (await tables.select(restoredOrdersSql)).rows as SellerOrderRow[]
+  const isBehind = (await isGroupAt(13, tables)) || undefined
   for (const order of open) {
     const { sharing } = order
     // The owner of a copy knows what has become of it.
     if (sharing?.side === 'buying')
-      putOrder({ ...order, sharing: { ...sharing, mustAsk: true } }, tables)
+      putOrder({ ...order, sharing: { ...sharing, mustAsk: true, isBehind } }, tables)
     else tables.put(sellerOrders, { ...order, is_restored: order.origin === null })
   }
 }

@@ -91,6 +91,10 @@ export type Following = Pick<Telling, 'partner' | 'revision' | 'heard'> & {
   readonly returns: number
   /** The owner lacks the address, or we have come from a backup. */
   readonly mustAsk: boolean
+  /** We have come from a backup. So until the owner answers, its news may be old to the buyer. */
+  readonly isBehind?: true | undefined
+  /** Our buyer's account is deleted. The owner's news must not bring its words back. */
+  readonly isErased?: true
 }
 
 export type SellerOrderRow = {

@@ -6,7 +6,7 @@ import type { MailCause } from '../../common/office/mail.ts'
 import type { AccountRole } from '../../common/office/standing.ts'
 import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 import { nextNumber } from '../state-machine/counters.ts'
-import { groupVersionTable } from '../state-machine/state-tables.ts'
+import { isGroupAt } from '../state-machine/state-tables.ts'
 
 export type MailRow = {
   id: number
@@ -50,8 +50,7 @@ export async function writeMail(
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<void> {
-  const { version = 1 } = (await tables.get(groupVersionTable, { one: true })) ?? {}
-  if (version < mailsSinceVersion) return
+  if (!(await isGroupAt(mailsSinceVersion, tables))) return
   tables.put(mails, {
     id: await nextNumber('mail', tables),
     role: to.role,
@@ -64,16 +63,14 @@ export async function writeMail(
   })
 }
 
-export const dropMailsSql = {
-  all: 'DELETE FROM state.mails',
-  ofAccount: 'DELETE FROM state.mails WHERE role = $1 AND account_id = $2',
-} as const
-
-/** After a restore, because they may have been sent since the backup. */
-export async function dropAllMails(tables: TableSession): Promise<void> {
-  await tables.execute(dropMailsSql.all, [], [mails])
+/** After a restore. They may have been sent since the backup. */
+export async function restoreMails(gap: number, tables: TableSession): Promise<void> {
+  if (!(await isGroupAt(mailsSinceVersion, tables))) return
+  await nextNumber('mail', tables, gap)
+  await tables.execute('DELETE FROM state.mails', [], [mails])
 }
 
 export async function dropMailsOf({ role, id }: Addressee, tables: TableSession): Promise<void> {
-  await tables.execute(dropMailsSql.ofAccount, [role, id], [mails])
+  const sql = 'DELETE FROM state.mails WHERE role = $1 AND account_id = $2'
+  await tables.execute(sql, [role, id], [mails])
 }

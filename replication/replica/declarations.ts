@@ -19,6 +19,8 @@ import { oldestRolling, stateVersion } from '../state-machine/versions.ts'
  */
 type Shape<Fields, Context> = z.ZodType<Fields> | ((context: Context) => z.ZodType<Fields>)
 
+export const onlyOperator: readonly Role[] = []
+
 /** What commands and queries have in common. */
 type Common<Fields, Context> = {
   /** Name only those that need it. The operator may call everything; `partners` are the portals. */

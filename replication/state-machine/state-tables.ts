@@ -3,7 +3,7 @@
  * replicas: results of requests, clocks, group time, version. Schema `replica` is this one's own:
  * the position.
  */
-import { defineTable } from '../../platform/postgres/tables/tables.ts'
+import { defineTable, type TableSession } from '../../platform/postgres/tables/tables.ts'
 import { assert } from '../../common/assert.ts'
 import type { Outcome } from '../../common/errors.ts'
 import type { LogIndex, Position } from '../replicated-log.ts'
@@ -122,6 +122,11 @@ export const groupVersionTable = defineTable<GroupVersionRow>()({
   key: ['one'],
   columns: { one: 'boolean', version: 'integer' },
 })
+
+/** For an older command that is to do more: only once all replicas would do the same. */
+export async function isGroupAt(version: number, tables: TableSession): Promise<boolean> {
+  return ((await tables.get(groupVersionTable, { one: true }))?.version ?? 1) >= version
+}
 
 export const deleteExpiredResultsSql = 'DELETE FROM state.results WHERE kept_until_ms <= $1'
 

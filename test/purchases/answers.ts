@@ -29,7 +29,6 @@ import {
   storeOrders,
   stores,
 } from '../../db-products/stores/tables.ts'
-import { dropMailsSql } from '../../replication/mail/rows.ts'
 import type { MemoryTables } from '../../replication/state-machine/memory-tables.fixture.ts'
 import type { Answers } from './group.ts'
 
@@ -109,7 +108,6 @@ export const productsAnswers: Answers = {
   [ordersOfPurchaseSql]: (tables, [id]) => wholeOrders(tables, (one) => one.purchase_id === id),
   [restoredOrdersSql]: (tables) => wholeOrders(tables, ({ state }) => state === 'open'),
   [versionsSql]: () => [],
-  [dropMailsSql.all]: () => [],
   [restoredSql.stores]: (tables) => tables.all(stores),
   [restoredSql.orders]: (tables) => ordersIn(tables, isPartOpen),
   [restoredSql.holds]: (tables) => {

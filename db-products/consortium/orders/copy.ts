@@ -7,6 +7,7 @@ import { type Outcome, succeed } from '../../../common/errors.ts'
 import { stateOf } from '../../../common/orders/orders.ts'
 import type { TableSession } from '../../../platform/postgres/tables/tables.ts'
 import { command } from '../../declare.ts'
+import { withoutWords } from '../../deletion/words.ts'
 import * as field from '../../fields.ts'
 import { mailChanges } from '../../mail/orders.ts'
 import { followingRefunds, ordersOfPurchase } from '../../orders/refunds.ts'
@@ -53,15 +54,16 @@ async function takeNews(
     return succeed({ revision: 0, shipments: SHIPMENTS_MAX })
   }
   const known = found.sharing.revision
-  const asked = isAnswer ? { ...found, sharing: { ...found.sharing, mustAsk: false } } : found
+  const answered = { ...found.sharing, mustAsk: false, isBehind: undefined }
+  const asked = isAnswer ? { ...found, sharing: answered } : found
   const shipments = news.revision < known ? found.shipments : shipmentsWith(found, news)
   if (news.revision > known) {
-    const copy = withNews({ ...asked, shipments }, news)
+    const changed = withNews({ ...asked, shipments }, news)
+    const copy = found.sharing.isErased ? withoutWords(changed, 'buyer') : changed
     putOrder(followingRefunds(copy), tables)
     await refundAsTold(copy, news, tables)
   } else putOrder({ ...asked, shipments }, tables)
-  // After a restore, the first answer repeats what the buyer knows.
-  if (!found.sharing.mustAsk) await mailChanges(found, await orderAt(found.id, tables), tables)
+  if (!found.sharing.isBehind) await mailChanges(found, await orderAt(found.id, tables), tables)
   return succeed({ revision: Math.max(known, news.revision), shipments: shipments.length })
 }
 
