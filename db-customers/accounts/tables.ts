@@ -14,6 +14,8 @@ export type Standing = {
   readonly revision: number
   /** The seller's products group has yet to hear of this revision. */
   readonly isUntold: boolean
+  /** It was suspended before it was approved. */
+  readonly lacksApproval?: true
 }
 
 export type AccountRow = {

@@ -10,6 +10,8 @@ import { type HourRow, salesByHour } from './tables.ts'
 const HOUR_MS = 3_600_000
 const PERIODS_MAX = 366
 const COUNTED_MAX = 1_000
+/** Nobody can answer such a mail, so only time takes it off the first page. */
+const GIVEN_UP_SHOWN_MS = 72 * HOUR_MS
 
 const countOf = (rows: string): string =>
   `(SELECT count(*) FROM (SELECT FROM ${rows} LIMIT ${COUNTED_MAX}) AS counted)`
@@ -19,7 +21,7 @@ const waitingSql = `
     ${countOf('state.item_reports')} AS reports,
     ${countOf("state.accounts WHERE standing IS NOT NULL AND standing ->> 'state' = 'unapproved'")}
       AS "unapprovedSellers",
-    ${countOf('state.outbox WHERE is_given_up')} AS "mailsGivenUp"`
+    ${countOf('state.outbox WHERE is_given_up AND kept_at_ms > $1')} AS "mailsGivenUp"`
 
 const sumOf = (column: string): string =>
   `least(sum(${column}), ${Number.MAX_SAFE_INTEGER})::bigint AS ${column}`
@@ -34,9 +36,10 @@ export const overviewQueries = {
   getOverview: query({
     callers: [],
     shape: z.object({ startsMs: z.array(integer(0, Number.MAX_SAFE_INTEGER)).max(PERIODS_MAX) }),
-    async answer({ startsMs }, { pool }) {
+    async answer({ startsMs }, { pool }, { groupTimeMs }) {
       type Waiting = Omit<Overview__Output, 'sales'>
-      const [waiting] = await selectRows<Waiting>(pool, 'waiting', waitingSql, [])
+      const sinceMs = groupTimeMs() - GIVEN_UP_SHOWN_MS
+      const [waiting] = await selectRows<Waiting>(pool, 'waiting', waitingSql, [sinceMs])
       type Sums = SalesOfPeriod__Output & { period: number }
       const found = await selectRows<Sums>(pool, 'sales', salesSql, [startsMs])
       const sales = startsMs.map(() => ({ purchases: 0, amount: 0, refunded: 0 }))

@@ -7,14 +7,14 @@ import { type Outcome, refuse, succeed } from '../../common/errors.ts'
 import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { integer } from '../../replication/replica/requests.ts'
-import { accounts, isErased } from '../accounts/tables.ts'
+import { accounts, isErased, type Standing } from '../accounts/tables.ts'
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailAccount } from '../mail/rows.ts'
 
-const decision = z.object({
+const decided = z.object({
   account: field.accountKey,
-  standing: z.enum(['active', 'suspended']),
+  decision: z.enum(['suspend', 'reinstate', 'approve']),
   reason: field.text(0, REASON_LENGTH_MAX),
 })
 
@@ -22,8 +22,8 @@ export const standingCalls = {
   setStanding: command('setStanding', {
     since: 13,
     callers: [],
-    refusals: ['ACCOUNT_NOT_FOUND'],
-    shape: decision,
+    refusals: ['ACCOUNT_NOT_FOUND', 'ILLEGAL_TRANSITION'],
+    shape: decided,
     apply: setStanding,
     reply: (_, replayed) => ({ replayed }),
   }),
@@ -45,19 +45,42 @@ export const standingCalls = {
 }
 
 async function setStanding(
-  { account: key, standing: state, reason }: z.output<typeof decision>,
+  { account: key, decision, reason }: z.output<typeof decided>,
   tables: TableSession,
   groupTimeMs: number,
 ): Promise<Outcome<object>> {
   const account = await tables.get(accounts, key)
   if (account === undefined || isErased(account)) return refuse('ACCOUNT_NOT_FOUND')
   const before = account.standing
+  const next = stateAfter(decision, before)
+  if (!next.ok) return next
+  const { state } = next.value
   // Not just one more: after a salvage, the products group may know revisions that this one lost.
   const revision = Math.max((before?.revision ?? 0) + 1, groupTimeMs)
-  const standing = { state, reason, revision, isUntold: key.role === 'seller' }
+  const standing = { ...next.value, reason, revision, isUntold: key.role === 'seller' }
   tables.put(accounts, { ...account, standing })
   if (state !== (before?.state ?? 'active')) {
     await mailAccount(key, { kind: 'standing', about: state, text: reason }, tables, groupTimeMs)
   }
   return succeed({})
+}
+
+/** A seller who was never approved waits for that again when reinstated. */
+function stateAfter(
+  decision: z.output<typeof decided>['decision'],
+  before: Standing | null,
+): Outcome<Pick<Standing, 'state' | 'lacksApproval'>> {
+  const { state = 'active', lacksApproval = state === 'unapproved' } = before ?? {}
+  if (decision === 'suspend') {
+    return succeed({ state: 'suspended', ...(lacksApproval && { lacksApproval }) })
+  }
+  if (decision === 'approve' && state === 'suspended') {
+    const message = 'This account does not wait for approval, but is suspended. Reinstate it.'
+    return refuse('ILLEGAL_TRANSITION', { message })
+  }
+  if (decision === 'reinstate' && state === 'unapproved') {
+    const message = 'This account is not suspended, but waits for approval. Approve it.'
+    return refuse('ILLEGAL_TRANSITION', { message })
+  }
+  return succeed({ state: decision === 'reinstate' && lacksApproval ? 'unapproved' : 'active' })
 }

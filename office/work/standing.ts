@@ -1,6 +1,4 @@
 /** What operators decide about an account: its standing, its tier, and deleting it. */
-import { AppError } from '../../common/errors.ts'
-import type { StandingState } from '../../common/office/standing.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
 import type { ManagedAccountBody } from '../api/bodies.ts'
 import * as asked from '../api/requests.ts'
@@ -10,13 +8,9 @@ import { checked, type OfficeCall } from './office.ts'
 import { finishing, recorded } from './record.ts'
 
 type Decision = {
-  readonly action: string
-  readonly standing: 'active' | 'suspended'
-  /** The account's holder sees it. */
-  readonly reason: string
+  readonly decision: 'suspend' | 'reinstate' | 'approve'
+  /** The account's holder sees it only with a suspension. */
   readonly note: string
-  /** A standing to which it does not apply, and what to say then. */
-  readonly refuses?: readonly [StandingState, string]
 }
 
 export async function suspendAccount(
@@ -25,7 +19,7 @@ export async function suspendAccount(
   request: asked.ReasonRequest,
 ): Promise<ManagedAccountBody> {
   const { reason } = checked(asked.withReason, request)
-  return await decide(call, key, { action: 'suspend', standing: 'suspended', reason, note: reason })
+  return await decide(call, key, { decision: 'suspend', note: reason })
 }
 
 export async function reinstateAccount(
@@ -33,9 +27,7 @@ export async function reinstateAccount(
   key: asked.AccountKey,
   request: asked.NoteRequest = {},
 ): Promise<ManagedAccountBody> {
-  const { note } = checked(asked.withNote, request)
-  const refuses = ['unapproved', 'is not suspended, but waits for approval. Approve it'] as const
-  return await decide(call, key, { ...activating, action: 'reinstate', note, refuses })
+  return await decide(call, key, { decision: 'reinstate', ...checked(asked.withNote, request) })
 }
 
 export async function approveAccount(
@@ -43,39 +35,26 @@ export async function approveAccount(
   key: asked.AccountKey,
   request: asked.NoteRequest = {},
 ): Promise<ManagedAccountBody> {
-  const { note } = checked(asked.withNote, request)
-  const refuses = [
-    'suspended',
-    'does not wait for approval, but is suspended. Reinstate it',
-  ] as const
-  return await decide(call, key, { ...activating, action: 'approve', note, refuses })
+  return await decide(call, key, { decision: 'approve', ...checked(asked.withNote, request) })
 }
-
-const activating = { standing: 'active', reason: '' } as const
 
 async function decide(
   call: OfficeCall,
   key: asked.AccountKey,
-  { action, standing, reason, note, refuses }: Decision,
+  { decision, note }: Decision,
 ): Promise<ManagedAccountBody> {
-  const { role, id, ...before } = await readAccount(call, key)
+  const { role, id } = await readAccount(call, key)
   const account = { role, id }
-  if (before.standing === refuses?.[0]) {
-    throw new AppError('ILLEGAL_TRANSITION', { message: `This account ${refuses[1]}.` })
-  }
-  const entry = { action: `${action} account`, subject: subjectOf(account), note, account }
+  const entry = { action: `${decision} account`, subject: subjectOf(account), note, account }
+  const isSuspension = decision === 'suspend'
   return await recorded(call, entry, async ({ context }) => {
-    const decision = { account: keyMessage(account), standing, reason }
-    await call.office.customers.setStanding(
-      { ...decision, context: context('decide') },
-      call.soon(),
-    )
-    const lag = standing === 'active' ? 'not be on sale yet' : 'still be on sale'
-    const left =
-      `The seller is ${standing} now, but its items may ${lag}. ` +
-      'An office finishes this as soon as it can, and so does a repeat.'
+    const decided = { account: keyMessage(account), decision, reason: isSuspension ? note : '' }
+    await call.office.customers.setStanding({ ...decided, context: context('decide') }, call.soon())
+    const done = isSuspension ? 'suspended' : `${decision}d`
+    const isLeft = isSuspension ? 'still be on sale' : 'not be on sale yet'
+    const left = `The seller is ${done} now, but its items may ${isLeft}. An office finishes this as soon as it can, and so does a repeat.`
     if (role === 'seller') await finishing(left, () => tellStanding(call, id))
-    return await finishing(`The account is ${standing} now.`, () => readAccount(call, account))
+    return await finishing(`The account is ${done} now.`, () => readAccount(call, account))
   })
 }
 
@@ -150,5 +129,5 @@ export async function setTier(
     const change = { context: context('tier'), accountId: account.id, tier }
     return call.office.customers.setTier(change, call.soon())
   })
-  return await readAccount(call, account)
+  return await finishing('The tier is set.', () => readAccount(call, account))
 }

@@ -32,9 +32,9 @@ export function moderationRules(cluster: () => TestCluster): void {
     products.close()
   })
 
-  const setStanding = (role: 'SELLER' | 'BUYER', id: number, standing: string) => {
-    const reason = standing === 'suspended' ? 'Fraud.' : ''
-    return customers.setStanding(write({ account: { role, id }, standing, reason }), soon())
+  const setStanding = (role: 'SELLER' | 'BUYER', id: number, decision: string) => {
+    const reason = decision === 'suspend' ? 'Fraud.' : ''
+    return customers.setStanding(write({ account: { role, id }, decision, reason }), soon())
   }
 
   it('a hidden item cannot be found or bought, and its seller sees why [X3]', async () => {
@@ -74,13 +74,13 @@ export function moderationRules(cluster: () => TestCluster): void {
     await buyer.addToCart(id, 1)
     const orderId = (await buyer.listOrders()).items[0]?.id ?? 0
 
-    await setStanding('BUYER', buyerId, 'suspended')
+    await setStanding('BUYER', buyerId, 'suspend')
     expect((await buyer.me()).standing).toEqual({ state: 'suspended', reason: 'Fraud.' })
     const refused = [buyCart(buyer), buyer.giveFeedback(id, 'down'), buyer.reportItem(id, 'Bad.')]
     for (const code of refused.map(codeOf)) expect(await code).toBe('ACCOUNT_RESTRICTED')
     expect((await buyer.listPurchases()).items).toHaveLength(1)
 
-    await setStanding('SELLER', sellerId, 'suspended')
+    await setStanding('SELLER', sellerId, 'suspend')
     await products.all.setSellerStanding(
       write({ sellerId, isSuspended: true, revision: 1 }),
       soon(),
@@ -95,7 +95,7 @@ export function moderationRules(cluster: () => TestCluster): void {
     await seller.shipOrder(orderId, { lines })
     expect((await buyer.getOrder(orderId)).lines).toMatchObject([{ shipped: 1, cancelled: 1 }])
 
-    await setStanding('BUYER', buyerId, 'active')
+    await setStanding('BUYER', buyerId, 'reinstate')
     expect((await buyer.giveFeedback(id, 'up')).feedback).toEqual({ up: 1, down: 0 })
   })
 
@@ -121,7 +121,10 @@ export function moderationRules(cluster: () => TestCluster): void {
     expect(await codeOf(seller.createItem(lamp))).toBe('ACCOUNT_RESTRICTED')
     await seller.setShipping({ zones: [{ countries: ['US'], first: usd(500), further: usd(0) }] })
     expect((await putUp(earlier)).hidden).toBeUndefined()
-    await setStanding('SELLER', (await seller.me()).id, 'active')
+    const { id } = await seller.me()
+    for (const decision of ['suspend', 'reinstate']) await setStanding('SELLER', id, decision)
+    expect((await seller.me()).standing?.state).toBe('unapproved')
+    await setStanding('SELLER', id, 'approve')
     expect((await putUp(seller)).hidden).toBeUndefined()
   })
 
