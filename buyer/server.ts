@@ -91,12 +91,12 @@ const recovery = startRecovery({
 })
 const turn = {
   index: config.buyerServers.indexOf(shop.address),
-  servers: config.buyerServers.length,
+  count: config.buyerServers.length,
 }
 void eraseDeletedAccounts(shop, turn, stopping.signal)
 const mailer = await startMail(shop, {
   config,
-  turn: { index: config.buyerServers.indexOf(shop.address), count: config.buyerServers.length },
+  turn,
   sellerName: sellerNames(groups.customers),
 })
 

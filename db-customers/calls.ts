@@ -5,6 +5,7 @@ import { passwordCalls } from './accounts/passwords.ts'
 import { addressCalls } from './addresses/calls.ts'
 import { cartCalls } from './carts/calls.ts'
 import { savedCartQueries } from './carts/saved.ts'
+import { workClaimCalls } from './claims.ts'
 import { deletionCalls } from './deletion/calls.ts'
 import { linkCalls } from './mail/links.ts'
 import { sendingCalls } from './mail/sending.ts'
@@ -40,6 +41,7 @@ export const customersCalls = {
   ...screeningCalls,
   ...queueCalls,
   ...refundCalls,
+  ...workClaimCalls,
   ...deletionCalls,
   ...linkCalls,
   ...sendingCalls,

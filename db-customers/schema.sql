@@ -201,11 +201,9 @@ CREATE TABLE IF NOT EXISTS state.emails (
 );
 CREATE INDEX IF NOT EXISTS emails_by_address ON state.emails (role, lower(address), account_id);
 
-CREATE TABLE IF NOT EXISTS state.mail_claim (
-  one              boolean PRIMARY KEY CHECK (one),
-  holder           text    COLLATE "C" NOT NULL,
-  claimed_until_ms bigint  NOT NULL
-) WITH (fillfactor = 10);
+CREATE TABLE IF NOT EXISTS state.mailed_before (
+  id text COLLATE "C" PRIMARY KEY
+);
 
 CREATE TABLE IF NOT EXISTS state.outbox (
   message_id  text    COLLATE "C" PRIMARY KEY,
@@ -216,6 +214,13 @@ CREATE TABLE IF NOT EXISTS state.outbox (
   sealed      text    COLLATE "C" NOT NULL,
   kept_at_ms  bigint  NOT NULL
 );
+
+-- Which buyer server does a kind of work.
+CREATE TABLE IF NOT EXISTS state.claims (
+  work             text   COLLATE "C" PRIMARY KEY,
+  holder           text   COLLATE "C" NOT NULL,
+  claimed_until_ms bigint NOT NULL
+) WITH (fillfactor = 10);
 
 CREATE TABLE IF NOT EXISTS state.item_reports (
   item_id        text   COLLATE "C" NOT NULL,

@@ -9,7 +9,7 @@ import type { TableSession } from '../platform/postgres/tables/tables.ts'
 import type { AttemptKey } from './accounts/attempts.ts'
 import { attempts } from './accounts/tables.ts'
 import { carts } from './carts/tables.ts'
-import { mailClaim } from './mail/tables.ts'
+import { claims } from './claims.ts'
 import { operatorSessions } from './office/tables.ts'
 import { purchases } from './purchases/tables.ts'
 import { activity } from './screening/tables.ts'
@@ -61,12 +61,12 @@ const postponeSql = [
    SET stepped_at_ms = stepped_at_ms + $1, claim_expires_at_ms = claim_expires_at_ms + $1
    WHERE state NOT IN ('completed', 'failed')`,
   'UPDATE state.operator_sessions SET expires_at_ms = expires_at_ms + $1',
-  'UPDATE state.mail_claim SET claimed_until_ms = claimed_until_ms + $1',
+  'UPDATE state.claims SET claimed_until_ms = claimed_until_ms + $1',
 ]
 
 /** Lets everything that waits for a group time end `byMs` later. */
 export async function postpone(tables: TableSession, byMs: number): Promise<void> {
   for (const sql of postponeSql) {
-    await tables.execute(sql, [byMs], [sessions, attempts, purchases, operatorSessions, mailClaim])
+    await tables.execute(sql, [byMs], [sessions, attempts, purchases, operatorSessions, claims])
   }
 }

@@ -127,10 +127,10 @@ export const translations: readonly Translation<CustomersCommand>[] = [
   },
   {
     from: 13,
-    // A refund can be exact. Without that, it covers what is left.
+    // A refund can be exact, or one that was lost. Without that, it covers what is left.
     back(command) {
       if (command.type !== 'openRefund') return command
-      const { isExact: _, ...older } = command
+      const { isExact: _, isLost: __, ...older } = command
       return older
     },
   },

@@ -42,7 +42,10 @@ export async function startMail(
     contacts: (mails) => contactsFor(mails, customers),
     claim(id, claimMs) {
       const holder = `${shop.name}/${id}`
-      return customers.claimMail({ context: unkeyedContext(), holder, claimMs }, soon())
+      return customers.claimWork(
+        { context: unkeyedContext(), work: 'mail', holder, claimMs },
+        soon(),
+      )
     },
     write: (addressed) => writeLetter(addressed, sources, soon().deadline),
     send:

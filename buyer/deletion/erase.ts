@@ -1,7 +1,8 @@
 /** Drives the deletions that wait, through the steps in db-customers/deletion/calls.ts. */
 import type { Deadline } from '../../common/deadline.ts'
 import { LruMap } from '../../common/lru-map.ts'
-import type { AccountKey__Output, Deletion__Output } from '../../db-customers/api.ts'
+import type { AccountKey__Output as AccountKey, Deletion__Output } from '../../db-customers/api.ts'
+import { takeClaim } from '../../mail/sender/claim.ts'
 import { type Groups, type ProductGroup, unkeyedContext } from '../../roles/server/groups.ts'
 
 export type Erasing = {
@@ -13,6 +14,8 @@ export type Erasing = {
   readonly onError: (error: unknown) => void
 }
 
+type Step = { readonly context: ReturnType<typeof unkeyedContext>; readonly cursor: string }
+
 const CALL_TIMEOUT_MS = 10_000
 const PAGE_LENGTH = 100
 const WAITING_MAX = 10_000
@@ -22,94 +25,95 @@ const soon = (): { deadline: Deadline } => ({
   deadline: { atUnixMs: Date.now() + CALL_TIMEOUT_MS },
 })
 
-const inProducts = ({ role, id }: AccountKey__Output) => ({ role: role.toLowerCase(), id })
+const inProducts = ({ role, id }: AccountKey) => ({ role: role.toLowerCase(), id })
 
-/** Returns a function that attends to all deletions once. */
-export function createEraser(options: Erasing): () => Promise<void> {
-  const { customers } = options.groups
+export class Eraser {
+  readonly #options: Erasing
   /** An order may stay open for weeks. The longer an account has waited, the rarer the checks. */
-  const waiting = new LruMap<string, { sinceMs: number; nextMs: number }>(WAITING_MAX)
+  readonly #waiting = new LruMap<string, { sinceMs: number; nextMs: number }>(WAITING_MAX)
 
-  async function isReady(
-    key: AccountKey__Output,
-    { isPaying }: Deletion__Output,
-  ): Promise<boolean> {
-    const name = `${key.role} ${key.id}`
-    const nowMs = performance.now()
-    const known = waiting.get(name)
-    if (isPaying || (known && nowMs < known.nextMs)) return false
-    const isOpen = await hasOpenBusiness(key, { isClosed: known !== undefined }, options)
-    const sinceMs = known?.sinceMs ?? nowMs
-    waiting.set(name, { sinceMs, nextMs: nowMs + Math.min((nowMs - sinceMs) / 10, PAUSE_MAX_MS) })
-    return !isOpen
+  constructor(options: Erasing) {
+    this.#options = options
   }
 
-  /** Resolves with whether only its traces are left. */
-  async function eraseRows(account: AccountKey__Output, found: Deletion__Output): Promise<boolean> {
-    if (found.deletion === 'waiting') {
-      if (!(await isReady(account, found))) return false
-      await customers.eraseAccount({ context: unkeyedContext(), account }, soon())
-    }
-    for (const group of options.productGroups) {
-      await toTheEnd(options, (step) =>
-        group.eraseAccount({ ...step, account: inProducts(account) }, soon()),
-      )
-    }
-    return true
-  }
-
-  return async () => {
+  /** Attends to all deletions once. Rejects with STALE_CLAIM while another server erases. */
+  async round(): Promise<void> {
+    const { groups, onError } = this.#options
     let cursor = ''
     do {
       // What a replica knows is enough: no purchase is opened after the deletion was asked for.
       const asked = { context: { local: true }, cursor, limit: PAGE_LENGTH }
-      const { deletions, nextCursor } = await customers.listDeletions(asked, soon())
-      const erased: AccountKey__Output[] = []
-      for (const found of deletions) {
-        options.signal.throwIfAborted()
-        const { account } = found
-        if (account && (await eraseRows(account, found).catch(options.onError)))
-          erased.push(account)
+      const { deletions, nextCursor } = await groups.customers.listDeletions(asked, soon())
+      const erased: AccountKey[] = []
+      for (const { account, ...state } of deletions) {
+        if (account && (await this.#begin(account, state).catch(onError))) erased.push(account)
       }
-      if (erased.length > 0) await eraseTraces(erased, options)
+      if (erased.length > 0) await this.#finish(erased)
       cursor = nextCursor
     } while (cursor !== '')
   }
-}
 
-/** A seller's goods go off sale first. Otherwise a new order could come after the answer. */
-async function hasOpenBusiness(
-  key: AccountKey__Output,
-  { isClosed }: { readonly isClosed: boolean },
-  { groups: { products } }: Erasing,
-): Promise<boolean> {
-  if (key.role === 'SELLER' && !isClosed) {
-    await products.closeSeller({ context: unkeyedContext(), sellerId: key.id }, soon())
+  /** Resolves with true if the customers group has erased its rows, and nothing is open. */
+  async #begin(
+    account: AccountKey,
+    { deletion, isPaying }: Omit<Deletion__Output, 'account'>,
+  ): Promise<boolean> {
+    const { customers, products } = this.#options.groups
+    this.#options.signal.throwIfAborted()
+    const name = `${account.role} ${account.id}`
+    const nowMs = performance.now()
+    const known = this.#waiting.get(name)
+    if (isPaying || (known && nowMs < known.nextMs)) return false
+    // First of all, so that no order can come after the answer below.
+    if (account.role === 'SELLER' && known === undefined) {
+      await products.closeSeller({ context: unkeyedContext(), sellerId: account.id }, soon())
+    }
+    const sinceMs = known?.sinceMs ?? nowMs
+    const nextMs = nowMs + Math.min((nowMs - sinceMs) / 10, PAUSE_MAX_MS)
+    this.#waiting.set(name, { sinceMs, nextMs })
+    if (await this.#hasOpenBusiness(account)) return false
+    if (deletion === 'waiting') {
+      await customers.eraseAccount({ context: unkeyedContext(), account }, soon())
+      // Until its sessions ended just now, it could still ask for a return.
+      if (await this.#hasOpenBusiness(account)) return false
+    }
+    this.#waiting.delete(name)
+    return true
   }
-  const open = await products.getOpenBusiness({ context: {}, account: inProducts(key) }, soon())
-  return open.orderIds.length > 0 || open.holdsUnits
-}
 
-/** The customers group comes last, because its last step ends the deletion. */
-async function eraseTraces(accounts: AccountKey__Output[], options: Erasing): Promise<void> {
-  for (const group of options.productGroups) {
-    await toTheEnd(options, (step) =>
-      group.eraseTraces({ ...step, accounts: accounts.map(inProducts) }, soon()),
+  async #hasOpenBusiness(account: AccountKey): Promise<boolean> {
+    const asked = { context: {}, account: inProducts(account) }
+    const open = await this.#options.groups.products.getOpenBusiness(asked, soon())
+    return open.orderIds.length > 0 || open.holdsUnits
+  }
+
+  /** This reads all stored results. The claim only keeps the other servers from doing so, too. */
+  async #finish(accounts: AccountKey[]): Promise<void> {
+    const { groups, productGroups } = this.#options
+    const { customers } = groups
+    const claim = await takeClaim((holder, claimMs) =>
+      customers.claimWork({ context: unkeyedContext(), work: 'erasure', holder, claimMs }, soon()),
     )
+    try {
+      const named = accounts.map(inProducts)
+      for (const group of productGroups) {
+        for (const account of named) {
+          await this.#toTheEnd((step) => group.eraseAccount({ ...step, account }, soon()))
+        }
+        await this.#toTheEnd((step) => group.eraseTraces({ ...step, accounts: named }, soon()))
+      }
+      // Last, because its last step ends the deletion.
+      await this.#toTheEnd((step) => customers.eraseTraces({ ...step, accounts }, soon()))
+    } finally {
+      await claim.end()
+    }
   }
-  const { customers } = options.groups
-  await toTheEnd(options, (step) => customers.eraseTraces({ ...step, accounts }, soon()))
-}
 
-type Step = { readonly context: ReturnType<typeof unkeyedContext>; readonly cursor: string }
-
-async function toTheEnd(
-  { signal }: Erasing,
-  take: (step: Step) => Promise<{ readonly nextCursor: string }>,
-): Promise<void> {
-  let cursor = ''
-  do {
-    signal.throwIfAborted()
-    cursor = (await take({ context: unkeyedContext(), cursor })).nextCursor
-  } while (cursor !== '')
+  async #toTheEnd(take: (step: Step) => Promise<{ readonly nextCursor: string }>): Promise<void> {
+    let cursor = ''
+    do {
+      this.#options.signal.throwIfAborted()
+      cursor = (await take({ context: unkeyedContext(), cursor })).nextCursor
+    } while (cursor !== '')
+  }
 }

@@ -75,7 +75,7 @@ export const deletionCalls = {
 
   listDeletions: query({ callers: ['buyers'], shape: deletionPage, answer: listDeletions }),
 
-  /** The caller has found no open order. A restricted account cannot get a new one. */
+  /** The caller has found no open order. It looks again afterwards, for a last return. */
   eraseAccount: command('eraseAccount', {
     since: 13,
     callers: ['buyers'],

@@ -10,7 +10,14 @@ import { accountAt, type AccountRow, accounts, usernames } from '../accounts/tab
 import { command } from '../declare.ts'
 import * as field from '../fields.ts'
 import { removeSession, sessionsOfAccount } from '../sessions/rows.ts'
-import { emailKey, type Limit, limitsOfMailbox, stampOf, takeAttempt } from './rows.ts'
+import {
+  emailKey,
+  type Limit,
+  limitsOfMailbox,
+  stampOf,
+  takeAttempt,
+  takeResetLink,
+} from './rows.ts'
 import { type EmailRow, emails } from './tables.ts'
 
 const client = z.object({
@@ -154,9 +161,7 @@ async function askForReset(
   for (const id of await accountsNamed(body, tables)) {
     const account = await accountAt(body.role, id, tables)
     const email = await tables.get(emails, emailKey(account))
-    if (!email?.address) continue
-    if ((await takeAttempt(limitsOfMailbox('reset', email.address), tables, groupTimeMs)) > 0)
-      continue
+    if (!email?.address || !(await takeResetLink(email.address, tables, groupTimeMs))) continue
     const cause = { kind: 'reset', about: stampOf('reset', account, email) } as const
     await writeMail(account, cause, tables, groupTimeMs)
   }

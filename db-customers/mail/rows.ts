@@ -5,7 +5,7 @@ import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { type Addressee, writeMail } from '../../replication/mail/rows.ts'
 import { type AttemptKey, countAttempt, currentCount } from '../accounts/attempts.ts'
 import { type AccountRow, attempts } from '../accounts/tables.ts'
-import { type EmailRow, emails } from './tables.ts'
+import { type EmailRow, emails, mailedBefore } from './tables.ts'
 
 export const emailKey = ({ role, id }: Addressee): Pick<EmailRow, 'role' | 'account_id'> => ({
   role,
@@ -20,7 +20,8 @@ export async function mailAccount(
   groupTimeMs: number,
 ): Promise<void> {
   const email = await tables.get(emails, emailKey(to))
-  if (email?.address) await writeMail(to, cause, tables, groupTimeMs)
+  if (!email?.address || (await tables.get(mailedBefore, { id: cause.about }))) return
+  await writeMail(to, cause, tables, groupTimeMs)
 }
 
 const digestOf = (...parts: readonly unknown[]): string =>
@@ -49,6 +50,21 @@ export function limitsOfMailbox(kind: LinkKind, address: string): Limit[] {
     { key: { ...key, kind: 'links_in_hour' }, max: 3, windowSeconds: 3_600 },
     { key: { ...key, kind: 'links_in_day' }, max: 6, windowSeconds: 86_400 },
   ]
+}
+
+/**
+ * Like takeAttempt(). But each hour has a link, which works for an hour. Otherwise a stranger could
+ * use up those of the day, and so keep the owner from resetting the password.
+ */
+export async function takeResetLink(
+  address: string,
+  tables: TableSession,
+  groupTimeMs: number,
+): Promise<boolean> {
+  const limits = limitsOfMailbox('reset', address)
+  if ((await takeAttempt(limits, tables, groupTimeMs)) === 0) return true
+  const firstOfHour = limits.slice(0, 1).map((limit) => ({ ...limit, max: 1 }))
+  return (await takeAttempt(firstOfHour, tables, groupTimeMs)) === 0
 }
 
 /** Counts one attempt for all limits, or for none. Returns how long to wait: 0 if it has counted. */

@@ -1,6 +1,6 @@
-/** What the sender of mails needs of this group: addresses, its claim, and the outbox. */
+/** What the sender of mails needs of this group: the mails, their addresses, and the outbox. */
 import { z } from 'zod'
-import { type Outcome, refuse, succeed } from '../../common/errors.ts'
+import { type Outcome, succeed } from '../../common/errors.ts'
 import {
   cutPage,
   findRows,
@@ -10,7 +10,7 @@ import {
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
 import { listMails, settleMails } from '../../replication/mail/calls.ts'
 import type { Addressee } from '../../replication/mail/rows.ts'
-import { integer, pageLimit } from '../../replication/replica/requests.ts'
+import { pageLimit } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { accountKeyMessage, accountMessage } from '../accounts/messages.ts'
 import { accounts } from '../accounts/tables.ts'
@@ -18,7 +18,7 @@ import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import type { Contact__Output, OutboxMail__Output } from '../gen/index.ts'
 import { emailKey, stampOf } from './rows.ts'
-import { emails, mailClaim, outbox, type OutboxRow } from './tables.ts'
+import { emails, outbox, type OutboxRow } from './tables.ts'
 
 /** The outbox has only the latest mails. */
 const OUTBOX_MAX = 200
@@ -44,22 +44,6 @@ export const sendingCalls = {
     callers: ['sellers', 'buyers'],
     shape: z.object({ accounts: z.array(field.accountKey).max(500) }),
     answer: async (asked, source) => ({ contacts: await findContacts(asked.accounts, source) }),
-  }),
-
-  claimMail: command('claimMail', {
-    since: 13,
-    callers: ['buyers'],
-    refusals: ['STALE_CLAIM'],
-    shape: z.object({ holder: field.processName, claimMs: integer(0, 600_000) }),
-    async apply({ holder, claimMs }, tables, groupTimeMs) {
-      const before = await tables.get(mailClaim, { one: true })
-      if (before && before.holder !== holder && before.claimed_until_ms > groupTimeMs) {
-        return refuse('STALE_CLAIM', { message: `${before.holder} sends the mails` })
-      }
-      tables.put(mailClaim, { one: true, holder, claimed_until_ms: groupTimeMs + claimMs })
-      return succeed({})
-    },
-    reply: (_, replayed) => ({ replayed }),
   }),
 
   /** A mail that is there already stays as it is. */

@@ -26,11 +26,12 @@ export const emails = defineTable<EmailRow>()({
   },
 })
 
-/** At most one row: the server that may send mails. */
-export const mailClaim = defineTable<{ one: boolean; holder: string; claimed_until_ms: number }>()({
-  name: 'state.mail_claim',
-  key: ['one'],
-  columns: { one: 'boolean', holder: 'text', claimed_until_ms: 'bigint' },
+/** The purchases and refunds whose mail may have been sent before a restore. They get no other. */
+export const mailedBefore = defineTable<{ id: string }>()({
+  name: 'state.mailed_before',
+  key: ['id'],
+  columns: { id: 'text' },
+  isReadOnce: true,
 })
 
 export type OutboxRow = {

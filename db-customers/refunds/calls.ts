@@ -10,6 +10,7 @@ import { sumOfPostage } from '../../common/orders/shipping.ts'
 import { refundTransitions } from '../../common/purchase-states.ts'
 import { findRows } from '../../platform/postgres/tables/committed-rows.ts'
 import type { TableSession } from '../../platform/postgres/tables/tables.ts'
+import { onlyOperator } from '../../replication/replica/declarations.ts'
 import { integer, unlessEmpty } from '../../replication/replica/requests.ts'
 import { nextNumber } from '../../replication/state-machine/counters.ts'
 import { accountAt, accounts } from '../accounts/tables.ts'
@@ -17,6 +18,7 @@ import { sender } from '../addresses/fields.ts'
 import { command, query } from '../declare.ts'
 import * as field from '../fields.ts'
 import { mailAccount } from '../mail/rows.ts'
+import { mailedBefore } from '../mail/tables.ts'
 import { addToSales } from '../office/overview.ts'
 import { markingRefunded, postageLeft } from '../purchases/postage.ts'
 import { prefetchPurchase } from '../purchases/rows.ts'
@@ -42,6 +44,7 @@ const newRefund = z
     reason: unlessEmpty(field.message),
     postageOf: unlessEmpty(z.array(sender).max(field.CART_LINES_MAX)),
     isExact: unlessEmpty(z.literal(true)),
+    isLost: unlessEmpty(z.literal(true)),
   })
   .refine(({ postageOf, reason }) => postageOf === undefined || reason !== undefined, {
     path: ['postageOf'],
@@ -69,8 +72,8 @@ export const refundCalls = {
     callers: ['sellers', 'buyers'],
     // A seller refunds its own sales, and a buyer server what an order owes.
     callersWith({ sellerId, reason, lines, postageOf }) {
-      if (lines.length === 0 && postageOf === undefined) return []
-      return sellerId === 0 || reason !== undefined ? ['buyers'] : undefined
+      if (lines.length === 0 && postageOf === undefined) return onlyOperator
+      return sellerId === 0 || reason !== undefined ? ['buyers'] : ['sellers', 'buyers']
     },
     refusals: ['PURCHASE_NOT_FOUND', 'NOT_REFUNDABLE'],
     shape: newRefund,
@@ -146,6 +149,7 @@ async function openRefund(
     failure: null,
   }
   tables.put(refunds, refund)
+  if (body.isLost) tables.put(mailedBefore, { id })
   tables.put(purchases, withRefunded(purchase, refund, 1))
   return succeed(refundView(refund))
 }

@@ -37,7 +37,7 @@ export async function* settleRefunds(books: PurchaseBooks, steps: Steps): Settli
 
 async function* record({ id, ...what }: LostRefund, books: PurchaseBooks, steps: Steps): Settling {
   const request = { context: newWrite(), refundId: id, purchaseId: books.id, ...what }
-  if (await unlessRefused(steps.customers.openRefund(request, soon()))) {
+  if (await unlessRefused(steps.customers.openRefund({ ...request, isLost: true }, soon()))) {
     yield* finish(id, books, steps)
   }
 }

@@ -111,10 +111,10 @@ export function officeCalls(client: () => CustomersClient): void {
       mails: [{ id: last, attempts: 1, problem: '451' }],
       count: 1,
     })
-    await call('claimMail', { holder: 'one', claimMs: 600_000 })
-    const other = () => call('claimMail', { holder: 'other', claimMs: 1 })
+    await call('claimWork', { work: 'mail', holder: 'one', claimMs: 600_000 })
+    const other = () => call('claimWork', { work: 'mail', holder: 'other', claimMs: 1 })
     expect(await codeOf(other())).toBe('STALE_CLAIM')
-    await call('claimMail', { holder: 'one', claimMs: 0 })
+    await call('claimWork', { work: 'mail', holder: 'one', claimMs: 0 })
     await other()
   })
 
@@ -151,15 +151,15 @@ export function officeCalls(client: () => CustomersClient): void {
 
   test('a seller stays untold until the latest decision is noted', async () => {
     const { key: account } = await newAccount('SELLER')
-    const decide = async (standing: string) => {
-      await call('setStanding', { account, standing })
+    const decide = async (decision: string) => {
+      await call('setStanding', { account, decision })
       return (await call('getManagedAccount', { account })).revision
     }
     const untold = async (revision: number) => {
       await call('noteStandingTold', { sellerId: account.id, revision })
       return (await call('findAccounts', { role: 'SELLER', which: 'UNTOLD' })).accounts.length
     }
-    const [earlier, later] = [await decide('suspended'), await decide('active')]
+    const [earlier, later] = [await decide('suspend'), await decide('reinstate')]
     expect([await untold(earlier), await untold(later)]).toEqual([1, 0])
   })
 

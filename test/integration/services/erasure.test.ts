@@ -2,8 +2,17 @@
 import type { Client } from 'pg'
 import { expect, onTestFinished, test } from 'vitest'
 import { customersApplication } from '../../../db-customers/application.ts'
-import { createAccount, createSession } from '../../../db-customers/world.fixture.ts'
+import {
+  addToCart,
+  advance,
+  createAccount,
+  createSession,
+  openPurchase,
+  usd,
+} from '../../../db-customers/world.fixture.ts'
 import { productsApplication } from '../../../db-products/application.ts'
+import { deletionCalls } from '../../../db-products/deletion/calls.ts'
+import { noCommittedRows } from '../../../platform/postgres/tables/committed-rows.ts'
 import type { LogIndex } from '../../../replication/replicated-log.ts'
 import type { Application } from '../../../replication/state-machine/application.ts'
 import { SqlStateMachine } from '../../../replication/state-machine/sql-state-machine.ts'
@@ -128,6 +137,18 @@ test('words leave all orders, and a store leaves all reservations [A15]', async 
     return cursors.map((cursor) => cursor[0])
   }
 
+  await must(reserve('last', 4), { type: 'confirm', purchaseId: 'last', makesOrders: true })
+  const openOrders = async () => {
+    const source = { pool: client as never, rows: noCommittedRows }
+    const asked = { account: { role: 'buyer', id: 4 } } as const
+    return (await deletionCalls.getOpenBusiness.answer(asked, source, {} as never)).orderIds
+  }
+  await client.query('UPDATE state.seller_orders SET is_due = false')
+  expect(await openOrders()).toEqual([204])
+  // As the copy of an order at a partner of 0.2.0, which stays open for ever.
+  await client.query(`UPDATE state.seller_orders SET origin = '{}' WHERE id = 204`)
+  expect(await openOrders()).toEqual([])
+
   expect(await tablesWith(client, 'zebulon')).toEqual(['results', 'seller_orders'])
   expect(await erase({ role: 'buyer', id: 4 })).toEqual(['o'])
   expect(await tablesWith(client, 'zebulon')).toEqual([])
@@ -138,4 +159,52 @@ test('words leave all orders, and a store leaves all reservations [A15]', async 
   expect(await erase({ role: 'seller', id: 7 })).toEqual(['o', 'r'])
   // That mail is the buyer's, and leaves when it is sent.
   expect(await tablesWith(client, 'quokka')).toEqual(['mails'])
+})
+
+test('a restore mails nothing that was under way, and repeats what products may lack [Z4]', async () => {
+  const { client, must, toTheEnd } = await open(customersApplication())
+  const rowsOf = async (sql: string) => (await client.query({ text: sql, rowMode: 'array' })).rows
+  const [suspended, deleted] = [1, 2].map((id) => ({ role: 'seller', id }))
+  await must(createAccount('Ann'), createAccount('Sue', 'seller'), createAccount('Del', 'seller'))
+  await client.query("INSERT INTO state.emails VALUES ('buyer', 1, 'ann@example.com', NULL, 1)")
+  await must({ type: 'setStanding', account: suspended, decision: 'suspend', reason: 'So' })
+  const [[revision] = []] = await rowsOf(
+    "SELECT standing -> 'revision' FROM state.accounts WHERE standing IS NOT NULL",
+  )
+  await must(
+    { type: 'noteStandingTold', sellerId: 1, revision },
+    { type: 'deleteAccount', account: deleted },
+    { type: 'eraseAccount', account: deleted },
+  )
+  await toTheEnd({ type: 'eraseTraces', accounts: [deleted] })
+  const token = 'a'.repeat(64)
+  const lines = [{ itemId: '1-1', sellerId: 1, price: usd(500), name: 'Hat' }]
+  const paid = (id: string) => [
+    ...[addToCart(token, '1-1'), openPurchase(token, id)],
+    ...[advance(id, 'reserved', { lines }), advance(id, 'paid')],
+  ]
+  const refund = (refundId: string, purchaseId: string, more = {}) => [
+    { type: 'openRefund', refundId, purchaseId, sellerId: 0, lines: [], restock: false, ...more },
+    ...['repaid', 'completed'].map((to) => ({ type: 'advanceRefund', refundId, to })),
+  ]
+  await must(
+    createSession(token, 1),
+    ...paid('done'),
+    advance('done', 'completed'),
+    ...paid('open'),
+  )
+  const mailed = () => rowsOf("SELECT cause ->> 'about' FROM state.mails ORDER BY id")
+  expect(await mailed()).toEqual([['done']])
+
+  await must({ type: 'skipAhead', gap: 1_000, atMs: 1 })
+  await must(advance('open', 'completed'), ...refund('lost', 'done', { isLost: true }))
+  await must(...paid('new'), advance('new', 'completed'), ...refund('later', 'open'))
+  expect(await mailed()).toEqual([['new'], ['later']])
+  const sellers =
+    "SELECT standing -> 'isUntold', deletion FROM state.accounts WHERE role = 'seller'"
+  expect(await rowsOf(`${sellers} ORDER BY id`)).toEqual([
+    [true, null],
+    [null, 'erasing'],
+  ])
+  expect(await rowsOf('SELECT revision FROM state.emails')).toEqual([[1_001]])
 })

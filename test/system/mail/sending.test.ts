@@ -67,9 +67,9 @@ async function killSender(answer: Mailbox['answer'], shopping: Promise<void>): P
   })
   await shopping
   const probe = { context: unkeyedContext(), holder: 'test', claimMs: 0 }
-  const [holder = ''] = (await customers.claimMail(probe, soon()).then(String, messageOf)).split(
-    '/',
-  )
+  const [holder = ''] = (
+    await customers.claimWork({ ...probe, work: 'mail' }, soon()).then(String, messageOf)
+  ).split('/')
   kill(cluster, holder)
   take(undefined)
   await startAgain(cluster, holder)
