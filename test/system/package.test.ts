@@ -129,8 +129,8 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
     })
 
     it('serves its pages and their scripts', async () => {
-      const { buyers, sellers, clusterPage } = report
-      for (const page of [...buyers, ...sellers, clusterPage, `${buyers[0]}/docs`]) {
+      const { buyers, sellers, clusterPage, office } = report
+      for (const page of [...buyers, ...sellers, clusterPage, office, `${buyers[0]}/docs`]) {
         const html = await (await fetch(page, { headers: { accept: 'text/html' } })).text()
         const script = /<script[^>]* src="([^"]+)"/.exec(html)?.[1] ?? 'no script'
         const { status, headers } = await fetch(new URL(script, page))
@@ -183,7 +183,12 @@ describe('the package', needs(program('git'), clone, cachedPackages), () => {
 
     it('has no other tests, and no sources', () => {
       const own = Object.keys(installed).filter((path) => path.startsWith('agora/'))
-      expect(own).toContain('agora/dist/launcher/main.js')
+      const wanted = [
+        'dist/launcher/main.js',
+        'deploy/nginx/agora.conf',
+        'deploy/monitoring/alerts.yml',
+      ]
+      expect(own).toEqual(expect.arrayContaining(wanted.map((path) => `agora/${path}`)))
       const unwanted = /(?<!\.d)\.tsx?$|\.test\.|\.map$|\/(integration|system|testing|\.compiled)\//
       expect(own.filter((path) => unwanted.test(path))).toEqual([])
     })
