@@ -16,10 +16,13 @@ export function loadingTests(visit: () => Visit): void {
   it.each([
     ['shop', '.tiles a'],
     ['desk', 'form input'],
+    ['office', 'form input'],
     ['cluster page', '.member'],
   ])('of the %s takes less than 150 KB', async (site, usable) => {
     const { report } = visit().cluster
-    const url = { shop: report.buyers[0], desk: report.sellers[0] }[site] ?? report.clusterPage
+    const url =
+      { shop: report.buyers[0], desk: report.sellers[0], office: report.office }[site] ??
+      report.clusterPage
     const page = await visit().windows.open(url)
     const usableAfterMs = await page.evaluate<number>(whenThere(usable))
     const sizeBytes = await page.evaluate<number>(transferred)

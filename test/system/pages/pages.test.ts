@@ -12,6 +12,7 @@ import { failoverTests } from './failover.ts'
 import { importTests } from './import.ts'
 import { listingTests } from './listings.ts'
 import { loadingTests } from './loading.ts'
+import { officeTests } from './office.ts'
 import { operatedTests } from './operated.ts'
 import { shopTests } from './shop.ts'
 
@@ -38,6 +39,7 @@ describe('in a browser', needs(browser), () => {
   describe('listings', () => listingTests(visit))
   describe('the import', () => importTests(visit))
   describe('the account', () => accountTests(visit, () => mailbox))
+  describe('the office', () => officeTests(visit, () => mailbox))
   describe("the operator's decisions", () => operatedTests(visit))
   describe('a first load', () => loadingTests(visit))
   describe('when servers fail', () => failoverTests(visit))

@@ -5,6 +5,7 @@ import type { ItemVersion } from '../../../seller/api.ts'
 import { isRestricted, WhyNot } from '../../kit/account/standing.tsx'
 import { Button, Field, Form } from '../../kit/components.tsx'
 import { Heading, NotFound, toast } from '../../kit/frame.tsx'
+import { useLeaveWarning } from '../../kit/leave-warning.ts'
 import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
 import { settings } from '../../kit/market.ts'
 import {
@@ -26,7 +27,6 @@ import {
   OwnFields,
   Section,
   SharedFields,
-  useLeaveWarning,
 } from './fields.tsx'
 import { HiddenNotice } from './hidden.tsx'
 import { PictureList, usePictureFiles } from './picture-list.tsx'

@@ -137,20 +137,3 @@ export function FormProblem({ error }: { readonly error: unknown }) {
   const inFields = handle ? `The listing ${handle.message}.` : 'Please correct the marked fields.'
   return <Notice tone="bad">{problems.length > 0 ? inFields : problemText(error)}</Notice>
 }
-
-/** Asks before a link or a reload throws away what the seller has typed. */
-export function useLeaveWarning(hasUnsaved: boolean): void {
-  useEffect(() => {
-    if (!hasUnsaved) return
-    const ended = new AbortController()
-    const ask = (event: MouseEvent): void => {
-      const link = event.target instanceof Element && event.target.closest('a[href]')
-      if (!link || event.ctrlKey || event.metaKey || confirm('Leave without saving?')) return
-      event.preventDefault()
-      event.stopPropagation()
-    }
-    addEventListener('click', ask, { capture: true, signal: ended.signal })
-    addEventListener('beforeunload', (event) => event.preventDefault(), { signal: ended.signal })
-    return () => ended.abort()
-  }, [hasUnsaved])
-}
