@@ -58,13 +58,14 @@ describe('a failure', () => {
   it.each<[SmtpStep, number, string]>([
     ['greeting', 421, 'trouble'],
     ['greeting', 554, 'trouble'],
+    ['sender', 421, 'trouble'],
     ['sender', 451, 'trouble'],
     ['sender', 550, 'trouble'],
-    ['recipient', 421, 'trouble'],
-    ['recipient', 530, 'trouble'],
+    ['recipient', 421, 'doubtful'],
+    ['recipient', 530, 'doubtful'],
     ['recipient', 450, 'deferred'],
     ['recipient', 550, 'refused'],
-    ['message', 421, 'trouble'],
+    ['message', 421, 'doubtful'],
     ['message', 451, 'deferred'],
     ['message', 554, 'refused'],
   ])('at the %s with %d counts as %s', async (at, code, kind) => {
@@ -84,10 +85,10 @@ describe('a failure', () => {
     await expect.poll(async () => (await send()).kind).toBe(kind)
   })
 
-  it('to relay for us is not the fault of the recipient', async () => {
+  it('to relay for us may not be the fault of the recipient', async () => {
     const denied = Object.assign(new Error('5.7.1 Relay access denied'), { responseCode: 554 })
     const { send } = await connect({}, { onRcptTo: (_, __, done) => done(denied) })
-    expect(await send()).toMatchObject({ kind: 'trouble' })
+    expect(await send()).toMatchObject({ kind: 'doubtful' })
   })
 
   it('is none if the sender cuts the connection', async () => {

@@ -43,7 +43,7 @@ export class Smtp {
     const used = this.#takeIdle()
     const first = used && (await this.#sendOn(used, message, bytes, signal))
     // Servers end connections that have been idle, or have carried enough mails.
-    if (first !== undefined && first.kind !== 'trouble') return first
+    if (first && first.kind !== 'trouble' && first.kind !== 'doubtful') return first
     return await this.#sendOn(this.#newConnection(), message, bytes, signal)
   }
 
@@ -166,10 +166,10 @@ function verdictOn(error: SmtpError): Delivery {
   if (code === undefined) {
     return { kind: 'deferred', problem: `The mail server has not answered: ${error.message}` }
   }
-  const isAboutMail = command === 'RCPT TO' || command === 'DATA'
+  if (command === 'MAIL FROM') return troubleOf(error)
   // 421: it is closing. 530: it wants a login or TLS.
-  if (!isAboutMail || code === 421 || code === 530 || refusesUs.test(response)) {
-    return troubleOf(error)
+  if (code === 421 || code === 530 || refusesUs.test(response)) {
+    return { kind: 'doubtful', problem: `The mail server fails: ${response}` }
   }
   return {
     kind: code >= 500 ? 'refused' : 'deferred',

@@ -3,12 +3,18 @@ import { Counter, Gauge } from 'prom-client'
 import type { Logger } from '../platform/observability/log.ts'
 import { addGauge, type Metrics } from '../platform/observability/metrics.ts'
 import { Warnings } from '../platform/observability/warnings.ts'
-import type { Events, Fate } from './sender/ports.ts'
+import type { Events, Disposition } from './sender/ports.ts'
 
 /** While trouble lasts, some server meets it more often. So this one's news is then out of date. */
 const TROUBLE_SHOWN_MS = 90_000
 
-const fates: readonly Fate['kind'][] = ['sent', 'kept', 'postponed', 'given_up', 'dropped']
+const dispositions: readonly Disposition['kind'][] = [
+  'sent',
+  'kept',
+  'postponed',
+  'given_up',
+  'dropped',
+]
 
 export type MailWatch = {
   readonly events: Events
@@ -25,7 +31,7 @@ export function watchMail(logger: Logger, metrics: Metrics): MailWatch {
     labelNames: ['outcome'],
     registers,
   })
-  for (const outcome of fates) decided.inc({ outcome }, 0)
+  for (const outcome of dispositions) decided.inc({ outcome }, 0)
   const due = new Gauge({
     name: 'agora_mails_due',
     help: 'Mails that were due when this server last looked, up to 10,000',

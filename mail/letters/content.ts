@@ -43,7 +43,8 @@ export type Occasion = Addressed &
     readonly deadline: Deadline
   }
 
-export type Writer = (occasion: Occasion) => Content | Promise<Content>
+/** Undefined: there is nothing to tell any more. */
+export type Writer = (occasion: Occasion) => Content | Promise<Content | undefined>
 
 export const says = (text: string): Block => ({ kind: 'text', text })
 

@@ -2,7 +2,6 @@
  * The mails about an order. A seller's mail has neither the buyer's name, address nor words: these
  * stay at the desk, where deleting the account erases them.
  */
-import { assert } from '../../common/assert.ts'
 import { shipmentText } from '../../roles/api/order-progress.ts'
 import type { OrderBody } from '../../roles/api/orders.ts'
 import { orderBody, orderIn } from '../../roles/server/order-bodies.ts'
@@ -67,10 +66,11 @@ function deliveryText({ pickup, delivery, parts }: OrderBody): string {
   return delivery === 'shipping' ? 'The desk has the address.' : 'The desk shows what to do next.'
 }
 
-export async function shipmentMail(occasion: Occasion): Promise<Content> {
+export async function shipmentMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
   const shipment = order.shipments[occasion.mail.number - 1]
-  assert(shipment !== undefined, 'an order keeps its shipments')
+  // A partner's news can take a shipment back.
+  if (shipment === undefined) return undefined
   const { carrier, trackingNumber } = shipment
   const lines = linesFor(shipment.lines, order.lines)
   const seller = isolated(await occasion.sellerName(order, occasion.deadline))
@@ -98,13 +98,19 @@ export async function shipmentMail(occasion: Occasion): Promise<Content> {
 const quantityIn = (lines: OrderBody['lines'], wanted: string): number =>
   lines.find(({ itemId }) => itemId === wanted)?.quantity ?? 0
 
+/** For an order at a partner, `marketplace` and its words are the partner's. */
+function cancellerOf(by: string, { soldBy }: OrderBody): string {
+  if (by === 'buyer' || by === 'seller') return `The ${by}`
+  return soldBy ? 'The partner marketplace' : 'The marketplace'
+}
+
 export async function cancellationMail(occasion: Occasion): Promise<Content> {
   const { role, by, text, lines: units } = occasion.mail
   const order = await orderOf(occasion)
   const lines = linesFor(units, order.lines)
   const isPart = order.lines.some((line) => quantityIn(lines, line.itemId) < line.quantity)
   const what = `${isPart ? 'part of ' : ''}order ${order.id}`
-  const canceller = by === 'buyer' || by === 'seller' ? `The ${by}` : 'The marketplace'
+  const canceller = cancellerOf(by, order)
   const isSeller = role === 'seller'
   const from = isSeller
     ? ''
@@ -126,10 +132,10 @@ export async function cancellationMail(occasion: Occasion): Promise<Content> {
   }
 }
 
-export async function returnMail(occasion: Occasion): Promise<Content> {
+export async function returnMail(occasion: Occasion): Promise<Content | undefined> {
   const order = await orderOf(occasion)
   const asked = order.returns[occasion.mail.number - 1]
-  assert(asked !== undefined, 'an order keeps its returns')
+  if (asked === undefined) return undefined
   const lines = linesFor(asked.lines, order.lines)
   return {
     subject: `Return requested: ${summaryOf(lines)} (order ${order.id})`,

@@ -65,10 +65,17 @@ it('a link has a token for its kind and account, and a stranger sees no username
   expect(((link?.expiresAtMs ?? 0) - Date.now()) / 3_600_000).toBeCloseTo(1, 1)
 })
 
-it.each([{ kind: 'toString' }, { kind: 'order', about: '13' }, { kind: 'shipment', number: 2 }])(
+it.each([{ kind: 'toString' }, { kind: 'order', about: '13' }])(
   'a mail about %j cannot be written',
   (mail) => expect(letterOf(mail)).rejects.toThrow(/kind|order/i),
 )
+
+it('a partner does not speak for the marketplace, and can take a shipment back', async () => {
+  const order = { soldBy: 'nord', shipments: [] }
+  const { text } = await letterOf({ ...samples.cancelledBySeller, by: 'marketplace' }, { order })
+  expect(text).toContain('The partner marketplace says:')
+  await expect(letterOf(samples.shipment, { order })).rejects.toThrow('It is dropped')
+})
 
 describe.each(Object.entries(samples))('the mail %s', (_, sample) => {
   it("keeps users' text as text [Z6]", async () => {

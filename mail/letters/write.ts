@@ -30,13 +30,14 @@ export async function writeLetter(
   addressed: Addressed,
   sources: Sources,
   deadline: Deadline,
-): Promise<Letter> {
+): Promise<Letter | undefined> {
   const { mail, to } = addressed
   if (!Object.hasOwn(writers, mail.kind)) throw new Error('This version does not know its kind')
   const { name, colour = USUAL_COLOUR } = await sources.settings.current(SETTINGS_READ_MS)
   const market = isolated(name)
   const write = writers[mail.kind as MailKind]
   const content = await write({ ...addressed, ...sources, market, deadline })
+  if (content === undefined) return undefined
   const origin = sources.origins[mail.role === 'seller' ? 'seller' : 'buyer']
   const page: Page = {
     footer: `You get this mail because your ${mail.role}'s account at ${market} has this address.`,

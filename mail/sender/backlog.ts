@@ -1,6 +1,14 @@
 /** The mails of one group that the sender has listed, until the group knows what became of them. */
 import { groupBy } from '../../common/group-by.ts'
-import type { Addressed, Contact, Fate, Mail, MailGroup, Ports, Settlement } from './ports.ts'
+import type {
+  Addressed,
+  Contact,
+  Disposition,
+  Mail,
+  MailGroup,
+  Ports,
+  Settlement,
+} from './ports.ts'
 
 /** The most that a group lists or settles in one call. */
 const BATCH = 500
@@ -9,7 +17,7 @@ export class Backlog {
   readonly #group: MailGroup
   readonly #ports: Pick<Ports, 'contacts' | 'events'>
   /** By id. Undefined: it waits, or is being sent. */
-  readonly #fates = new Map<number, Fate | undefined>()
+  readonly #dispositions = new Map<number, Disposition | undefined>()
 
   constructor(group: MailGroup, ports: Pick<Ports, 'contacts' | 'events'>) {
     this.#group = group
@@ -17,7 +25,7 @@ export class Backlog {
   }
 
   get size(): number {
-    return this.#fates.size
+    return this.#dispositions.size
   }
 
   /**
@@ -28,13 +36,15 @@ export class Backlog {
     const { name: group } = this.#group
     const { mails, count } = await this.#group.list({ limit: BATCH, local: false })
     this.#ports.events.due(group, count)
-    const unknown = mails.filter(({ id }) => !this.#fates.has(id)).slice(0, BATCH - this.size)
+    const unknown = mails
+      .filter(({ id }) => !this.#dispositions.has(id))
+      .slice(0, BATCH - this.size)
     const contacts = unknown.length === 0 ? [] : await this.#ports.contacts(unknown)
     const byAccount = groupBy(contacts, ({ role, id }) => `${role} ${id}`)
     const fresh = unknown.flatMap((mail) => {
       const [contact] = byAccount.get(`${mail.role} ${mail.accountId}`) ?? []
       const to = contact && addressFor(mail, contact)
-      this.#fates.set(mail.id, undefined)
+      this.#dispositions.set(mail.id, undefined)
       if (to) return { group, mail, to, username: contact.username }
       this.decide(mail, { kind: 'dropped' })
       return []
@@ -42,28 +52,28 @@ export class Backlog {
     return { fresh, hasMore: count > mails.length }
   }
 
-  /** Without a fate, its row stays as it is, and is listed again. */
-  decide({ id }: Mail, fate: Fate | undefined): void {
-    if (fate === undefined) this.#fates.delete(id)
+  /** Without a disposition, its row stays as it is, and is listed again. */
+  decide({ id }: Mail, disposition: Disposition | undefined): void {
+    if (disposition === undefined) this.#dispositions.delete(id)
     else {
-      this.#fates.set(id, fate)
-      this.#ports.events.decided(fate.kind)
+      this.#dispositions.set(id, disposition)
+      this.#ports.events.decided(disposition.kind)
     }
   }
 
   /** Tells the group all that is decided, in one write. False: there was nothing. */
   async settle(): Promise<boolean> {
     const { ended, postponed }: Settlement = { ended: [], postponed: [] }
-    for (const [id, fate] of this.#fates) {
-      if (fate?.kind === 'postponed') {
-        const { kind: _, ...postponement } = fate
+    for (const [id, disposition] of this.#dispositions) {
+      if (disposition?.kind === 'postponed') {
+        const { kind: _, ...postponement } = disposition
         postponed.push({ id, ...postponement })
-      } else if (fate !== undefined) ended.push(id)
+      } else if (disposition !== undefined) ended.push(id)
     }
     const ids = [...ended, ...postponed.map(({ id }) => id)]
     if (ids.length === 0) return false
     await this.#group.settle({ ended, postponed })
-    for (const id of ids) this.#fates.delete(id)
+    for (const id of ids) this.#dispositions.delete(id)
     return true
   }
 }

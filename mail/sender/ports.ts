@@ -25,6 +25,8 @@ export type Delivery =
   | { readonly kind: 'sent' }
   /** Of this mail: for good, or for now. */
   | { readonly kind: 'refused' | 'deferred'; readonly problem: string }
+  /** It sounds like trouble, but only after the recipient was named, who may be the cause. */
+  | { readonly kind: 'doubtful'; readonly problem: string }
   /** With the mail server, so any other mail would fare the same. */
   | { readonly kind: 'trouble'; readonly problem: string }
 
@@ -36,7 +38,7 @@ export type Postponement = {
 }
 
 /** What becomes of a row. `kept`: in the outbox. `dropped`: it is for nobody. */
-export type Fate =
+export type Disposition =
   | { readonly kind: 'sent' | 'kept' | 'given_up' | 'dropped' }
   | ({ readonly kind: 'postponed' } & Postponement)
 
@@ -61,7 +63,7 @@ export type Contact = Omit<Contact__Output, 'account'> & {
 /** For the log and the metrics. No text has an address or a link. */
 export type Events = {
   due(group: string, count: number): void
-  decided(kind: Fate['kind']): void
+  decided(kind: Disposition['kind']): void
   givenUp(addressed: Addressed, problem: string): void
   /** Not for a group that is down or too old. */
   failed(what: string, error: unknown): void
@@ -75,7 +77,8 @@ export type Ports = {
   contacts(mails: readonly Mail[]): Promise<readonly Contact[]>
   /** Rejects with STALE_CLAIM while another holder has it. 0 ends it. */
   claim(holder: string, claimMs: number): Promise<unknown>
-  write(addressed: Addressed): Promise<Letter>
+  /** Undefined: what it was about is no longer true. */
+  write(addressed: Addressed): Promise<Letter | undefined>
   /** Undefined: there is no mail server. It rejects only if `signal` is aborted. */
   readonly send:
     | ((addressed: Addressed, letter: Letter, signal: AbortSignal) => Promise<Delivery>)

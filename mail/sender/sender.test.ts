@@ -8,6 +8,8 @@ const DAY_MS = 86_400_000
 const sent: Delivery = { kind: 'sent' }
 const away: Delivery = { kind: 'trouble', problem: 'The mail server fails: ECONNREFUSED' }
 
+const doubtful = { kind: 'doubtful', problem: '550 relay not permitted' } as const
+
 let world: World
 
 beforeEach(() => {
@@ -115,9 +117,41 @@ it('recipients that hang hold up nobody, however many mails they have', async ()
   const behind = world.add('products', 8)
   startServers(1)
   await pass(7)
-  expect(sentIds()).toEqual([other])
-  await pass(10)
   expect(sentIds()).toEqual([other, behind])
+  await pass(10)
+  expect([...world.rows.values()].filter(({ problem }) => problem === '')).toHaveLength(6)
+})
+
+it('addresses whose refusal sounds like trouble with the server delay nobody', async () => {
+  world.answer = ({ mail }) => (mail.accountId < 10 ? doubtful : sent)
+  times(10, (n) => world.add('customers', n))
+  startServers(1)
+  for (let round = 1; round <= 30; round += 1) {
+    world.add('customers', 10)
+    await pass(3)
+    expect(world.sent).toHaveLength(round)
+  }
+})
+
+it('a server that relays for nobody is reported, and loses no mail', async () => {
+  world.answer = () => doubtful
+  const ids = times(120, (n) => world.add('products', n))
+  startServers(1)
+  await pass(120)
+  expect([world.said.at(-1), world.outbox.size]).toEqual([doubtful.problem, 0])
+  world.answer = () => sent
+  await pass(60)
+  expect(sentIds()).toEqual(ids)
+})
+
+it('a busy address does not delay the mails behind its own', async () => {
+  times(3_000, () => world.add('products', 1))
+  const behind = world.add('products', 2)
+  startServers(1)
+  await pass(4)
+  expect(sentIds()).toContain(behind)
+  await pass(30)
+  expect(world.sent.length).toBeGreaterThan(400)
 })
 
 it('a group that is down holds up no other, and is not logged', async () => {

@@ -1,14 +1,14 @@
 /**
  * Sends the mails that are due (docs/internals/decisions/0052). The buyer servers take turns to
- * look for some. One that finds any takes the claim, and works a shift.
+ * look for some. One that finds any takes the claim, and sends until none is left.
  */
 import { setMaxListeners } from 'node:events'
 import { AppError } from '../../common/errors.ts'
 import { unlessAborted } from '../../platform/abort.ts'
 import { takeClaim } from './claim.ts'
-import { Courier } from './courier.ts'
+import { Deliverer } from './deliverer.ts'
 import type { MailGroup, Ports } from './ports.ts'
-import { workShift } from './shift.ts'
+import { sendWhileClaimed } from './batches.ts'
 import { isOutage, pause } from './timing.ts'
 
 /** Of all servers together. */
@@ -28,12 +28,12 @@ export function startSender(ports: Ports, turn: Turn): Sender {
   const stopping = new AbortController()
   const { signal } = stopping
   setMaxListeners(0, signal)
-  const courier = new Courier(ports)
-  let shift: Promise<void> | undefined
+  const deliverer = new Deliverer(ports)
+  let sending: Promise<void> | undefined
 
   async function work(): Promise<void> {
     const claim = await takeClaim(ports.claim)
-    await workShift({ ports, courier }, claim, signal)
+    await sendWhileClaimed({ ports, deliverer }, claim, signal)
     await claim.end()
   }
 
@@ -41,10 +41,10 @@ export function startSender(ports: Ports, turn: Turn): Sender {
     const { count } = await unlessAborted(group.list({ limit: 1, local: true }), signal)
     ports.events.due(group.name, count)
     if (count === 0) return
-    shift ??= work().finally(() => {
-      shift = undefined
+    sending ??= work().finally(() => {
+      sending = undefined
     })
-    await shift
+    await sending
   }
 
   async function watch(group: MailGroup): Promise<void> {
@@ -52,7 +52,7 @@ export function startSender(ports: Ports, turn: Turn): Sender {
       await pause(untilTurnMs(turn), signal)
       if (signal.aborted) return
       try {
-        await (shift ?? look(group))
+        await (sending ?? look(group))
       } catch (error) {
         const isTaken = error instanceof AppError && error.code === 'STALE_CLAIM'
         const isUsual = isTaken || isOutage(error) || signal.aborted

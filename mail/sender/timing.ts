@@ -21,7 +21,7 @@ export function nextDelayMs({ attempts }: Pick<Mail, 'attempts'>): number | unde
   return Math.min(DELAY_MAX_MS, FIRST_DELAY_MS * 2 ** attempts)
 }
 
-/** Bounds what an outage piles up. Not by the clock, so a long stop of the cluster loses none. */
+/** Bounds what an outage piles up: such a mail is given up if the mail server fails it again. */
 export function hasWaitedTooLong({ causedAtMs, dueAtMs }: Mail): boolean {
   return dueAtMs - causedAtMs > AGE_MAX_MS
 }

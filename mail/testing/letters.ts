@@ -77,11 +77,13 @@ export const samples = {
   return: { kind: 'return', role: 'seller' },
 } as const satisfies Record<string, Partial<Mail>>
 
-export function letterOf(fields: Partial<Mail>, scene: Scene = {}): Promise<Letter> {
+export async function letterOf(fields: Partial<Mail>, scene: Scene = {}): Promise<Letter> {
   const mail: Mail = {
     ...{ id: 1, role: 'buyer', accountId: 7, causedAtMs: 0, attempts: 0, dueAtMs: 0, problem: '' },
     ...{ kind: '', about: '12', number: 1, lines: [], by: '', text: '', ...fields },
   }
   const addressed = { group: '', mail, to: 'ada@buyers.example', username: scene.name ?? 'ada' }
-  return writeLetter(addressed, sourcesOf(scene), { atUnixMs: 0 })
+  const letter = await writeLetter(addressed, sourcesOf(scene), { atUnixMs: 0 })
+  if (letter === undefined) throw new Error('It is dropped')
+  return letter
 }

@@ -6,8 +6,8 @@ import { setMaxListeners } from 'node:events'
 import { unlessAborted } from '../../platform/abort.ts'
 import { Backlog } from './backlog.ts'
 import type { Claim } from './claim.ts'
-import type { Courier } from './courier.ts'
-import { Line } from './line.ts'
+import type { Deliverer } from './deliverer.ts'
+import { SendQueue } from './queue.ts'
 import type { MailGroup, Ports } from './ports.ts'
 import { isOutage, pause } from './timing.ts'
 
@@ -17,12 +17,13 @@ const SETTLE_EVERY_MS = 200
 const LIST_EVERY_MS = 1_000
 /** So that a steady trickle of mails does not take and end the claim each time. */
 const LINGER_MS = 5_000
-/** For the attempts that are running when the shift ends. */
+/** For the attempts that are running when the claim ends. */
 const GRACE_MS = 3_000
 
-type Shift = {
+/** One time of holding the claim. */
+type Term = {
   readonly ports: Ports
-  readonly line: Line
+  readonly queue: SendQueue
   readonly over: AbortSignal
   /** Resolves when no attempt is running any more. */
   readonly drained: Promise<void>
@@ -30,35 +31,35 @@ type Shift = {
 }
 
 /** Never rejects. */
-export async function workShift(
-  { ports, courier }: { readonly ports: Ports; readonly courier: Courier },
+export async function sendWhileClaimed(
+  { ports, deliverer }: { readonly ports: Ports; readonly deliverer: Deliverer },
   claim: Claim,
   stopping: AbortSignal,
 ): Promise<void> {
   const [over, cut] = [new AbortController(), new AbortController()]
   setMaxListeners(0, over.signal, cut.signal)
   const maySend = (): boolean => claim.isHeld() && !over.signal.aborted && !stopping.aborted
-  const line = new Line(courier, { maySend, signal: cut.signal })
+  const queue = new SendQueue(deliverer, { maySend, signal: cut.signal })
   let busyAtMs = performance.now()
   const isBusy = (): void => {
     busyAtMs = performance.now()
   }
-  const runLine = async (): Promise<void> => {
+  const runQueue = async (): Promise<void> => {
     while (maySend() && performance.now() - busyAtMs < LINGER_MS) {
-      line.advance()
-      if (!line.isEmpty) isBusy()
+      queue.advance()
+      if (!queue.isEmpty) isBusy()
       await pause(SETTLE_EVERY_MS, stopping)
     }
     over.abort()
-    await Promise.race([line.drain(), pause(GRACE_MS, cut.signal)])
+    await Promise.race([queue.drain(), pause(GRACE_MS, cut.signal)])
     cut.abort()
   }
-  const shift: Shift = { ports, line, over: over.signal, drained: runLine(), isBusy }
-  await Promise.all(ports.groups.map((group) => serveGroup(group, shift)))
+  const term: Term = { ports, queue, over: over.signal, drained: runQueue(), isBusy }
+  await Promise.all(ports.groups.map((group) => serveGroup(group, term)))
 }
 
-async function serveGroup(group: MailGroup, shift: Shift): Promise<void> {
-  const { ports, line, over } = shift
+async function serveGroup(group: MailGroup, term: Term): Promise<void> {
+  const { ports, queue, over } = term
   const backlog = new Backlog(group, ports)
   const report = (error: unknown): void => {
     if (isOutage(error) || error === over.reason) return
@@ -73,16 +74,17 @@ async function serveGroup(group: MailGroup, shift: Shift): Promise<void> {
         listAtMs = performance.now() + LIST_EVERY_MS
         const page = await unlessAborted(backlog.read(), over)
         hasMore = page.hasMore
-        line.add(page.fresh, backlog)
+        queue.add(page.fresh, backlog)
+        if (hasMore) queue.makeRoom(backlog)
       }
-      if (backlog.size > 0) shift.isBusy()
+      if (backlog.size > 0) term.isBusy()
       await pause(SETTLE_EVERY_MS, over)
     } catch (error) {
       report(error)
-      line.withdraw(backlog)
+      queue.withdraw(backlog)
       await pause(LIST_EVERY_MS, over)
     }
   }
-  await shift.drained
+  await term.drained
   await backlog.settle().catch(report)
 }

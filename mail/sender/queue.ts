@@ -2,9 +2,10 @@
  * The mails that wait for their attempt, and those that have it. An address gets one mail at a
  * time, so it occupies only one connection. The backlogs bound how many wait.
  */
+import { groupBy } from '../../common/group-by.ts'
 import type { Backlog } from './backlog.ts'
-import { type Courier, excused, type Permit } from './courier.ts'
-import type { Addressed, Fate } from './ports.ts'
+import { type Deliverer, excused, type Permit } from './deliverer.ts'
+import type { Addressed, Disposition } from './ports.ts'
 
 /** Some providers allow no more connections. */
 const AT_ONCE = 3
@@ -14,18 +15,21 @@ const WITH_SLOW_MAX = 12
 /** After this, the mails behind it go back to their group, which can then list others. */
 const STUCK_MS = 10_000
 
+/** While the group has more that are due, so that a busy address does not fill its backlog. */
+const WAITING_PER_ADDRESS_MAX = 20
+
 type Waiting = { readonly addressed: Addressed; readonly backlog: Backlog }
 type Running = { readonly startedAtMs: number; readonly done: Promise<void> }
 
-export class Line {
-  readonly #courier: Courier
+export class SendQueue {
+  readonly #deliverer: Deliverer
   readonly #permit: Permit
   readonly #waiting = new Set<Waiting>()
   /** By address. */
   readonly #running = new Map<string, Running>()
 
-  constructor(courier: Courier, permit: Permit) {
-    this.#courier = courier
+  constructor(deliverer: Deliverer, permit: Permit) {
+    this.#deliverer = deliverer
     this.#permit = permit
   }
 
@@ -42,7 +46,7 @@ export class Line {
   /** Starts what can start. Call it often, because attempts become slow with time. */
   advance(): void {
     if (!this.#permit.maySend()) return
-    if (this.#courier.isResting) this.#excuseAll()
+    if (this.#deliverer.isBackingOff) this.#excuseAll()
     const nowMs = performance.now()
     const all = [...this.#running.values()]
     const quick = all.filter(({ startedAtMs }) => nowMs - startedAtMs < SLOW_MS)
@@ -54,6 +58,16 @@ export class Line {
         this.#start(one)
       } else if (earlier !== undefined && nowMs - earlier.startedAtMs > STUCK_MS) {
         this.#leave(one, excused('An earlier mail to this address takes long'))
+      }
+    }
+  }
+
+  /** Sends back most mails of busy addresses, so that the group can list those behind them. */
+  makeRoom(backlog: Backlog): void {
+    const own = [...this.#waiting].filter((one) => one.backlog === backlog)
+    for (const mails of groupBy(own, ({ addressed }) => addressed.to).values()) {
+      for (const one of mails.slice(WAITING_PER_ADDRESS_MAX)) {
+        this.#leave(one, excused('Many mails to this address come first'))
       }
     }
   }
@@ -71,24 +85,26 @@ export class Line {
   #start(one: Waiting): void {
     const { addressed, backlog } = one
     this.#waiting.delete(one)
-    const done = this.#courier.attempt(addressed, this.#permit).then(({ fate, isTrouble }) => {
-      this.#running.delete(addressed.to)
-      backlog.decide(addressed.mail, fate)
-      if (isTrouble) this.#excuseAll()
-      this.advance()
-    })
+    const done = this.#deliverer
+      .attempt(addressed, this.#permit)
+      .then(({ disposition, isTrouble }) => {
+        this.#running.delete(addressed.to)
+        backlog.decide(addressed.mail, disposition)
+        if (isTrouble) this.#excuseAll()
+        this.advance()
+      })
     this.#running.set(addressed.to, { startedAtMs: performance.now(), done })
   }
 
   #excuseAll(): void {
     for (const one of this.#waiting) {
-      const fate = this.#courier.excuse(one.addressed)
-      if (fate !== undefined) this.#leave(one, fate)
+      const disposition = this.#deliverer.excuse(one.addressed)
+      if (disposition !== undefined) this.#leave(one, disposition)
     }
   }
 
-  #leave(one: Waiting, fate: Fate | undefined): void {
+  #leave(one: Waiting, disposition: Disposition | undefined): void {
     this.#waiting.delete(one)
-    one.backlog.decide(one.addressed.mail, fate)
+    one.backlog.decide(one.addressed.mail, disposition)
   }
 }
