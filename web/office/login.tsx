@@ -47,7 +47,8 @@ export function OperatorMenu() {
       {hasEnded.value && (
         <Dialog title="Log in to go on" onClose={logOut}>
           <Notice tone="plain">
-            Your session has ended. Log in again to go on where you were.
+            Your session has ended. Log in again to go on where you were. If you close this, you are
+            logged out.
           </Notice>
           <LoginForm username={username} />
         </Dialog>

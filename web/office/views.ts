@@ -6,28 +6,40 @@ import { type Loading, useLoad } from '../kit/loading.tsx'
 import { problemText } from '../kit/words.ts'
 import { asOperator } from './session.ts'
 
-const actions = signal(0)
+const rounds = signal(0)
+
+export function reloadViews(): void {
+  rounds.value += 1
+}
+
+export async function act<Value>(action: () => Promise<Value>): Promise<Value> {
+  const value = await asOperator(action)
+  reloadViews()
+  return value
+}
+
+type Seen<Value> = { readonly key: string; readonly round: number; readonly value: Value }
 
 /** If loading it again fails, the last value stays. Otherwise an open form would be lost. */
 export function useView<Value>(key: string, load: () => Promise<Value>): Loading<Value> {
-  const view = useLoad(`${actions.value} ${key}`, async () => ({
-    key,
-    value: await asOperator(load),
-  }))
-  const last = useRef(view.value)
+  const round = rounds.value
+  const last = useRef<Seen<Value> | undefined>(undefined)
+  const view = useLoad(`${round} ${key}`, async () => {
+    const seen = { key, round, value: await asOperator(load) }
+    // A refresh without news gives the same object, so that lists keep their further pages.
+    return JSON.stringify(seen) === JSON.stringify(last.current) ? last.current : seen
+  })
   last.current = view.value ?? (last.current?.key === key ? last.current : undefined)
   const isStale = view.error !== undefined && last.current !== undefined
   useEffect(() => {
     if (isStale) toast(`This page may be out of date. ${problemText(view.error)}`, 'warning')
   }, [isStale])
+  useEffect(() => {
+    // An action often removes the button that had the focus.
+    if (last.current?.round && document.activeElement === document.body)
+      document.querySelector('main')?.focus({ preventScroll: true })
+  }, [last.current?.round])
   return { ...view, value: last.current?.value }
-}
-
-/** Also one that fails may have changed something, or shows that the page was out of date. */
-export function act<Value>(action: () => Promise<Value>): Promise<Value> {
-  return asOperator(action).finally(() => {
-    actions.value += 1
-  })
 }
 
 /** For what changes by itself. Undefined: not at the moment. */

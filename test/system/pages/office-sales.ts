@@ -1,4 +1,5 @@
 /** What an operator does in the office about purchases and orders. */
+import type { Route } from 'playwright-core'
 import { expect, it } from 'vitest'
 import { goodCard, usd } from '../../../demo/people.ts'
 import { begin, cardNumber, offer, outcomeOf } from '../../e2e/checkout/market.ts'
@@ -62,6 +63,38 @@ export function salesTests(visit: () => Visit): void {
     await search(page, 'stoneware')
     await see(page, 'Stoneware Cup')
     await look(page, 'office-search')
+  })
+
+  it('refunds once when the answer is lost, and shows postage that must follow [X7]', async () => {
+    const { report } = visit().cluster
+    const [seller, buyer] = [await newSeller(report), await newBuyer(report)]
+    await seller.setShipping({ zones: [{ countries: ['*'], first: usd(500), further: usd(0) }] })
+    await buyer.addToCart((await offer(seller, { price: usd(1_000) })).id, 3)
+    await buyer.setDelivery({ address })
+    const { id } = await buyCart(buyer)
+    const page = await openOffice(visit(), `/purchases/${id}`)
+    const loseAnswer = async (route: Route) => {
+      await route.fetch()
+      await route.fulfill({ status: 500, json: { code: 'INTERNAL', detail: 'The answer is lost' } })
+    }
+    await page.route('**/refunds', loseAnswer, { times: 1 })
+    await press(page, 'Refund')
+    await page.getByLabel(/Units of/).fill('1')
+    await page.getByLabel('of postage').uncheck()
+    await press(page, 'Refund $10.00')
+    await see(page, 'has had no answer yet')
+    await press(page, 'Cancel')
+    await press(page, 'Refund')
+    await confirm(page, 'Ask again')
+    expect((await buyer.getPurchase(id)).refunds).toMatchObject([{ total: usd(1_000) }])
+
+    await see(page, '1 refunded')
+    await press(page, 'Refund')
+    await press(page, 'A part')
+    await page.getByLabel(/Units of/).fill('2')
+    await see(page, 'as nothing will be shipped')
+    await confirm(page, 'Refund $25.00')
+    await see(page, '$25.00 went back')
   })
 
   it('decides reviews, with the facts that the rules have seen [G4, G5]', async () => {

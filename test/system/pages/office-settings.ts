@@ -83,6 +83,8 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     await preview.getByRole('heading', { name: 'Returns' }).waitFor()
     await preview.getByText('<b>Nothing</b> here is HTML.').waitFor()
     await look(page, 'office-legal-editor')
+    // The browser asks first, and Playwright says no.
+    await follow(page, 'Overview')
     await press(page, 'Publish')
     await press(page, 'Write a page')
     await page.getByLabel('Address').fill('conditions-generales')

@@ -29,8 +29,8 @@ export function Approve({ account }: Props) {
           title={`Approve ${name}?`}
           verb="Approve"
           takesNote
-          work={async (text, options) => {
-            await office.approveAccount(account, { note: text('note') }, options)
+          work={async (text) => {
+            await office.approveAccount(account, { note: text('note') })
             return `${name} is approved.`
           }}
         >
@@ -62,8 +62,8 @@ export function Suspend({ account }: Props) {
           verb="Suspend"
           look="danger"
           reasonHint={`The ${account.role} sees it in the account, and in a mail. Operators see it, too.`}
-          work={async (text, options) => {
-            await office.suspendAccount(account, { reason: text('reason') }, options)
+          work={async (text) => {
+            await office.suspendAccount(account, { reason: text('reason') })
             return `${name} is suspended.`
           }}
         >
@@ -75,7 +75,8 @@ export function Suspend({ account }: Props) {
 }
 
 const reinstatements = {
-  seller: 'The seller’s items are for sale again, except those that were hidden one by one.',
+  seller:
+    'The seller’s items are for sale again, except those that were hidden one by one. A seller who was never approved waits for that again.',
   buyer: 'The buyer can buy again.',
 }
 
@@ -89,9 +90,9 @@ export function Reinstate({ account }: Props) {
           title={`Reinstate ${name}?`}
           verb="Reinstate"
           takesNote
-          work={async (text, options) => {
-            await office.reinstateAccount(account, { note: text('note') }, options)
-            return `${name} is reinstated.`
+          work={async (text) => {
+            const { standing } = await office.reinstateAccount(account, { note: text('note') })
+            return `${name} is reinstated${standing === 'unapproved' ? ', and waits for approval again' : ''}.`
           }}
         >
           <p>{reinstatements[account.role]}</p>
@@ -121,8 +122,8 @@ function TierDialog({ account, onClose }: Props & Closing) {
       title={`The tier of ${name}`}
       verb="Save"
       onClose={onClose}
-      work={async (_text, options) => {
-        await office.setTier(account.id, tier, options)
+      work={async () => {
+        await office.setTier(account.id, tier)
         return `${name} is now a ${tier} buyer.`
       }}
     >
@@ -156,8 +157,8 @@ function DeleteDialog({ account, onClose }: Props & Closing) {
       isOff={typed.trim().normalize() !== account.username}
       takesNote
       onClose={onClose}
-      work={async (text, options) => {
-        await office.deleteAccount(account, { note: text('note') }, options)
+      work={async (text) => {
+        await office.deleteAccount(account, { note: text('note') })
         return `${name} is being deleted.`
       }}
     >

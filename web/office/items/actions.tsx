@@ -1,6 +1,7 @@
 /** Hiding an item, undoing that, and dismissing its reports. */
 import { Eye, EyeOff, FlagOff } from 'lucide-preact'
 import type { ManagedItemBody } from '../../../office/api/bodies.ts'
+import { Tick } from '../../kit/components.tsx'
 import { abridged, counted, isolated } from '../../kit/words.ts'
 import { office } from '../office.ts'
 import { ActionDialog, Opener } from '../parts/action.tsx'
@@ -12,10 +13,7 @@ const shortened = (name: string): string => isolated(abridged(name))
 function WholeListing({ variants }: Pick<Props, 'variants'>) {
   if (variants.length < 2) return null
   return (
-    <label class="tick">
-      <input type="checkbox" name="wholeListing" /> The whole listing, with all {variants.length}{' '}
-      variants
-    </label>
+    <Tick name="wholeListing" label={`The whole listing, with all ${variants.length} variants`} />
   )
 }
 
@@ -27,7 +25,12 @@ export function Hide({ item, variants }: Props) {
     ? 'The seller sees it at the desk, and in a mail.'
     : 'Only operators see it: this item has no seller here.'
   return (
-    <Opener text="Hide" icon={EyeOff} look="danger" isOffered={item.hidden?.by !== 'item'}>
+    <Opener
+      text="Hide"
+      icon={EyeOff}
+      look="danger"
+      isOffered={item.hidden?.by !== 'item' && !item.isRemoved}
+    >
       {(closing) => (
         <ActionDialog
           {...closing}
@@ -35,9 +38,9 @@ export function Hide({ item, variants }: Props) {
           verb="Hide"
           look="danger"
           reasonHint={`${owner} Buyers do not.`}
-          work={async (text, options) => {
+          work={async (text) => {
             const asked = { reason: text('reason'), wholeListing: text('wholeListing') !== '' }
-            const { items } = await office.hideItem(item.id, asked, options)
+            const { items } = await office.hideItem(item.id, asked)
             return `${subjectOf(item, items)} hidden.`
           }}
         >
@@ -54,16 +57,21 @@ export function Hide({ item, variants }: Props) {
 
 export function Unhide({ item, variants }: Props) {
   return (
-    <Opener text="Unhide" icon={Eye} look="primary" isOffered={item.hidden?.by === 'item'}>
+    <Opener
+      text="Unhide"
+      icon={Eye}
+      look="primary"
+      isOffered={item.hidden?.by === 'item' && !item.isRemoved}
+    >
       {(closing) => (
         <ActionDialog
           {...closing}
           title={`Unhide ${shortened(item.name)}?`}
           verb="Unhide"
           takesNote
-          work={async (text, options) => {
+          work={async (text) => {
             const asked = { note: text('note'), wholeListing: text('wholeListing') !== '' }
-            const { items } = await office.unhideItem(item.id, asked, options)
+            const { items } = await office.unhideItem(item.id, asked)
             const isStillHidden = items.some(({ hidden }) => hidden !== undefined)
             return `${subjectOf(item, items)} ${isStillHidden ? 'now hidden only with the seller' : 'back in the shop'}.`
           }}
@@ -85,12 +93,8 @@ export function Dismiss({ id, name }: { readonly id: string; readonly name: stri
           title={`Dismiss the reports about ${shortened(name)}?`}
           verb="Dismiss them"
           takesNote
-          work={async (text, options) => {
-            const { reportsClosed } = await office.dismissReports(
-              id,
-              { note: text('note') },
-              options,
-            )
+          work={async (text) => {
+            const { reportsClosed } = await office.dismissReports(id, { note: text('note') })
             return `${counted(reportsClosed, 'report')} dismissed.`
           }}
         >

@@ -69,6 +69,7 @@ export function itemRow(item: ManagedItemBody) {
       }
       end={
         <>
+          {item.isRemoved && <Badge>Removed</Badge>}
           {hidden && (
             <Badge tone="bad">{hidden.by === 'item' ? 'Hidden' : 'Hidden with its seller'}</Badge>
           )}

@@ -24,19 +24,20 @@ export function ItemPage({ id }: { readonly id: string }) {
 }
 
 function Item({ item, variants, reports }: ItemDetailBody) {
-  const { id, name, hidden } = item
+  const { id, name, hidden, isRemoved } = item
   const others = variants.filter((variant) => variant.id !== id)
   return (
     <>
       <Heading title={isolated(name)}>
         <div class="row">
-          {site.shopUrl && !hidden && (
+          {site.shopUrl && !hidden && !isRemoved && (
             <Outside href={`${site.shopUrl}/items/${id}`}>In the shop</Outside>
           )}
           <Unhide {...{ item, variants }} />
           <Hide {...{ item, variants }} />
         </div>
       </Heading>
+      {isRemoved && <Notice tone="plain">Its seller has removed this item.</Notice>}
       {hidden && (
         <Notice tone="warning">
           {hidden.by === 'item'

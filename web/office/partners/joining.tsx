@@ -1,80 +1,64 @@
-/** The dialogs that add, change and remove a partner. */
-import { useState } from 'preact/hooks'
-import { type Overview, type PartnerView, removedText } from '../../../consortium/views.ts'
-import { Button, Dialog, Field, Form, Notice, TextArea } from '../../kit/components.tsx'
-import { toast, toastProblem } from '../../kit/frame.tsx'
-import { Loaded, useAction, useLoad } from '../../kit/loading.tsx'
+/** The dialogs that add, change, revoke and remove a partner. */
+import {
+  type Overview,
+  type PartnerView,
+  removedText,
+  revokedText,
+} from '../../../consortium/views.ts'
+import { Button, Dialog, Field, Notice, TextArea } from '../../kit/components.tsx'
+import { toastProblem } from '../../kit/frame.tsx'
+import { Loaded, useAction } from '../../kit/loading.tsx'
+import { counted } from '../../kit/words.ts'
 import { office } from '../office.ts'
-import { act } from '../views.ts'
-import { asOperator } from '../session.ts'
+import { ActionDialog, type Closing } from '../parts/action.tsx'
+import { act, useView } from '../views.ts'
 
-type Closing = { onClose(): void }
 type OfPartner = Closing & { readonly partner: PartnerView }
 
-/** Keeps the dialog open if `work` fails, and says why in it. */
-function useSubmit(onDone: () => void) {
-  const [problem, setProblem] = useState<string>()
-  const { isBusy, run } = useAction((error) => setProblem((error as Error).message))
-  const submit = (work: () => Promise<string>) =>
-    run(async () => {
-      toast(await asOperator(work))
-      onDone()
-    })
-  return { isBusy, submit, notice: problem && <Notice tone="bad">{problem}</Notice> }
-}
-
-function Buttons(props: Closing & { readonly isBusy: boolean; readonly text: string }) {
-  return (
-    <div class="row">
-      <Button type="submit" look="primary" isBusy={props.isBusy}>
-        {props.text}
-      </Button>
-      <Button onClick={props.onClose}>Cancel</Button>
-    </div>
-  )
-}
+const title = 'Add a partner'
 
 export function AddPartner({ onClose }: Closing) {
-  const own = useLoad('', () => asOperator(office.getOwnLine))
-  return (
-    <Dialog title="Add a partner" onClose={onClose}>
-      <Loaded from={own}>
-        {({ line }) =>
-          line === null ? (
-            <ChooseName onNamed={own.reload} onClose={onClose} />
-          ) : (
-            <SwapLines ownLine={line} onClose={onClose} />
-          )
-        }
-      </Loaded>
-    </Dialog>
-  )
+  const own = useView('', office.getOwnLine)
+  if (own.value === undefined) {
+    return (
+      <Dialog {...{ title, onClose }}>
+        <Loaded from={own}>{() => null}</Loaded>
+      </Dialog>
+    )
+  }
+  const { line } = own.value
+  if (line === null) return <ChooseName onNamed={own.reload} onClose={onClose} />
+  return <SwapLines ownLine={line} onClose={onClose} />
 }
 
 function ChooseName({ onNamed, onClose }: Closing & { onNamed(): void }) {
-  const { isBusy, submit, notice } = useSubmit(onNamed)
-  const save = (name: string) =>
-    submit(() => office.nameMarketplace(name).then(() => `This marketplace is called ${name}.`))
   return (
-    <Form onSubmit={(text) => save(text('name').trim())}>
+    <ActionDialog
+      {...{ title, onClose }}
+      verb="Continue"
+      onDone={onNamed}
+      work={async (text) => {
+        const { name } = await office.nameMarketplace(text('name').trim())
+        return `This marketplace is called ${name}.`
+      }}
+    >
       <Field
         label="Our name"
         name="name"
         hint="Partners will know you by it. Small letters, digits and hyphens."
         required
       />
-      {notice}
-      <Buttons text="Continue" {...{ isBusy, onClose }} />
-    </Form>
+    </ActionDialog>
   )
 }
 
 function SwapLines({ ownLine, onClose }: Closing & { readonly ownLine: string }) {
-  const { isBusy, submit, notice } = useSubmit(onClose)
-  const add = (line: string) =>
-    submit(async () => `${(await office.addPartner(line)).name} is a partner.`)
   return (
-    <Form onSubmit={(text) => add(text('line'))}>
+    <ActionDialog
+      {...{ title, onClose }}
+      verb="Add"
+      work={async (text) => `${(await office.addPartner(text('line'))).name} is a partner.`}
+    >
       <TextArea
         label="Our line"
         hint="Send it to the partner. It has no secret."
@@ -89,9 +73,7 @@ function SwapLines({ ownLine, onClose }: Closing & { readonly ownLine: string })
         rows={3}
         required
       />
-      {notice}
-      <Buttons text="Add" {...{ isBusy, onClose }} />
-    </Form>
+    </ActionDialog>
   )
 }
 
@@ -99,46 +81,61 @@ export function ChangePartner({
   partner: { name, urls, publicKey, unitsMax },
   onClose,
 }: OfPartner) {
-  const { isBusy, submit, notice } = useSubmit(onClose)
-  const save = (text: (field: string) => string) =>
-    submit(async () => {
-      const urls = text('urls').split(/\s+/).filter(Boolean)
-      await office.changePartner(name, { urls, key: text('key').trim(), units: text('units') })
-      return `${name} is changed.`
-    })
   return (
-    <Dialog title={`Change ${name}`} onClose={onClose}>
-      <Form onSubmit={save}>
-        <TextArea label="Addresses" name="urls" rows={3} defaultValue={urls.join('\n')} required />
-        <Field label="Key" name="key" defaultValue={publicKey ?? ''} required />
-        <Field
-          label="Units that it may hold"
-          name="units"
-          inputMode="numeric"
-          defaultValue={String(unitsMax)}
-          required
-        />
-        {notice}
-        <Buttons text="Save" {...{ isBusy, onClose }} />
-      </Form>
-    </Dialog>
+    <ActionDialog
+      title={`Change ${name}`}
+      verb="Save"
+      onClose={onClose}
+      work={async (text) => {
+        const urls = text('urls').split(/\s+/).filter(Boolean)
+        await office.changePartner(name, { urls, key: text('key').trim(), units: text('units') })
+        return `${name} is changed.`
+      }}
+    >
+      <TextArea label="Addresses" name="urls" rows={3} defaultValue={urls.join('\n')} required />
+      <Field label="Key" name="key" defaultValue={publicKey ?? ''} required />
+      <Field
+        label="Units that it may hold"
+        name="units"
+        inputMode="numeric"
+        defaultValue={String(unitsMax)}
+        required
+      />
+    </ActionDialog>
+  )
+}
+
+export function RevokePartner({ partner: { name, unitsHeld }, onClose }: OfPartner) {
+  return (
+    <ActionDialog
+      title={`Revoke ${name}?`}
+      verb="Free its units"
+      onClose={onClose}
+      work={async () => revokedText(name, await office.revokePartner(name))}
+    >
+      <p>
+        This frees the {counted(unitsHeld, 'unit')} that it holds, and takes its items out of the
+        shop until it is back. If it has already charged a buyer for these units, it will have to
+        refund them.
+      </p>
+    </ActionDialog>
   )
 }
 
 export function RemovePartner({ partner: { name }, onClose }: OfPartner) {
-  const { isBusy, submit, notice } = useSubmit(onClose)
-  const remove = () => submit(async () => removedText(name, await office.removePartner(name)))
   return (
-    <Dialog title={`Remove ${name}?`} onClose={onClose}>
-      <Form onSubmit={remove}>
-        <p>
-          This ends all trade with {name}, takes its items out of the shop, and frees the units that
-          it holds. The statements stay.
-        </p>
-        {notice}
-        <Buttons text="End the trade" {...{ isBusy, onClose }} />
-      </Form>
-    </Dialog>
+    <ActionDialog
+      title={`Remove ${name}?`}
+      verb="End the trade"
+      look="danger"
+      onClose={onClose}
+      work={async () => removedText(name, await office.removePartner(name))}
+    >
+      <p>
+        This ends all trade with {name}, takes its items out of the shop, and frees the units that
+        it holds. The statements stay.
+      </p>
+    </ActionDialog>
   )
 }
 

@@ -6,16 +6,19 @@ import {
   type Overview,
   overruledText,
   type PartnerView,
-  revokedText,
 } from '../../../consortium/views.ts'
-import { Badge, Button, Dialog, Empty, Notice } from '../../kit/components.tsx'
-import { Heading, toast, toastProblem } from '../../kit/frame.tsx'
-import { Loaded, useAction } from '../../kit/loading.tsx'
-import { counted } from '../../kit/words.ts'
+import { Badge, Button, Empty, Notice } from '../../kit/components.tsx'
+import { Heading } from '../../kit/frame.tsx'
+import { Loaded } from '../../kit/loading.tsx'
 import { office } from '../office.ts'
-import { asOperator } from '../session.ts'
 import { useRefresh, useView } from '../views.ts'
-import { AddPartner, ChangePartner, PausedNotice, RemovePartner } from './joining.tsx'
+import {
+  AddPartner,
+  ChangePartner,
+  PausedNotice,
+  RemovePartner,
+  RevokePartner,
+} from './joining.tsx'
 import { moneyIn } from './money.ts'
 import './partners.css'
 
@@ -63,7 +66,7 @@ export function PartnersPage() {
 
 type Props = { readonly partner: PartnerView }
 
-const dialogs = { change: ChangePartner, remove: RemovePartner, revoke: Revoke }
+const dialogs = { change: ChangePartner, remove: RemovePartner, revoke: RevokePartner }
 
 function Partner({ partner, overview }: Props & { readonly overview: Overview }) {
   const { name, isReachable, problem, items, unitsHeld, unitsMax, weOwe, theyOwe } = partner
@@ -106,29 +109,5 @@ function Partner({ partner, overview }: Props & { readonly overview: Overview })
       </div>
       {Open && <Open partner={partner} onClose={() => setDialog(undefined)} />}
     </section>
-  )
-}
-
-function Revoke({ partner: { name, unitsHeld }, onClose }: Props & { onClose(): void }) {
-  const { isBusy, run } = useAction(toastProblem)
-  const confirm = () =>
-    run(async () => {
-      toast(revokedText(name, await asOperator(() => office.revokePartner(name))))
-      onClose()
-    })
-  return (
-    <Dialog title={`Revoke ${name}?`} onClose={onClose}>
-      <p>
-        This frees the {counted(unitsHeld, 'unit')} that it holds, and takes its items out of the
-        shop until it is back. If it has already charged a buyer for these units, it will have to
-        refund them.
-      </p>
-      <div class="row">
-        <Button look="primary" isBusy={isBusy} onClick={confirm}>
-          Free its units
-        </Button>
-        <Button onClick={onClose}>Cancel</Button>
-      </div>
-    </Dialog>
   )
 }

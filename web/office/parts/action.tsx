@@ -1,35 +1,37 @@
 /** The dialog that each action of an operator goes through, and the button that opens it. */
 import type { LucideIcon } from 'lucide-preact'
 import type { ComponentChildren } from 'preact'
-import { useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { REASON_LENGTH_MAX } from '../../../common/office/standing.ts'
-import type { WriteOptions } from '../../../roles/api/account-client.ts'
 import { ApiProblem } from '../../../roles/api/api-problem.ts'
-import { newKey } from '../../kit/client-runtime.ts'
 import { Button, Dialog, Form, Notice, TextArea } from '../../kit/components.tsx'
-import { toast } from '../../kit/frame.tsx'
+import { toast, toastProblem } from '../../kit/frame.tsx'
 import { useAction } from '../../kit/loading.tsx'
 import { fieldProblem, isUndecided, problemText } from '../../kit/words.ts'
-import { act } from '../views.ts'
+import { act, reloadViews } from '../views.ts'
 
 /** `text` gets a field of the form by its name. Resolves with a sentence about the outcome. */
-type Work = (text: (name: string) => string, options: WriteOptions) => Promise<string>
+type Work = (text: (name: string) => string) => Promise<string>
 
 export type Closing = { readonly onClose: () => void }
 
 type Look = 'primary' | 'danger'
 
-/** After no answer, the next attempt has the same idempotency key, so it cannot act twice. */
+/** Each attempt is a new request, so `work` must be harmless to repeat. */
 export function useWork(work: Work, onDone?: () => void) {
-  const idempotencyKey = useRef(newKey())
-  const { isBusy, error, run } = useAction((error) => {
-    if (!isUndecided(error)) idempotencyKey.current = newKey()
-  })
+  const isShown = useRef(true)
+  useLayoutEffect(
+    () => () => {
+      isShown.current = false
+    },
+    [],
+  )
+  // A form that was closed meanwhile can no longer say it.
+  const { isBusy, error, run } = useAction((error) => isShown.current || toastProblem(error))
   const submit = (text: (name: string) => string = () => '') =>
     run(async () => {
-      toast(await act(() => work(text, { idempotencyKey: idempotencyKey.current })))
-      idempotencyKey.current = newKey()
-      onDone?.()
+      toast(await act(() => work(text)))
+      if (isShown.current) onDone?.()
     })
   return { isBusy, error, submit }
 }
@@ -47,8 +49,7 @@ export function Problem(props: { readonly error: unknown; readonly fields?: read
   )
 }
 
-/** `isFixed`: the request is under way or has had no answer, so it must stay as it is. */
-type FormState = { readonly error: unknown; readonly isFixed: boolean }
+type FormState = { readonly error: unknown; readonly isBusy: boolean }
 
 type DialogProps = Closing & {
   readonly title: string
@@ -63,19 +64,25 @@ type DialogProps = Closing & {
   /** The names of the fields among the children that show their own problems. */
   readonly fields?: readonly string[]
   readonly work: Work
+  /** Default: `onClose`. */
+  readonly onDone?: () => void
   readonly children: ComponentChildren | ((state: FormState) => ComponentChildren)
 }
 
 export function ActionDialog(props: DialogProps) {
   const { title, verb, look = 'primary', isOff = false, reasonHint, takesNote } = props
-  const { fields = [], work, onClose, children } = props
-  const { isBusy, error, submit } = useWork(work, onClose)
-  const isFixed = isBusy || isUndecided(error)
-  const words = { maxLength: REASON_LENGTH_MAX, dir: 'auto', readOnly: isFixed } as const
+  const { fields = [], work, onDone = props.onClose, children } = props
+  const { isBusy, error, submit } = useWork(work, onDone)
+  const onClose = (): void => {
+    // A refusal often means that the page was out of date.
+    if (error !== undefined) reloadViews()
+    props.onClose()
+  }
+  const words = { maxLength: REASON_LENGTH_MAX, dir: 'auto', readOnly: isBusy } as const
   return (
     <Dialog title={title} onClose={onClose}>
       <Form onSubmit={(text) => isOff || submit(text)}>
-        {typeof children === 'function' ? children({ error, isFixed }) : children}
+        {typeof children === 'function' ? children({ error, isBusy }) : children}
         {reasonHint && (
           <TextArea
             {...words}

@@ -44,7 +44,7 @@ function Purchase({ purchase, orders, facts, missing }: PurchaseDetailBody) {
         <div class="row">
           <Decide purchase={purchase} approve />
           <Decide purchase={purchase} approve={false} />
-          <Refund purchase={purchase} />
+          <Refund purchase={{ ...purchase, orders }} />
         </div>
       </Heading>
       {screening?.limit && (

@@ -13,6 +13,7 @@ const paid = {
     { sender: '8', amount: usd(300), isRefunded: true },
     { sender: '9', amount: usd(0), isRefunded: false },
   ],
+  orders: [],
 }
 
 it('names all that is left, and nothing that is refunded already', () => {
@@ -27,6 +28,16 @@ it('can refund the postage alone', () => {
     amount: 490,
     request: { postageOf: ['7'] },
   })
+})
+
+it.each([
+  { what: 'all units before any has left', units: '2', shipped: 0, amount: 2_490 },
+  { what: 'some units', units: '1', shipped: 0, amount: 1_000 },
+  { what: 'all units after one has left', units: '2', shipped: 1, amount: 2_000 },
+])('counts the postage only if nothing will leave: $what', ({ units, shipped, amount }) => {
+  const orders = [{ sellerId: 7, lines: [{ itemId: '1-1', open: 2 - shipped, shipped }] }]
+  const chosen = { units: { '1-1': units }, postageOf: [] }
+  expect(planOf({ ...paid, orders }, chosen)?.amount).toBe(amount)
 })
 
 it('makes no empty request, which would refund everything', () => {

@@ -1,11 +1,20 @@
 /** What a refund would give back, from what the operator has chosen. */
-import type { ManagedPurchaseBody } from '../../../office/api/bodies.ts'
+import { senderOf } from '../../../common/orders/shipping.ts'
+import type { ManagedOrderBody, ManagedPurchaseBody } from '../../../office/api/bodies.ts'
 import type { RefundRequest } from '../../../office/api/requests.ts'
 
 type Line = Pick<ManagedPurchaseBody['lines'][number], 'itemId' | 'price' | 'quantity' | 'refunded'>
 type Postage = Pick<ManagedPurchaseBody['postage'][number], 'sender' | 'amount' | 'isRefunded'>
 
-type Paid = { readonly lines: readonly Line[]; readonly postage: readonly Postage[] }
+type Order = Pick<ManagedOrderBody, 'sellerId' | 'soldBy' | 'isRestored'> & {
+  readonly lines: readonly Pick<ManagedOrderBody['lines'][number], 'itemId' | 'open' | 'shipped'>[]
+}
+
+export type Paid = {
+  readonly lines: readonly Line[]
+  readonly postage: readonly Postage[]
+  readonly orders: readonly Order[]
+}
 
 export type Chosen = {
   /** As they were typed, by the item's id. */
@@ -37,6 +46,19 @@ export function unitsOf(line: Line, { units }: Chosen): number | undefined {
 }
 
 /**
+ * The senders whose orders this cancels before anything has left. Their postage goes back whether
+ * or not it is asked for (`following` in db-products/orders/refunds.ts).
+ */
+export function postageDue({ orders }: Paid, { units }: Chosen): string[] {
+  const isCancelled = ({ lines }: Order): boolean =>
+    lines.some(({ open }) => open > 0) &&
+    lines.every(({ itemId, open, shipped }) => shipped === 0 && Number(units[itemId] ?? 0) >= open)
+  return orders
+    .filter((order) => !order.soldBy && !order.isRestored && isCancelled(order))
+    .map(({ sellerId }) => senderOf(sellerId))
+}
+
+/**
  * Undefined while a field is wrong, or nothing is chosen: an empty request would refund everything.
  * The request names all its parts, so it refunds `amount` or is refused.
  */
@@ -49,9 +71,8 @@ export function planOf(paid: Paid, chosen: Chosen): Plan | undefined {
     if (quantity > 0) lines.push({ itemId: line.itemId, quantity })
     amount += quantity * line.price.amount
   }
-  const postage = paid.postage.filter(
-    (one) => isPostageLeft(one) && chosen.postageOf.includes(one.sender),
-  )
+  const senders = [...chosen.postageOf, ...postageDue(paid, chosen)]
+  const postage = paid.postage.filter((one) => isPostageLeft(one) && senders.includes(one.sender))
   if (lines.length + postage.length === 0) return undefined
   return {
     amount: postage.reduce((sum, one) => sum + one.amount.amount, amount),

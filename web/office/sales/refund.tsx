@@ -2,20 +2,33 @@
 import { Undo2 } from 'lucide-preact'
 import { useState } from 'preact/hooks'
 import type { ManagedPurchaseBody } from '../../../office/api/bodies.ts'
-import { followRefund } from '../../../roles/api/refunds.ts'
+import { newKey } from '../../kit/client-runtime.ts'
 import { Choice } from '../../kit/components.tsx'
 import { moneyText } from '../../kit/market.ts'
 import { isolated } from '../../kit/words.ts'
-import { office } from '../office.ts'
 import { ActionDialog, type Closing, Opener } from '../parts/action.tsx'
 import { nameOf } from '../parts/links.tsx'
-import { allOf, type Chosen, isPostageLeft, planOf, unitsLeft, unitsOf } from './refund-plan.ts'
+import { sendRefund, unansweredOf } from './refund-attempt.ts'
+import {
+  allOf,
+  type Paid,
+  postageDue,
+  type Chosen,
+  isPostageLeft,
+  planOf,
+  unitsLeft,
+  unitsOf,
+} from './refund-plan.ts'
 
-type Props = { readonly purchase: ManagedPurchaseBody }
+type Props = { readonly purchase: ManagedPurchaseBody & Paid }
 
 export function Refund({ purchase }: Props) {
   return (
-    <Opener text="Refund" icon={Undo2} isOffered={purchase.refundable.amount > 0}>
+    <Opener
+      text="Refund"
+      icon={Undo2}
+      isOffered={purchase.refundable.amount > 0 || unansweredOf(purchase.id) !== undefined}
+    >
       {(closing) => <RefundDialog purchase={purchase} {...closing} />}
     </Opener>
   )
@@ -26,9 +39,8 @@ const extents = [
   ['part', 'A part'],
 ] as const
 
-function RefundDialog(props: Props & Closing) {
-  // As it was when the dialog opened. A second attempt must ask for the same as the first.
-  const [purchase] = useState(props.purchase)
+function RefundDialog({ purchase, onClose }: Props & Closing) {
+  const [earlier, setEarlier] = useState(unansweredOf(purchase.id))
   const [extent, setExtent] = useState('all')
   const [part, setPart] = useState<Chosen>({ units: {}, postageOf: [] })
   const [restock, setRestock] = useState(false)
@@ -38,39 +50,52 @@ function RefundDialog(props: Props & Closing) {
     setPart(changed)
     setExtent('part')
   }
+  const work = async (text: (name: string) => string): Promise<string> => {
+    const attempt = earlier ??
+      unansweredOf(purchase.id) ?? {
+        request: { ...plan?.request, restock, note: text('note') },
+        amount: plan?.amount ?? 0,
+        idempotencyKey: newKey(),
+      }
+    const { state, total } = await sendRefund(purchase.id, attempt).finally(() =>
+      setEarlier(unansweredOf(purchase.id)),
+    )
+    return `${moneyText(total)} ${state === 'pending' ? 'is on its way' : 'went'} back to the buyer.`
+  }
   return (
     <ActionDialog
       title="Refund this purchase"
-      verb={plan ? `Refund ${moneyText(plan)}` : 'Refund'}
-      isOff={plan === undefined}
-      takesNote
-      onClose={props.onClose}
-      work={async (text, options) => {
-        const asked = { ...plan?.request, restock, note: text('note') }
-        const opened = await office.refund(purchase.id, asked, options)
-        const { state, total } = await followRefund(opened, office.getRefund)
-        return `${moneyText(total)} ${state === 'pending' ? 'is on its way' : 'went'} back to the buyer.`
-      }}
+      verb={earlier ? 'Ask again' : `Refund ${plan ? moneyText(plan) : ''}`}
+      isOff={(earlier ?? plan) === undefined}
+      takesNote={earlier === undefined}
+      {...{ work, onClose }}
     >
-      {({ isFixed }) => (
-        <fieldset class="stack bare" aria-label="What to refund" disabled={isFixed}>
-          <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
-          <Units {...{ purchase, chosen, choose }} />
-          <Postage {...{ purchase, chosen, choose }} />
-          <label class="tick">
-            <input
-              type="checkbox"
-              checked={restock}
-              onChange={(event) => setRestock(event.currentTarget.checked)}
-            />
-            Put the units back on sale
-          </label>
-          <small class="muted">
-            The money goes to the card ending in {purchase.cardLast4}, and nobody can undo that.
-            Shipped units are refunded first. Any others are cancelled in their order.
-          </small>
-        </fieldset>
-      )}
+      {({ isBusy }) =>
+        earlier ? (
+          <p>
+            Your refund of {moneyText(earlier)} has had no answer yet. Ask again to learn what has
+            become of it. That cannot refund it twice.
+          </p>
+        ) : (
+          <fieldset class="stack bare" aria-label="What to refund" disabled={isBusy}>
+            <Choice label="How much" value={extent} options={extents} onChange={setExtent} />
+            <Units {...{ purchase, chosen, choose }} />
+            <Postage {...{ purchase, chosen, choose }} />
+            <label class="tick">
+              <input
+                type="checkbox"
+                checked={restock}
+                onChange={(event) => setRestock(event.currentTarget.checked)}
+              />
+              Put the units back on sale
+            </label>
+            <small class="muted">
+              The money goes to the card ending in {purchase.cardLast4}, and nobody can undo that.
+              Shipped units are refunded first. Any others are cancelled in their order.
+            </small>
+          </fieldset>
+        )
+      }
     </ActionDialog>
   )
 }
@@ -119,18 +144,21 @@ function Units({ purchase, chosen, choose }: PartProps) {
 
 function Postage({ purchase, chosen, choose }: PartProps) {
   return purchase.postage.filter(isPostageLeft).map(({ sender, seller, soldBy, amount }) => {
+    const isDue = postageDue(purchase, chosen).includes(sender)
     const others = chosen.postageOf.filter((one) => one !== sender)
     return (
       <label key={sender} class="tick">
         <input
           type="checkbox"
-          checked={chosen.postageOf.includes(sender)}
+          checked={isDue || chosen.postageOf.includes(sender)}
+          disabled={isDue}
           onChange={({ currentTarget: { checked } }) =>
             choose({ ...chosen, postageOf: checked ? [...others, sender] : others })
           }
         />
         {moneyText(amount)} of postage from{' '}
         {isolated(seller ? nameOf(seller) : (soldBy ?? 'the marketplace'))}
+        {isDue && ', as nothing will be shipped'}
       </label>
     )
   })

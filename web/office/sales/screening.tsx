@@ -18,8 +18,8 @@ export function Decide({ purchase: { id, state, total }, approve }: Props) {
           {...{ ...closing, verb, look }}
           title={`${verb} this purchase?`}
           takesNote
-          work={async (text, options) => {
-            await office.decideReview(id, { approve, note: text('note') }, options)
+          work={async (text) => {
+            await office.decideReview(id, { approve, note: text('note') })
             return `The purchase is ${approve ? 'approved' : 'refused'}.`
           }}
         >

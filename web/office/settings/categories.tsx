@@ -12,7 +12,7 @@ import { Card } from '../parts/layout.tsx'
 
 type Category = SettingsBody['categories'][number]
 
-/** Above all that have had a name here, if it can: items may still have the number of one. */
+/** Above the others, if it can: a gap may be a removed category that still has items. */
 function freeNumber(rows: readonly Category[], saved: readonly Category[]): number | undefined {
   const next = Math.max(-1, ...[...rows, ...saved].map(({ id }) => id)) + 1
   if (next <= CATEGORY_MAX) return next
@@ -22,8 +22,8 @@ function freeNumber(rows: readonly Category[], saved: readonly Category[]): numb
 
 export function Categories({ settings }: { readonly settings: SettingsBody }) {
   const [rows, setRows] = useState(settings.categories)
-  const { isBusy, error, submit } = useWork(async (_text, options) => {
-    setRows((await office.changeSettings({ categories: rows }, options)).categories)
+  const { isBusy, error, submit } = useWork(async () => {
+    setRows((await office.changeSettings({ categories: rows })).categories)
     return 'The categories are saved.'
   })
   const free = freeNumber(rows, settings.categories)
@@ -46,6 +46,11 @@ export function Categories({ settings }: { readonly settings: SettingsBody }) {
                 required
                 maxLength={settingLimits.categoryName}
                 value={name}
+                hint={
+                  settings.categories.some((saved) => saved.id === id)
+                    ? undefined
+                    : `Any items that still have the number ${id} will be in it.`
+                }
                 problem={fieldProblem(error, fields[place] ?? '')}
                 onInput={(event) => rename(id, event.currentTarget.value)}
               />

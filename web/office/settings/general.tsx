@@ -43,8 +43,8 @@ function Looks({ settings }: Props) {
   const [typed, setTyped] = useState(settings.colour ?? '')
   const colour = typed.trim().toLowerCase()
   const valid = colourPattern.test(colour) ? colour : undefined
-  const { isBusy, error, submit } = useWork(async (_text, options) => {
-    await office.changeSettings({ name, colour }, options)
+  const { isBusy, error, submit } = useWork(async () => {
+    await office.changeSettings({ name, colour })
     return 'The name and the colour are saved.'
   })
   return (
@@ -167,8 +167,8 @@ function Logo({ settings: { logo } }: Props) {
 }
 
 function Approval({ settings: { sellersNeedApproval: isOn } }: Props) {
-  const { isBusy, error, submit } = useWork(async (_text, options) => {
-    await office.changeSettings({ sellersNeedApproval: !isOn }, options)
+  const { isBusy, error, submit } = useWork(async () => {
+    await office.changeSettings({ sellersNeedApproval: !isOn })
     return isOn ? 'New sellers can now sell at once.' : 'New sellers now need your approval.'
   })
   return (

@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import { settingLimits } from '../../../common/office/settings.ts'
 import type { LegalPageBody, SettingsBody } from '../../../office/api/marketplace-bodies.ts'
 import { Button, Empty, Field, Form, TextArea } from '../../kit/components.tsx'
+import { useLeaveWarning } from '../../kit/leave-warning.ts'
 import { LegalText } from '../../kit/legal/text.tsx'
 import { Loaded, useLoad } from '../../kit/loading.tsx'
 import { fieldProblem, isolated } from '../../kit/words.ts'
@@ -85,8 +86,8 @@ function Row({ slug, title, onEdit }: Listed & { readonly onEdit: () => void }) 
                 title={`Remove ${name}?`}
                 verb="Remove it"
                 look="danger"
-                work={async (_text, options) => {
-                  await office.removeLegalPage(slug, options)
+                work={async () => {
+                  await office.removeLegalPage(slug)
                   return `${name} is removed.`
                 }}
               >
@@ -103,7 +104,16 @@ function Row({ slug, title, onEdit }: Listed & { readonly onEdit: () => void }) 
 function Existing({ slug, onClose }: Closing & { readonly slug: string }) {
   const page = useLoad(slug, () => asOperator(() => office.getLegalPage(slug)))
   return (
-    <Loaded from={page}>{(value) => <Editor page={value} others={[]} onClose={onClose} />}</Loaded>
+    <>
+      <Loaded from={page}>
+        {(value) => <Editor page={value} others={[]} onClose={onClose} />}
+      </Loaded>
+      {page.error !== undefined && (
+        <div class="row">
+          <Button onClick={onClose}>Cancel</Button>
+        </div>
+      )}
+    </>
   )
 }
 
@@ -124,10 +134,11 @@ function Editor({ page, others, onClose }: EditorProps) {
   const [text, setText] = useState(page.text)
   const [typedSlug, setTypedSlug] = useState(page.slug || undefined)
   const slug = typedSlug ?? slugOf(title)
+  useLeaveWarning(title !== page.title || text !== page.text)
   // Saving would replace that page.
   const isTaken = others.some((other) => other.slug === slug)
-  const { isBusy, error, submit } = useWork(async (_text, options) => {
-    await office.setLegalPage(slug, { title, text }, options)
+  const { isBusy, error, submit } = useWork(async () => {
+    await office.setLegalPage(slug, { title, text })
     return `${isolated(title)} is published.`
   }, onClose)
   return (

@@ -1,6 +1,7 @@
 /** Who the operators are, and one's own password. */
 import { KeyRound, Trash2, UserRoundPlus } from 'lucide-preact'
 import type { OperatorBody } from '../../../office/api/marketplace-bodies.ts'
+import { NEW_PASSWORD_HINT } from '../../kit/account/parts.tsx'
 import { Badge, Field } from '../../kit/components.tsx'
 import { Loaded } from '../../kit/loading.tsx'
 import { fieldProblem, isolated, timeText } from '../../kit/words.ts'
@@ -42,7 +43,7 @@ const newPassword = {
   type: 'password',
   autocomplete: 'new-password',
   required: true,
-  hint: 'At least 8 characters.',
+  hint: NEW_PASSWORD_HINT,
 } as const
 
 function Add() {
@@ -54,9 +55,9 @@ function Add() {
           title="Add an operator"
           verb="Add"
           fields={['username', 'password']}
-          work={async (text, options) => {
+          work={async (text) => {
             const asked = { username: text('username').trim(), password: text('password') }
-            const { username } = await office.addOperator(asked, options)
+            const { username } = await office.addOperator(asked)
             return `${isolated(username)} is an operator.`
           }}
         >
@@ -96,8 +97,8 @@ function Remove({ username }: { readonly username: string }) {
           title={`Remove ${name}?`}
           verb="Remove"
           look="danger"
-          work={async (_text, options) => {
-            await office.removeOperator(username, options)
+          work={async () => {
+            await office.removeOperator(username)
             return `${name} is no longer an operator.`
           }}
         >
@@ -117,9 +118,9 @@ function ChangePassword() {
           title="Change your password"
           verb="Change it"
           fields={['currentPassword', 'newPassword']}
-          work={async (text, options) => {
+          work={async (text) => {
             const asked = { currentPassword: text('current'), newPassword: text('new') }
-            await office.changePassword(asked, options)
+            await office.changePassword(asked)
             return 'Your password is changed.'
           }}
         >
