@@ -110,6 +110,11 @@ const situations: [name: string, metrics: Metrics, firing: string[]][] = [
     ['warning AgoraWrongSecret'],
   ],
   ['a receiver fails', { 'agora_outlet_failures_total{receiver="r"}': '0+1x40' }, [undelivered]],
+  [
+    'the mail server is away',
+    { agora_mail_server_failing: constant(1) },
+    ['warning AgoraMailNotSent'],
+  ],
   ['a receiver is gone', { 'agora_outlets_paused{receiver="r"}': constant(1) }, [undelivered]],
 ]
 
