@@ -2,7 +2,7 @@
 import type { Deadline } from '../../common/deadline.ts'
 import { LruMap } from '../../common/lru-map.ts'
 import type { AccountKey__Output as AccountKey, Deletion__Output } from '../../db-customers/api.ts'
-import { takeClaim } from '../../mail/sender/claim.ts'
+import { takeClaim } from '../../roles/server/claim.ts'
 import { type Groups, type ProductGroup, unkeyedContext } from '../../roles/server/groups.ts'
 
 export type Erasing = {

@@ -3,13 +3,13 @@
  * due for a while. Each group has a loop of its own, so one that is down holds up no other.
  */
 import { setMaxListeners } from 'node:events'
-import { unlessAborted } from '../../platform/abort.ts'
+import { pause, unlessAborted } from '../../platform/abort.ts'
 import { Backlog } from './backlog.ts'
-import type { Claim } from './claim.ts'
+import type { Claim } from '../../roles/server/claim.ts'
 import type { Deliverer } from './deliverer.ts'
 import { SendQueue } from './queue.ts'
 import type { MailGroup, Ports } from './ports.ts'
-import { isOutage, pause } from './timing.ts'
+import { isOutage } from './timing.ts'
 
 /** A death repeats the mails that were sent within about this time. */
 const SETTLE_EVERY_MS = 200

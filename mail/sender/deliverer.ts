@@ -1,14 +1,9 @@
 /** Makes one attempt with one mail, and decides what becomes of its row. */
 import { unreachable } from '../../common/assert.ts'
 import { messageOf } from '../../common/errors.ts'
+import { GROUP_TIME_STEP_MS } from '../../roles/server/claim.ts'
 import type { Addressed, Delivery, Disposition, Letter, Ports } from './ports.ts'
-import {
-  EXCUSED_DELAY_MS,
-  GROUP_TIME_STEP_MS,
-  hasWaitedTooLong,
-  isOutage,
-  nextDelayMs,
-} from './timing.ts'
+import { EXCUSED_DELAY_MS, hasWaitedTooLong, isOutage, nextDelayMs } from './timing.ts'
 
 /** The longest time for which a mail server that has failed is left alone. */
 const BACKOFF_MAX_MS = 20_000

@@ -4,12 +4,12 @@
  */
 import { setMaxListeners } from 'node:events'
 import { AppError } from '../../common/errors.ts'
-import { unlessAborted } from '../../platform/abort.ts'
-import { takeClaim } from './claim.ts'
+import { pause, unlessAborted } from '../../platform/abort.ts'
+import { takeClaim } from '../../roles/server/claim.ts'
 import { Deliverer } from './deliverer.ts'
 import type { MailGroup, Ports } from './ports.ts'
 import { sendWhileClaimed } from './batches.ts'
-import { isOutage, pause } from './timing.ts'
+import { isOutage } from './timing.ts'
 
 /** Of all servers together. */
 const LOOK_EVERY_MS = 1_000

@@ -4,8 +4,6 @@ import type { Mail } from './ports.ts'
 
 /** For each call to a group. */
 export const CALL_TIMEOUT_MS = 6_000
-/** Group time moves in steps of this size. So a postponed mail can be due this much sooner. */
-export const GROUP_TIME_STEP_MS = 5_000
 /** For a mail that must wait for something else: a group, or another mail to its address. */
 export const EXCUSED_DELAY_MS = 15_000
 
@@ -29,18 +27,4 @@ export function hasWaitedTooLong({ causedAtMs, dueAtMs }: Mail): boolean {
 /** A group is down, busy or too old. Its client has logged what is worth it. */
 export function isOutage(error: unknown): boolean {
   return error instanceof AppError && errorTable[error.code].retry === 'elsewhere'
-}
-
-/** Ends early when `signal` is aborted, and never rejects. */
-export function pause(durationMs: number, signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    const end = (): void => {
-      clearTimeout(timer)
-      signal.removeEventListener('abort', end)
-      resolve()
-    }
-    const timer = setTimeout(end, durationMs)
-    if (signal.aborted) end()
-    else signal.addEventListener('abort', end)
-  })
 }

@@ -1,10 +1,12 @@
 /** The groups and the mail server in memory, for senders that run under fake timers. */
+import { GROUP_TIME_STEP_MS } from '../../roles/server/claim.ts'
+import { pause } from '../../platform/abort.ts'
 import { AppError } from '../../common/errors.ts'
 import type { Random } from '../../common/random.ts'
 import type { KeptMail } from '../outbox.ts'
 import type { Addressed, Contact, Delivery, Mail, MailGroup, Ports } from '../sender/ports.ts'
 import { type Sender, startSender, type Turn } from '../sender/sender.ts'
-import { CALL_TIMEOUT_MS, GROUP_TIME_STEP_MS, pause } from '../sender/timing.ts'
+import { CALL_TIMEOUT_MS } from '../sender/timing.ts'
 
 export type GroupName = 'customers' | 'products' | 'products2'
 export const groupNames: readonly GroupName[] = ['customers', 'products', 'products2']

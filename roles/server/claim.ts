@@ -1,11 +1,12 @@
 /**
- * The right to send mails, which the customers group gives to one server at a time. If two had it,
- * people would get their mails twice.
+ * The right to do a kind of work, such as sending mails. The customers group gives it to one
+ * server at a time.
  */
 import { randomUUID } from 'node:crypto'
-import type { Ports } from './ports.ts'
-import { GROUP_TIME_STEP_MS, pause } from './timing.ts'
+import { pause } from '../../platform/abort.ts'
 
+/** Group time moves in steps of this size. So whatever waits for it can end this much sooner. */
+export const GROUP_TIME_STEP_MS = 5_000
 const CLAIM_MS = 15_000
 /** Less what group time can be behind, less a second to be safe. */
 const SURE_FOR_MS = CLAIM_MS - GROUP_TIME_STEP_MS - 1_000
@@ -19,7 +20,9 @@ export type Claim = {
 }
 
 /** Rejects with STALE_CLAIM if another server has it. Renews it until it ends or runs out. */
-export async function takeClaim(claim: Ports['claim']): Promise<Claim> {
+export async function takeClaim(
+  claim: (holder: string, claimMs: number) => Promise<unknown>,
+): Promise<Claim> {
   // New each time, so that an earlier claim's late end cannot end this one.
   const holder = randomUUID()
   const ended = new AbortController()
@@ -28,7 +31,7 @@ export async function takeClaim(claim: Ports['claim']): Promise<Claim> {
   const ask = async (): Promise<void> => {
     const askedAtMs = performance.now()
     await claim(holder, CLAIM_MS)
-    // After a gap, another server may have sent the mails that this one has listed.
+    // After a gap, another server may have done the work that this one has listed.
     if (sureUntilMs === 0 || isHeld()) sureUntilMs = askedAtMs + SURE_FOR_MS
   }
   const keepRenewing = async (): Promise<void> => {
