@@ -1,10 +1,11 @@
 /** `GET /v1/categories`, for both roles: what the numbers of categories mean. */
 import { z } from 'zod'
+import { AppError } from '../../common/errors.ts'
 import type { Api } from '../../platform/http/api.ts'
 import { category } from '../api/bodies.ts'
-import { SETTINGS_READ_MS, type Settings } from './settings.ts'
+import { type KeptSettings, SETTINGS_READ_MS } from './settings.ts'
 
-export function addCategories(api: Api, settings: Settings): void {
+export function addCategories(api: Api, settings: KeptSettings): void {
   api.operation(
     {
       method: 'get',
@@ -19,6 +20,7 @@ export function addCategories(api: Api, settings: Settings): void {
     async () => {
       // It waits longer than a page: with old names, an import would sort items wrongly.
       const { categoryNames } = await settings.current(SETTINGS_READ_MS)
+      if (!settings.areKnown()) throw new AppError('UNAVAILABLE')
       const items = Object.entries(categoryNames).map(([id, name]) => ({ id: Number(id), name }))
       return { body: { items } }
     },

@@ -26,7 +26,7 @@ import { createPasswords, type Passwords } from './accounts/passwords.ts'
 import type { Groups, ProductGroup } from './groups.ts'
 import { groupsReadiness } from './readiness.ts'
 import { createSessions, type Sessions } from './sessions.ts'
-import { createSettings, type Settings } from './settings.ts'
+import { createSettings, type KeptSettings } from './settings.ts'
 import { createSite, type Site, type SiteConfig } from './site/site.ts'
 import { requireStoredDecimals } from './stored-decimals.ts'
 
@@ -62,7 +62,7 @@ export type RoleOptions<Config extends ShopConfig = ShopConfig> = {
   readonly groups: Groups
   readonly sessions: Sessions
   readonly passwords: Passwords
-  readonly settings: Settings
+  readonly settings: KeptSettings
   readonly config: Config
 }
 

@@ -14,8 +14,12 @@ const unset: Settings__Output = {
 function cache() {
   const clock = { nowMs: 0 }
   const getSettings = vi.fn<Customers['getSettings']>().mockResolvedValue(unset)
-  const { current } = createSettings({ getSettings }, { categoryNames }, () => clock.nowMs)
-  return { clock, getSettings, current }
+  const { current, areKnown } = createSettings(
+    { getSettings },
+    { categoryNames },
+    () => clock.nowMs,
+  )
+  return { clock, getSettings, current, areKnown }
 }
 
 it('whatever the operator has not set has its default', async () => {
@@ -49,15 +53,15 @@ it('they are read only on demand, and once in two seconds', async () => {
 })
 
 it('a group that fails leaves the last ones, and is asked again after a pause', async () => {
-  const { clock, getSettings, current } = cache()
+  const { clock, getSettings, current, areKnown } = cache()
   getSettings.mockRejectedValue(new AppError('UNAVAILABLE'))
   expect(await current()).toEqual(defaults)
   expect(getSettings.mock.calls[0]?.[1].deadline.waitsForUpgrade).toBe(false)
   getSettings.mockResolvedValueOnce({ ...unset, name: 'Souk' })
-  expect(await current()).toEqual(defaults)
+  expect([await current(), areKnown()]).toEqual([defaults, false])
   for (const nowMs of [2_000, 4_000]) {
     clock.nowMs = nowMs
-    expect((await current()).name).toBe('Souk')
+    expect([(await current()).name, areKnown()]).toEqual(['Souk', true])
   }
   expect(getSettings).toHaveBeenCalledTimes(3)
 })

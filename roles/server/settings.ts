@@ -26,6 +26,11 @@ export type Settings = {
   current(waitMs?: number): Promise<CurrentSettings>
 }
 
+export type KeptSettings = Settings & {
+  /** False until the group has told them once, or has said that it is too old to have any. */
+  areKnown(): boolean
+}
+
 /** Also the pause after a read that has failed. */
 const KEEP_MS = 2_000
 export const SETTINGS_READ_MS = 2_000
@@ -39,12 +44,13 @@ export function createSettings(
   customers: Pick<Customers, 'getSettings'>,
   config: Pick<ShopConfig, 'categoryNames'>,
   steadyMs: () => number = () => performance.now(),
-): Settings {
+): KeptSettings {
   let known: CurrentSettings = {
     name: DEFAULT_SHOP_NAME,
     pages: [],
     categoryNames: config.categoryNames,
   }
+  let hasAnswered = false
   let keptUntilMs = Number.NEGATIVE_INFINITY
   /** All who ask meanwhile share it. */
   let reading: { readonly sinceMs: number; readonly ended: Promise<void> } | undefined
@@ -53,8 +59,10 @@ export function createSettings(
     const deadline = unlessTooOld({ atUnixMs: Date.now() + SETTINGS_READ_MS })
     try {
       known = withDefaults(await customers.getSettings({ context: {} }, { deadline }), config)
+      hasAnswered = true
     } catch (error) {
       if (!(error instanceof AppError)) throw error
+      if (error.details.awaitsUpgrade === true) hasAnswered = true
     }
   }
   const endReading = (): void => {
@@ -70,6 +78,7 @@ export function createSettings(
       await Promise.race([reading.ended, sleep(leftMs, undefined, { ref: false })])
       return known
     },
+    areKnown: () => hasAnswered,
   }
 }
 
