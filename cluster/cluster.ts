@@ -147,6 +147,7 @@ export function existingCluster(dataDir: string | undefined): Cluster {
     openDirectory(dataDir),
     // If the processes have it from their environment, the configuration says that it is missing.
     () => ownDirectory(dataDir).readSecret() ?? '',
+    runningVariables,
   )
 }
 
@@ -165,11 +166,15 @@ export function plannedCluster(dataDir: string | undefined): Cluster {
 }
 
 /** What the running cluster has recorded comes before the defaults. */
-function knownCluster(directory: ClusterDirectory, secret: () => string): Cluster {
+function knownCluster(
+  directory: ClusterDirectory,
+  secret: () => string,
+  inherited: readonly string[] = sharedVariables,
+): Cluster {
   const settings: Record<string, string> = localAddresses(defaultShape)
   const recorded = directory.recordedEnvironment()
   // Other variables could make Node run another program.
-  for (const name of [...addressVariables, ...sharedVariables]) {
+  for (const name of [...addressVariables, ...inherited]) {
     settings[name] = recorded[name] ?? settings[name] ?? ''
   }
   return loadCluster(directory, settings, { fromEnvironment: addressVariables, secret })
@@ -194,6 +199,9 @@ const engineVariables = ['CUSTOMERS_ENGINE', 'PRODUCTS_ENGINE'] as const
  */
 const sharedVariables = [...engineVariables, 'CURRENCY', 'MARKETPLACE_NAME', 'PARTNERS']
 
+/** `./agora settings` changes the categories that the servers have. A new start may drop them. */
+const runningVariables = [...sharedVariables, 'CATEGORY_NAMES']
+
 function trialSettings({ trialSettings: path }: ClusterDirectory): Record<string, string> {
   if (!existsSync(path)) return {}
   const { MARKETPLACE_NAME = '', PARTNERS = '' } = Object(readJson(path))
@@ -217,7 +225,7 @@ function loadCluster(
   const given = processEnvironment()
   const environment: Record<string, string> = { ...settings, DATA_DIR: directory.path }
   if (given.CONSORTIUM) environment.PARTNERS = given.CONSORTIUM
-  for (const name of [...fromEnvironment, ...sharedVariables]) {
+  for (const name of [...fromEnvironment, ...runningVariables]) {
     environment[name] = given[name] || (environment[name] ?? '')
   }
   environment.CLUSTER_SECRET = given.CLUSTER_SECRET || secret()

@@ -2,7 +2,7 @@ import { chmodSync, chownSync, mkdirSync, statSync, writeFileSync } from 'node:f
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { folderForEach } from '../platform/testing/temporary-folder.ts'
-import { joinedCluster } from './cluster.ts'
+import { existingCluster, joinedCluster, newCluster } from './cluster.ts'
 import { openDirectory, ownDirectory } from './directory.ts'
 import { needs, root } from '../platform/testing/needs.ts'
 
@@ -81,6 +81,22 @@ describe('in the home of another user', needs(root), () => {
     vi.stubEnv('SUDO_UID', String(ann))
     expect(openDirectory(undefined).path).toBe(join(home, '.agora'))
   })
+})
+
+it('commands find the categories of the running servers, and a new start need not keep them', () => {
+  const directory = openDirectory(join(shared, 'data'))
+  vi.stubEnv('CATEGORY_NAMES', '1=Tea')
+  const { environment } = newCluster(directory.path, {})
+  vi.stubEnv('CATEGORY_NAMES', '')
+  const record = { CATEGORY_NAMES: environment.CATEGORY_NAMES ?? '' }
+  directory.writeRecord({
+    supervisorPid: 1,
+    startedAtUnixMs: 1,
+    environment: record,
+    processes: [],
+  })
+  expect(existingCluster(directory.path).config.categoryNames).toEqual({ 0: 'Other', 1: 'Tea' })
+  expect(joinedCluster(directory.path).config.categoryNames[1]).toBe('Books')
 })
 
 it('the record of a cluster sets no other variables of its processes', () => {
