@@ -8,7 +8,7 @@ import type { Cluster } from '../cluster.ts'
 import { keepOwnKey, ownEntry } from '../consortium/home.ts'
 
 export type OfficeStart = {
-  /** Undefined: on loopback, at its usual port, or at any if that is taken. */
+  /** Undefined: on loopback without TLS, at its usual port, or at any if that is taken. */
   readonly address?: HostPort | undefined
   /** The address to which it links. */
   readonly clusterPage?: string | undefined
@@ -23,6 +23,7 @@ export async function startOffice(cluster: Cluster, start: OfficeStart): Promise
   const serveAt = (address: HostPort): Promise<ServedOffice> =>
     serveOffice({
       ...{ config, logger, address },
+      withoutTls: start.address === undefined,
       clusterPage: () => clusterPage,
       ownEntry: (name) => ownEntry(cluster, name),
       keepOwnKey: () => keepOwnKey(cluster),

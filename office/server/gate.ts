@@ -31,7 +31,7 @@ export function gate(office: Office): RequestHandler {
   }
 }
 
-export function sessionOf(request: Request): Session {
+export function operatorSessionOf(request: Request): Session {
   const session = sessions.get(request)
   assert(session !== undefined, 'the gate has checked the session')
   return session

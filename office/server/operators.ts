@@ -12,7 +12,7 @@ import * as asked from '../api/requests.ts'
 import type { Office } from '../work/office.ts'
 import * as work from '../work/operators.ts'
 import { listActions } from '../work/record.ts'
-import { LOGIN_PATH, sessionOf } from './gate.ts'
+import { LOGIN_PATH, operatorSessionOf } from './gate.ts'
 import { createPasswordCheck, type PasswordCheck } from './password-check.ts'
 import type { Routes } from './routes.ts'
 
@@ -58,13 +58,13 @@ function addOwnAccount(route: Routes, checkPassword: PasswordCheck): void {
   route(
     { method: 'delete', path: '/v1/sessions/current', id: 'logout', summary: 'Log out' },
     async (call, { request }) => {
-      const ending = { context: unkeyedContext(), tokenHash: sessionOf(request).tokenHash }
+      const ending = { context: unkeyedContext(), tokenHash: operatorSessionOf(request).tokenHash }
       await call.office.customers.endOperatorSession(ending, call.soon())
     },
   )
   route(
     { method: 'get', path: '/v1/me', id: 'me', summary: 'Who is logged in', answer: operator },
-    async (_, { request }) => sessionOf(request).operator,
+    async (_, { request }) => operatorSessionOf(request).operator,
   )
   route(
     {
@@ -82,13 +82,10 @@ function addOwnAccount(route: Routes, checkPassword: PasswordCheck): void {
         throw invalid([{ path: 'newPassword', message: 'must not be the current password' }])
       }
       const username = call.operator
-      const fits = async (password: string): Promise<boolean> =>
-        (await checkPassword(input, { username, password })) !== undefined
-      // For a repeat, the new password is the current one already.
-      if (!(await fits(currentPassword)) && !(await fits(newPassword))) {
-        throw new AppError('WRONG_PASSWORD')
-      }
-      const own = sessionOf(input.request).tokenHash
+      const change = { newPassword, isRepeat: () => work.repeatsPasswordChange(call) }
+      const hash = await checkPassword(input, { username, password: currentPassword, change })
+      if (hash === undefined) throw new AppError('WRONG_PASSWORD')
+      const own = operatorSessionOf(input.request).tokenHash
       return await work.setOperatorPassword(call, { username, password: newPassword }, own)
     },
   )

@@ -11,11 +11,16 @@ import type { Office } from '../work/office.ts'
 
 type Call = { readonly request: Request; readonly response: Response; readonly deadline: Deadline }
 
+type Attempt = LoginRequest & {
+  /** For a change: in a repeat of it, the new password is the current one already. */
+  readonly change?: { readonly newPassword: string; isRepeat(): Promise<boolean> }
+}
+
 /**
  * Resolves with the hash that the password fits. Undefined: the username or the password is wrong,
  * which takes the same time. RATE_LIMITED.
  */
-export type PasswordCheck = (call: Call, attempt: LoginRequest) => Promise<string | undefined>
+export type PasswordCheck = (call: Call, attempt: Attempt) => Promise<string | undefined>
 
 export function createPasswordCheck(office: Office): PasswordCheck {
   // Otherwise a client could try many passwords at once, before the first failure is counted.
@@ -27,7 +32,7 @@ export function createPasswordCheck(office: Office): PasswordCheck {
 async function checkPassword(
   office: Office,
   { request, response, deadline }: Call,
-  { username, password }: LoginRequest,
+  { username, password, change }: Attempt,
 ): Promise<string | undefined> {
   const { customers, config } = office
   const { failedLoginsPerWindow: limit, windowSeconds } = config.rateLimits
@@ -37,8 +42,11 @@ async function checkPassword(
   const known = await customers.getOperatorCredentials(asked, options)
   const passwords = await office.passwords()
   const isLocked = known.retryAfterMs > 0
-  const isRight =
-    !isLocked && (await passwords.verify(known.passwordHash || undefined, password, address))
+  const fits = (given: string): Promise<boolean> =>
+    passwords.verify(known.passwordHash || undefined, given, address)
+  const fitsAsRepeat = async (): Promise<boolean> =>
+    change !== undefined && (await fits(change.newPassword)) && (await change.isRepeat())
+  const isRight = !isLocked && ((await fits(password)) || (await fitsAsRepeat()))
   const attempts = isRight ? known : afterAttempt(known)
   showLimit(response, 'failed-logins', { ...attempts, limit, windowSeconds })
   if (isLocked) throw tooMany('Too many failed logins', known.retryAfterMs)

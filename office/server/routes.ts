@@ -7,7 +7,7 @@ import type { Api, Operation, OperationSchemas } from '../../platform/http/api.t
 import { idempotencyOf } from '../../platform/http/idempotency.ts'
 import type { RouteInput } from '../../platform/http/route.ts'
 import type { Office, OfficeCall } from '../work/office.ts'
-import { sessionOf } from './gate.ts'
+import { operatorSessionOf } from './gate.ts'
 
 type Declared<Schemas extends OperationSchemas> = Schemas &
   Pick<Operation<OperationSchemas>, 'method' | 'id' | 'summary' | 'description' | 'problems'> & {
@@ -48,7 +48,7 @@ export function routesOf(api: Api, office: Office): (tag: string) => Routes {
 }
 
 function callOf(office: Office, request: Request, deadline: RequestDeadline): OfficeCall {
-  const { username } = sessionOf(request).operator
+  const { username } = operatorSessionOf(request).operator
   const secret = office.config.clusterSecret
   const scope = { role: 'OPERATOR', accountScope: usernameKey(username), secret }
   const options = { deadline: unlessTooOld(deadline) }

@@ -11,7 +11,6 @@ import { readCredentials } from '../../platform/config.ts'
 import { createApi } from '../../platform/http/api.ts'
 import { createHttpApp, type HttpAppOptions } from '../../platform/http/app.ts'
 import { listenHttp } from '../../platform/http/listen.ts'
-import { isTrustedProxy } from '../../platform/http/rate-limit.ts'
 import type { Logger } from '../../platform/observability/log.ts'
 import { createMetrics } from '../../platform/observability/metrics.ts'
 import { createRequestLog } from '../../platform/observability/request-log.ts'
@@ -27,13 +26,15 @@ import { addOperatorRoutes } from './operators.ts'
 import { addPartnerRoutes, type OwnPlace } from './partners.ts'
 import { addPurchaseRoutes } from './purchases.ts'
 import { routesOf } from './routes.ts'
-import { originLists, serveSite } from './site.ts'
+import { officeOrigins, serveSite } from './site.ts'
 
 export type OfficeOptions = OwnPlace & {
   readonly config: OfficeConfig
   readonly logger: Logger
   /** One of `config.officeServers`, or else one on loopback. Port 0: any. */
   readonly address: HostPort
+  /** For an address on loopback that the certificate need not name. */
+  readonly withoutTls?: boolean
   /** How long to wait if the port is in use. Default: 0. */
   readonly portWaitMs?: number
   /** The address of the cluster page, with its key. Only operators who are logged in get it. */
@@ -52,18 +53,19 @@ export type ServedOffice = {
 /** Rejects, naming the address, if it cannot listen there. */
 export async function serveOffice(options: OfficeOptions): Promise<ServedOffice> {
   const { config, logger, address, portWaitMs = 0 } = options
+  const tls = options.withoutTls ? undefined : config.tls
   const office = openOffice(config, logger)
   const app = createOfficeApp(office, options)
   const server = await listenHttp(app, {
     ...address,
-    tls: readCredentials(config.tls),
+    tls: readCredentials(tls),
     portWaitMs,
-    connections: { ...config.connections, isProxy: (from) => isTrustedProxy(app, from) },
+    connections: { ...config.connections, isProxy: () => false },
     logger,
   })
   const stopping = new AbortController()
   void finishStandings(office, stopping.signal)
-  const isExposed = config.tls === undefined && !isLoopback(address.host)
+  const isExposed = tls === undefined && !isLoopback(address.host)
   const warning =
     `Connections to the office at ${formatHostPort(address)} are not encrypted: others on the ` +
     "network can read operators' passwords. Set TLS_CA, TLS_CERT and TLS_KEY."
@@ -102,8 +104,9 @@ function createOfficeApp(office: Office, options: OfficeOptions): Express {
     metrics: createMetrics({ process: 'office', defaults: false }),
     readiness: async () => groupsReadiness(office.customers, office.productGroups, config)(),
     rateLimitPerAddress: config.rateLimits.perAddressPerSecond,
-    trustedProxies: config.trustedProxies,
-    corsOrigins: originLists(config).flat(),
+    // The shop's proxy is often on loopback, where any local user could then pretend to be anybody.
+    trustedProxies: [],
+    corsOrigins: officeOrigins(config).flat(),
     bodiesAt: (path) => (path === LOGO_PATH ? 'picture' : 'json'),
     bodyLimitBytesAt,
     isForOperators: true,

@@ -2,26 +2,21 @@
 import type { Express, Request } from 'express'
 import { unlessTooOld } from '../../common/deadline.ts'
 import { AppError } from '../../common/errors.ts'
-import { formatHostPort, type HostPort, isLoopback } from '../../common/host-port.ts'
+import { type HostPort, isLoopback } from '../../common/host-port.ts'
 import { type Page, servePages } from '../../platform/http/pages/pages.ts'
 import { createSettings } from '../../roles/server/settings.ts'
 import { serveLogo } from '../../roles/server/site/logo.ts'
 import { servePictures } from '../../roles/server/site/pictures.ts'
-import { othersThan } from '../../roles/server/site/site.ts'
+import { originAt, originLists, othersThan } from '../../roles/server/site/site.ts'
 import type { OfficeSettings } from '../api/marketplace-bodies.ts'
 import type { OfficeConfig } from '../config.ts'
 import type { Office } from '../work/office.ts'
 
 const READ_TIMEOUT_MS = 2_000
 
-function originOf({ tls }: OfficeConfig, address: HostPort): string {
-  return new URL(`${tls === undefined ? 'http' : 'https'}://${formatHostPort(address)}`).origin
-}
-
-/** Those of all offices, in each spelling. A page of one may call any other. */
-export function originLists(config: OfficeConfig): string[][] {
-  const own = config.officeServers.map((address) => originOf(config, address))
-  return [own, own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))]
+/** A page of one office may call any other. */
+export function officeOrigins(config: OfficeConfig): string[][] {
+  return originLists(config, config.officeServers)
 }
 
 export function serveSite(app: Express, office: Office): void {
@@ -39,7 +34,7 @@ export function serveSite(app: Express, office: Office): void {
       current.current(READ_TIMEOUT_MS),
       mayHaveOperators(office),
     ])
-    const otherServers = othersThan(request.get('Host') ?? '', originLists(config))
+    const otherServers = othersThan(request.get('Host') ?? '', officeOrigins(config))
     const settings: OfficeSettings = {
       ...{ currency, currencyDecimals, categoryNames, brand, otherServers, hasOperators },
       shopUrl: config.siteUrls.buyer[0] ?? siteAt(config, config.buyerServers, request),
@@ -67,6 +62,6 @@ function siteAt(config: OfficeConfig, [first]: readonly HostPort[], request: Req
   if (first === undefined || !URL.canParse(given)) return null
   const host = new URL(given).hostname.replace(/^\[|\]$/g, '')
   const listensEverywhere = first.host === '0.0.0.0' || first.host === '::'
-  if (listensEverywhere) return originOf(config, { host, port: first.port })
-  return isLoopback(first.host) && !isLoopback(host) ? null : originOf(config, first)
+  if (listensEverywhere) return originAt(config, { host, port: first.port })
+  return isLoopback(first.host) && !isLoopback(host) ? null : originAt(config, first)
 }

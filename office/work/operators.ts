@@ -8,7 +8,7 @@ import { given, timeOf } from '../../roles/server/wire.ts'
 import type { OperatorBody } from '../api/marketplace-bodies.ts'
 import * as asked from '../api/requests.ts'
 import { checked, type OfficeCall } from './office.ts'
-import { recorded } from './record.ts'
+import { type Entry, recorded, wasBegun } from './record.ts'
 
 export function operatorIn(reply: { readonly operator: Operator__Output | null }): OperatorBody {
   assert(reply.operator !== null, 'a reply about an operator contains it')
@@ -37,6 +37,15 @@ export async function addOperator(call: OfficeCall, request: LoginRequest): Prom
   return operatorIn(added)
 }
 
+function passwordEntry(username: string): Entry {
+  return { action: 'set password', subject: `operator ${username}` }
+}
+
+/** Whether the caller has asked to change their password with this idempotency key before. */
+export function repeatsPasswordChange(call: OfficeCall): Promise<boolean> {
+  return wasBegun(call, passwordEntry(call.operator))
+}
+
 /**
  * Ends the operator's sessions, except the one with `tokenHash`. It does not ask for the current
  * password: the route does, and the command line has the cluster's secret. ACCOUNT_NOT_FOUND.
@@ -47,8 +56,7 @@ export async function setOperatorPassword(
   tokenHash?: Buffer,
 ): Promise<OperatorBody> {
   const { username, ...credentials } = await credentialsOf(call, request)
-  const entry = { action: 'set password', subject: `operator ${username}` }
-  const changed = await recorded(call, entry, ({ context }) => {
+  const changed = await recorded(call, passwordEntry(username), ({ context }) => {
     const change = { ...credentials, ...given({ tokenHash }), context: context('password') }
     return call.office.customers.setOperatorPassword(change, call.soon())
   })

@@ -1,4 +1,4 @@
-/** The record of who did what. Every action goes through `recorded` (decision 0051). */
+/** The record of who did what. Every action is in it before it begins (decision 0051). */
 import { unlessTooOld } from '../../common/deadline.ts'
 import { AppError, isRetryable, messageOf } from '../../common/errors.ts'
 import type { Action__Output } from '../../db-customers/api.ts'
@@ -44,20 +44,45 @@ export async function recorded<Result>(
   work: (begun: Begun) => Promise<Result>,
 ): Promise<Result> {
   const context = (step: string): WriteContext => writeContext(call.idempotency, step)
-  const stored = await begin(call, entry).catch((error: unknown) => {
-    const isTooOld = error instanceof AppError && error.details.awaitsUpgrade === true
-    if (!(isTooOld && entry.worksBeforeUpgrade)) throw error
-  })
-  if (!stored) return await work({ context, isDone: false })
+  const open = await beginEntry(call, entry)
   try {
-    const result = await work({ context, isDone: stored.isDone })
-    await end(call, stored, true)
+    const result = await work({ context, isDone: open.isDone })
+    await open.end(true)
     return result
   } catch (error) {
     // Even after a definite outage, an earlier try of the same request may have taken effect.
-    if (error instanceof AppError && !isRetryable(error)) await end(call, stored, false)
+    if (error instanceof AppError && !isRetryable(error)) await open.end(false)
     throw error
   }
+}
+
+type OpenEntry = Pick<Begun, 'isDone'> & {
+  /** False removes the entry. It never rejects. */
+  end(hadEffect: boolean): Promise<void>
+}
+
+/** For work that `recorded` does not fit. An entry that is not ended is shown as unsure. */
+export async function beginEntry(call: OfficeCall, entry: Entry): Promise<OpenEntry> {
+  try {
+    const stored = await begin(call, entry)
+    return { isDone: stored.isDone, end: (hadEffect) => end(call, stored, hadEffect) }
+  } catch (error) {
+    const isTooOld = error instanceof AppError && error.details.awaitsUpgrade === true
+    if (!(isTooOld && entry.worksBeforeUpgrade)) throw error
+    return { isDone: false, end: async () => undefined }
+  }
+}
+
+/** Whether an earlier request with this idempotency key has begun the action, and was not refused. */
+export async function wasBegun(call: OfficeCall, entry: Entry): Promise<boolean> {
+  const { actions } = await call.office.customers.listActions(
+    { context: {}, limit: 1 },
+    call.soon(),
+  )
+  const stored = await begin(call, entry)
+  const isNew = stored.serial > (actions[0]?.serial ?? 0)
+  if (isNew) await end(call, stored, false)
+  return !isNew
 }
 
 /** For the steps after the first effect of an action. `left` says what remains if they fail. */
@@ -82,6 +107,7 @@ async function begin(call: OfficeCall, entry: Entry): Promise<Action__Output> {
       round > ROUNDS_MAX ? unkeyedContext() : writeContext(call.idempotency, `record ${round}`)
     const options = { deadline: unlessTooOld(call.soon().deadline) }
     const { serial } = await customers.beginAction({ context, action: told }, options)
+    // A page begins below its cursor. So it has this entry, unless a refusal has removed it.
     const upToIt = { context: {}, cursor: String(serial + 1), limit: 1 }
     const [stored] = (await customers.listActions(upToIt, options)).actions
     if (stored?.serial === serial) return stored

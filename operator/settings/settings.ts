@@ -86,9 +86,10 @@ const titleOf = (slug: string): string =>
 /** The office says only that a page is not plain text, and nobody finds an invisible character. */
 function refuseControls(text: string, file: string): void {
   const rule = asked.legalPage.shape.text
-  const place = text
-    .split('\n')
-    .findIndex((line) => !isPlainText(line) && !rule.safeParse(`.${line}`).success)
+  // The rule lets tabs and other line ends pass. It refuses a page of nothing else, hence the dot.
+  const isRefused = (line: string): boolean =>
+    !isPlainText(line) && !rule.safeParse(`.${line}`).success
+  const place = text.split('\n').findIndex(isRefused)
   if (place >= 0) throw new UsageError(`${file}, line ${place + 1} has a control character.`)
 }
 

@@ -29,11 +29,8 @@ export function createSite(
   servers: readonly HostPort[],
   { config, customers, products, settings }: SiteOptions,
 ): Site {
-  const { currency, currencyDecimals, itemLimits, marketplaceName, tls } = config
-  const scheme = tls === undefined ? 'http' : 'https'
-  const own = servers.map((address) => new URL(`${scheme}://${formatHostPort(address)}`).origin)
-  const byName = own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))
-  const addressLists = [config.siteUrls[role], own, byName]
+  const { currency, currencyDecimals, itemLimits, marketplaceName } = config
+  const addressLists = [config.siteUrls[role], ...originLists(config, servers)]
   const origins = addressLists.flat()
   const pageFor = async (request: Request): Promise<Page> => {
     const [{ categoryNames, ...brand }, item] = await Promise.all([
@@ -64,6 +61,19 @@ export function createSite(
       else servePages(app, 'desk', pageFor)
     },
   }
+}
+
+export function originAt({ tls }: Pick<ShopConfig, 'tls'>, address: HostPort): string {
+  return new URL(`${tls === undefined ? 'http' : 'https'}://${formatHostPort(address)}`).origin
+}
+
+/** Those of the servers: a list for each spelling. */
+export function originLists(
+  config: Pick<ShopConfig, 'tls'>,
+  servers: readonly HostPort[],
+): string[][] {
+  const own = servers.map((address) => originAt(config, address))
+  return [own, own.map((origin) => origin.replace('//127.0.0.1:', '//localhost:'))]
 }
 
 function usualHead(role: 'seller' | 'buyer', name: string): Head {

@@ -120,11 +120,13 @@ export function accessRules(market: () => OfficeMarket): void {
   })
 
   it('failed logins tell no names, and are limited at all offices together', async () => {
+    let claimed = 0
     const login = async (username: string, password: string, place = 0) => {
+      claimed += 1
       const { status, text } = await send({
         method: 'POST',
         url: `${market().offices[place % 2]?.url}/v1/sessions`,
-        headers: { 'Content-Type': 'application/json' },
+        headers: { 'Content-Type': 'application/json', 'X-Forwarded-For': `192.0.2.${claimed}` },
         body: JSON.stringify({ username, password }),
         from: '127.0.0.2',
       })
@@ -151,7 +153,10 @@ export function accessRules(market: () => OfficeMarket): void {
 
     const change = { currentPassword: password, newPassword: 'a ladder for seven ducks' }
     const wrong = { ...change, currentPassword: 'not this one' }
-    expect(await codeOf(own.changePassword(wrong))).toBe('WRONG_PASSWORD')
+    // Three failures stay below the limit only if each counts once, and no repeat counts.
+    for (const refused of [wrong, wrong, { ...wrong, newPassword: password }]) {
+      expect(await codeOf(own.changePassword(refused))).toBe('WRONG_PASSWORD')
+    }
     for (const _ of [1, 2]) await own.changePassword(change, { idempotencyKey: 'once' })
     expect(await codeOf(other.me())).toBe('UNAUTHENTICATED')
     await other.login({ username, password: change.newPassword })

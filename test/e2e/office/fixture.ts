@@ -34,6 +34,8 @@ export async function openOfficeMarket(): Promise<OfficeMarket> {
   const cluster = existingCluster(market.directory.path)
   const config = {
     ...cluster.config,
+    // As behind the shop's proxy. The office must ignore it.
+    trustedProxies: ['loopback'],
     argon2: { memoryKib: 1_024, iterations: 1 },
     rateLimits: { ...cluster.config.rateLimits, failedLoginsPerWindow: failedLoginsMax },
   }
