@@ -2,12 +2,8 @@
 import { z } from 'zod'
 import { marketplaceNamePattern, monthPattern } from '../../common/trades.ts'
 import { formatPartner, nameRule, type Partner } from '../../consortium/config.ts'
-import * as joining from '../../consortium/joining.ts'
-import type { Home } from '../../consortium/link.ts'
-import { readOverview, readStatement, revoke } from '../../consortium/operator.ts'
-import type { Freed } from '../../consortium/views.ts'
-import type { OfficeCall } from '../work/office.ts'
-import { recorded } from '../work/record.ts'
+import { readOverview, readStatement } from '../../consortium/operator.ts'
+import * as work from '../work/partners.ts'
 import type { Routes } from './routes.ts'
 
 /** What only whoever has the cluster's directory can do. */
@@ -23,23 +19,6 @@ const ofPartner = z.strictObject({ name })
 const change = z.strictObject({ urls: z.array(z.string()), key: z.string(), units: z.string() })
 const named = z.looseObject({ name: z.string() })
 const freed = z.object({ purchases: z.int(), units: z.int(), unconfirmed: z.array(z.string()) })
-const nothingFreed: Freed = { purchases: 0, units: 0, unconfirmed: [] }
-
-/**
- * The consortium's commands take no idempotency key. So a repeat of what the record has as done
- * does nothing, and answers `whenDone`.
- */
-async function once<Result>(
-  call: OfficeCall,
-  [action, subject]: readonly [action: string, subject: string],
-  whenDone: Result,
-  work: (home: Home) => Promise<Result>,
-): Promise<Result> {
-  const home = await call.office.home()
-  return await recorded(call, { action, subject }, async ({ isDone }) =>
-    isDone ? whenDone : work(home),
-  )
-}
 
 export function addPartnerRoutes(route: Routes, own: OwnPlace): void {
   addViews(route, own)
@@ -100,11 +79,10 @@ function addJoining(route: Routes, own: OwnPlace): void {
       summary: 'Choose the name by which partners know this marketplace',
       body: ofPartner,
     },
-    (call, { body }) =>
-      once(call, ['name marketplace', `marketplace ${body.name}`], body, async (home) => {
-        await joining.nameMarketplace(home, body.name, call.office.config.marketplaceName)
-        return body
-      }),
+    async (call, { body }) => {
+      await work.nameMarketplace(call, body.name)
+      return body
+    },
   )
   route(
     {
@@ -115,10 +93,7 @@ function addJoining(route: Routes, own: OwnPlace): void {
       body: z.strictObject({ line: z.string() }),
     },
     async (call, { body: { line } }) => {
-      const partner = joining.partnerOfLine(line)
-      const added = await once(call, ['add partner', `partner ${partner.name}`], partner, (home) =>
-        joining.addPartner(home, line),
-      )
+      const added = await work.addPartner(call, line)
       own.keepOwnKey()
       return added
     },
@@ -133,12 +108,7 @@ function addJoining(route: Routes, own: OwnPlace): void {
       body: change,
     },
     async (call, { params, body }) => {
-      const changed = await once(
-        call,
-        ['change partner', `partner ${params.name}`],
-        params,
-        (home) => joining.changePartner(home, params.name, body),
-      )
+      const changed = await work.changePartner(call, params.name, body)
       own.keepOwnKey()
       return changed
     },
@@ -151,9 +121,7 @@ function addJoining(route: Routes, own: OwnPlace): void {
       summary: 'Trade again with the partners that a restore has paused',
       answer: z.object({ resumed: z.array(z.string()) }),
     },
-    async (call) => ({
-      resumed: await once(call, ['resume partners', 'partners'], [], joining.resumePartners),
-    }),
+    async (call) => ({ resumed: await work.resumePartners(call) }),
   )
 }
 
@@ -171,10 +139,7 @@ function addEndings(route: Routes): void {
       id: 'revokePartner',
       summary: 'Free the units that a partner holds, if it cannot be reached',
     },
-    (call, { params }) =>
-      once(call, ['revoke partner', `partner ${params.name}`], nothingFreed, (home) =>
-        revoke(home, params.name, { force: false }),
-      ),
+    (call, { params }) => work.revokePartner(call, params.name, { force: false }),
   )
   route(
     {
@@ -183,9 +148,6 @@ function addEndings(route: Routes): void {
       id: 'removePartner',
       summary: 'Remove a partner, and withdraw its items',
     },
-    (call, { params }) =>
-      once(call, ['remove partner', `partner ${params.name}`], nothingFreed, (home) =>
-        joining.removePartner(home, params.name, { force: false }),
-      ),
+    (call, { params }) => work.removePartner(call, params.name, { force: false }),
   )
 }

@@ -14,8 +14,8 @@ import {
   revokedText,
   type Statement,
 } from '../../consortium/views.ts'
-import { commandLineCall } from '../../office/work/office.ts'
-import { recorded } from '../../office/work/record.ts'
+import { commandLineCall, type OfficeCall } from '../../office/work/office.ts'
+import { revokePartner } from '../../office/work/partners.ts'
 import { exitCodeOfStatus, exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { oneLine, terminalWidth } from '../../platform/terminal/style.ts'
 import { type Column, formatTable } from '../../platform/terminal/table.ts'
@@ -33,28 +33,14 @@ export const print = ({ json = false }: Flags, result: unknown, text: string): v
 const table = <Row>(rows: readonly Row[], columns: readonly Column<Row>[]): string =>
   formatTable(rows, columns, { width: terminalWidth() })
 
-/** Makes a change, and puts it into the operators' record. */
-type Recorder = <Result>(
-  action: string,
-  subject: string,
-  change: () => Promise<Result>,
-) => Promise<Result>
-
-/** A name may be anything that was typed. The change says what is wrong with it. */
-const SUBJECT_LENGTH_MAX = 100
-
 export async function atHome(
   { dataDir }: Flags,
-  work: (home: Home, record: Recorder) => Promise<number>,
+  work: (home: Home, call: OfficeCall) => Promise<number>,
 ): Promise<void> {
   try {
-    process.exitCode = await withOffice(operatorCluster(dataDir), async (office) => {
-      const record: Recorder = (action, subject, change) => {
-        const entry = { action, subject: oneLine(subject).slice(0, SUBJECT_LENGTH_MAX) }
-        return recorded(commandLineCall(office), { ...entry, worksBeforeUpgrade: true }, change)
-      }
-      return await work(await office.home(), record)
-    })
+    process.exitCode = await withOffice(operatorCluster(dataDir), async (office) =>
+      work(await office.home(), commandLineCall(office)),
+    )
   } catch (error) {
     if (!(error instanceof AppError)) throw error
     say(error.message)
@@ -181,10 +167,8 @@ export function evidence(name: string, purchaseId: string, flags: Flags): Promis
 }
 
 export function revoke(name: string, flags: Flags & { readonly force?: boolean }): Promise<void> {
-  return atHome(flags, async (home, record) => {
-    const freed = await record('revoke partner', `partner ${name}`, () =>
-      operator.revoke(home, name, { force: flags.force === true }),
-    )
+  return atHome(flags, async (_, call) => {
+    const freed = await revokePartner(call, name, { force: flags.force === true })
     print(flags, freed, revokedText(name, freed))
     return exitCodes.ok
   })

@@ -6,6 +6,7 @@ import { publicKeyPattern } from '../../common/trades.ts'
 import { formatPartner, type Partner } from '../../consortium/config.ts'
 import * as joining from '../../consortium/joining.ts'
 import { removedText } from '../../consortium/views.ts'
+import * as partners from '../../office/work/partners.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { say } from '../../roles/cli/output.ts'
@@ -32,13 +33,9 @@ The number is how many of its units you may hold at a time. It can choose anothe
   }
   // With the variable, the marketplace need not run.
   if (marketplaceName !== '' && flags.name === undefined) return void show(marketplaceName)
-  await atHome(flags, async (home, record) => {
+  await atHome(flags, async (home, call) => {
     const { name = home.self.name } = flags
-    if (flags.name !== undefined) {
-      await record('name marketplace', `marketplace ${name}`, () =>
-        joining.nameMarketplace(home, name, marketplaceName),
-      )
-    }
+    if (flags.name !== undefined) await partners.nameMarketplace(call, name)
     if (name === '') throw new UsageError(joining.namelessAdvice)
     return show(name)
   })
@@ -60,11 +57,8 @@ function lineOf(words: readonly string[]): string {
 const pausedNote = 'It stays paused since the restore. To trade again: ./agora consortium resume'
 
 export function add(words: readonly string[], flags: ChangeFlags): Promise<void> {
-  return atHome(flags, async (home, record) => {
-    const line = lineOf(words)
-    const partner = await record('add partner', `partner ${joining.partnerOfLine(line).name}`, () =>
-      joining.addPartner(home, line, flags),
-    )
+  return atHome(flags, async (home, call) => {
+    const partner = await partners.addPartner(call, lineOf(words), flags)
     const added = `${partner.name} is a partner. Trade begins within seconds once it has added you, too.
 To check: ./agora consortium`
     const isPaused = home.paused?.some(({ name }) => name === partner.name)
@@ -74,7 +68,7 @@ To check: ./agora consortium`
 
 /** `words`: the partner's name, or its whole line. */
 export function change(words: readonly string[], flags: ChangeFlags): Promise<void> {
-  return atHome(flags, async (home, record) => {
+  return atHome(flags, async (home, call) => {
     const line = lineOf(words)
     const whole = /\s/.test(line) ? joining.partnerOfLine(line) : undefined
     const given: joining.PartnerChange = {
@@ -86,28 +80,23 @@ export function change(words: readonly string[], flags: ChangeFlags): Promise<vo
     if (Object.values(given).every((value) => value === undefined)) {
       throw new UsageError('Say what to change: --url, --key or --units, or give the whole line.')
     }
-    const named = whole?.name ?? line
-    const partner = await record('change partner', `partner ${named}`, () =>
-      joining.changePartner(home, named, given),
-    )
+    const partner = await partners.changePartner(call, whole?.name ?? line, given)
     const isPaused = home.paused?.some(({ name }) => name === partner.name)
     return printStored(flags, partner, isPaused ? pausedNote : 'All servers follow within seconds.')
   })
 }
 
 export function remove(name: string, flags: Flags & { readonly force?: boolean }): Promise<void> {
-  return atHome(flags, async (home, record) => {
-    const freed = await record('remove partner', `partner ${name}`, () =>
-      joining.removePartner(home, name, { force: flags.force === true }),
-    )
+  return atHome(flags, async (_, call) => {
+    const freed = await partners.removePartner(call, name, { force: flags.force === true })
     print(flags, freed, removedText(name, freed))
     return exitCodes.ok
   })
 }
 
 export function resume(flags: Flags): Promise<void> {
-  return atHome(flags, async (home, record) => {
-    const resumed = await record('resume partners', 'partners', () => joining.resumePartners(home))
+  return atHome(flags, async (_, call) => {
+    const resumed = await partners.resumePartners(call)
     const text =
       resumed.length > 0
         ? `Trade with ${resumed.join(', ')} goes on within seconds.`

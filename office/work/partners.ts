@@ -1,0 +1,114 @@
+/** What operators decide about the consortium. */
+import { AppError } from '../../common/errors.ts'
+import type { Partner } from '../../consortium/config.ts'
+import * as joining from '../../consortium/joining.ts'
+import { firstBooks, type Home } from '../../consortium/link.ts'
+import { revoke } from '../../consortium/operator.ts'
+import { dueTrades } from '../../consortium/trade/settle.ts'
+import type { Freed } from '../../consortium/views.ts'
+import { oneLine } from '../../platform/terminal/style.ts'
+import type { OfficeCall } from './office.ts'
+import { recorded } from './record.ts'
+
+type Action<Result> = {
+  readonly action: string
+  readonly subject: string
+  work(home: Home): Promise<Result>
+  /** The answer to a repeat. */
+  whenDone(home: Home): Result | Promise<Result>
+}
+
+type Ending = { readonly force: boolean }
+
+/** A name may be anything that was typed. The work says what is wrong with it. */
+const SUBJECT_LENGTH_MAX = 100
+
+/** The consortium's commands take no idempotency key, so the record tells what is a repeat. */
+async function once<Result>(
+  call: OfficeCall,
+  { action, subject, work, whenDone }: Action<Result>,
+): Promise<Result> {
+  const home = await call.office.home()
+  const entry = { action, subject: oneLine(subject).slice(0, SUBJECT_LENGTH_MAX) }
+  return await recorded(call, { ...entry, worksBeforeUpgrade: true }, async ({ isDone }) =>
+    isDone ? whenDone(home) : work(home),
+  )
+}
+
+export function nameMarketplace(call: OfficeCall, name: string): Promise<void> {
+  return once(call, {
+    action: 'name marketplace',
+    subject: `marketplace ${name}`,
+    work: (home) => joining.nameMarketplace(home, name, call.office.config.marketplaceName),
+    whenDone: () => undefined,
+  })
+}
+
+export async function addPartner(
+  call: OfficeCall,
+  line: string,
+  change: joining.PartnerChange = {},
+): Promise<Partner> {
+  const partner = joining.partnerOfLine(line)
+  return await once(call, {
+    action: 'add partner',
+    subject: `partner ${partner.name}`,
+    work: (home) => joining.addPartner(home, line, change),
+    whenDone: () => partner,
+  })
+}
+
+export function changePartner(
+  call: OfficeCall,
+  name: string,
+  change: joining.PartnerChange,
+): Promise<Partner> {
+  return once(call, {
+    action: 'change partner',
+    subject: `partner ${name}`,
+    work: (home) => joining.changePartner(home, name, change),
+    whenDone({ partners, paused = [] }) {
+      const partner = [...partners, ...paused].find((one) => one.name === name)
+      if (partner !== undefined) return partner
+      const message = `${name} was changed, and has been removed since.`
+      throw new AppError('ILLEGAL_TRANSITION', { message })
+    },
+  })
+}
+
+/** Resolves with the names of those that were paused. */
+export function resumePartners(call: OfficeCall): Promise<string[]> {
+  return once(call, {
+    action: 'resume partners',
+    subject: 'partners',
+    work: joining.resumePartners,
+    whenDone: () => [],
+  })
+}
+
+export function revokePartner(call: OfficeCall, name: string, ending: Ending): Promise<Freed> {
+  return once(call, {
+    action: 'revoke partner',
+    subject: `partner ${name}`,
+    work: (home) => revoke(home, name, ending),
+    whenDone: (home) => nothingFreed(home, name),
+  })
+}
+
+export function removePartner(call: OfficeCall, name: string, ending: Ending): Promise<Freed> {
+  return once(call, {
+    action: 'remove partner',
+    subject: `partner ${name}`,
+    work: (home) => joining.removePartner(home, name, ending),
+    whenDone: (home) => nothingFreed(home, name),
+  })
+}
+
+/** The first answer may be lost, and the operator must hear of buyers who may need a refund. */
+async function nothingFreed(home: Home, partner: string): Promise<Freed> {
+  const unconfirmed: string[] = []
+  for await (const { side, state, purchase_id } of dueTrades(home, firstBooks(home), partner)) {
+    if (side === 'buying' && state === 'sold') unconfirmed.push(purchase_id)
+  }
+  return { purchases: 0, units: 0, unconfirmed }
+}
