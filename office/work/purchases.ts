@@ -11,7 +11,7 @@ import * as asked from '../api/requests.ts'
 import { buyerOf, lookUpNames, type NameOf, sellerOf } from './names.ts'
 import { checked, type OfficeCall, Parts, pageOf } from './office.ts'
 import { orderBodies } from './orders.ts'
-import { recorded } from './record.ts'
+import { finishing, recorded } from './record.ts'
 
 function namesIn(call: OfficeCall, purchases: readonly Purchase[]): Promise<NameOf> {
   const lines = purchases.flatMap((purchase) => purchase.lines)
@@ -132,5 +132,5 @@ export async function decideReview(
     const decision = { context: context('decide'), purchaseId, approve, note }
     return call.office.customers.decideReview(decision, call.soon())
   })
-  return await purchaseBody(call, purchaseIn(decided))
+  return await finishing('The review is decided.', () => purchaseBody(call, purchaseIn(decided)))
 }

@@ -1,4 +1,5 @@
 /** What operators decide about an account: its standing, its tier, and deleting it. */
+import type { AccountReply__Output } from '../../db-customers/api.ts'
 import { unkeyedContext } from '../../roles/server/groups.ts'
 import type { ManagedAccountBody } from '../api/bodies.ts'
 import * as asked from '../api/requests.ts'
@@ -117,17 +118,26 @@ export async function deleteAccount(
   })
 }
 
-export async function setTier(
+/** Unlike `setTier`, it also works with the groups of 0.2.0. */
+export async function changeTier(
   call: OfficeCall,
   buyerId: number,
   request: { readonly tier: string },
-): Promise<ManagedAccountBody> {
+): Promise<AccountReply__Output> {
   const { tier } = checked(asked.tier, request)
   const account = checked(asked.accountKey, { role: 'buyer', id: buyerId })
   const entry = { action: 'set tier', subject: subjectOf(account), note: tier, account }
-  await recorded(call, entry, ({ context }) => {
+  return await recorded(call, { ...entry, worksBeforeUpgrade: true }, ({ context }) => {
     const change = { context: context('tier'), accountId: account.id, tier }
     return call.office.customers.setTier(change, call.soon())
   })
-  return await finishing('The tier is set.', () => readAccount(call, account))
+}
+
+export async function setTier(
+  call: OfficeCall,
+  id: number,
+  request: { readonly tier: string },
+): Promise<ManagedAccountBody> {
+  await changeTier(call, id, request)
+  return await finishing('The tier is set.', () => readAccount(call, { role: 'buyer', id }))
 }

@@ -2,11 +2,11 @@
 import { AppError } from '../../common/errors.ts'
 import * as asked from '../../office/api/requests.ts'
 import { accountNamed } from '../../office/work/accounts.ts'
-import { subjectOf } from '../../office/work/names.ts'
 import { checked } from '../../office/work/office.ts'
 import { readPurchase } from '../../office/work/purchases.ts'
 import { recorded } from '../../office/work/record.ts'
 import * as refunds from '../../office/work/refunds.ts'
+import { changeTier } from '../../office/work/standing.ts'
 import { followRefund, refundText } from '../../roles/api/refunds.ts'
 import { printResult } from '../../roles/cli/output.ts'
 import { type Desk, soon } from './desk.ts'
@@ -22,7 +22,8 @@ export async function refund(
     .catch((refusal) => refundIfLost(desk, { purchaseId, wanted }, refusal))
   if (opened === undefined) return
   const ended = await followRefund(opened, (id) => refunds.getRefund(desk.call(), id))
-  const note = ended.state === 'failed' ? '' : await partnersNote(desk, purchaseId, ended.lines)
+  // If the command failed now, the operator would repeat it, and refund more units.
+  const note = await partnersNote(desk, purchaseId, ended.lines).catch(() => '')
   printResult(desk, ended, refundText(ended, desk.currencyDecimals) + note)
 }
 
@@ -57,10 +58,13 @@ async function refundIfLost(
   if (lines !== undefined || postageOf !== undefined) throw refusal
   const { refundLost } = await import('../settle/settle.ts')
   const entry = { action: 'refund lost purchase', subject: `purchase ${purchaseId}`, note }
-  const steps = await recorded(desk.call(), { ...entry, worksBeforeUpgrade: true }, async () => {
+  const steps = await recorded(desk.call(), entry, async () => {
     const done = await refundLost(desk.cluster, { purchaseId, restock })
     if (done.length === 0) throw refusal
     return done
+  }).catch((error: unknown) => {
+    // The processes of 0.2.0 cannot be searched for lost purchases.
+    throw error instanceof AppError && error.details.awaitsUpgrade === true ? refusal : error
   })
   printResult(desk, { purchaseId, steps }, `${purchaseId}: ${steps.join('; ')}.`)
 }
@@ -70,15 +74,10 @@ export async function tier(
   desk: Desk,
   { username, tier }: { readonly username: string; readonly tier: string | undefined },
 ): Promise<void> {
-  const { customers } = desk
-  const key = await accountNamed(desk.call(), { role: 'buyer', username })
-  if (tier) {
-    const entry = { action: 'set tier', subject: subjectOf(key), note: tier, account: key }
-    await recorded(desk.call(), { ...entry, worksBeforeUpgrade: true }, ({ context }) =>
-      customers.setTier({ context: context('tier'), accountId: key.id, tier }, soon()),
-    )
-  }
-  const { account } = await customers.getAccount({ context: {}, role: 'BUYER', id: key.id }, soon())
-  const result = { id: key.id, username: account?.username, tier: tier ?? account?.tier }
+  const { id } = await accountNamed(desk.call(), { role: 'buyer', username })
+  const { account } = await (tier
+    ? changeTier(desk.call(), id, { tier })
+    : desk.customers.getAccount({ context: {}, role: 'BUYER', id }, soon()))
+  const result = { id, username: account?.username, tier: tier ?? account?.tier }
   printResult(desk, result, `${result.username} is ${tier ? 'now ' : ''}a ${result.tier} buyer.`)
 }

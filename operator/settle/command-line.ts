@@ -18,7 +18,7 @@ export function addSettleCommand(program: Command): void {
     .action(async ({ dataDir, json = false }) => {
       const { settle } = await import('./settle.ts')
       try {
-        const { named } = await settle(operatorCluster(dataDir), { json })
+        const { named } = await settle(operatorCluster(dataDir), { json, isRecorded: true })
         process.exitCode = named.length > 0 ? exitCodes.conflict : exitCodes.ok
       } catch (error) {
         if (!(error instanceof AppError)) throw error

@@ -3,7 +3,10 @@
  * purchases to settle, and a second one what is left. It can be repeated at any time.
  */
 import type { Cluster } from '../../cluster/cluster.ts'
+import { withOffice } from '../../cluster/office/calls.ts'
 import { AppError } from '../../common/errors.ts'
+import { commandLineCall } from '../../office/work/office.ts'
+import { beginEntry } from '../../office/work/record.ts'
 import { progress } from '../../platform/terminal/progress.ts'
 import { UsageError } from '../../roles/cli/failures.ts'
 import { printResult } from '../../roles/cli/output.ts'
@@ -24,19 +27,23 @@ import { type AllSteps, connectSteps, type Settling, unlessRefused } from './ste
 
 type Parts = { readonly sources: Sources; readonly steps: AllSteps }
 
+type SettleOptions = {
+  readonly json: boolean
+  /** Not as the last step of a restore, which must not fail for the operators' record. */
+  readonly isRecorded?: boolean
+}
+
 /**
  * Prints the report. Rejects with a UsageError, or with an AppError if a group or the payment
  * service does not answer.
  */
-export async function settle(
-  cluster: Cluster,
-  output: { readonly json: boolean },
-): Promise<SettleReport> {
+export async function settle(cluster: Cluster, options: SettleOptions): Promise<SettleReport> {
   const done = progress.begin(() => 'Settling the purchases')
   try {
     await requireCustomers(cluster)
-    const report = await withParts(cluster, (parts) => settleAll(cluster, parts))
-    printResult(output, report, formatSettled(report, cluster.config.currencyDecimals))
+    const run = () => withParts(cluster, (parts) => settleAll(cluster, parts))
+    const report = await (options.isRecorded ? recordedIfChanging(cluster, run) : run())
+    printResult(options, report, formatSettled(report, cluster.config.currencyDecimals))
     return report
   } catch (cause) {
     if (!(cause instanceof AppError)) throw cause
@@ -45,6 +52,21 @@ export async function settle(
   } finally {
     done()
   }
+}
+
+/** A run that fails may have changed something, so its entry stays open. */
+function recordedIfChanging(
+  cluster: Cluster,
+  run: () => Promise<SettleReport>,
+): Promise<SettleReport> {
+  return withOffice(cluster, async (office) => {
+    const entry = { action: 'settle', subject: 'purchases', worksBeforeUpgrade: true }
+    const { end } = await beginEntry(commandLineCall(office), entry)
+    const report = await run()
+    const items = report.lostSellers.flatMap((seller) => seller.items)
+    await end(report.settled.length > 0 || items.some(({ isRemoved }) => isRemoved))
+    return report
+  })
 }
 
 /** Resolves with what it has done: nothing, unless the purchase is lost or has failed. */

@@ -17,6 +17,7 @@ import { addConsortiumCommands } from '../../operator/consortium/command-line.ts
 import { addModerationCommands } from '../../operator/moderation/command-line.ts'
 import { addOfficeCommands, addRecordCommands } from '../../operator/office/command-line.ts'
 import { addSettingsCommands } from '../../operator/settings/command-line.ts'
+import { addSettleCommand } from '../../operator/settle/command-line.ts'
 import { exitCodes } from '../../platform/terminal/exit-codes.ts'
 import type { ServerFlags } from '../../roles/cli/run.ts'
 import type { AgoraRun } from '../../torture/cluster/temporary-cluster.ts'
@@ -32,7 +33,7 @@ const prompts = {
 type PromptName = keyof typeof prompts
 type Name =
   | PromptName
-  | ('screening' | 'orders' | 'refund' | 'tier' | 'consortium' | 'audit')
+  | ('screening' | 'orders' | 'refund' | 'tier' | 'consortium' | 'audit' | 'settle')
   | ('items' | 'accounts' | 'operators' | 'settings' | 'overview' | 'find' | 'record' | 'mail')
 
 const isPrompt = (name: Name): name is PromptName => name in prompts
@@ -86,6 +87,7 @@ async function asUser(dataDir: string, name: PromptName, words: readonly string[
 async function asOperator(dataDir: string, words: readonly string[]): Promise<number> {
   const program = new Command('agora').enablePositionalOptions().exitOverride()
   addAuditCommand(program)
+  addSettleCommand(program)
   addPurchaseCommands(program)
   addConsortiumCommands(program)
   addOfficeCommands(program)

@@ -4,6 +4,7 @@ import { expectNoDifferences } from './audit.ts'
 import { accessRules } from './office/access.ts'
 import { commandRules } from './office/commands.ts'
 import { type OfficeMarket, openOfficeMarket } from './office/fixture.ts'
+import { lapseRules } from './office/lapses.ts'
 import { moderationRules, outageRules } from './office/moderation.ts'
 import { purchaseRules, reviewRules } from './office/purchases.ts'
 import { partnerRules, settingsRules } from './office/settings.ts'
@@ -26,6 +27,7 @@ describe.concurrent('items and accounts', () => moderationRules(here))
 describe('reviews', () => reviewRules(here))
 describe('settings', () => settingsRules(here))
 describe('commands', () => commandRules(here))
+describe('when single calls fail', () => lapseRules(here))
 describe('while the products group is down', () => outageRules(here))
 
 it('in the end, the audit finds nothing', async () => {

@@ -1,0 +1,94 @@
+/** What operators are told when a call fails around an action, and what settling records. */
+import { expect, it, vi } from 'vitest'
+import { AppError } from '../../../common/errors.ts'
+import { usd } from '../../../demo/people.ts'
+import { commandLineCall, type OfficeCall } from '../../../office/work/office.ts'
+import { decideReview } from '../../../office/work/purchases.ts'
+import { refund, tier } from '../../../operator/purchases/buyers.ts'
+import { type Desk, newWrite, soon, withDesk } from '../../../operator/purchases/desk.ts'
+import type { Customers } from '../../../roles/server/groups.ts'
+import { placed } from '../checkout/shopping.ts'
+import { command } from '../commands.ts'
+import type { OfficeMarket } from './fixture.ts'
+
+const down = (): Promise<never> => Promise.reject(new AppError('UNAVAILABLE'))
+
+export function lapseRules(market: () => OfficeMarket): void {
+  /** `replaced` may change later. */
+  function callWith(replaced: Partial<Customers>): OfficeCall {
+    const { office } = market()
+    const customers = new Proxy(office.customers, {
+      get: (real, name: keyof Customers) => replaced[name] ?? real[name],
+    })
+    return commandLineCall({ ...office, customers })
+  }
+
+  async function run(replaced: Partial<Customers>, work: (desk: Desk) => Promise<void>) {
+    const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true)
+    try {
+      const status = await withDesk({ dataDir: market().directory.path }, (desk) => {
+        const call = () => callWith(replaced)
+        return work({ ...desk, call, customers: call().office.customers })
+      })
+      return { status, stdout: write.mock.calls.map(([text]) => text).join('') }
+    } finally {
+      write.mockRestore()
+    }
+  }
+
+  it('a read that fails after an action does not make it look undone [X7]', async () => {
+    const { office, first } = market()
+    const { shop, shopper, purchaseId } = await placed(market())
+    const replaced: Partial<Customers> = {
+      openRefund(...given) {
+        Object.assign(replaced, { getPurchase: down })
+        return office.customers.openRefund(...given)
+      },
+    }
+    const lines = [{ itemId: shop.itemId, quantity: 1 }]
+    const refunded = await run(replaced, (desk) => refund(desk, purchaseId, { lines }))
+    const [opened] = (await first.getPurchase(purchaseId)).purchase.refunds
+    expect(refunded).toEqual({ status: 0, stdout: expect.stringContaining(`${opened?.id}`) })
+
+    const { username } = await shopper.client.me()
+    expect(
+      await run({ getAccount: down }, (desk) => tier(desk, { username, tier: 'premium' })),
+    ).toEqual({ status: 0, stdout: `${username} is now a premium buyer.\n` })
+
+    const deciding = callWith({
+      decideReview: () => office.customers.getPurchase({ context: {}, purchaseId }, soon()),
+      getAccount: down,
+    })
+    await expect(decideReview(deciding, purchaseId, { approve: true })).rejects.toMatchObject({
+      message: expect.stringContaining('The review is decided.'),
+      definite: false,
+    })
+  })
+
+  it('a refund keeps its refusal if the cluster is too old to look for lost purchases', async () => {
+    const tooOld = new AppError('UNAVAILABLE', { details: { awaitsUpgrade: true } })
+    const { status } = await run({ beginAction: () => Promise.reject(tooOld) }, (desk) => {
+      const config = { ...desk.cluster.config, paymentUrl: market().offices[0].url }
+      return refund({ ...desk, cluster: { ...desk.cluster, config } }, `p${'0'.repeat(22)}`, {})
+    })
+    expect(status).toBe(4)
+  })
+
+  it('settle is recorded if it changes something [X9]', async () => {
+    const { office, first } = market()
+    const item = {
+      name: 'Lamp',
+      category: 1,
+      condition: 'NEW',
+      price: usd(5),
+      quantity: 3,
+    } as const
+    const ofLostSeller = { ...item, context: newWrite(), sellerId: 777_777 }
+    await office.products.createItem(ofLostSeller, soon())
+    expect((await command(market(), 'settle')).stdout).toContain('seller 777777')
+    const { items } = await first.listActions()
+    expect(items[0]).toMatchObject({ action: 'settle', isDone: true })
+    expect((await command(market(), 'settle')).status).toBe(0)
+    expect((await first.listActions()).items).toEqual(items)
+  })
+}
