@@ -19,7 +19,7 @@ import { type Page, pages } from './pages.ts'
 type Flags = Readonly<Record<'purchases' | 'beside' | 'calls' | 'repeat' | 'basePort', number>>
 
 /** With fewer, some lists would not fill their first page. */
-const PURCHASES_MIN = 250
+const PURCHASES_MIN = 1_000
 
 export function officeBench(): Command {
   const command = new Command('office')

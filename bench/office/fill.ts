@@ -19,6 +19,11 @@ export type History = {
 
 const PURCHASES_PER_BUYER = 5
 const PURCHASES_PER_ACTION = 10
+const PURCHASES_PER_ITEM = 10
+/** For each of these: a screened purchase, a hidden item and a suspended buyer. */
+const PURCHASES_PER_CASE = 50
+/** Reviews, and sellers to approve. Operators work them off, so history does not add to them. */
+const WAITING = 20
 const YEAR_MS = 365 * 86_400_000
 const HOUR_MS = 3_600_000
 /** Leaves room for the numbers that the groups give out later. */
@@ -44,6 +49,25 @@ const ofNewBuyer = `model.role = 'buyer' AND n % ${PURCHASES_PER_BUYER} = 1`
 const username = "'buyer-' || copies.buyer_id"
 const purchase = "'purchase_id', copies.purchase_id, 'buyer_id', copies.buyer_id"
 
+const sellerName = "'seller-' || copies.serial"
+const isCase = `n % ${PURCHASES_PER_CASE} = 1`
+/** They follow the oldest copy, where a scan finds them last. */
+const isWaiting = `n BETWEEN 2 AND ${WAITING + 1}`
+const ofWaitingSeller = `model.role = 'seller' AND ${isWaiting}`
+
+const json = (value: object): string => `'${JSON.stringify(value)}'::jsonb`
+const standing = (state: string): string =>
+  json({ state, reason: '', revision: 1, isUntold: false })
+const screening = (verdict: string): string =>
+  json({
+    verdict,
+    rule: 'bench',
+    lackedFacts: false,
+    approvesAtLimit: false,
+    decidedBy: '',
+    note: '',
+  })
+
 const inCustomers = [
   copy(
     'accounts',
@@ -51,6 +75,15 @@ const inCustomers = [
     ofNewBuyer,
   ),
   copy('usernames', `'username_key', ${username}, 'account_id', buyer_id`, ofNewBuyer),
+  `UPDATE state.accounts SET standing = ${standing('suspended')}
+   FROM copies WHERE role = 'buyer' AND id = buyer_id AND ${isCase}`,
+  copy(
+    'accounts',
+    `'id', serial, 'username', ${sellerName}, 'username_key', ${sellerName},
+     'standing', ${standing('unapproved')}`,
+    ofWaitingSeller,
+  ),
+  copy('usernames', `'username_key', ${sellerName}, 'account_id', serial`, ofWaitingSeller),
   `INSERT INTO state.emails (role, account_id, address, revision)
    SELECT DISTINCT 'buyer', buyer_id, ${username} || '@mail.example', 1 FROM copies`,
   copy(
@@ -59,18 +92,32 @@ const inCustomers = [
      'transitions', (SELECT jsonb_agg(step || jsonb_build_object('atMs', at_ms))
                      FROM jsonb_array_elements(model.transitions) AS step)`,
   ),
+  `UPDATE state.purchases SET screening = ${screening('allow')}
+   FROM copies WHERE id = purchase_id AND ${isCase}`,
+  // Their time limit is far off, so no buyer server decides them.
+  `UPDATE state.purchases
+   SET state = 'review', screening = ${screening('review')}, claim_expires_at_ms = at_ms + ${2 * YEAR_MS}
+   FROM copies WHERE id = purchase_id AND ${isWaiting}`,
   `INSERT INTO state.sales_by_hour (start_ms, purchases, amount, refunded)
    SELECT at_ms - at_ms % ${HOUR_MS}, count(*), count(*) * ${lamp.price.amount}, 0
-   FROM copies GROUP BY 1 ON CONFLICT DO NOTHING`,
+   FROM copies WHERE NOT ${isWaiting} GROUP BY 1 ON CONFLICT DO NOTHING`,
   `INSERT INTO state.actions (serial, at_ms, operator, action, subject, note, role, account_id, is_done)
    SELECT serial, at_ms, '', 'set tier', 'buyer ' || buyer_id, '', 'buyer', buyer_id, true
    FROM copies WHERE n % ${PURCHASES_PER_ACTION} = 1`,
 ]
 
+const isSold = `NOT ${isWaiting}`
+
 const inProducts = [
-  copy('reservations', `${purchase}, 'changed_at_ms', at_ms`),
-  copy('sales', `${purchase}, 'sale_serial', copies.serial, 'sold_at_ms', at_ms`),
-  copy('seller_orders', `${purchase}, 'id', copies.serial, 'placed_at_ms', at_ms`),
+  copy(
+    'items',
+    `'serial', copies.serial, 'created_at_ms', at_ms,
+     'hidden', CASE WHEN ${isCase} THEN ${json({ by: 'item', reason: 'Counterfeit.' })} END`,
+    `n % ${PURCHASES_PER_ITEM} = 1`,
+  ),
+  copy('reservations', `${purchase}, 'changed_at_ms', at_ms`, isSold),
+  copy('sales', `${purchase}, 'sale_serial', copies.serial, 'sold_at_ms', at_ms`, isSold),
+  copy('seller_orders', `${purchase}, 'id', copies.serial, 'placed_at_ms', at_ms`, isSold),
 ]
 
 export async function fillHistory(

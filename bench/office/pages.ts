@@ -53,19 +53,24 @@ export const pages: readonly Page[] = [
   search('an e-mail address', ({ buyerId }) => `buyer-${buyerId}@mail.example`),
   search('a purchase', ({ purchaseId }) => purchaseId),
   list('buyers', PAGE_ENTRIES, (office) => office.listAccounts({ role: 'buyer' })),
-  list('sellers who wait', 0, (office) =>
+  list('suspended buyers', PAGE_ENTRIES, (office) =>
+    office.listAccounts({ role: 'buyer', which: 'suspended' }),
+  ),
+  list('sellers who wait', PAGE_ENTRIES, (office) =>
     office.listAccounts({ role: 'seller', which: 'unapproved' }),
   ),
   account('buyer'),
   account('seller'),
-  list('items', 1, (office) => office.listItems()),
+  list('items', PAGE_ENTRIES, (office) => office.listItems()),
+  list('hidden items', PAGE_ENTRIES, (office) => office.listItems({ which: 'hidden' })),
   list('reports', 1, (office) => office.listReports()),
   {
     title: 'an item',
     read: async (office, { itemId }) => (await office.getItem(itemId)).reports.items.length === 1,
   },
   list('purchases', PAGE_ENTRIES, (office) => office.listPurchases()),
-  list('reviews', 0, (office) => office.listPurchases({ which: 'review' })),
+  list('screened purchases', PAGE_ENTRIES, (office) => office.listPurchases({ which: 'screened' })),
+  list('reviews', PAGE_ENTRIES, (office) => office.listPurchases({ which: 'review' })),
   {
     title: 'a purchase',
     async read(office, { purchaseId }) {
