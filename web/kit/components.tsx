@@ -164,14 +164,23 @@ export function Form({
 
 const toneIcons = { plain: Info, good: CircleCheck, warning: TriangleAlert, bad: CircleAlert }
 
-export function Notice({
-  tone,
-  action,
-  children,
-}: Children & { readonly tone: Tone; readonly action?: ComponentChildren }) {
+type NoticeProps = Children & {
+  readonly tone: Tone
+  readonly action?: ComponentChildren
+  /** It stands where the form was that had the focus. */
+  readonly takesFocus?: boolean
+}
+
+const focus = (element: HTMLElement | null): void => element?.focus()
+
+export function Notice({ tone, action, takesFocus, children }: NoticeProps) {
   const Icon = toneIcons[tone]
   return (
-    <div class={`notice ${tone}`} role={tone === 'bad' ? 'alert' : 'status'}>
+    <div
+      class={`notice ${tone}`}
+      role={tone === 'bad' ? 'alert' : 'status'}
+      {...(takesFocus && { tabIndex: -1, ref: focus })}
+    >
       <Icon size={20} />
       <div>{children}</div>
       {action}

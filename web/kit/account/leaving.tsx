@@ -4,6 +4,7 @@ import { useState } from 'preact/hooks'
 import type { orderMethods } from '../../../roles/api/order-client.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import { brand } from '../brand/brand.tsx'
+import { newKey } from '../client-runtime.ts'
 import { Button, Empty, Tick } from '../components.tsx'
 import { Heading, toast, toastProblem } from '../frame.tsx'
 import { Loaded, useAction, useLoad } from '../loading.tsx'
@@ -63,9 +64,13 @@ type DeletionProps = Props & {
 
 export function DeletionSection({ session, onGone }: DeletionProps) {
   const [isOpen, setOpen] = useState(false)
+  // After an unknown outcome the account may be gone. Only the same key gets the answer then.
+  const [idempotencyKey] = useState(newKey)
   const { atOnce, erased, kept } = effects[session.role]
   async function remove(password: string): Promise<void> {
-    const waiting = await session.call(() => session.client.deleteAccount({ password }))
+    const waiting = await session.call(() =>
+      session.client.deleteAccount({ password }, { idempotencyKey }),
+    )
     if (waiting.openOrderIds.length === 0 && !waiting.hasPurchasesUnderWay) {
       await session.logOut()
       onGone()

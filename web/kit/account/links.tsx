@@ -119,7 +119,9 @@ function Reset({ session, link }: Props & { readonly link: Link }) {
   if (isDone) {
     return (
       <>
-        <Notice tone="good">Your password is changed, and all your logins have ended.</Notice>
+        <Notice tone="good" takesFocus>
+          Your password is changed, and all your logins have ended.
+        </Notice>
         <a class="button primary" href="/account">
           Log in with the new password
         </a>

@@ -124,7 +124,7 @@ async function enter(
 export function ForgottenForm({ session }: Props) {
   const [isAsked, setAsked] = useState(false)
   // The button that has led here is gone.
-  useEffect(() => document.querySelector<HTMLElement>('[name=usernameOrEmail]')?.focus(), [])
+  useEffect(() => document.querySelector<HTMLElement>('[name=usernameOrEmail]')?.focus(), [isAsked])
   const { isBusy, error, run } = useAction()
   const ask = (text: (name: string) => string) =>
     run(async () => {
@@ -135,7 +135,11 @@ export function ForgottenForm({ session }: Props) {
   const problem = formProblem(error)
   if (isAsked) {
     return (
-      <Notice tone="good">
+      <Notice
+        tone="good"
+        takesFocus
+        action={<Button onClick={() => setAsked(false)}>Ask again</Button>}
+      >
         If that account has a confirmed address, a mail is on its way. Its link works once, for an
         hour. If none arrives, look into your spam folder.
       </Notice>

@@ -1,6 +1,6 @@
 /** The account page of buyers and sellers, and the two pages below it. */
 import type { ComponentChildren } from 'preact'
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { NeedsAccount } from '../account.tsx'
 import { Heading, type SitePage } from '../frame.tsx'
 import type { Session } from '../session.ts'
@@ -35,7 +35,11 @@ export function accountPages(props: Props): SitePage[] {
 function AccountPage({ session, orders, sections }: Props) {
   const [isGone, setGone] = useState(false)
   const account = session.account.value
-  if (isGone && session.holder.value === undefined) return <Goodbye />
+  const holderId = session.holder.value?.id
+  useEffect(() => {
+    if (holderId !== undefined) setGone(false)
+  }, [holderId])
+  if (isGone && holderId === undefined) return <Goodbye />
   return (
     <NeedsAccount session={session} title="Your account" reason="Log in to see your account.">
       <div class="stack wide column">
