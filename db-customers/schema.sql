@@ -26,8 +26,10 @@ CREATE TABLE IF NOT EXISTS state.accounts (
   deletion        text   COLLATE "C",
   PRIMARY KEY (role, id)
 );
-CREATE INDEX IF NOT EXISTS accounts_with_standing ON state.accounts (role, id)
+CREATE INDEX IF NOT EXISTS accounts_by_standing ON state.accounts (role, (standing ->> 'state'), id)
   WHERE standing IS NOT NULL;
+CREATE INDEX IF NOT EXISTS accounts_untold ON state.accounts (role, id)
+  WHERE standing ->> 'isUntold' = 'true';
 CREATE INDEX IF NOT EXISTS accounts_to_delete ON state.accounts (role, id)
   WHERE deletion IN ('waiting', 'erasing');
 
@@ -133,6 +135,7 @@ CREATE INDEX IF NOT EXISTS purchases_standing ON state.purchases (stepped_at_ms,
   WHERE state NOT IN ('completed', 'failed');
 CREATE INDEX IF NOT EXISTS purchases_ended ON state.purchases (serial)
   WHERE state IN ('completed', 'failed');
+CREATE INDEX IF NOT EXISTS purchases_under_review ON state.purchases (serial) WHERE state = 'review';
 CREATE INDEX IF NOT EXISTS purchases_screened ON state.purchases (serial)
   WHERE screening IS NOT NULL;
 

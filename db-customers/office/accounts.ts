@@ -20,7 +20,7 @@ const conditions = {
   ALL_ACCOUNTS: 'true',
   UNAPPROVED: "standing IS NOT NULL AND standing ->> 'state' = 'unapproved'",
   SUSPENDED: "standing IS NOT NULL AND standing ->> 'state' = 'suspended'",
-  UNTOLD: "standing IS NOT NULL AND standing ->> 'isUntold' = 'true'",
+  UNTOLD: "standing ->> 'isUntold' = 'true'",
 } as const
 
 const search = z.object({

@@ -16,11 +16,13 @@ const GIVEN_UP_SHOWN_MS = 72 * HOUR_MS
 const countOf = (rows: string): string =>
   `(SELECT count(*) FROM (SELECT FROM ${rows} LIMIT ${COUNTED_MAX}) AS counted)`
 
+const isUnapproved =
+  "role = 'seller' AND standing IS NOT NULL AND standing ->> 'state' = 'unapproved'"
+
 const waitingSql = `
   SELECT ${countOf("state.purchases WHERE state = 'review'")} AS reviews,
     ${countOf('state.item_reports')} AS reports,
-    ${countOf("state.accounts WHERE standing IS NOT NULL AND standing ->> 'state' = 'unapproved'")}
-      AS "unapprovedSellers",
+    ${countOf(`state.accounts WHERE ${isUnapproved}`)} AS "unapprovedSellers",
     ${countOf('state.outbox WHERE is_given_up AND kept_at_ms > $1')} AS "mailsGivenUp"`
 
 const sumOf = (column: string): string =>
