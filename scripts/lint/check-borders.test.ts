@@ -65,7 +65,7 @@ it('refuses product code that imports test code, whatever the table says', () =>
 })
 
 it('refuses a folder that the table does not know', () => {
-  expect(check([['office/main.ts', 'common/ids.ts']])).toEqual([`office has no row in ${tables}.`])
+  expect(check([['attic/main.ts', 'common/ids.ts']])).toEqual([`attic has no row in ${tables}.`])
 })
 
 it.each([
