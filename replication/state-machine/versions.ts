@@ -20,7 +20,7 @@ export const stateVersion = 13
  * fails and names the new one. Replace it without raising the version only if no stored byte
  * changes, as when a type is renamed.
  */
-export const stateShape = 'dfd0aeff82702d31'
+export const stateShape = 'b0682697f4b2cdab'
 
 /** The oldest version whose replicas work in one group with those of this one. */
 export const oldestRolling = 9
