@@ -78,7 +78,7 @@ export async function hiddenMail({ market, mail, groups, deadline }: Occasion): 
     subject: `Your item is hidden: ${summaryOf([{ name }])}`,
     heading: 'One of your items is hidden',
     blocks: [
-      { kind: 'rows', rows: [{ label: isolated(name), value: mail.about }] },
+      { kind: 'rows', rows: [{ label: isolated(name), value: `item ${mail.about}` }] },
       says(`${market} has taken it off sale. You can still finish its open orders.`),
       ...quotes('The marketplace says', mail.text),
     ],

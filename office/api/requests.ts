@@ -7,7 +7,7 @@ import { tiers } from '../../common/fair-queue.ts'
 import { colourPattern, settingLimits, slugPattern } from '../../common/office/settings.ts'
 import { REASON_LENGTH_MAX } from '../../common/office/standing.ts'
 import { senderPattern } from '../../common/orders/shipping.ts'
-import { isPlainText, nfc } from '../../common/unicode.ts'
+import { foldCase, isPlainText, nfc } from '../../common/unicode.ts'
 import * as field from '../../roles/api/fields.ts'
 import { orderUnits, typed } from '../../roles/api/order-fields.ts'
 
@@ -136,6 +136,9 @@ export const settings = z.strictObject({
     )
     .refine((all) => new Set(all.map(({ id }) => id)).size === all.length, {
       error: 'must not name a number twice',
+    })
+    .refine((all) => new Set(all.map(({ name }) => foldCase(name))).size === all.length, {
+      error: 'must not have a name twice',
     })
     .optional()
     .meta({ description: 'All of them. Empty: those of CATEGORY_NAMES.' }),

@@ -16,8 +16,9 @@ const LISTED_MAX = 100
 /** A sender takes a mail within seconds. */
 const LATE_MS = 5 * 60_000
 
-export function isStuck({ attempts, dueAtMs }: Mail): boolean {
-  return attempts > 0 || dueAtMs < Date.now() - LATE_MS
+/** A mail that waits for an absent mail server has a problem, but no attempt. */
+export function isStuck({ problem, dueAtMs }: Pick<Mail, 'problem' | 'dueAtMs'>): boolean {
+  return problem !== '' || dueAtMs < Date.now() - LATE_MS
 }
 
 export async function readDueMails(

@@ -39,6 +39,14 @@ async function change(
   return settingsBody(call, await recorded(call, entry, ({ context }) => write(context('change'))))
 }
 
+/** The record takes a note of 1,000 characters. */
+const LISTED_LENGTH_MAX = 800
+
+function listed(categories: SettingsBody['categories']): string {
+  const text = [...categories.map(({ id, name }) => `${id}=${name}`).join(', ')]
+  return text.slice(0, LISTED_LENGTH_MAX).join('') + (text.length > LISTED_LENGTH_MAX ? '…' : '')
+}
+
 /** Changes only what is given. */
 export async function changeSettings(
   call: OfficeCall,
@@ -48,7 +56,7 @@ export async function changeSettings(
   const changes = [
     name !== undefined && `name: ${name || 'the default'}`,
     colour !== undefined && `colour: ${colour || 'the default'}`,
-    categories !== undefined && `categories: ${categories.length || 'the default'}`,
+    categories !== undefined && `categories: ${listed(categories) || 'the default'}`,
     sellersNeedApproval !== undefined &&
       `sellers need approval: ${sellersNeedApproval ? 'yes' : 'no'}`,
   ].filter(Boolean)

@@ -14,7 +14,10 @@ export function settingsRules(market: () => OfficeMarket): void {
   it('name, colour, logo, categories and pages reach the running servers [X8]', async () => {
     const { first, second, report, offices } = market()
     const categories = [{ id: 4, name: 'Lamps' }]
+    const twice = first.changeSettings({ categories: [...categories, { id: 5, name: 'LAMPS' }] })
+    expect(await codeOf(twice)).toBe('INVALID_ARGUMENT')
     await first.changeSettings({ name: ' Riverside ', colour: '#0B6E4F', categories })
+    expect((await first.listActions()).items[0]?.note).toContain('categories: 4=Lamps')
     const base64 = png('logo', settingLimits.logoBytes)
     const { logo } = await first.setLogo(base64)
     await second.setLegalPage('terms', { title: 'Terms', text: '# Cafe\u0301\r\n\r\n-\tOne\r\n' })
