@@ -28,6 +28,11 @@ export async function runSeed(sellers: ServerAddresses, count?: number): Promise
     return exitCodes.ok
   } catch (error) {
     const exitCode = reportFailure(error, { json: false, inPrompt: false, role: 'seller' })
+    if (error instanceof ApiProblem && error.code === 'ACCOUNT_RESTRICTED') {
+      say(`The demo sellers have the password ${demoPassword}, which everybody knows.`)
+      say('Unless this marketplace is a demo, delete them. To see them: ./agora accounts waiting')
+      return exitCode
+    }
     const flag = count === undefined ? '' : ` --items ${count}`
     say(`Not all demo items were added. To add the others: ./agora seed${flag}`)
     return exitCode

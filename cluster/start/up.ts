@@ -228,6 +228,11 @@ function announce(
   const login = lacksOperators ? '   (to get in: ./agora operators add NAME)' : ''
   const rules = config.screeningRules === usualRules ? 'the usual rules' : config.screeningRules
   const consortium = report.partnersPage ? `\n  consortium page  ${report.partnersPage}` : ''
+  // The demo sellers have a password that everybody knows.
+  const seed =
+    config.siteUrls.buyer.length > 0
+      ? ''
+      : '\n  ./agora seed                  add demo items, if you have not used --seed'
   say(`
 Agora is ready after ${(tookMs / 1000).toFixed(1)} s.
   seller servers   ${shortUrls(report.sellers)}   (REST API: /docs)
@@ -241,8 +246,7 @@ Open in a browser:
   the office       ${report.office}${login}
   cluster page     ${report.clusterPage}${consortium}
 
-Or try, in another terminal in this folder:
-  ./agora seed                  add demo items, if you have not used --seed
+Or try, in another terminal in this folder:${seed}
   ./agora buyer                 create an account, search and buy
   ./agora seller                offer an item for sale
   ./agora status                show the state of all processes

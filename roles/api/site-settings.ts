@@ -12,6 +12,8 @@ export type SiteSettings = Currency & {
   readonly categoryNames: Readonly<Record<number, string>>
   /** Only for buyers: the name by which partners know this marketplace, if it has one. */
   readonly marketplaceName?: string | undefined
+  /** Only if the marketplace has a public address for it, and so is no demo. */
+  readonly deskUrl?: string | undefined
   /** Only for sellers. */
   readonly itemLimits?: ItemLimits | undefined
 }

@@ -4,7 +4,7 @@ import { DEFAULT_CATEGORY } from '../../common/listings.ts'
 import { Empty } from '../kit/components.tsx'
 import { useTitle } from '../kit/frame.tsx'
 import { Loaded, useLoad } from '../kit/loading.tsx'
-import { categories, categoryName } from '../kit/market.ts'
+import { categories, categoryName, settings } from '../kit/market.ts'
 import { hueOf } from '../kit/picture.tsx'
 import { symbolFor } from '../kit/symbols.ts'
 import { buyer, session } from './buyer.ts'
@@ -34,10 +34,16 @@ export function FrontPage() {
         {([bestsellers, { items: newest }]) =>
           newest.length === 0 ? (
             <Empty icon={Store} title="Nothing is for sale yet">
-              <p>
-                Sellers put their items up at the seller’s desk. If you run this marketplace,{' '}
-                <code>./agora seed</code> adds demo items.
-              </p>
+              {settings.deskUrl ? (
+                <p>
+                  Sellers put their items up at <a href={settings.deskUrl}>the seller’s desk</a>.
+                </p>
+              ) : (
+                <p>
+                  Sellers put their items up at the seller’s desk. If you run this marketplace,{' '}
+                  <code>./agora seed</code> adds demo items.
+                </p>
+              )}
             </Empty>
           ) : (
             <>

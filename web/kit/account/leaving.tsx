@@ -29,7 +29,7 @@ export function DownloadSection({ session }: Props) {
   return (
     <Section
       title="Your data"
-      note="All that the marketplace keeps about you, in one JSON file."
+      note="Your account and what you have bought or sold, in one JSON file."
       action={
         <Button icon={Download} isBusy={isBusy} onClick={download}>
           Download my data
