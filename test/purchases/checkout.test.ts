@@ -118,7 +118,7 @@ it('an address that repeats a purchase a thousand times leaves room for others [
   expect(refused).toHaveLength(500)
   await expect(buy('other', '192.0.2.2')).resolves.toMatchObject({ isRepeat: true })
   letPay()
-  await checkout.drain(5_000)
+  await checkout.drain(60_000)
   await expect(buy('thief')).resolves.toMatchObject({ isRepeat: true })
 })
 
