@@ -56,9 +56,9 @@ async function backUp(cluster: TestCluster): Promise<{ path: string; contents: B
   return { path, contents: await contentsOf(path) }
 }
 
-/** Without what a restore adds or advances, and what soon expires. */
+/** Without what a restore adds, drops or advances, and what soon expires. */
 const lasting = ({ rows, payments }: BackupContents) => {
-  const passing = /\.(results|attempts|counters)$/
+  const passing = /\.(results|attempts|counters|mails|mailed_before)$/
   const advanced = {
     version: null,
     position: null,
@@ -205,6 +205,11 @@ describe('a backup of a busy marketplace', () => {
       expect(cluster.agora(['restore', path])).toEqual({ status: 0, stdout: '', stderr })
       const restored = await backUp(cluster)
       expect(lasting(restored.contents)).toEqual(lasting(contents))
+      // No mail is due, and the purchase that was under way will get none.
+      const counts = ['products.mails', 'customers.mails', 'customers.mailed_before'].map(
+        (name) => restored.contents.rows[name]?.length ?? 0,
+      )
+      expect(counts).toEqual([0, 0, 1])
       for (const group of ['customers', 'products'] as const) {
         expect(await differences(cluster, group)).toEqual([])
       }
