@@ -205,7 +205,8 @@ describe('the cluster page', needs(browser), () => {
     ).toBe(403)
     await see(await windows.open(origin), 'To get buttons')
 
-    const address = `127.0.0.1:${Number(new URL(origin).port) + 1}`
+    // The port after that of the page is the office's.
+    const address = `127.0.0.1:${Number(new URL(origin).port) + 2}`
     const CLUSTER_SECRET = secretFor('monitoring', cluster.directory.secret())
     const words = [
       assetPath('dist/launcher/main.js'),
