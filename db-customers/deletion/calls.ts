@@ -1,5 +1,6 @@
 /**
- * Deletes accounts (docs/internals/decisions/0053). Any buyer server drives the steps, and may repeat each:
+ * Deletes accounts (docs/internals/decisions/0053). Any buyer server drives the steps, and may
+ * repeat each:
  *
  *   waiting   the holder or the operator has asked. The account can only finish its open orders.
  *   erasing   nothing is open any more, and `eraseAccount` has erased its rows here.
