@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { runSpike } from '../../bench/spike/spike.ts'
 import { existingCluster } from '../../cluster/cluster.ts'
-import { honestRules, withoutFailureLimit } from '../e2e/checkout/card-testing.ts'
+import { cardTestingSettings, honestRules } from '../e2e/checkout/card-testing.ts'
 import { type Market, openMarket } from '../e2e/checkout/market.ts'
 import { kill } from '../e2e/outages.ts'
 
@@ -17,7 +17,7 @@ function useMarket(settings: Readonly<Record<string, string>>): () => Market {
   return () => market
 }
 
-describe('the usual rules', () => honestRules(useMarket(withoutFailureLimit)))
+describe('the usual rules', () => honestRules(useMarket(cardTestingSettings)))
 
 // `./agora bench spike` does the same with 2,000 purchases on a whole cluster.
 describe('a spike', () => {

@@ -18,6 +18,7 @@ export const tortureSettings: Settings = {
   PURCHASES_AT_ONCE: '2',
   GROUP_CHECK_INTERVAL_MS: '60000',
   PORTAL_KEYS: portalKey,
+  PAYMENT_APPROVAL_RATE: '0.9',
 }
 
 /**

@@ -62,6 +62,8 @@ export async function startCluster(options: ClusterOptions = {}): Promise<TestCl
     // The clients trade in dollars, whatever the .env of this clone says.
     CURRENCY: 'USD',
     CURRENCY_DECIMALS: '',
+    // Chance declines no card, unless a test asks for that.
+    PAYMENT_APPROVAL_RATE: '1',
     ...options.environment,
     ...options.addresses,
   }

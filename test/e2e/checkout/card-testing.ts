@@ -25,8 +25,11 @@ async function attempt(call: Caller, { token, from, itemId, card }: Attempt): Pr
   return answer.code ?? answer.failure?.code ?? answer.state
 }
 
-/** That limit would stop the thieves, too. The rules must do it alone. */
-export const withoutFailureLimit = { RATE_LIMIT_FAILED_PURCHASES: '0' }
+export const cardTestingSettings = {
+  // That limit would stop the thieves, too. The rules must do it alone.
+  RATE_LIMIT_FAILED_PURCHASES: '0',
+  PAYMENT_APPROVAL_RATE: '0.9',
+}
 
 async function callerOf({ report: { buyers } }: Market): Promise<Caller> {
   return createCaller(buyers, await readContract(buyers[0] ?? ''))

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { bookstoreRules, pendingOrderRules, sessionsMax } from './bookstore.ts'
-import { thiefRules, withoutFailureLimit } from './card-testing.ts'
+import { cardTestingSettings, thiefRules } from './card-testing.ts'
 import { addressRules, deliveryRules } from './deliveries.ts'
 import { type Market, openMarket } from './market.ts'
 import { orderRules } from './orders.ts'
@@ -18,7 +18,7 @@ beforeAll(async () => {
     BOOKSTORE_CHECKOUT: 'yes',
     BOOKSTORE_CLIENT_CARD: 'yes',
     SESSIONS_MAX: String(sessionsMax),
-    ...withoutFailureLimit,
+    ...cardTestingSettings,
   })
 })
 afterAll(async () => {

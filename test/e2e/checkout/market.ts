@@ -90,7 +90,7 @@ export async function voidByHand({ report }: TestCluster, reference: string): Pr
   await client.voidPayment(reference).finally(client.close)
 }
 
-/** Another valid number for each `n`. None is a test card, so nine in ten are approved. */
+/** Another valid number for each `n`. None is a test card. */
 export function cardNumber(n: number): string {
   const digits = `45${String(n * 7_919).padStart(13, '0')}`
   return [...'0123456789'].map((check) => digits + check).find(isCardNumber) ?? ''

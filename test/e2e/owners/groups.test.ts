@@ -23,7 +23,6 @@ import { send } from '../../rest/http.ts'
 const environment = {
   ARGON2_MEMORY_KIB: '1024',
   SESSION_IDLE_SECONDS: '86400',
-  PAYMENT_APPROVAL_RATE: '1',
   PURCHASES_AT_ONCE: '1',
   PORTAL_KEYS: keys.partner,
 }

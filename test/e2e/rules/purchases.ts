@@ -142,7 +142,7 @@ export function purchaseRules(cluster: () => TestCluster): void {
     await buyer.addToCart(b.id, 3)
     // A valid number that no other test uses.
     const card = { ...goodCard, number: '5105105105105100', securityCode: '9071' }
-    const { id } = await retryUntilApproved(() => buyCart(buyer, card))
+    const { id } = await buyCart(buyer, card)
     const purchase = await buyer.getPurchase(id)
     expect(purchase).toMatchObject({
       state: 'completed',
@@ -184,16 +184,6 @@ export function purchaseRules(cluster: () => TestCluster): void {
     expect(await buyer.sellerRating(item.sellerId)).toMatchObject({ up: 1, down: 1, itemsSold: 2 })
     expect((await seller.getItem(item.id)).item.feedback).toEqual({ up: 1, down: 0 })
   })
-}
-
-/** A card that is not a test card is declined in one of ten cases. */
-async function retryUntilApproved<T>(buy: () => Promise<T>): Promise<T> {
-  for (let attempt = 0; attempt < 20; attempt += 1) {
-    const outcome = await buy().catch((error: unknown) => error)
-    if (!(outcome instanceof Error)) return outcome as T
-    expect(outcome).toMatchObject({ code: 'PAYMENT_DECLINED' })
-  }
-  throw new Error('declined 20 times over')
 }
 
 /** All rows of one replica of each group, all logs, and the ledger. */

@@ -107,7 +107,7 @@ async function addReviewAndRefund(cluster: TestCluster): Promise<void> {
   const item = await offer(await newSeller(cluster.report), { quantity: 20 })
   const buyer = await newBuyer(cluster.report)
   for (let n = 0; n < 10; n += 1) {
-    await begin(buyer, item.id, 1, { ...goodCard, number: cardNumber(n) }).catch(() => undefined)
+    await begin(buyer, item.id, 1, { ...goodCard, number: cardNumber(n) })
   }
   const { id } = await begin(buyer, item.id)
   expect((await cluster.agoraMeanwhile(['screening', 'approve', id])).status).toBe(0)

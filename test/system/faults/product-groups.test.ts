@@ -7,7 +7,7 @@ import { goodCard, lamp } from '../../../demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
 import { until } from '../../../platform/until.ts'
 
-const environment = { ARGON2_MEMORY_KIB: '1024', PAYMENT_APPROVAL_RATE: '1' }
+const environment = { ARGON2_MEMORY_KIB: '1024' }
 let cluster: TestCluster
 
 beforeAll(async () => {

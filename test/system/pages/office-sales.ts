@@ -103,13 +103,8 @@ export function salesTests(visit: () => Visit): void {
     const buyer = await newBuyer(report)
     const buyWith = (card: number) =>
       begin(buyer, item.id, 1, { ...goodCard, number: cardNumber(card) })
-    // The usual rules send the eleventh card of an account to review. Some cards are declined.
-    for (let card = 1; card <= 10; card += 1) {
-      await buyWith(card).then(
-        (begun) => outcomeOf(buyer, begun),
-        () => buyer.clearCart(),
-      )
-    }
+    // The usual rules send the eleventh card of an account to review.
+    for (let card = 1; card <= 10; card += 1) await outcomeOf(buyer, await buyWith(card))
     const bad = await buyWith(11)
     const page = await openOffice(visit())
     await see(page, '1 purchase to review')

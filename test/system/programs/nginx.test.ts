@@ -79,7 +79,7 @@ describe('behind nginx', needs(program(nginx), program('openssl')), () => {
   beforeAll(async () => {
     cluster = await startCluster({
       flags: '--customers 1 --products 1 --sellers 1 --buyers 2'.split(' '),
-      environment: { TRUSTED_PROXIES: 'loopback', PAYMENT_APPROVAL_RATE: '1' },
+      environment: { TRUSTED_PROXIES: 'loopback' },
     })
     const argv = ['-p', folder, '-e', 'error.log', '-c', writeConfiguration()]
     proxy = spawn(nginx, argv, { stdio: ['ignore', 'ignore', 'inherit'] })

@@ -77,7 +77,6 @@ beforeAll(async () => {
     environment: {
       ...tlsFiles,
       LOG_LEVEL: 'debug',
-      PAYMENT_APPROVAL_RATE: '1',
       PAYMENT_API_KEY: secrets.apiKey,
     },
   })
