@@ -70,7 +70,7 @@ export default defineConfig({
       {
         // What takes long, or needs other programs: browser, torture, upgrades, many seeds.
         test: {
-          ...settingsFor(15),
+          ...settingsFor(30),
           name: 'system',
           // These wait even more, for time-outs and restarts.
           maxWorkers: Math.min(10, cores + 2),
@@ -83,7 +83,7 @@ export default defineConfig({
       {
         // Torture waits for each recovery. Beside another cluster it would take twice as long.
         test: {
-          ...settingsFor(15),
+          ...settingsFor(30),
           name: 'system-last',
           include: ['test/system/last/*.test.ts'],
           sequence: { groupOrder: 2 },

@@ -11,23 +11,21 @@ import type { TortureReport } from '../../../torture/report/report.ts'
  * that start again.
  */
 const flags = ['--seed', '3053', '--minutes', '2', '--rate', '40', '--fault-max', '4']
-const timeout = 30 * 60_000
 const missing = missingForHosts()
 
-it('torture on four machines finds nothing [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9, K1, S4, R3, O11, U3, U11, J4, J11]', {
-  ...needs(missing),
-  timeout,
-}, async () => {
-  const report = await torture([...flags, '--hosts'])
-  expectBusyAndDisturbed(report, kindNames)
-  expect(Math.max(...report.faults.flatMap((fault) => fault.packets ?? []))).toBeGreaterThan(0)
-})
+it(
+  'torture on four machines finds nothing [P1, P2, P3, P4, P6, P7, P12, T1, T4, T9, K1, S4, R3, O11, U3, U11, J4, J11]',
+  needs(missing),
+  async () => {
+    const report = await torture([...flags, '--hosts'])
+    expectBusyAndDisturbed(report, kindNames)
+    expect(Math.max(...report.faults.flatMap((fault) => fault.packets ?? []))).toBeGreaterThan(0)
+  },
+)
 
 // The test above has these faults, too.
 if (missing !== undefined) {
-  it('torture on one machine, whose disk and network never fail, finds nothing', {
-    timeout,
-  }, async () => {
+  it('torture on one machine, whose disk and network never fail, finds nothing', async () => {
     expectBusyAndDisturbed(await torture(flags), kindsAnywhere)
   })
 }
