@@ -1,6 +1,8 @@
 /** The shop with the goods of partners, and the office's pages about them, in a real browser. */
-import { afterAll, beforeAll, describe, it } from 'vitest'
-import { createAccount, follow, logIn, look, press, see, seeLater, useWindows } from './browser.ts'
+import { afterAll, beforeAll, describe, it, vi } from 'vitest'
+import { monthOf } from '../../../common/trades.ts'
+import type { Statement } from '../../../consortium/views.ts'
+import { createAccount, follow, logIn, look, press, see, useWindows } from './browser.ts'
 import { browser } from './chromium.ts'
 import { ensureOperator, openOffice, username } from './office-steps.ts'
 import { checkOut } from './shopping.ts'
@@ -15,6 +17,18 @@ describe('in a browser', needs(browser), () => {
     three = await startThree()
   })
   afterAll(() => three?.remove())
+
+  const firstMonth = monthOf(Date.now())
+
+  /** The month in which both lists have the first test's purchase. It may have ended since. */
+  async function monthOfPurchase(): Promise<string | undefined> {
+    for (const month of new Set([firstMonth, monthOf(Date.now())])) {
+      const words = ['statement', 'nord', '--month', month]
+      const { ours, theirs } = await three.sud.json<Statement>(...words)
+      if (ours.buying.purchases > 0 && theirs?.buying.purchases === 1) return month
+    }
+    return undefined
+  }
 
   it('the shop says whose goods they are, from the search to the receipt [U1]', async () => {
     const { sud, nord } = three
@@ -43,24 +57,25 @@ describe('in a browser', needs(browser), () => {
     await see(page, 'Log in to run the marketplace.')
     await logIn(page, username)
     await see(page, 'Partners of sud')
+    const month = await vi.waitUntil(monthOfPurchase, { interval: 250, timeout: 120_000 })
     await follow(page, 'Statement')
-    await see(page, 'Both lists agree')
+    await page.getByLabel('Month').fill(month)
     await see(page, /By our list, we owe nord/)
+    await see(page, 'Both lists agree')
     await look(page, 'statement')
     await follow(page, 'Partners')
+    // On a busy machine, nord may be out of reach for a moment, too.
+    const card = page.getByRole('region', { name: 'est' })
     await whileDown(est, async () => {
-      await see(page, 'Not reachable')
+      await card.getByText('Not reachable', { exact: true }).waitFor()
       await look(page, 'partners')
       const shop = await windows.open(`${sud.report.buyers[0]}/items/${copy.id}`)
       await see(shop, 'est cannot be reached right now')
-      await press(page, 'Revoke')
+      await card.getByRole('button', { name: 'Revoke' }).click()
       await press(page, 'Free its units')
       await see(page, 'est held no units')
     })
-    await page
-      .getByRole('region', { name: 'est' })
-      .getByText('Reachable', { exact: true })
-      .waitFor()
+    await card.getByText('Reachable', { exact: true }).waitFor()
   })
 
   it('the operator removes a partner, adds it again, and changes its limit [U12]', async () => {
@@ -69,7 +84,7 @@ describe('in a browser', needs(browser), () => {
     const card = page.getByRole('region', { name: 'est' })
     await card.getByRole('button', { name: 'Remove' }).click()
     await press(page, 'End the trade')
-    await seeLater(page, 'est is no longer a partner')
+    await see(page, 'est is no longer a partner')
     await press(page, 'Add a partner')
     await page.getByLabel('Their line').fill('est')
     await press(page, /^Add$/)
