@@ -143,7 +143,8 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const page = await openShop('/account')
     const idleSecondsOfLogin = async (): Promise<number> => {
       const answer = page.waitForResponse(
-        (one) => one.request().method() === 'POST' && one.url().endsWith('/v1/sessions'),
+        (one) =>
+          one.ok() && one.request().method() === 'POST' && one.url().endsWith('/v1/sessions'),
       )
       await logIn(page, username)
       return (await (await answer).json()).idleTimeoutSeconds
@@ -154,7 +155,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     expect(await idleSecondsOfLogin()).toBe(30 * 86_400)
 
     await see(page, 'This browser')
-    await press(page, /^End the login/)
+    await press(page, /^End the login of .Agora client/)
     await see(page, 'That login has ended.')
     const statuses = async () => (await Promise.all([first, second].map(statusOf))).sort()
     expect(await statuses()).toEqual([200, 401])
@@ -168,6 +169,7 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const { page, buyer } = await withCart(visit(), [await offer(seller)])
     await checkOut(page)
     await press(page, /^Pay/)
+    await see(page, 'Thank you')
     await see(page, 'to hear when your parcels leave')
     await follow(page, 'Your account')
     await see(page, '12 Main Street')
@@ -194,6 +196,9 @@ export function accountTests(visit: () => Visit, mailbox: () => Mailbox): void {
     const other = await newSeller(visit().cluster.report, username)
     const page = await openDesk('/account')
     await logIn(page, username)
+    // These move the button when they arrive.
+    await see(page, 'You have given no address.')
+    await see(page, 'This browser')
     await press(page, 'Delete account')
     await deleteAccount(page)
     await see(page, 'Your account is being erased now')

@@ -94,7 +94,9 @@ export function salesTests(visit: () => Visit): void {
     await page.getByLabel(/Units of/).fill('2')
     await see(page, 'as nothing will be shipped')
     await confirm(page, 'Refund $25.00')
-    await see(page, '$25.00 went back')
+    // The dialog waits only so long for the end of a refund.
+    await see(page, /\$25.00 (went|is on its way) back/)
+    await expect.poll(() => page.getByText('Paid back').count()).toBe(2)
   })
 
   it('decides reviews, with the facts that the rules have seen [G4, G5]', async () => {
@@ -123,6 +125,8 @@ export function salesTests(visit: () => Visit): void {
     expect(await outcomeOf(buyer, bad)).toMatchObject({ failure: { code: 'PURCHASE_REFUSED' } })
 
     const good = await buyer.startPurchase(await buyer.cart(), goodCard)
+    // Until its units are reserved, it has no name to be found by.
+    await expect.poll(() => buyer.getPurchase(good.id)).toMatchObject({ state: 'review' })
     await search(page, good.id)
     await see(page, 'Results for')
     await follow(page, 'Brass Sextant')
@@ -134,7 +138,8 @@ export function salesTests(visit: () => Visit): void {
 
   it("shows the sales by the days of the browser's time zone, also as a table", async () => {
     const { report } = visit().cluster
-    await begin(await newBuyer(report), (await offer(await newSeller(report))).id)
+    const buyer = await newBuyer(report)
+    await outcomeOf(buyer, await begin(buyer, (await offer(await newSeller(report))).id))
     const page = await openOffice(visit())
     // It is a day ahead of UTC for 14 hours a day.
     const timeZone = 'Pacific/Kiritimati'

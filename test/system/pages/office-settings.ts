@@ -86,6 +86,8 @@ export function settingsTests(visit: () => Visit, mailbox: () => Mailbox): void 
     // The browser asks first, and Playwright says no.
     await follow(page, 'Overview')
     await press(page, 'Publish')
+    // The list replaces the empty state, and with it the button.
+    await page.getByRole('region', { name: 'Legal pages' }).waitFor()
     await press(page, 'Write a page')
     await page.getByLabel('Address').fill('conditions-generales')
     await see(page, 'Another page has this address.')

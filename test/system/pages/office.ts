@@ -13,7 +13,9 @@ export function officeTests(visit: () => Visit, mailbox: () => Mailbox): void {
   it('says how to make the first operator, who then logs in and out [X1]', async () => {
     const { cluster, windows } = visit()
     const page = await windows.open(`${cluster.report.office}/record`)
-    await see(page, './agora operators add')
+    // An office whose first read is slow serves the usual login.
+    const advice = page.getByText('./agora operators add')
+    await expect.poll(async () => (await page.reload()) && advice.isVisible()).toBe(true)
     await look(page, 'office-first-login')
     ensureOperator(cluster.report)
     await page.getByLabel('Username').fill(username)
