@@ -45,7 +45,7 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
   const stream = { write }
   const loggerOf = (name: string) => createLogger({ name, level, stream })
   const replica = await startEcho(say, { logger: loggerOf('replica') })
-  // If its first answer is slow, a health check must not call it a failure.
+  // A health check must not bring back the one that cannot serve.
   replica.setServing(say !== unavailable)
   if (isGone) await replica.close(0)
   else onTestFinished(() => replica.close(20))
@@ -55,6 +55,9 @@ async function start({ say, level = 'info', secret = SECRET, isGone }: WorldOpti
     secret,
     group: 'customers',
     logger: loggerOf('rest'),
+    // A slow machine must not make the replica look as if it had failed.
+    connectMaxMs: 60_000,
+    longPollMs: 60_000,
   })
   onTestFinished(() => client.close())
   const ask = route({}, async ({ deadline }) => {

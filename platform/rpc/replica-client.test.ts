@@ -7,6 +7,7 @@ import type { Random } from '../../common/random.ts'
 import { listenLocally } from '../testing/listen.ts'
 import { silent } from '../testing/log.ts'
 import { firstPort } from '../testing/ports.ts'
+import { eventually } from '../until.ts'
 import { type CallOptions, createReplicaClient } from './replica-client.ts'
 import type { RpcServer } from './server.ts'
 import { type EchoDefinition, echoDefinition, SECRET, type Say, startEcho } from './testing/echo.ts'
@@ -27,12 +28,14 @@ async function serve(say: Say, port = 0): Promise<RpcServer> {
 /** Always chooses the first replica. */
 const first: Random = { next: () => 0, integer: (min) => min }
 
+/** Unless a test sets `longPollMs`, the client takes no slow answer for a failure. */
 function connect(
   ports: readonly number[],
   options: {
     secret?: string
     attemptTimeoutMs?: number
     connectMaxMs?: number
+    longPollMs?: number
     random?: Random
   } = {},
 ) {
@@ -43,6 +46,8 @@ function connect(
     group: 'customers',
     logger: silent,
     checkIntervalMs: 20,
+    connectMaxMs: 600_000,
+    longPollMs: 600_000,
     random: first,
     ...options,
   })
@@ -79,6 +84,15 @@ function endingAfter(rounds: number): { random: Random; nextCall(): CallOptions 
       return { deadline, idempotent: true }
     },
   }
+}
+
+/** For a time-out that a sound replica must meet: doubles it until the machine is fast enough. */
+function withGrowingLimit(check: (limitMs: number) => Promise<void>): Promise<void> {
+  let limitMs = 100
+  return eventually(() => {
+    limitMs *= 2
+    return check(limitMs)
+  })
 }
 
 /** Accepts connections and never answers, like a paused process. */
@@ -128,9 +142,8 @@ async function wire(port: number): Promise<Wire> {
 
 describe('somebody in the network', () => {
   // The first answer of the replica ends the handshake of TLS, the next one begins HTTP/2.
-  it.each([0, 1])(
-    'silences a connection after %i answers: the client opens another',
-    async (max) => {
+  it.each([0, 1])('silences a connection after %i answers: the client opens another', (max) =>
+    withGrowingLimit(async (limitMs) => {
       const attacker = await wire((await serve(heardBy('a'))).port)
       let answers = 0
       attacker.toClient = (bytes, connection) => {
@@ -138,9 +151,10 @@ describe('somebody in the network', () => {
         answers += 1
         return answers <= max ? bytes : Buffer.alloc(0)
       }
-      const client = connect([attacker.port], { attemptTimeoutMs: 200, connectMaxMs: 200 })
-      expect(await client.call('Say', {}, within(30_000))).toMatchObject({ heardBy: 'a' })
-    },
+      const limits = { attemptTimeoutMs: limitMs, connectMaxMs: limitMs, longPollMs: 0 }
+      const client = connect([attacker.port], limits)
+      expect(await client.call('Say', {}, within(10 * limitMs))).toMatchObject({ heardBy: 'a' })
+    }),
   )
 
   it.each(['toReplica', 'toClient'] as const)(
@@ -168,20 +182,21 @@ describe('a call that fails at one replica', () => {
     expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
   })
 
-  it('goes to the next replica when one hangs, and avoids that one afterwards', async () => {
-    const alive = await serve(heardBy('b'))
-    let asked = 0
-    const hanging = await serve(() => {
-      asked += 1
-      return new Promise(() => {})
-    })
-    // Otherwise the next health check would bring it back.
-    hanging.setServing(false)
-    const client = connect([hanging.port, alive.port], { attemptTimeoutMs: 3_000 })
-    expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
-    expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
-    expect(asked).toBe(1)
-  })
+  it('goes to the next replica when one hangs, and avoids that one afterwards', () =>
+    withGrowingLimit(async (longPollMs) => {
+      const alive = await serve(heardBy('b'))
+      let asked = 0
+      const hanging = await serve(() => {
+        asked += 1
+        return new Promise(() => {})
+      })
+      // Otherwise the next health check would bring it back.
+      hanging.setServing(false)
+      const client = connect([hanging.port, alive.port], { attemptTimeoutMs: 3_000, longPollMs })
+      expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
+      expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
+      expect(asked).toBe(1)
+    }))
 
   it.each(['UNAVAILABLE', 'OVERLOADED', 'DEADLINE_EXCEEDED', 'REQUEST_TOO_OLD'] as const)(
     'is repeated elsewhere after %s, with the same request',
@@ -326,7 +341,7 @@ describe('a call that fails', () => {
 
   it('is indefinite for all callers when the replicas hang', async () => {
     const hanging = await serve(() => new Promise(() => {}))
-    const client = connect([hanging.port, hanging.port], { attemptTimeoutMs: 100 })
+    const client = connect([hanging.port, hanging.port], { attemptTimeoutMs: 100, longPollMs: 0 })
     const calls = Array.from({ length: 100 }, async (_, n) => {
       await sleep(3 * n)
       return client
@@ -351,7 +366,8 @@ describe.concurrent('a call that takes long', () => {
 
   it('avoids one that hangs, also if all callers have short deadlines', async ({ expect }) => {
     const alive = await serve(heardBy('b'))
-    const client = connect([await hangingPort(), alive.port], { attemptTimeoutMs: 600_000 })
+    const limits = { attemptTimeoutMs: 600_000, longPollMs: 0 }
+    const client = connect([await hangingPort(), alive.port], limits)
     const call = () => client.call('Say', {}, within(500)).catch(({ code }: AppError) => code)
     expect(await call()).toBe('DEADLINE_EXCEEDED')
     await expect.poll(call, { timeout: 60_000 }).toMatchObject({ heardBy: 'b' })
@@ -359,7 +375,8 @@ describe.concurrent('a call that takes long', () => {
 
   it('leaves a silent replica long before the attempt times out', async ({ expect }) => {
     const alive = await serve(heardBy('b'))
-    const client = connect([await hangingPort(), alive.port], { attemptTimeoutMs: 600_000 })
+    const limits = { attemptTimeoutMs: 600_000, longPollMs: 0 }
+    const client = connect([await hangingPort(), alive.port], limits)
     expect(await client.call('Say', {}, within(60_000))).toMatchObject({ heardBy: 'b' })
   })
 
@@ -403,7 +420,8 @@ describe.concurrent('a call that takes long', () => {
 
   it('says why one replica failed rather than that another one hangs', async ({ expect }) => {
     const { random, nextCall } = endingAfter(6)
-    const client = connect([closedPort, await hangingPort()], { random, attemptTimeoutMs: 50 })
+    const limits = { attemptTimeoutMs: 50, longPollMs: 0 }
+    const client = connect([closedPort, await hangingPort()], { random, ...limits })
     const call = client.call('Say', {}, nextCall())
     await expect(call).rejects.toThrow(/ECONNREFUSED/)
   })
