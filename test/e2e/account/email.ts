@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { createBuyerClient } from '../../../buyer/api.ts'
 import { password } from '../../../demo/people.ts'
+import { seldom, until } from '../../../platform/until.ts'
 import type { ApiRequest } from '../../../roles/api/http-client.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { command } from '../commands.ts'
@@ -30,9 +31,10 @@ export function emailRules(cluster: () => TestCluster): void {
   }
   const once = (status: number) => report().buyers.map((_, index) => [status, index > 0])
 
-  /** Mails go out in order, so all earlier ones are there once a later one is. */
+  /** The first words of their subjects, once no mail is due any more. */
   async function mailsTo(address: string): Promise<string[]> {
-    await giveAddress(cluster(), await newBuyer(report()))
+    const due = async () => JSON.parse((await command(cluster(), 'mail', 'due', '--json')).stdout)
+    await until(async () => (await due()).count === 0, 'no mail is due', seldom)
     const mails = (await readOutbox(cluster())).filter(({ to }) => to === address)
     return mails.map(({ subject }) => subject.replace(/ .*/, ''))
   }
