@@ -10,6 +10,7 @@ import { silent } from '../../../platform/testing/log.ts'
 import { until } from '../../../platform/until.ts'
 import type { TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { send } from '../../rest/http.ts'
+import { command } from '../commands.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
 import { ask, codeOf, putUp } from './asking.ts'
 
@@ -121,10 +122,11 @@ export function moderationRules(cluster: () => TestCluster): void {
     expect(await codeOf(seller.createItem(lamp))).toBe('ACCOUNT_RESTRICTED')
     await seller.setShipping({ zones: [{ countries: ['US'], first: usd(500), further: usd(0) }] })
     expect((await putUp(earlier)).hidden).toBeUndefined()
-    const { id } = await seller.me()
+    const { id, username } = await seller.me()
     for (const decision of ['suspend', 'reinstate']) await setStanding('SELLER', id, decision)
     expect((await seller.me()).standing?.state).toBe('unapproved')
-    await setStanding('SELLER', id, 'approve')
+    // This also tells the products group, which the office may have told of the suspension.
+    expect((await command(cluster(), 'accounts', 'approve', 'seller', username)).status).toBe(0)
     expect((await putUp(seller)).hidden).toBeUndefined()
   })
 
