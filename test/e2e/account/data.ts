@@ -40,7 +40,7 @@ const ofSeller = {
   pickupPlace: '3 Gooseberry Snicket',
 } as const
 
-const waiting = { timeout: 60_000, interval: 250 }
+const waiting = { interval: 250 }
 
 export function dataRules(cluster: () => TestCluster): void {
   const report = () => cluster().report

@@ -176,8 +176,9 @@ it('a mail outlasts the mail server and its sender, and keeps its Message-ID [Z2
   await mailbox.close()
   await buyer.askForPasswordReset({ usernameOrEmail: ada })
   const headers = { Authorization: `Bearer ${reasonsKeyOf(cluster.directory.secret())}` }
+  // On a slow machine, a server is now and then not ready.
   const read = async (path: string) =>
-    (await axios.get(`${cluster.report.buyers[0]}${path}`, { headers })).data
+    (await axios.get(`${cluster.report.buyers[0]}${path}`, { headers, validateStatus: null })).data
   await until(async () => 'mail' in (await read('/readyz')).checks, 'it shows', seldom)
   expect((await read('/readyz')).checks.mail.detail).toMatch(/mail server fails.*ECONNREFUSED/)
   expect(await read('/metrics')).toMatch(/^agora_mail_server_failing\S* 1$/m)

@@ -1,8 +1,8 @@
 /** Reports, hiding items, and suspending and deleting accounts, through the office. */
 import { expect, it, onTestFinished } from 'vitest'
 import { password } from '../../../demo/people.ts'
-import { createOfficeClient } from '../../../office/api/client.ts'
 import { eventually, seldom, until } from '../../../platform/until.ts'
+import { send } from '../../rest/http.ts'
 import { newShop } from '../checkout/shopping.ts'
 import { kill, startAgain } from '../outages.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
@@ -111,23 +111,24 @@ export function outageRules(market: () => OfficeMarket): void {
     const [shop, buyer] = [await newShop(market()), await newBuyer(report)]
     const account = { role: 'seller', id: (await shop.client.me()).id } as const
     const dying = await serveAnother()
-    const once = createOfficeClient({ servers: [dying.url], token: first.token, attemptsMax: 1 })
     // Without a buyer server, nobody sends the mail.
     kill(market(), 'products-0', 'buyer-0')
     await shop.client.setEmail({ email: `${shop.name}@example.com`, password })
     const [problem, found, overview, detail, due] = await Promise.all([
-      once.suspendAccount(account, { reason }).catch((error) => error),
+      // The office's client would not wait long enough for this answer on a slow machine.
+      send({
+        method: 'POST',
+        url: `${dying.url}/v1/accounts/seller/${account.id}/suspend`,
+        headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${first.token}` },
+        body: JSON.stringify({ reason }),
+      }),
       first.find(shop.name),
       first.overview(),
       first.getAccount(account),
       first.listDueMails(),
     ])
-    once.close()
     await dying.close(0)
-    expect(problem).toMatchObject({
-      status: 503,
-      detail: expect.stringMatching(/still be on sale/),
-    })
+    expect(problem).toMatchObject({ status: 503, text: expect.stringMatching(/still be on sale/) })
     expect(found).toMatchObject({ accounts: [account], missing: [expect.stringMatching(/^Items/)] })
     expect([overview.missing.length, detail.missing.length, due.missing.length]).toEqual([2, 2, 1])
     const confirmation = { kind: 'confirm', account: { username: shop.name }, isStuck: false }
