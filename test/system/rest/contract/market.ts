@@ -12,6 +12,8 @@ import {
   password,
 } from '../../../rest/caller.ts'
 import { readContract } from '../../../rest/contract.ts'
+import { send } from '../../../rest/http.ts'
+import { until } from '../../../../platform/until.ts'
 import type { LinkKind } from '../../../../common/office/mail.ts'
 import { linkToken } from '../../../../roles/server/accounts/link-tokens.ts'
 import type { Role } from '../../../../roles/server/sessions.ts'
@@ -44,6 +46,11 @@ export async function openMarket(cluster: TestCluster) {
   const [sellerServer = '', buyerServer = ''] = [sellers[0], buyers[0]]
   const seller = createCaller(sellers, await readContract(sellerServer))
   const buyer = createCaller(buyers, await readContract(buyerServer))
+  // A server that has never read the settings cannot list the categories during an outage.
+  for (const server of [...sellers, ...buyers]) {
+    const categories = () => send({ url: `${server}/v1/categories`, method: 'GET' })
+    await until(async () => (await categories()).status === 200, 'it knows them', { pollMs: 500 })
+  }
   const accounts = { seller: await newSession(seller), buyer: await newSession(buyer) }
   const logIn = async (call: Caller, { username }: { readonly username: string }) =>
     (await call('logIn', { body: { username, password } })).body.token as string
