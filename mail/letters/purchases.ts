@@ -2,7 +2,7 @@
 import { assert } from '../../common/assert.ts'
 import { groupBy } from '../../common/group-by.ts'
 import { pickupCode } from '../../common/orders/orders.ts'
-import { senderOf, sumOfPostage } from '../../common/orders/shipping.ts'
+import { sumOfPostage } from '../../common/orders/shipping.ts'
 import type { Purchase__Output } from '../../db-customers/api.ts'
 import { moneyOf } from '../../roles/server/wire.ts'
 import {
@@ -53,14 +53,17 @@ export async function purchaseMail(occasion: Occasion): Promise<Content> {
   }
 }
 
-/** One for each seller. */
+/** One for each of our sellers, and for each partner: a line does not name the partner's seller. */
 function parcelsOf(purchase: Purchase__Output, occasion: Occasion): Promise<Block[]> {
-  const bySender = groupBy(purchase.lines, ({ sellerId, soldBy }) => senderOf(sellerId, soldBy))
-  const blocks = [...bySender].map(async ([sender, lines]): Promise<Block> => {
+  const bySeller = groupBy(purchase.lines, ({ sellerId, soldBy }) => soldBy || String(sellerId))
+  const blocks = [...bySeller].map(async ([seller, lines]): Promise<Block> => {
     const name = await occasion.sellerName(lines[0], occasion.deadline)
-    const amount = sumOfPostage(purchase.postage.filter((one) => one.sender === sender))
+    const paid = purchase.postage.filter(({ sender }) => sender.split('/')[0] === seller)
     const rows = lines.map((line) => pricedRow(line, occasion))
-    const postage = postageRows({ ...moneyOf(purchase.total), amount }, occasion)
+    const postage = postageRows(
+      { ...moneyOf(purchase.total), amount: sumOfPostage(paid) },
+      occasion,
+    )
     return { kind: 'rows', title: `Sold by ${isolated(name)}`, rows: [...rows, ...postage] }
   })
   return Promise.all(blocks)

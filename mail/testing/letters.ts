@@ -1,5 +1,6 @@
 /** Writes mails about one made-up purchase, whose parts a test can change. */
 import { AppError } from '../../common/errors.ts'
+import { HOUSE_SELLER } from '../../common/ids.ts'
 import type { Order__Output } from '../../db-products/api.ts'
 import type { Sources } from '../letters/content.ts'
 import { writeLetter } from '../letters/write.ts'
@@ -18,14 +19,15 @@ export type Scene = {
 
 function sourcesOf({ itemNames = ['Desk Lamp', 'Linen Shade'], name, ...scene }: Scene): Sources {
   const { soldBy = '', pickup = null } = scene.order ?? {}
+  const sellerId = soldBy ? HOUSE_SELLER : 7
   const lines = itemNames.map((itemName, place) => ({
-    ...{ itemId: `4-${place}`, name: itemName, sku: '', sellerId: 7, soldBy, price: usd(4_490) },
+    ...{ itemId: `4-${place}`, name: itemName, sku: '', sellerId, soldBy, price: usd(4_490) },
     ...{ quantity: 2, shipped: 0, cancelled: 0, returned: 0, refunded: 0 },
   }))
   const one = [{ itemId: '4-0', quantity: 1 }]
   const parcel = { carrier: name ?? 'USPS', trackingNumber: '9400 1000 0000 0034 0434', atMs: 0 }
   const order: Order__Output = {
-    ...{ id: 12, sellerId: 7, soldBy, purchaseId: 'p1', state: 'open', lines, postage: usd(500) },
+    ...{ id: 12, sellerId, soldBy, purchaseId: 'p1', state: 'open', lines, postage: usd(500) },
     ...{ addressId: 'a', pickup, parts: [], cancellation: null, placedAtMs: 0 },
     ...{ isPostageRefunded: false, isRestored: false, isUntracked: false },
     shipments: [{ ...parcel, lines: one, storeId: 0, storeName: '' }],

@@ -8,10 +8,13 @@ import type { ItemBody } from '../../../roles/api/bodies.ts'
 import type { OrderBody } from '../../../roles/api/orders.ts'
 import type { SellerClient } from '../../../seller/api.ts'
 import { command } from '../commands.ts'
+import { waitInOutbox } from '../mail/mailbox.ts'
+import { confirm } from '../mail/people.ts'
 import { buyCart, newBuyer, newSeller, uniqueName } from '../people.ts'
 import type { Three } from './three.ts'
 
 const address = { name: '山田 花子', line1: '7 Hidden Lane', city: 'Boulder', country: 'US' }
+const email = 'hanako@buyers.example'
 const { amount: price } = lamp.price
 
 export function orderTests(three: () => Three): void {
@@ -37,15 +40,18 @@ export function orderTests(three: () => Three): void {
   const sendHome = (buyer: BuyerClient) =>
     eventually(async () => expect((await buyer.setDelivery({ address })).problems).toEqual([]))
 
+  const inOutbox = (to: string, subject: string) => waitInOutbox(three().sud, to, subject)
+
   const latestOf = async (person: SellerClient | BuyerClient): Promise<OrderBody> =>
     (await person.listOrders()).items[0] as OrderBody
   const shows = (person: SellerClient | BuyerClient, wanted: object) =>
     eventually(async () => expect(await latestOf(person)).toMatchObject(wanted))
 
   describe.concurrent('sud buys from nord', () => {
-    it('a cart shows the postage of each seller of a partner, and never pays more [U13]', async () => {
+    it('a cart shows the postage of each seller of a partner, and never pays more [U13, Z1]', async () => {
       const [one, other] = await Promise.all([offer(500), offer(900)])
       const buyer = await buyerWith(one.copy, other.copy)
+      await confirm(buyer, email, inOutbox)
       const shown = {
         sellers: [
           { soldBy: 'nord', itemIds: [one.copy.id], postage: usd(700) },
@@ -68,6 +74,9 @@ export function orderTests(three: () => Three): void {
       })
       expect((await buyCart(buyer)).total).toEqual(usd(6 * price + 1_801))
       await shows(other.seller, { postage: usd(1_100), boughtAt: 'sud' })
+      expect((await inOutbox(email, 'Your purchase')).text).toMatch(
+        /Sold by nord\n(- 3 × .*: 134.70 USD\n){2}- Postage: 18.01 USD\n\nTotal: 287.41 USD/,
+      )
     })
 
     it('the seller gets the address, and the buyer follows the order to its return [U14, U15]', async () => {
