@@ -80,8 +80,7 @@ export async function shipmentMail(occasion: Occasion): Promise<Content | undefi
     ...(carrier ? [{ label: 'Carrier', value: isolated(carrier) }] : []),
     ...(trackingNumber ? [{ label: 'Number', value: isolated(trackingNumber) }] : []),
   ]
-  const isPart = order.lines.some((line) => quantityIn(lines, line.itemId) < line.quantity)
-  const what = isPart ? 'Part of your order' : 'Your order'
+  const what = shareOf(order, lines, occasion.mail.number)
   const blocks: Block[] = [
     says(`${what} ${order.id} from ${seller} was ${how}.`),
     { kind: 'rows', rows: lines.map(unitsRow) },
@@ -94,6 +93,16 @@ export async function shipmentMail(occasion: Occasion): Promise<Content | undefi
     link: inShop(order),
   }
 }
+
+/** What the shipment with this number and these lines is of its order. */
+function shareOf(order: OrderBody, lines: OrderBody['lines'], number: number): string {
+  if (!isPartOf(order, lines)) return 'Your order'
+  const isLast = number === order.shipments.length && order.lines.every(({ open }) => open === 0)
+  return isLast && number > 1 ? 'The rest of your order' : 'Part of your order'
+}
+
+const isPartOf = (order: OrderBody, lines: OrderBody['lines']): boolean =>
+  order.lines.some((line) => quantityIn(lines, line.itemId) < line.quantity)
 
 const quantityIn = (lines: OrderBody['lines'], wanted: string): number =>
   lines.find(({ itemId }) => itemId === wanted)?.quantity ?? 0
@@ -108,7 +117,7 @@ export async function cancellationMail(occasion: Occasion): Promise<Content> {
   const { role, by, text, lines: units } = occasion.mail
   const order = await orderOf(occasion)
   const lines = linesFor(units, order.lines)
-  const isPart = order.lines.some((line) => quantityIn(lines, line.itemId) < line.quantity)
+  const isPart = isPartOf(order, lines)
   const what = `${isPart ? 'part of ' : ''}order ${order.id}`
   const canceller = cancellerOf(by, order)
   const isSeller = role === 'seller'
@@ -125,7 +134,7 @@ export async function cancellationMail(occasion: Occasion): Promise<Content> {
       says(
         isSeller
           ? 'Do not send these units. The buyer gets a refund for them.'
-          : 'You get your money back. Another mail tells you when it is refunded.',
+          : 'You get your money back. The refund has a mail of its own.',
       ),
     ],
     link: isSeller ? atDesk(order) : inShop(order),

@@ -47,6 +47,22 @@ it.each([
   expect(text).toContain(expected)
 })
 
+it('only the last of several shipments is the rest of its order', async () => {
+  const price = { amount: 100, currency: 'USD' }
+  const counts = { quantity: 6, cancelled: 0, returned: 0, refunded: 0 }
+  const line = { itemId: '4-0', name: 'Lamp', sku: '', price, ...counts }
+  const subjectOf = async (number: number, parcels: number) => {
+    const order = {
+      lines: [{ ...line, shipped: 2 * parcels }],
+      shipments: Array.from({ length: parcels }, () => shipments).flat(),
+    }
+    return (await letterOf({ ...samples.shipment, number }, { order })).subject
+  }
+  expect(await subjectOf(2, 2)).toMatch(/^Part of your order/)
+  expect(await subjectOf(2, 3)).toMatch(/^Part of your order/)
+  expect(await subjectOf(3, 3)).toMatch(/^The rest of your order/)
+})
+
 it("a seller's mails have no words of the buyer", async () => {
   for (const sample of [samples.return, samples.cancelledByBuyer]) {
     const letter = await letterOf(sample)
