@@ -64,11 +64,10 @@ it('members die, return and lose their disks, and no call fails', async () => {
 
   await succeeds('kill', 'customers-2')
   await until(() => areTheView([0, 1]), 'the others go on without it', seldom)
-  const gone = await member(2)
-  expect(gone).toMatchObject({ problem: expect.stringContaining('ECONNREFUSED') })
+  // A look waits only a moment for each member.
+  await eventually(async () => expect((await member(2)).problem).toContain('ECONNREFUSED'))
   const missing = async () => (await member(2)).notHeardBy.map(({ id }) => id)
   await until(async () => String(await missing()) === '0,1', 'neither of them hears it', seldom)
-  // The command waits only a moment for each member.
   await eventually(async () => {
     const shown = JSON.parse((await succeeds('members', 'customers', '--json')).stdout)
     const views = [{ entered: [0, 1] }]
@@ -81,9 +80,11 @@ it('members die, return and lose their disks, and no call fails', async () => {
   await moreWork(workload)
   await succeeds('restart', 'customers-2')
   await until(() => areTheView([0, 1, 2]), 'it is in the view again', seldom)
-  const reasons = (await member(2)).transitions.map(({ to, reason }) => `${to}: ${reason}`)
-  expect(reasons).toContain('rebuild: the group exists, and this disk is empty')
-  expect(reasons).toContainEqual(expect.stringMatching(/^gather: the disk is restored, as of/))
+  await eventually(async () => {
+    const reasons = (await member(2)).transitions.map(({ to, reason }) => `${to}: ${reason}`)
+    expect(reasons).toContain('rebuild: the group exists, and this disk is empty')
+    expect(reasons).toContainEqual(expect.stringMatching(/^gather: the disk is restored, as of/))
+  })
   await moreWork(workload)
 
   // Now a running member, which has formed the present view.
@@ -147,9 +148,11 @@ it('a new group that is not complete says so everywhere, and forms once it is co
     /This is a new group. It starts once all members are running: nothing was heard from member 2\./
   const waits = async () => reason.test(await view().then((seen) => seen.reason, String))
   await until(waits, 'two members wait for the third', seldom)
-  const shown = await cluster.agoraMeanwhile(['members', 'customers'])
-  expect(shown.status).toBe(1)
-  expect(shown.stdout).toContain('the group is new and forms once all 3 members run')
+  await eventually(async () => {
+    const shown = await cluster.agoraMeanwhile(['members', 'customers'])
+    expect(shown.status).toBe(1)
+    expect(shown.stdout).toContain('the group is new and forms once all 3 members run')
+  })
   await eventually(async () => {
     const { stdout } = await cluster.agoraMeanwhile(['status'])
     expect(stdout).toMatch(new RegExp(`customers-0 .* NOT READY .*${reason.source}`))
@@ -160,5 +163,5 @@ it('a new group that is not complete says so everywhere, and forms once it is co
   await until(saidByUp, './agora up says so')
   await succeeds('restart', 'customers-2')
   await started
-  expect(await areTheView([0, 1, 2])).toBe(true)
+  await until(() => areTheView([0, 1, 2]), 'all are in one view', seldom)
 })

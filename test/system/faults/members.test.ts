@@ -9,7 +9,7 @@ import type {
   RaftMemberStatus,
 } from '../../../replication/operator/raft-status.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { startWorkload, type Workload, moreWork } from '../../e2e/workload.ts'
@@ -28,24 +28,32 @@ afterAll(async () => {
   await cluster?.remove()
 })
 
-/** The same that `./agora members products` shows, without starting a process. */
+/**
+ * The same that `./agora members products` shows, without starting a process. A look waits only a
+ * moment for each member, so it is repeated until the leader has answered.
+ */
 async function view(): Promise<RaftGroupStatus> {
   const connection = connectToProducts(existingCluster(cluster.directory.path))
-  return await withConnection(connection, ({ look }) => look())
+  return await withConnection(connection, async ({ look }) => {
+    let seen!: RaftGroupStatus
+    const hasLeader = async () => {
+      seen = await look()
+      return seen.leader !== undefined
+    }
+    await until(hasLeader, 'a member leads', seldom)
+    return seen
+  })
 }
 
 const idsIn = ({ members }: RaftGroupStatus): number[] => members.map(({ id }) => id).sort()
 
-async function shownIds(): Promise<number[]> {
-  const { stdout } = await cluster.agoraMeanwhile(['members', 'products', '-o', 'json'])
-  return idsIn(JSON.parse(stdout))
-}
+const expectShown = (ids: readonly number[]): Promise<void> =>
+  eventually(async () => {
+    const { stdout } = await cluster.agoraMeanwhile(['members', 'products', '-o', 'json'])
+    expect(idsIn(JSON.parse(stdout))).toEqual(ids)
+  })
 
-async function leader(): Promise<number> {
-  const found = (await view()).leader
-  if (found === undefined) throw new Error('nobody leads')
-  return found
-}
+const leader = async (): Promise<number> => (await view()).leader as number
 
 /** Changes the group. Returns what the command printed for people. */
 async function change(...words: string[]): Promise<string> {
@@ -65,7 +73,7 @@ it('members are added, removed and replaced, and leadership moves; no call fails
 
   expect(await change('add', `3-${addedAddress}`)).toContain('member 3 is a voter')
   expect(cluster.process('products-3').state).toBe('running')
-  expect(await shownIds()).toEqual([0, 1, 2, 3])
+  await expectShown([0, 1, 2, 3])
   await moreWork(workload)
 
   const led = await leader()
@@ -112,7 +120,7 @@ it('a restart of the cluster keeps the changed members', async () => {
   expect(before).toContain(3)
   await cluster.stop()
   await cluster.start()
-  expect(await shownIds()).toEqual(before)
+  await expectShown(before)
   expect(await differences(cluster, 'products')).toEqual([])
 })
 
