@@ -21,7 +21,13 @@ const agent = new Agent({ keepAlive: true, maxSockets: 512 })
 const hungAfterMs = 60_000
 
 /** Rejects when there is no complete response in time. */
-export function send({ url, method, headers, body, from }: RawRequest): Promise<RawAnswer> {
+export async function send(request: RawRequest): Promise<RawAnswer> {
+  const answer = await sendOnce(request)
+  // A crowded machine has held the request back for too long. The server has done nothing with it.
+  return answer.status === 408 ? await sendOnce(request) : answer
+}
+
+function sendOnce({ url, method, headers, body, from }: RawRequest): Promise<RawAnswer> {
   return new Promise((resolve, reject) => {
     const options = { method, agent, headers: { ...headers }, ...(from && { localAddress: from }) }
     const outgoing = httpRequest(url, options, (response) => {
