@@ -17,6 +17,7 @@ import { type OpenStore, openStore } from './restored-store.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { differences } from '../../../torture/cluster/databases.ts'
 import { goodCard, lamp, password, usd } from '../../../demo/people.ts'
+import { startAgain } from '../../e2e/outages.ts'
 import { png, newBuyer, newSeller, uniqueName } from '../../e2e/people.ts'
 import { startWorkload } from '../../e2e/workload.ts'
 
@@ -220,7 +221,7 @@ describe('a backup of a busy marketplace', () => {
       ])
 
       await cancelRestoredOrder(cluster, sellersToken)
-      expect(cluster.agora(['restart', 'buyer-0']).status).toBe(0)
+      await startAgain(cluster, 'buyer-0')
       const buyer = createBuyerClient({ servers: cluster.report.buyers, giveUpAfterMs: 60_000 })
       await buyer.login({ username, password })
       const stateOf = async () => (await buyer.listPurchases()).items[0]?.state

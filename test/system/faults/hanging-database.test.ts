@@ -6,7 +6,7 @@ import { productsDefinition } from '../../../db-products/api.ts'
 import { createClient } from '../../../platform/rpc/channel.ts'
 import { callUnary, isServing } from '../../../platform/rpc/client.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { secret, soon } from '../../integration/replicas/replica-fixture.ts'
 import {
   type GroupName,
@@ -83,7 +83,8 @@ it.each<GroupName>(['customers', 'products'])(
     })
     signalAll('SIGCONT')
     await until(serves, 'it serves again')
-    expect(await three.status(id)).toMatchObject({ writable: true })
+    // A database that is slow for a second counts as hanging again.
+    await eventually(async () => expect(await three.status(id)).toMatchObject({ writable: true }))
     expect([...three.fatal]).toEqual([])
   },
 )

@@ -5,7 +5,7 @@ import { groupOfItem } from '../../../common/product-groups.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp } from '../../../demo/people.ts'
 import { newBuyer, newSeller } from '../../e2e/people.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 
 const environment = { ARGON2_MEMORY_KIB: '1024' }
 let cluster: TestCluster
@@ -48,10 +48,12 @@ it('a backup has all groups, and no start may leave one out [H1]', async () => {
   try {
     expect(await restored.agoraMeanwhile(['restore', file])).toMatchObject({ status: 0 })
     const buyer = await newBuyer(restored.report)
-    await until(async () => !(await buyer.search()).incomplete, 'all groups have built their index')
-    expect((await buyer.search({ limit: 100 })).items.map(({ id }) => id)).toEqual(
-      expect.arrayContaining(ids),
-    )
+    // A search leaves out a group that is slow, or has not built its index yet.
+    await eventually(async () => {
+      const { items, incomplete } = await buyer.search({ limit: 100 })
+      expect(incomplete).toBeUndefined()
+      expect(items.map(({ id }) => id)).toEqual(expect.arrayContaining(ids))
+    })
     for (const id of ids) await buyer.addToCart(id, 2)
     await buyer.buy(await buyer.cart(), goodCard)
     for (const id of ids) expect((await buyer.getItem(id)).quantity).toBe(5)

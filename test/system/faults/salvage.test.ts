@@ -90,7 +90,13 @@ it('the survivors of three lost disks in each group can be salvaged', async () =
   // Otherwise the latest purchases would be in its log only.
   const positions = async () =>
     (await readStatus(whole, 'customers')).map((one) => one.replication?.appliedIndex ?? 0)
-  const reached = Math.max(...(await positions()))
+  let reached = 0
+  await eventually(async () => {
+    // A member that does not answer in time has no position.
+    const told = (await positions()).filter((position) => position > 0)
+    expect(told).toHaveLength(4)
+    reached = Math.max(...told)
+  })
   await until(async () => ((await positions())[4] ?? 0) >= reached, 'it has applied them', seldom)
   kill(cluster, 'customers-4')
   await trade.more()

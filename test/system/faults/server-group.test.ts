@@ -6,7 +6,7 @@ import { ClusterDirectory } from '../../../cluster/directory.ts'
 import { packageRoot } from '../../../platform/assets.ts'
 import { isAlive } from '../../../platform/postgres/processes.ts'
 import { firstPort, freePort } from '../../../platform/testing/ports.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { scratchPostgres, urlOf } from '../../integration/postgres/postgres-fixture.ts'
 import { temporaryFolder } from '../../../platform/testing/temporary-folder.ts'
 
@@ -48,7 +48,7 @@ it('restart, kill and down find the processes of a group', async () => {
   const second = pidOf('payment', 'payment')
   expect([first, second].map(isAlive)).toEqual([false, true])
   // All but the payment service are missing: 1 + 2 + 4, and 16 because they do not come.
-  expect((await agora('status', '--wait', '1')).code).toBe(23)
+  await eventually(async () => expect((await agora('status', '--wait', '1')).code).toBe(23))
 
   await agora('kill', 'payment')
   await until(() => !isAlive(second))

@@ -12,7 +12,7 @@ import { assetPath } from '../../../platform/assets.ts'
 import { needs, program } from '../../../platform/testing/needs.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
 import { folderForAll } from '../../../platform/testing/temporary-folder.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { createSellerClient, type SellerClient } from '../../../seller/api.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { makeCertificates } from '../../certificates.ts'
@@ -97,8 +97,11 @@ describe('behind nginx', needs(program(nginx), program('openssl')), () => {
 
   it('pages have the public address, whatever a client claims, and metrics are hidden', async () => {
     const headers = { 'X-Forwarded-Host': 'evil.example', Accept: 'text/html' }
-    const { data } = await plain.get(`/items/${itemId}`, { headers })
-    expect(data).toContain('content="https://127.0.0.1/pictures/')
+    // A page waits only a second for its item, and then comes without the picture.
+    await eventually(async () => {
+      const { data } = await plain.get(`/items/${itemId}`, { headers })
+      expect(data).toContain('content="https://127.0.0.1/pictures/')
+    })
     await expect(plain.get('/metrics')).rejects.toMatchObject({ status: 404 })
   })
 

@@ -17,7 +17,7 @@ import {
   oldPeople,
   oldSecret,
 } from '../../integration/upgrade/old-data.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, usd } from '../../../demo/people.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
@@ -197,7 +197,10 @@ describe.each(['data', 'backup'] as const)(`the %s of version ${version}`, (way)
       expect(stock?.shelves).toMatchObject([{ own: 2, online: 2, promised: 2, sold: 4 }])
     }
     expect(till('hand-over 1').status).toBe(0)
-    expect((await seller.listStoreOrders()).items).toMatchObject([{ state: 'delivered' }])
+    // The till waits only a moment for the answer to its report.
+    await eventually(async () => {
+      expect((await seller.listStoreOrders()).items).toMatchObject([{ state: 'delivered' }])
+    })
   })
 
   it('lets the seller edit an item of that time', async () => {

@@ -4,7 +4,7 @@ import type { BuyerClient } from '../../../../buyer/api.ts'
 import type { Overview } from '../../../../consortium/views.ts'
 import type { ItemEdit, ItemRequest, SellerClient } from '../../../../seller/api.ts'
 import type { ItemBody } from '../../../../roles/api/bodies.ts'
-import { until } from '../../../../platform/until.ts'
+import { eventually, until } from '../../../../platform/until.ts'
 import type { TestCluster } from '../../../../torture/cluster/temporary-cluster.ts'
 import { goodCard, lamp, usd } from '../../../../demo/people.ts'
 import { newBuyer, newSeller, png } from '../../../e2e/people.ts'
@@ -86,7 +86,9 @@ export function partnerTests(consortium: () => Consortium): void {
     expect((await buy(buyer, copy, 1)).state).toBe('completed')
     await until(async () => (await theirSeller.listSales()).items.length === 1, 'it has the sale')
     await until(() => cluster.agora(['consortium', 'statement', 'nord']).status === 0)
-    expect(release.agora(partner, ['partners', 'statement', 'sud']).stdout).toContain('agree')
+    await eventually(() => {
+      expect(release.agora(partner, ['partners', 'statement', 'sud']).stdout).toContain('agree')
+    })
   })
 
   it('pays no postage and gets no address, and repays what our seller cancels [U17]', async () => {
@@ -97,7 +99,11 @@ export function partnerTests(consortium: () => Consortium): void {
     await buyer.addToCart((await waitFor(buyer, lastPrice)).id, 1)
     const address = { name: 'Ada', line1: '12 Main Street', city: 'Boulder', country: 'US' }
     const cart = await buyer.setDelivery({ address })
-    expect(cart).toMatchObject({ sellers: [{ isUntracked: true }], postage: usd(0), problems: [] })
+    // A cart waits only a moment for the partner's postage.
+    await eventually(async () => {
+      const untracked = { sellers: [{ isUntracked: true }], postage: usd(0), problems: [] }
+      expect(await buyer.cart()).toMatchObject(untracked)
+    })
     await buyer.buy(cart, goodCard)
     expect((await buyer.listOrders()).items).toMatchObject([{ isUntracked: true, address: null }])
     await buyer.eraseAddress(cart.delivery?.addressId ?? '')
@@ -111,7 +117,9 @@ export function partnerTests(consortium: () => Consortium): void {
     await seller.cancelOrder((await orders())[0]?.id ?? 0)
     await until(async () => (await theirBuyer.getPurchase(id)).lines[0]?.refunded === 2)
     await until(() => cluster.agora(['consortium', 'statement', 'nord']).status === 0)
-    expect(release.agora(partner, ['partners', 'statement', 'sud']).stdout).toContain('agree')
+    await eventually(() => {
+      expect(release.agora(partner, ['partners', 'statement', 'sud']).stdout).toContain('agree')
+    })
   })
 
   it('makes no new copy for another description, keywords, category or pictures', async () => {
@@ -151,7 +159,9 @@ export function partnerTests(consortium: () => Consortium): void {
       await edit({ name: `Blue wool hat ${'x'.repeat(n)}`, keywords: [`k${n}`] })
     }
     expect((await offer({ name: 'Gloves' })).copy.name).toBe('Gloves')
-    const overview: Overview = JSON.parse(release.agora(partner, ['partners', '--json']).stdout)
-    expect(overview.partners).toMatchObject([{ name: 'sud', isFull: false }])
+    await eventually(() => {
+      const overview: Overview = JSON.parse(release.agora(partner, ['partners', '--json']).stdout)
+      expect(overview.partners).toMatchObject([{ name: 'sud', isFull: false }])
+    })
   })
 }
