@@ -41,11 +41,34 @@ export const outcomeOf = ({ status, body }: Answer): string =>
   typeof body?.code === 'string' ? `${status} ${body.code}` : String(status)
 export const newKey = (): string => randomUUID()
 
+/** These count towards the limits of an address on accounts, failed logins and mails. */
+const counted = [
+  'createAccount',
+  'logIn',
+  'changePassword',
+  'setEmail',
+  'removeEmail',
+  'deleteAccount',
+  'askForPasswordReset',
+]
+let addressesUsed = 0
+
+/** A caller has only 250 addresses. So by chance, one of them could reach such a limit. */
+function withUnusedAddresses(caller: Caller): Caller {
+  const call: Call = (id, options = {}) => {
+    if (!counted.includes(id)) return caller(id, options)
+    addressesUsed += 1
+    const from = `127.5.${Math.floor(addressesUsed / 250)}.${1 + (addressesUsed % 250)}`
+    return caller(id, { from, ...options })
+  }
+  return Object.assign(call, { contract: caller.contract, failures: caller.failures })
+}
+
 export async function openMarket(cluster: TestCluster) {
   const { sellers, buyers } = cluster.report
   const [sellerServer = '', buyerServer = ''] = [sellers[0], buyers[0]]
-  const seller = createCaller(sellers, await readContract(sellerServer))
-  const buyer = createCaller(buyers, await readContract(buyerServer))
+  const seller = withUnusedAddresses(createCaller(sellers, await readContract(sellerServer)))
+  const buyer = withUnusedAddresses(createCaller(buyers, await readContract(buyerServer)))
   // A server that has never read the settings cannot list the categories during an outage.
   for (const server of [...sellers, ...buyers]) {
     const categories = () => send({ url: `${server}/v1/categories`, method: 'GET' })
