@@ -8,17 +8,16 @@ import { createProductsFeed, follow } from '../../../db-products/api.ts'
 import { parseMember } from '../../../common/host-port.ts'
 import { silent } from '../../../platform/testing/log.ts'
 import type { SellerClient } from '../../../seller/api.ts'
-import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { eventually, until } from '../../../platform/until.ts'
 import { startCluster, type TestCluster } from '../../../torture/cluster/temporary-cluster.ts'
 import { memberWithRole, untilReady } from '../outages.ts'
 import { decliningCard, goodCard, lamp, usd } from '../../../demo/people.ts'
 import { withDatabase } from '../../../torture/cluster/databases.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
-import { allPages } from '../../../common/pages.ts'
 import { buyCart, newBuyer, newSeller, png, uniqueName } from '../people.ts'
 import { closePortals, keys, lines, partnerAt } from '../portals/portal.ts'
 import { send } from '../../rest/http.ts'
+import { searchAll } from './search.ts'
 
 const environment = {
   ARGON2_MEMORY_KIB: '1024',
@@ -78,12 +77,7 @@ it('a search has the items of all groups in one order, each once, on pages of an
   const strong = await offer({ name: `${word} zebra` })
   const buyer = await newBuyer(cluster.report)
   const found = async (limit: number) =>
-    (
-      await allPages<ItemBody>(
-        await buyer.search({ keywords: [word, 'zebra'], limit }),
-        buyer.nextPage,
-      )
-    ).map(({ id }) => id)
+    (await searchAll(buyer, { keywords: [word, 'zebra'], limit })).map(({ id }) => id)
   const all = await found(100)
   expect(all.slice(0, 2).sort()).toEqual(strong.sort())
   expect(all.slice(2).sort()).toEqual(weak.sort())
@@ -97,10 +91,7 @@ it('an order by price, and a listing shown once, hold across groups [H3, Q12, Q1
     await sellers[n % 2]?.createItem({ ...lamp, ...variant, price: usd(amount) })
   }
   const buyer = await newBuyer(cluster.report)
-  const found = async (query: SearchQuery) => {
-    const first = await buyer.search({ ...query, keywords: [name], limit: 1 })
-    return await allPages<ItemBody>(first, buyer.nextPage)
-  }
+  const found = (query: SearchQuery) => searchAll(buyer, { ...query, keywords: [name], limit: 1 })
   const prices = async (query: SearchQuery) => (await found(query)).map(({ price }) => price.amount)
   expect(await prices({ sort: 'priceAsc' })).toEqual([100, 200, 300, 400])
   // Each group has a time of its own. So the dates decide, not the order of these calls.
@@ -121,7 +112,7 @@ it('a word that only one group has is not taken for a slip by the other [H3]', a
   await sellers[1].createItem({ ...lamp, name: 'Knit Hat' })
   const buyer = await newBuyer(cluster.report)
   const names = async (word: string) =>
-    (await buyer.search({ keywords: [word] })).items.map(({ name }) => name)
+    (await searchAll(buyer, { keywords: [word] })).map(({ name }) => name)
   expect(await names('knife')).toEqual(['Knife'])
   expect(await names('knifr')).toContain('Knife')
 })
@@ -133,7 +124,10 @@ it('one purchase buys in two groups; sales, votes, ratings, pictures and refunds
   const { id, total } = await buyer.buy(await cartOf(buyer, ids), goodCard)
   expect(await unitsOf(buyer, ids)).toEqual([3, 3])
   expect(total.amount).toBe(4 * lamp.price.amount)
-  expect((await buyer.bestsellers()).map((item) => item.id).sort()).toEqual([...ids].sort())
+  // The list leaves out a group that is late.
+  await eventually(async () => {
+    expect((await buyer.bestsellers()).map((item) => item.id).sort()).toEqual([...ids].sort())
+  })
   const { sellerId } = await buyer.giveFeedback(far, 'up')
   expect(await buyer.sellerRating(sellerId)).toMatchObject({ up: 1, itemsSold: 2 })
   const { picture } = (await sellers[1].setPicture(far, png('far'))).item

@@ -15,7 +15,7 @@ import {
   signAnswer,
   signRequest,
 } from '../../../consortium/signatures.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, until } from '../../../platform/until.ts'
 import { lamp } from '../../../demo/people.ts'
 import { existingCluster } from '../../../cluster/cluster.ts'
 import { audit } from '../../../operator/audit/audit.ts'
@@ -102,9 +102,14 @@ export function honestyTests(three: () => Three): void {
     expect((await sud.statement('nord')).differences).toMatchObject([
       { purchaseId: 'twice', side: 'selling', theirs: 'nothing' },
     ])
-    expect((await sud.partners('statement', 'nord')).status).toBe(5)
-    const audited = await audit(existingCluster(sud.directory.path), { patienceMs: 0 })
-    expect(audited.differences).toMatchObject([{ kind: 'partner-statement', part: 'nord' }])
+    await eventually(async () => {
+      expect((await sud.partners('statement', 'nord')).status).toBe(5)
+    })
+    // The audit skips a list that comes late.
+    await eventually(async () => {
+      const audited = await audit(existingCluster(sud.directory.path), { patienceMs: 0 })
+      expect(audited.differences).toMatchObject([{ kind: 'partner-statement', part: 'nord' }])
+    })
     const evidence = await sud.json('evidence', 'nord', 'twice')
     expect(evidence).toMatchObject({
       states: ['sold'],

@@ -1,6 +1,6 @@
 /** Partners are removed, added and changed while the marketplaces run. */
 import { expect, it } from 'vitest'
-import { seldom, until } from '../../../platform/until.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
 import { buyCart, newBuyer } from '../people.ts'
 import { type Three, whileDown } from './three.ts'
 
@@ -14,7 +14,9 @@ export function joiningTests(three: () => Three): void {
     const found = async () => (await sud.visitor.search({ keywords: [theirs.name] })).items
     expect(await found()).toEqual([])
     await until(async () => (await est.partner('sud'))?.isReachable === false, 'refused', seldom)
-    expect((await sud.partners()).stdout).toContain('for est in CONSORTIUM does not count')
+    await eventually(async () => {
+      expect((await sud.partners()).stdout).toContain('for est in CONSORTIUM does not count')
+    })
 
     const line = (await est.partners('key')).stdout.trim().split(' ')
     // A server that is down learns of it when it starts.

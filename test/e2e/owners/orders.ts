@@ -100,12 +100,12 @@ export function orderTests(three: () => Three): void {
       expect(await nord.unitsOf(item)).toBe(3)
       expect(await seller.rating()).toMatchObject({ itemsSold: 1 })
       const kept = [
-        await sud.partners('evidence', 'nord', purchaseId, '--json'),
-        await nord.partners('evidence', 'sud', purchaseId, '--json'),
+        await sud.json('evidence', 'nord', purchaseId),
+        await nord.json('evidence', 'sud', purchaseId),
       ]
-      for (const { stdout } of kept) {
-        expect(stdout).toContain('postage')
-        expect(stdout).not.toContain(address.line1)
+      for (const evidence of kept.map((one) => JSON.stringify(one))) {
+        expect(evidence).toContain('postage')
+        expect(evidence).not.toContain(address.line1)
       }
     })
 
@@ -150,7 +150,9 @@ export function orderTests(three: () => Three): void {
       expect([theirs, differences]).toEqual([ours, []])
       expect(ours.buying.postage).toBe(1_801 + 700)
     })
-    const { stdout } = await three().nord.partners('statement', 'sud')
-    expect(stdout).toContain('Our list includes postage')
+    await eventually(async () => {
+      const { stdout } = await three().nord.partners('statement', 'sud')
+      expect(stdout).toContain('Our list includes postage')
+    })
   })
 }

@@ -14,7 +14,7 @@ import { assetPath } from '../../../platform/assets.ts'
 import type { ItemRequest } from '../../../seller/api.ts'
 import type { ItemBody } from '../../../roles/api/bodies.ts'
 import { firstPort } from '../../../platform/testing/ports.ts'
-import { until } from '../../../platform/until.ts'
+import { eventually, seldom, until } from '../../../platform/until.ts'
 import type { AgoraRun } from '../../../torture/cluster/temporary-cluster.ts'
 import { command } from '../commands.ts'
 import { kill, startAgain } from '../outages.ts'
@@ -44,8 +44,16 @@ async function marketplaceOf(name: string, report: ReadyReport) {
   const directory = new ClusterDirectory(report.dataDir)
   /** `./agora consortium …` */
   const partners = (...words: string[]) => command({ directory }, 'consortium', ...words)
-  const json = async <Result>(...words: string[]): Promise<Result> =>
-    JSON.parse((await partners(...words, '--json')).stdout)
+  /** Only for commands that read. They print nothing if a group is late, and are then repeated. */
+  const json = async <Result>(...words: string[]): Promise<Result> => {
+    let printed = ''
+    await eventually(async () => {
+      const { stdout, stderr } = await partners(...words, '--json')
+      if (stdout === '') throw new Error(`${words.join(' ')} has printed nothing: ${stderr}`)
+      printed = stdout
+    })
+    return JSON.parse(printed)
+  }
   // With two groups, these two are in different ones.
   const sellers = [await newSeller(report), await newSeller(report)] as const
   const visitor = await newBuyer(report)
@@ -78,7 +86,16 @@ async function marketplaceOf(name: string, report: ReadyReport) {
     unitsOf: async ({ id }: ItemBody) => (await visitor.getItem(id)).quantity,
     partner: async (wanted: string) =>
       (await json<Overview>()).partners.find((one) => one.name === wanted),
-    statement: (partner: string) => json<Statement>('statement', partner),
+    /** With both lists. The command waits only a few seconds for that of the partner. */
+    async statement(partner: string): Promise<Statement> {
+      let found: Statement | undefined
+      const hasBoth = async (): Promise<boolean> => {
+        found = await json<Statement>('statement', partner)
+        return found.theirs !== null
+      }
+      await until(hasBoth, `${partner} sends its list`, seldom)
+      return found as Statement
+    },
   }
 }
 

@@ -10,6 +10,7 @@ import { decliningCard, lamp, usd } from '../../../demo/people.ts'
 import { readLedger } from '../../../torture/checks/ledger.ts'
 import { allPages } from '../../../common/pages.ts'
 import { buyCart, newBuyer, png } from '../people.ts'
+import { searchAll } from './search.ts'
 import { heldPurchase, type Marketplace, type Three, whileDown } from './three.ts'
 
 export function tradeTests(three: () => Three): void {
@@ -39,10 +40,12 @@ export function tradeTests(three: () => Three): void {
     await until(async () => (await sud.visitor.getItem(copy.id)).picture !== undefined)
     const { picture, price } = await sud.visitor.getItem(copy.id)
     expect(price).toEqual(usd(100))
-    const bytes = await (await fetch(`${sud.report.buyers[0]}${picture}`)).arrayBuffer()
-    expect(Buffer.from(bytes).toString('base64')).toBe(png('far'))
-    const found = async (market: Marketplace) =>
-      (await market.visitor.search({ keywords: [item.name] })).items
+    // A server waits only a moment for the picture of a partner.
+    await eventually(async () => {
+      const bytes = await (await fetch(`${sud.report.buyers[0]}${picture}`)).arrayBuffer()
+      expect(Buffer.from(bytes).toString('base64')).toBe(png('far'))
+    })
+    const found = (market: Marketplace) => searchAll(market.visitor, { keywords: [item.name] })
     expect(await found(est)).toHaveLength(1)
     await until(async () => (await sud.partner('est'))?.isReachable === true)
     expect(await sud.partner('est')).toMatchObject({ items: 0 })
@@ -132,6 +135,8 @@ export function tradeTests(three: () => Three): void {
     const [freed, kept] = [await nord.offer(), await est.offer()]
     const buyer = await buyerWith(sud, [freed, kept])
     const { id, pay } = await heldPurchase(sud, buyer, () => buyCart(buyer))
+    // A partner that was late just now counts as unreachable, and would be revoked without --force.
+    await until(async () => (await nord.partner('sud'))?.isReachable === true)
     expect((await nord.partners('revoke', 'sud')).stderr).toContain('--force')
     const revoked = await nord.partners('revoke', 'sud', '--force')
     expect(revoked.stdout).toContain('1 unit is for sale again')
@@ -159,10 +164,14 @@ export function tradeTests(three: () => Three): void {
         await expect(buyer.addToCart(copy.id, 1)).rejects.toMatchObject({
           code: 'PARTNER_UNAVAILABLE',
         })
-        expect((await buyer.cart()).problems).toMatchObject([{ code: 'UNREACHABLE' }])
-        expect(await three().run('consortium')).toMatchObject({
-          status: 1,
-          stdout: expect.stringMatching(/nord +no /),
+        await eventually(async () => {
+          expect((await buyer.cart()).problems).toMatchObject([{ code: 'UNREACHABLE' }])
+        })
+        await eventually(async () => {
+          expect(await three().run('consortium')).toMatchObject({
+            status: 1,
+            stdout: expect.stringMatching(/nord +no /),
+          })
         })
         return await nord.offer()
       })
@@ -263,9 +272,11 @@ export function tradeTests(three: () => Three): void {
         })
       }
     }
-    expect(await three().run('consortium', 'statement', 'nord')).toMatchObject({
-      status: 0,
-      stdout: expect.stringContaining('Both lists agree'),
+    await eventually(async () => {
+      expect(await three().run('consortium', 'statement', 'nord')).toMatchObject({
+        status: 0,
+        stdout: expect.stringContaining('Both lists agree'),
+      })
     })
   })
 }

@@ -3,6 +3,7 @@ import { cpSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { measureTill } from '../../../bench/stores/measures.ts'
+import { eventually } from '../../../platform/until.ts'
 import { clientFor, send } from '../../../till/link.ts'
 import { expectNoDifferences } from '../audit.ts'
 import { command } from '../commands.ts'
@@ -41,7 +42,12 @@ export function tillTests(town: () => Town): void {
       ...(await stock())?.shelves[0],
       mustCount: (await seller.listStores())[0]?.mustCount,
     })
-    return { ...commandLine, seller, sellerName, id, itemId, books }
+    /** A command waits only a moment for news, and then shows what the till knows. */
+    const stockShows = (text: string) =>
+      eventually(async () =>
+        expect((await commandLine.till('stock --json')).stdout).toContain(text),
+      )
+    return { ...commandLine, seller, sellerName, id, itemId, books, stockShows }
   }
 
   it('sells offline, says what it has to report, and reports it when it is back [T3]', async () => {
@@ -70,10 +76,10 @@ export function tillTests(town: () => Town): void {
   })
 
   it('sells by an edited barcode, and takes units back offline [T16, T17]', async () => {
-    const { till, seller, id, itemId, books } = await stockedTill()
-    await till('stock')
+    const { till, seller, id, itemId, books, stockShows } = await stockedTill()
+    await stockShows(itemId)
     await seller.editItem(itemId, { barcode: '036000291452' })
-    expect((await till('stock --json')).stdout).toContain('"barcode":"036000291452"')
+    await stockShows('"barcode":"036000291452"')
     await till('offline')
     const sell = async (words: string) => JSON.parse((await till(`sell ${words} --json`)).stdout)
     const mistake = await sell('0036000291452 22 --anyway')
@@ -97,8 +103,8 @@ export function tillTests(town: () => Town): void {
   })
 
   it('restored from a backup counts no sale twice, and is asked to count [T5, T6]', async () => {
-    const { till, itemId, folder, books } = await stockedTill()
-    await till('stock')
+    const { till, itemId, folder, books, stockShows } = await stockedTill()
+    await stockShows(itemId)
     await till('offline')
     await till(`sell ${itemId}`)
     cpSync(folder, `${folder}.backup`, { recursive: true })

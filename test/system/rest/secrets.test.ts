@@ -246,7 +246,11 @@ describe('metrics', withOpenssl, () => {
     const targets: Target[] = await read('/targets')
     const texts = await Promise.all(
       targets.map(async ({ targets: [host], labels }) => {
-        const text: string = await read(`http://${host}${labels.__metrics_path__}`)
+        let text = ''
+        // The server waits only a few seconds for each process.
+        await eventually(async () => {
+          text = await read(`http://${host}${labels.__metrics_path__}`)
+        })
         expect(text).toContain(`agora_process_start_time_seconds{process="${labels.process}"}`)
         return text
       }),
