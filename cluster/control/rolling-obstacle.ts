@@ -12,6 +12,8 @@ import { isDatabaseGroup, type PlannedProcess, planCluster } from '../plan.ts'
 import { readReplication } from '../status/status.ts'
 
 const timeoutMs = 2_000
+/** A replica that is only slow must not pass for one that is down. */
+const looksMax = 3
 
 /** For a replica that is older than the call that would tell its version. */
 const early = 0
@@ -58,6 +60,14 @@ Stop and start the marketplace instead; all data is kept: ${stopAndStart}.`
 
 /** Undefined: it does not tell. */
 async function dataVersionOf(plan: PlannedProcess): Promise<number | undefined> {
+  for (let look = 0; look < looksMax; look += 1) {
+    const version = await askForVersion(plan)
+    if (version !== undefined) return version
+  }
+  return undefined
+}
+
+async function askForVersion(plan: PlannedProcess): Promise<number | undefined> {
   const { replication } = await readReplication(plan)
   if (replication === undefined) return (await isUnencrypted(plan)) ? early : undefined
   return replication.stateVersion ?? (await versionForBackups(plan))
