@@ -16,7 +16,7 @@ import {
 
 export type ProcessCommand = 'kill' | 'pause' | 'resume' | 'restart'
 
-const restartTimeoutMs = 10_000
+const restartTimeoutMs = 30_000
 
 /** Resolves with the exit code. */
 export async function controlProcess(
