@@ -94,7 +94,7 @@ export async function shipmentMail(occasion: Occasion): Promise<Content | undefi
   }
 }
 
-/** What the shipment with this number and these lines is of its order. */
+/** Says whether a shipment is the whole order, a part of it, or the rest. */
 function shareOf(order: OrderBody, lines: OrderBody['lines'], number: number): string {
   if (!isPartOf(order, lines)) return 'Your order'
   const isLast = number === order.shipments.length && order.lines.every(({ open }) => open === 0)

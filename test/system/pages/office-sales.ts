@@ -94,7 +94,7 @@ export function salesTests(visit: () => Visit): void {
     await page.getByLabel(/Units of/).fill('2')
     await see(page, 'as nothing will be shipped')
     await confirm(page, 'Refund $25.00')
-    // The dialog waits only so long for the end of a refund.
+    // The dialog does not wait long for a refund to end.
     await see(page, /\$25.00 (went|is on its way) back/)
     await expect.poll(() => page.getByText('Paid back').count()).toBe(2)
   })
